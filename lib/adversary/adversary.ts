@@ -1,7 +1,7 @@
 /**
- * The adversary: it injects the faults that the protocol's contract card allows, and then lets the run recover.
- * Each seed switches on only some kinds of fault, because different mistakes show under different faults, and all at
- * once would let nothing happen (swarm testing: Groce and others 2012).
+ * The adversary: it injects the faults that the protocol's contract card (its stated assumptions) allows, and then lets
+ * the run recover. Each seed enables only some kinds of fault, because different bugs show under different faults, and
+ * all kinds at once would prevent any progress (swarm testing: Groce and others 2012).
  */
 import type { Adversary, LiveRun } from "../sim";
 import { Attacks } from "./attacks";
@@ -29,15 +29,15 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
     const { servers, clients, victims } = limits;
     degradeLinks(attacks);
     driftClocks(attacks);
-    // A restart wipes out what a bad network has done to a node's memory, so some seeds have only the network.
+    // A restart erases in-memory state that network faults have damaged, so some seeds inject no crashes or outages.
     if (random.chance(0.15)) return;
-    const reacts = random.chance(0.4);
-    if (reacts) attackAfterSteps(attacks);
+    const reactsToSteps = random.chance(0.4);
+    if (reactsToSteps) attackAfterSteps(attacks);
     if (random.chance(0.35)) attackWithinSteps(attacks);
-    if (!reacts || random.chance(0.5)) chainOutages(attacks);
+    if (!reactsToSteps || random.chance(0.5)) chainOutages(attacks);
     if (random.chance(0.15)) churn(attacks, servers, random.pick([1 / 15, 1 / 4]));
-    const restarting = clients.filter((client) => victims.includes(client));
-    if (random.chance(0.3)) churn(attacks, restarting, 1 / 2);
+    const crashableClients = clients.filter((client) => victims.includes(client));
+    if (random.chance(0.3)) churn(attacks, crashableClients, 1 / 2);
   };
   const keepsOrder = (protocols: LiveRun["protocols"]): boolean =>
     (options.card?.links?.reordering ?? ownCard(options, protocols)?.links.reordering) === false;

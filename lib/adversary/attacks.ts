@@ -6,7 +6,13 @@ import type { LiveRun, Random } from "../sim";
 import type { Limits } from "./options";
 
 /** The roles of a node that the others depend on. */
-const leading: ReadonlySet<string | undefined> = new Set(["leader", "primary", "coordinator", "commander", "holder"]);
+const leaderRoles: ReadonlySet<string | undefined> = new Set([
+  "leader",
+  "primary",
+  "coordinator",
+  "commander",
+  "holder",
+]);
 
 export class Attacks {
   readonly random: Random;
@@ -20,15 +26,15 @@ export class Attacks {
     this.stopsLeft = limits.stopsMax;
   }
 
-  /** Whether the time for faults is over. */
+  /** Whether the fault period, the first part of the run in which faults are injected, is over. */
   get isCalm(): boolean {
     return this.run.soonMs >= this.limits.untilMs;
   }
 
   /** A log-uniform random duration between two fractions of the fault period. */
-  duration(least: number, most: number): Millis {
-    const share = least * exp(this.random.next() * log(most / least));
-    return Math.ceil(share * this.limits.spanMs * 10) / 10;
+  duration(minFraction: number, maxFraction: number): Millis {
+    const fraction = minFraction * exp(this.random.next() * log(maxFraction / minFraction));
+    return Math.ceil(fraction * this.limits.spanMs * 10) / 10;
   }
 
   /** A random duration that is too short to trigger a timeout. */
@@ -38,11 +44,14 @@ export class Attacks {
 
   /** A server that believes that it leads, if there is one. */
   leader(): NodeId | undefined {
-    const leaders = this.limits.servers.filter((node) => leading.has(this.run.view(node)?.role));
+    const leaders = this.limits.servers.filter((node) => leaderRoles.has(this.run.view(node)?.role));
     return leaders.length > 0 ? this.random.pick(leaders) : undefined;
   }
 
-  /** How a crash of this node would end: with a restart after about `forMs`, or not at all. Undefined: it may not crash. */
+  /**
+   * Decides whether the node may crash now. Returns the restart delay (at most `forMs`), or `{}` for a permanent crash,
+   * which counts against `stopsMax`, or undefined if the node may not crash.
+   */
   downtime(node: NodeId, forMs: Millis): { readonly restartAfterMs?: Millis } | undefined {
     const { run, limits } = this;
     if (this.isCalm || !limits.victims.includes(node) || !run.isUp(node)) return undefined;
@@ -53,10 +62,10 @@ export class Attacks {
   }
 
   crash(node: NodeId, forMs: Millis): void {
-    const down = this.downtime(node, forMs);
-    if (!down) return;
+    const downtime = this.downtime(node, forMs);
+    if (!downtime) return;
     const { atMs, untilMs: restartAtMs } = this.window(forMs);
-    this.run.inject(crash(node, down.restartAfterMs === undefined ? { atMs } : { atMs, restartAtMs }));
+    this.run.inject(crash(node, downtime.restartAfterMs === undefined ? { atMs } : { atMs, restartAtMs }));
   }
 
   pause(node: NodeId, forMs: Millis): void {
@@ -64,24 +73,24 @@ export class Attacks {
     this.run.inject(pause(node, this.window(forMs)));
   }
 
-  /** Messages from the first nodes to the second are lost, or they wait; by default also those in the other direction. */
+  /** Cuts or holds the links from the nodes `from` to the nodes `to`, by default in both directions. */
   separate(from: readonly NodeId[], to: readonly NodeId[], forMs: Millis, bothWays = true): void {
     const { loss, delays } = this.limits;
     if (this.isCalm || from.length === 0 || to.length === 0 || !(loss || delays)) return;
-    const fault = loss && (!delays || this.random.chance(0.75)) ? cutLinks : holdLinks;
+    const createFault = loss && (!delays || this.random.chance(0.75)) ? cutLinks : holdLinks;
     const { atMs, untilMs: healAtMs } = this.window(forMs);
-    this.run.inject(fault(from, to, { atMs, healAtMs }));
-    if (bothWays) this.run.inject(fault(to, from, { atMs, healAtMs }));
+    this.run.inject(createFault(from, to, { atMs, healAtMs }));
+    if (bothWays) this.run.inject(createFault(to, from, { atMs, healAtMs }));
   }
 
   /**
    * Separates these servers from the other servers. Sometimes each client is on one side; otherwise clients reach all
    * servers.
    */
-  isolate(some: readonly NodeId[], forMs: Millis): void {
+  isolate(isolatedServers: readonly NodeId[], forMs: Millis): void {
     const { servers, clients } = this.limits;
-    const side = [...some];
-    const rest = servers.filter((node) => !some.includes(node));
+    const side = [...isolatedServers];
+    const rest = servers.filter((node) => !isolatedServers.includes(node));
     if (this.random.chance(0.3)) for (const client of clients) (this.random.chance(0.5) ? side : rest).push(client);
     this.separate(side, rest, forMs);
   }

@@ -1,9 +1,9 @@
-/** Faults that last for the whole fault period: degraded links and clock drift. */
+/** The adversary's background faults, which last as long as it injects any: degraded links and clock drift. */
 import { clock, linkFault } from "../sim";
 import type { LinkOptions } from "../sim";
 import type { Attacks } from "./attacks";
 
-/** Each kind is a fault of its own, so that shrinking can leave it out. */
+/** Injects loss, duplication and delays on all links, as separate faults so that shrinking can remove each one. */
 export function degradeLinks({ run, limits, random }: Attacks): void {
   const { nodes } = run;
   const inject = (options: LinkOptions): void => {
@@ -22,7 +22,7 @@ export function degradeLinks({ run, limits, random }: Attacks): void {
 export function driftClocks({ run, limits, random }: Attacks): void {
   if (limits.driftPpm === 0) return;
   for (const node of limits.victims) {
-    // The extremes are what a protocol's margin has to cover.
+    // Favour the largest drift in either direction, since it tests a protocol's safety margin hardest.
     const driftPpm = limits.driftPpm * random.pick([-1, 1, random.between(-1, 1)]);
     run.inject(clock(node, { atMs: run.soonMs, driftPpm }));
   }

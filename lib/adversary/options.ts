@@ -21,9 +21,9 @@ const cardOptions = {
 
 const adversaryOptions = {
   /**
-   * When the faults end: every link is healed, and every node that may restart is up. All durations scale with it, so
-   * make it 10 to 30 of the protocol's timeouts. A late message may arrive up to half as long after it. Default: half of
-   * the run.
+   * When the faults end: every link is healed, and every node that may restart is up. All fault durations scale with
+   * this time, so make it 10 to 30 times the protocol's timeout. A delayed message may still arrive until about 1.5
+   * times `untilMs`. Default: half of the run.
    */
   untilMs: option.any<Millis>().by(checkPositive).optional(),
   /** Overrides these fields of the contract card. Without a card, all faults except Byzantine ones are allowed. */
@@ -42,7 +42,10 @@ const adversaryOptions = {
   servers: option.any<readonly NodeId[]>().by(checkList).optional(),
   /** Nodes that never crash or pause, and whose clocks are right, besides those that the card spares. */
   spared: nodeList.optional(),
-  /** How many servers may stop for good, where the card says `stop` (default: under half) or `Byzantine` (a third). */
+  /**
+   * How many servers may crash permanently. Default: fewer than half if the contract card's `failures` is `stop`, and
+   * fewer than a third if it is `Byzantine`.
+   */
   stopsMax: option.any<number>().by(checkCount, 0).optional(),
   /** The maximum clock drift in either direction, in parts per million. Default 0. */
   driftPpm: option.that<number>((ppm) => ppm >= 0 && ppm < 1_000_000, "from 0 to 999999").optional(),
@@ -51,7 +54,7 @@ const adversaryOptions = {
 /** The options of `adversary`: how long it injects faults, and into which nodes. */
 export interface AdversaryOptions extends OptionsOf<typeof adversaryOptions> {}
 
-/** @throws OptionError */
+/** Validates the options, and detects `faults: adversary` written without the call. @throws OptionError */
 export function checkOptions(options: AdversaryOptions): void {
   if (typeof (options as Partial<LiveRun>).inject === "function") {
     throw new OptionError(
@@ -72,12 +75,13 @@ export interface Limits extends Readonly<Contract["links"]> {
   readonly servers: readonly NodeId[];
   /** All nodes that are not servers, whether protocols or scripts. */
   readonly clients: readonly NodeId[];
-  /** Nodes with a protocol that are not spared. */
+  /** The nodes that may crash, pause or have a drifting clock: all that run a protocol, except the `spared` ones. */
   readonly victims: readonly NodeId[];
   /** Whether messages and nodes may be late. */
   readonly delays: boolean;
   /** Whether nodes may crash and restart. */
   readonly restarts: boolean;
+  /** How many servers may crash permanently. */
   readonly stopsMax: number;
   readonly driftPpm: number;
 }
@@ -89,10 +93,11 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
   checkNodes("servers", servers, nodes);
   checkNodes("spared", spared, run.nodes);
   if (untilMs > run.untilMs) throw new OptionError("untilMs", untilMs, `at most the run's untilMs, ${run.untilMs}`);
-  const own = ownCard(options, run.protocols);
-  const failures = card?.failures ?? own?.failures ?? "recovery";
-  const neverFail = [...spared, ...(card?.spared ?? own?.spared ?? [])];
-  const allows = (what: keyof Contract["links"]): boolean => card?.links?.[what] ?? own?.links[what] ?? true;
+  const protocolCard = ownCard(options, run.protocols);
+  const failures = card?.failures ?? protocolCard?.failures ?? "recovery";
+  const sparedNodes = [...spared, ...(card?.spared ?? protocolCard?.spared ?? [])];
+  const allows = (faultKind: keyof Contract["links"]): boolean =>
+    card?.links?.[faultKind] ?? protocolCard?.links[faultKind] ?? true;
   const mayStop = failures === "stop" || failures === "Byzantine";
   const { stopsMax = Math.floor((servers.length - 1) / (failures === "stop" ? 2 : 3)) } = options;
   if (mayStop && stopsMax === 0 && options.stopsMax === undefined) {
@@ -100,7 +105,7 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
       `No node crashed: with failures "${failures}" and so few servers (${servers.length}), stopsMax is 0 by default. Write adversary({ stopsMax: 1 }).`,
     );
   }
-  // No error, because the card may come from a larger system.
+  // An unknown spared node is only a warning, because the card may have been written for a larger system.
   for (const node of card?.spared ?? []) {
     if (!run.nodes.includes(node))
       run.remark?.(`card.spared names ${node}, but the nodes are ${run.nodes.join(", ")}.`);
@@ -110,11 +115,11 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
     spanMs: untilMs - run.nowMs,
     servers,
     clients: run.nodes.filter((node) => !servers.includes(node)),
-    victims: nodes.filter((node) => !neverFail.includes(node)),
+    victims: nodes.filter((node) => !sparedNodes.includes(node)),
     loss: allows("loss"),
     duplication: allows("duplication"),
     reordering: allows("reordering"),
-    delays: (card?.time ?? own?.time) !== "synchronous",
+    delays: (card?.time ?? protocolCard?.time) !== "synchronous",
     restarts: failures === "recovery",
     stopsMax: mayStop ? stopsMax : 0,
     driftPpm,
@@ -126,7 +131,8 @@ export function ownCard({ servers = [] }: AdversaryOptions, protocols: LiveRun["
   return [...servers, ...Object.keys(protocols)].map((node) => protocols[node]?.contract).find(Boolean);
 }
 
-function checkNodes(name: string, named: readonly NodeId[], nodes: readonly NodeId[]): void {
-  const index = named.findIndex((node) => !nodes.includes(node));
-  if (index >= 0) throw new OptionError(`${name}[${index}]`, named[index], `one of the nodes ${nodes.join(", ")}`);
+function checkNodes(name: string, listedNodes: readonly NodeId[], nodes: readonly NodeId[]): void {
+  const index = listedNodes.findIndex((node) => !nodes.includes(node));
+  if (index >= 0)
+    throw new OptionError(`${name}[${index}]`, listedNodes[index], `one of the nodes ${nodes.join(", ")}`);
 }

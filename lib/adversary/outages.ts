@@ -1,11 +1,11 @@
-/** Time-driven faults: outages that follow each other, and nodes that restart again and again. */
+/** The adversary's time-driven faults: a sequence of outages, and nodes that restart repeatedly. */
 import type { Millis, NodeId } from "../protocol";
 import type { Attacks } from "./attacks";
 
-/** Begins an outage that is meant for this server, and returns how long it lasts. */
+/** Starts an outage that targets this server, and returns its duration. */
 type Outage = (attacks: Attacks, server: NodeId, forMs: Millis) => Millis;
 
-const bounce: Outage = (attacks, server) => {
+const restartQuickly: Outage = (attacks, server) => {
   const forMs = attacks.moment();
   attacks.crash(server, forMs);
   return forMs;
@@ -22,7 +22,7 @@ const powerFailure: Outage = (attacks) => {
   return attacks.moment();
 };
 
-const freeze: Outage = (attacks, server, forMs) => {
+const pauseServer: Outage = (attacks, server, forMs) => {
   attacks.pause(server, forMs);
   return forMs;
 };
@@ -32,53 +32,58 @@ const isolate: Outage = (attacks, server, forMs) => {
   return forMs;
 };
 
-const othersThan = ({ limits, random }: Attacks, server: NodeId): readonly NodeId[] =>
+const shuffledPeersOf = ({ limits, random }: Attacks, server: NodeId): readonly NodeId[] =>
   random.shuffled(limits.servers.filter((other) => other !== server));
 
 /** Partitions the server, with some of the others, from the rest. */
-const split: Outage = (attacks, server, forMs) => {
-  const others = othersThan(attacks, server);
+const partitionServers: Outage = (attacks, server, forMs) => {
+  const others = shuffledPeersOf(attacks, server);
   attacks.isolate([server, ...others.slice(0, attacks.random.index(others.length))], forMs);
   return forMs;
 };
 
-const oneWay: Outage = (attacks, server, forMs) => {
-  const others = othersThan(attacks, server);
+const cutOneDirection: Outage = (attacks, server, forMs) => {
+  const others = shuffledPeersOf(attacks, server);
   if (attacks.random.chance(0.5)) attacks.separate([server], others, forMs, false);
   else attacks.separate(others, [server], forMs, false);
   return forMs;
 };
 
 /** Cuts the link between two servers. Both still reach all others. */
-const oneLink: Outage = (attacks, server, forMs) => {
-  attacks.separate([server], othersThan(attacks, server).slice(0, 1), forMs);
+const cutOneLink: Outage = (attacks, server, forMs) => {
+  attacks.separate([server], shuffledPeersOf(attacks, server).slice(0, 1), forMs);
   return forMs;
 };
 
-/** One outage after the other, mostly of the leader. A run has its own pace, and only some of the rarer kinds. */
+/** Schedules successive outages, mostly of the leader. Each run picks its own pace and a subset of the rarer kinds. */
 export function chainOutages(attacks: Attacks): void {
   const { run, limits, random } = attacks;
-  const rarer = [stayDown, powerFailure, freeze, split, oneWay, oneLink].filter(() => random.chance(0.3));
-  const kinds = [bounce, bounce, isolate, isolate, ...rarer];
-  const gap = random.pick([1 / 40, 1 / 10, 1 / 5]);
-  const next = (): void => {
+  const rareKinds = [stayDown, powerFailure, pauseServer, partitionServers, cutOneDirection, cutOneLink].filter(() =>
+    random.chance(0.3),
+  );
+  const kinds = [restartQuickly, restartQuickly, isolate, isolate, ...rareKinds];
+  const maxGap = random.pick([1 / 40, 1 / 10, 1 / 5]);
+  const startNextOutage = (): void => {
     if (attacks.isCalm) return;
     const server = (random.chance(0.75) ? attacks.leader() : undefined) ?? random.pick(limits.servers);
-    const lastsMs = random.pick(kinds)(attacks, server, attacks.duration(1 / 25, 1 / 4));
+    const durationMs = random.pick(kinds)(attacks, server, attacks.duration(1 / 25, 1 / 4));
     // Some outages overlap.
-    run.at(run.nowMs + (random.chance(0.85) ? lastsMs : 0) + attacks.duration(gap / 8, gap), next);
+    run.at(run.nowMs + (random.chance(0.85) ? durationMs : 0) + attacks.duration(maxGap / 8, maxGap), startNextOutage);
   };
-  run.at(run.nowMs + attacks.duration(1 / 300, 1 / 5), next);
+  run.at(run.nowMs + attacks.duration(1 / 300, 1 / 5), startNextOutage);
 }
 
-/** Each of these nodes restarts again and again, at most `gap` of the whole time apart: it loses what it has not saved. */
-export function churn(attacks: Attacks, nodes: readonly NodeId[], gap: number): void {
+/**
+ * Restarts each node repeatedly, so that it loses its unsaved state. `maxGap` is the longest time between two crashes,
+ * as a fraction of the period in which faults are injected.
+ */
+export function churn(attacks: Attacks, nodes: readonly NodeId[], maxGap: number): void {
   const { run, limits, random } = attacks;
   if (!limits.restarts) return;
-  const plan = (node: NodeId): void =>
-    run.at(run.nowMs + random.between(0.1, 1) * gap * limits.spanMs, () => {
+  const scheduleCrash = (node: NodeId): void =>
+    run.at(run.nowMs + random.between(0.1, 1) * maxGap * limits.spanMs, () => {
       attacks.crash(node, attacks.moment());
-      if (!attacks.isCalm) plan(node);
+      if (!attacks.isCalm) scheduleCrash(node);
     });
-  nodes.forEach(plan);
+  nodes.forEach(scheduleCrash);
 }

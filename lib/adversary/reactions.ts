@@ -1,6 +1,6 @@
 /**
  * Faults that react to steps. A step has a shape: the kind of its input, and the kinds of what it saved and sent, such
- * as "RequestVote, save, Vote". A run picks some shapes and attacks the nodes that make such steps. A rare step, such as
+ * as "RequestVote, save, Vote". A run picks some shapes and attacks the nodes that make such steps. A rare step, like
  * granting a vote, is therefore as likely a target as a heartbeat, and the adversary need not know what either means.
  */
 import type { Data } from "../protocol";
@@ -9,15 +9,15 @@ import type { Effect } from "../step";
 import type { Attacks } from "./attacks";
 
 /** The maximum number of attacks per shape and run, so that a common shape does not stop all progress. */
-const attacksMax = 8;
+const maxAttacksPerShape = 8;
 
 /** Right after a step that saves, sends or completes, its node crashes or is isolated. */
 export function attackAfterSteps(attacks: Attacks): void {
   const { run, limits, random } = attacks;
-  const crashes = new Targets(attacks);
-  const isolations = new Targets(attacks);
+  const crashes = new TargetShapes(attacks);
+  const isolations = new TargetShapes(attacks);
   run.afterStep((step) => {
-    if (attacks.isCalm || step.input.kind === "start" || !step.effects.some(isVisible)) return;
+    if (attacks.isCalm || step.input.kind === "start" || !step.effects.some(survivesCrash)) return;
     const { node } = step;
     const shape = shapeOf(step);
     if (crashes.hits(shape, 0.12)) {
@@ -30,18 +30,18 @@ export function attackAfterSteps(attacks: Attacks): void {
 
 /** A node crashes between two effects: after a save and before its message, halfway through a broadcast, and so on. */
 export function attackWithinSteps(attacks: Attacks): void {
-  const targets = new Targets(attacks);
+  const targets = new TargetShapes(attacks);
   attacks.run.beforeEffect((step, effect) => {
-    if (attacks.isCalm || !isVisible(effect) || !step.effects.some(isVisible)) return undefined;
-    // A save that comes after a message is the usual mistake.
-    const share = effect.kind === "save" ? 0.5 : 0.12;
-    const isHit = targets.hits(`${shapeOf(step)} | ${wordFor(effect)}`, share);
+    if (attacks.isCalm || !survivesCrash(effect) || !step.effects.some(survivesCrash)) return undefined;
+    // Target saves more often: saving only after sending a message is a common bug.
+    const targetFraction = effect.kind === "save" ? 0.5 : 0.12;
+    const isHit = targets.hits(`${shapeOf(step)} | ${effectLabelOf(effect)}`, targetFraction);
     return isHit ? attacks.downtime(step.node, attacks.moment()) : undefined;
   });
 }
 
-/** The shapes that one run attacks in one way. */
-class Targets {
+/** Picks the step shapes that one kind of attack targets in a run, and limits the attacks on each. */
+class TargetShapes {
   /** How many more attacks each shape that has been seen will get. */
   private readonly left = new Map<string, number>();
   private readonly chance: number;
@@ -52,36 +52,37 @@ class Targets {
 
   /**
    * Whether to attack this time.
-   * @param share the fraction of shapes that become targets
+   * @param targetFraction the fraction of shapes that become targets
    */
-  hits(shape: string, share: number): boolean {
+  hits(shape: string, targetFraction: number): boolean {
     const { random } = this.attacks;
-    let left = this.left.get(shape);
-    if (left === undefined) this.left.set(shape, (left = random.chance(share) ? attacksMax : 0));
-    if (left === 0 || !random.chance(this.chance)) return false;
-    this.left.set(shape, left - 1);
+    let attacksLeft = this.left.get(shape);
+    if (attacksLeft === undefined)
+      this.left.set(shape, (attacksLeft = random.chance(targetFraction) ? maxAttacksPerShape : 0));
+    if (attacksLeft === 0 || !random.chance(this.chance)) return false;
+    this.left.set(shape, attacksLeft - 1);
     return true;
   }
 }
 
 /** Whether the effect survives a crash of its node. */
-function isVisible({ kind }: Effect): boolean {
+function survivesCrash({ kind }: Effect): boolean {
   return kind !== "setTimer" && kind !== "cancelTimer";
 }
 
 function shapeOf({ input, effects }: LiveStep): string {
   let shape =
     input.kind === "message" ? messageCategory(input.message) : input.kind === "timer" ? input.timer : "start";
-  let last = "";
+  let previousLabel = "";
   for (const effect of effects) {
-    const word = isVisible(effect) ? wordFor(effect) : last;
-    if (word !== last) shape += `, ${word}`;
-    last = word;
+    const label = survivesCrash(effect) ? effectLabelOf(effect) : previousLabel;
+    if (label !== previousLabel) shape += `, ${label}`;
+    previousLabel = label;
   }
   return shape;
 }
 
-function wordFor(effect: Effect): string {
+function effectLabelOf(effect: Effect): string {
   return effect.kind === "send" ? messageCategory(effect.message) : effect.kind;
 }
 

@@ -16,15 +16,15 @@ import type { Data, Millis, NodeId } from "../protocol";
 
 /** A seeded random number generator. The same seed and stream name give the same numbers. */
 export interface Random {
-  /** From 0 up to, not including, 1. */
+  /** A random number from 0 up to, but not including, 1. */
   next(): number;
-  /** From `min` up to, not including, `max`; `min` where they are equal. */
+  /** A random number from `min` up to, but not including, `max`; `min` if the two are equal. */
   between(min: number, max: number): number;
   /** A whole number from 0 to `count` − 1. */
   index(count: number): number;
   /** True with this probability. */
   chance(probability: number): boolean;
-  /** One of `list`, which must not be empty. */
+  /** A random item of `list`, which must not be empty. */
   pick<Item>(list: readonly Item[]): Item;
   /** A copy of `list` in random order (Fisher and Yates). */
   shuffled<Item>(list: readonly Item[]): Item[];
@@ -35,16 +35,16 @@ export interface Call {
   readonly kind: "call";
   readonly to: NodeId;
   readonly request: Data;
-  /** What the history records. Default: the request. */
+  /** The operation to record in the history. Default: the request. */
   readonly operation?: Data;
-  /** Default 1000 ms. */
+  /** How long to wait for the reply. Default 1000 ms. */
   readonly timeoutMs?: Millis;
   /**
    * Recognises the reply. Default: if the request has an `id`, the next message with that `id` from any node; otherwise
    * the next message from `to`.
    */
   readonly matches?: (reply: Data, from: NodeId) => boolean;
-  /** What the history records as the result. Default: the reply. */
+  /** Computes the result to record in the history. Default: the reply itself. */
   readonly result?: (reply: Data) => Data;
 }
 
@@ -63,13 +63,13 @@ export interface ScriptContext {
   readonly nowMs: Millis;
   /** The client's own random number generator. */
   readonly random: Random;
-  /** Yield it to ask and wait; the yield gives the reply, or null if none came in time. */
+  /** `yield client.call(…)` sends a request and waits. It gives the reply, or null after a timeout. */
   call(call: Omit<Call, "kind">): Call;
-  /** Yield it to send without waiting. */
+  /** `yield client.send(…)` sends a message without waiting. */
   send(to: NodeId, message: Data): ScriptCommand;
-  /** Yield it to wait for the next message, whatever it is; null if none comes in time. Default 1000 ms. */
+  /** `yield client.receive()` gives the next message, or null after a timeout (default 1000 ms). */
   receive(options?: { readonly timeoutMs?: Millis }): ScriptCommand;
-  /** Yield it to wait. */
+  /** `yield client.sleep(ms)` waits for that long. */
   sleep(ms: Millis): ScriptCommand;
 }
 
@@ -85,7 +85,7 @@ const callOptions = {
   result: unchecked,
 } satisfies TableFor<Omit<Call, "kind">>;
 
-/** Creates a script's context. `now` is the host's clock. */
+/** Creates a script's context. `now` returns the run's current time. */
 export function scriptContext(self: NodeId, random: Random, now: () => Millis = () => 0): ScriptContext {
   return {
     self,
@@ -109,8 +109,8 @@ export function scriptContext(self: NodeId, random: Random, now: () => Millis = 
 /** Whether `reply`, which came from `from`, answers `call`. */
 export function isReply(call: Call, reply: Data, from: NodeId): boolean {
   if (call.matches) return call.matches(reply, from);
-  const asked = idOf(call.request);
-  return asked === undefined ? from === call.to : idOf(reply) === asked;
+  const requestId = idOf(call.request);
+  return requestId === undefined ? from === call.to : idOf(reply) === requestId;
 }
 
 function idOf(message: Data): unknown {

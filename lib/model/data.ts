@@ -1,9 +1,9 @@
 /**
- * Plain data: what states, messages and saved values are made of, and the three things every host does with it:
- * freeze a copy, clone a draft, compare by a canonical form.
+ * Plain data, the JSON-like values that states, messages and saves consist of, and the operations on it: frozen copies,
+ * writable copies (drafts), and comparison by a canonical form.
  *
- * Plain data can be cloned, compared, hashed, printed, sent and rewound, which is all that a simulator, a checker
- * and a drawing need. Nothing else can, so nothing else is let in.
+ * The simulator, the model checker and the drawings need to clone, compare, hash, print and send these values. Other
+ * values, such as a Map or a function, do not allow all of that, and are rejected.
  */
 
 /** Null, booleans, finite numbers, strings, and arrays and objects of these. */
@@ -12,7 +12,7 @@ export type Data = null | boolean | number | string | readonly Data[] | { readon
 type Container = Record<string, unknown> | unknown[];
 
 /** The maximum depth. A value that is nested deeper is assumed to be cyclic. */
-const deepest = 200;
+const maxDepth = 200;
 
 /** Thrown where something that is not plain data is sent, saved or put into a state. */
 export class PlainDataError extends TypeError {
@@ -34,11 +34,12 @@ export class PlainDataError extends TypeError {
  * @throws PlainDataError where `value` holds something that is not plain data
  */
 export function frozenCopy<T>(value: T, path = "value"): T {
-  const copied = typeof value === "object" && value !== null ? copyFrozen(value as Container, 0) : value;
-  if (copied === notPlain || !isPlainLeaf(copied)) throw impurity(value, path);
-  return copied as T;
+  const copy = typeof value === "object" && value !== null ? copyFrozen(value as Container, 0) : value;
+  if (copy === notPlain || !isPlainLeaf(copy)) throw plainDataErrorOf(value, path);
+  return copy as T;
 }
 
+/** The sentinel that the copy functions return for a value that is not plain data. */
 const notPlain = Symbol("not plain data");
 
 function isPlainLeaf(value: unknown): boolean {
@@ -56,7 +57,7 @@ function isPlainLeaf(value: unknown): boolean {
 
 function copyFrozen(source: Container, depth: number): Container | typeof notPlain {
   if (Object.isFrozen(source)) return source;
-  if (depth > deepest) return notPlain;
+  if (depth > maxDepth) return notPlain;
   return Array.isArray(source) ? copyArray(source, depth) : copyObject(source, depth);
 }
 
@@ -73,7 +74,7 @@ function copyArray(source: readonly unknown[], depth: number): Container | typeo
   return Object.freeze(copy) as unknown[];
 }
 
-/** Built field by field: freezing a copy made by spreading costs V8 three times as much. */
+/** Copies field by field, because freezing a copy made by spreading costs V8 three times as much. */
 function copyObject(source: Record<string, unknown>, depth: number): Container | typeof notPlain {
   if (!isPlainObject(source)) return notPlain;
   const copy: Record<string, unknown> = {};
@@ -95,7 +96,7 @@ function copyObject(source: Record<string, unknown>, depth: number): Container |
   return Object.freeze(copy);
 }
 
-/** An object literal, of whichever realm: a notebook's cells have an `Object` of their own. */
+/** Whether the value is an object literal from any JavaScript context: a notebook's cells have their own `Object`. */
 function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
@@ -107,12 +108,12 @@ function isPlainObject(value: object): boolean {
  * @throws PlainDataError where `value` holds something that is not plain data
  */
 export function checkPlain(value: unknown, path = "value"): void {
-  if (!isPlain(value, 0)) throw impurity(value, path);
+  if (!isPlain(value, 0)) throw plainDataErrorOf(value, path);
 }
 
 function isPlain(value: unknown, depth: number): boolean {
   if (typeof value !== "object" || value === null) return isPlainLeaf(value);
-  if (depth > deepest) return false;
+  if (depth > maxDepth) return false;
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) if (!isPlain(value[index], depth + 1)) return false;
     return true;
@@ -124,26 +125,26 @@ function isPlain(value: unknown, depth: number): boolean {
   return true;
 }
 
-/** Finds the first thing in `value` that is not plain data, for the error that names it. */
-function impurity(value: unknown, path: string): PlainDataError {
-  return findImpurity(value, path, []) ?? new PlainDataError(path, "not plain data");
+/** Creates the error that names the first part of `value` that is not plain data. */
+function plainDataErrorOf(value: unknown, path: string): PlainDataError {
+  return findPlainDataError(value, path, []) ?? new PlainDataError(path, "not plain data");
 }
 
-/** @param around the containers that enclose `value` */
-function findImpurity(value: unknown, path: string, around: readonly unknown[]): PlainDataError | undefined {
+/** @param ancestors the containers that enclose `value` */
+function findPlainDataError(value: unknown, path: string, ancestors: readonly unknown[]): PlainDataError | undefined {
   if (typeof value !== "object" || value === null) {
     return isPlainLeaf(value) ? undefined : new PlainDataError(path, describe(value));
   }
-  if (around.includes(value)) return new PlainDataError(path, "an object that contains itself");
-  if (around.length > deepest) return new PlainDataError(`${path.slice(0, 40)}…`, "nested too deeply");
+  if (ancestors.includes(value)) return new PlainDataError(path, "an object that contains itself");
+  if (ancestors.length > maxDepth) return new PlainDataError(`${path.slice(0, 40)}…`, "nested too deeply");
   if (!Array.isArray(value) && !isPlainObject(value)) return new PlainDataError(path, describe(value));
   const entries: [string, unknown][] = Array.isArray(value)
     ? Array.from(value, (item, index) => [`${path}[${index}]`, item])
     : Object.entries(value).map(([field, item]) => [`${path}.${field}`, item]);
   if (Object.hasOwn(value, "__proto__")) return new PlainDataError(`${path}.__proto__`, "a field with a reserved name");
   for (const [childPath, item] of entries) {
-    const found = findImpurity(item, childPath, [...around, value]);
-    if (found) return found;
+    const error = findPlainDataError(item, childPath, [...ancestors, value]);
+    if (error) return error;
   }
   return undefined;
 }
@@ -165,9 +166,9 @@ export function cloneDraft<T>(value: T): T {
 
 function cloneContainer(source: Container, depth: number, copies: Map<Container, Container>): Container {
   if (Object.isFrozen(source)) return source;
-  const known = copies.get(source);
-  if (known) return known;
-  if (depth > deepest) throw new PlainDataError("state", "nested too deeply, or contains itself");
+  const existingCopy = copies.get(source);
+  if (existingCopy) return existingCopy;
+  if (depth > maxDepth) throw new PlainDataError("state", "nested too deeply, or contains itself");
   const copy = (Array.isArray(source) ? source.slice() : { ...source }) as Record<string, unknown>;
   for (const field in copy) {
     const item = copy[field];
@@ -193,33 +194,33 @@ export function thawedCopy<T>(value: T): T {
  */
 export function canonical(value: unknown, path = "value"): string {
   const text = canonicalText(value, 0);
-  if (text === undefined) throw impurity(value, path);
+  if (text === undefined) throw plainDataErrorOf(value, path);
   return text;
 }
 
 function canonicalText(value: unknown, depth: number): string | undefined {
   switch (typeof value) {
     case "string":
-      return quoted(value);
+      return quoteString(value);
     case "number":
-      // Minus zero prints as 0: no handler can tell them apart by comparing.
+      // Minus zero prints as 0, because `===` does not distinguish the two.
       return Number.isFinite(value) ? String(value === 0 ? 0 : value) : undefined;
     case "boolean":
       return value ? "true" : "false";
     case "object":
       if (value === null) return "null";
-      if (depth > deepest) return undefined;
+      if (depth > maxDepth) return undefined;
       return Array.isArray(value) ? canonicalArray(value, depth) : canonicalObject(value, depth);
     default:
       return undefined;
   }
 }
 
-const plainWords = /^[\w -]*$/;
+const noEscapesPattern = /^[\w -]*$/;
 
 /** A string as JSON. Most strings need no escapes, and take a fast path. */
-function quoted(text: string): string {
-  return plainWords.test(text) ? `"${text}"` : JSON.stringify(text);
+function quoteString(text: string): string {
+  return noEscapesPattern.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 function canonicalArray(value: readonly unknown[], depth: number): string | undefined {
@@ -236,18 +237,18 @@ function canonicalObject(value: object, depth: number): string | undefined {
   if (!isPlainObject(value)) return undefined;
   let text = "{";
   const fields = Object.keys(value);
-  const isSorted = fields.every((field, place) => place === 0 || fields[place - 1]! < field);
+  const isSorted = fields.every((field, index) => index === 0 || fields[index - 1]! < field);
   for (const field of isSorted ? fields : fields.toSorted()) {
     if (field === "__proto__") return undefined;
     const item = canonicalText((value as Record<string, unknown>)[field], depth + 1);
     if (item === undefined) return undefined;
-    text += `${text.length === 1 ? "" : ","}${quoted(field)}:${item}`;
+    text += `${text.length === 1 ? "" : ","}${quoteString(field)}:${item}`;
   }
   return `${text}}`;
 }
 
 /**
- * The record's own field of this name, or undefined. Where names come from outside, `record[name]` is not enough: a node
+ * The record's own field of this name, or undefined. If names come from outside, `record[name]` is not enough: a node
  * or a key may be called `constructor` or `toString`, which every object seems to have.
  * @example
  * ownField({ A: 1 }, "constructor"); // → undefined

@@ -12,12 +12,12 @@ export type ProtocolOrProtocols<
   State extends Data = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  Given = Nodes,
-> = Protocol<State, Message, string, Saved> | (Given & Nodes);
+  Protocols = Nodes,
+> = Protocol<State, Message, string, Saved> | (Protocols & Nodes);
 
 /** The message type of these protocols. */
-export type MessageOf<Given> =
-  (Given extends Starts ? Given : Given[keyof Given]) extends Protocol<
+export type MessageOf<Protocols> =
+  (Protocols extends Starts ? Protocols : Protocols[keyof Protocols]) extends Protocol<
     infer _State,
     infer Message,
     infer _Timer,
@@ -27,4 +27,4 @@ export type MessageOf<Given> =
     : Data;
 
 /** The `World` type for these protocols: `(world: WorldOf<typeof shop>) => world.state("till")!.sold <= 5`. */
-export type WorldOf<Given> = World<Data, MessageOf<Given>, Data, StatesOf<Given>>;
+export type WorldOf<Protocols> = World<Data, MessageOf<Protocols>, Data, StatesOf<Protocols>>;

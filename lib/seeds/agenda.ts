@@ -1,14 +1,17 @@
-/** Lets time pass in an exactly scheduled run: knows when each move was made, and which move is due next. */
+/**
+ * Adds virtual time to a replayed schedule: finds the message, timer or client timeout that is due next. The shrinker
+ * uses it to continue a run as the simulator would.
+ */
 import type { Millis, NodeId } from "../protocol";
 import type { SentMessage } from "./in-flight";
 import type { SetTimer } from "./participants";
 import type { ScheduleReplayer } from "./replayer";
 import type { Move } from "./schedule";
 
-/** The due times of messages and timers; Infinity for never. Each is computed once. */
+/** Computes when a message arrives or a timer fires; Infinity for never. It is called once per message or timer. */
 export interface Deadlines {
-  ofMessage(sent: SentMessage, sentMs: Millis): Millis;
-  ofTimer(node: NodeId, set: SetTimer, setMs: Millis): Millis;
+  ofMessage(sentMessage: SentMessage, sentMs: Millis): Millis;
+  ofTimer(node: NodeId, pendingTimer: SetTimer, setMs: Millis): Millis;
 }
 
 /** A move, and its time. */
@@ -29,7 +32,7 @@ export class Agenda {
     readonly times: Millis[],
   ) {}
 
-  /** The earliest thing that is due. A message that finds its receiver down is lost. */
+  /** The move that is due first. For a message whose receiver is down, that move is a drop. */
   next(): Due | undefined {
     const [message, timer] = [this.nextMessage(), this.nextTimer()];
     return message && (!timer || message.atMs <= timer.atMs) ? message : timer;
@@ -42,36 +45,43 @@ export class Agenda {
       if (atMs < Infinity) this.messages.push({ sent, atMs });
     }
     this.messages = this.messages.filter(({ sent }) => sent.copies > 0);
-    let [first] = this.messages;
-    if (!first) return undefined;
-    for (const each of this.messages) if (each.atMs < first.atMs) first = each;
-    const { from, to } = first.sent;
+    let [earliest] = this.messages;
+    if (!earliest) return undefined;
+    for (const candidate of this.messages) if (candidate.atMs < earliest.atMs) earliest = candidate;
+    const { from, to } = earliest.sent;
     // On an ordered link, an older message goes first.
-    const { nth } = inFlight.mayArrive(first.sent) ? first.sent : inFlight.on(from, to).find((one) => one.copies > 0)!;
-    return { move: { kind: this.replay.isUp(to) ? "deliver" : "drop", from, to, nth }, atMs: first.atMs };
+    const { nth } = inFlight.mayArrive(earliest.sent)
+      ? earliest.sent
+      : inFlight.on(from, to).find((message) => message.copies > 0)!;
+    return { move: { kind: this.replay.isUp(to) ? "deliver" : "drop", from, to, nth }, atMs: earliest.atMs };
   }
 
   private nextTimer(): Due | undefined {
-    const { replay, timers, times } = this;
-    let first: Due | undefined;
+    const { replay, timers: timerDueTimes, times } = this;
+    let earliest: Due | undefined;
     for (const node of replay.participants.nodes) {
-      for (const [timer, set] of replay.setTimersOf(node)) {
-        let atMs = timers.get(set);
-        if (atMs === undefined) timers.set(set, (atMs = this.deadlines.ofTimer(node, set, times[set.since]!)));
-        if (atMs < (first?.atMs ?? Infinity)) first = { move: { kind: "timer", node, timer }, atMs };
+      for (const [timer, pendingTimer] of replay.setTimersOf(node)) {
+        let atMs = timerDueTimes.get(pendingTimer);
+        if (atMs === undefined)
+          timerDueTimes.set(
+            pendingTimer,
+            (atMs = this.deadlines.ofTimer(node, pendingTimer, times[pendingTimer.since]!)),
+          );
+        if (atMs < (earliest?.atMs ?? Infinity)) earliest = { move: { kind: "timer", node, timer }, atMs };
       }
       const timeout = replay.timeoutOf(node);
       const atMs = timeout ? times[timeout.since]! + timeout.ms : Infinity;
-      if (atMs < (first?.atMs ?? Infinity)) first = { move: { kind: "wake", node }, atMs };
+      if (atMs < (earliest?.atMs ?? Infinity)) earliest = { move: { kind: "wake", node }, atMs };
     }
-    return first;
+    return earliest;
   }
 }
 
-/** The nodes' own clocks, as far as the moves so far have shown them. */
+/** Tracks the offset of each node's clock from the true time, as inferred from the clock readings in moves. */
 export class Clocks {
   private readonly aheadMs = new Map<NodeId, Millis>();
 
+  /** Updates the node's offset, if the move has a clock reading. */
   note(node: NodeId, move: Move, atMs: Millis): void {
     if ("clockMs" in move && move.clockMs !== undefined) this.aheadMs.set(node, move.clockMs - atMs);
   }

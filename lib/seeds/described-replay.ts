@@ -1,4 +1,7 @@
-/** Plays a schedule and describes each move by what it changes: in the node's view or state, and on its disk. */
+/**
+ * Replays a schedule and describes each move for failure reports: the event, its effects, and the changes to the node's
+ * disk, state or view (the summary that the protocol's `view` function gives).
+ */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
@@ -14,28 +17,28 @@ import type { Move, Schedule } from "./schedule";
 import { describeMove } from "../trace/describe";
 import type { MoveDescription, ValueFormats } from "../trace/describe";
 
-/** A move in words. */
+/** The description of one move. */
 export interface StepDescription extends MoveDescription {
-  /** The event. If its message could be confused with another, this includes the step that sent it. */
+  /** The text of the event. If its message could be confused with another, the text names the step that sent it. */
   readonly heading: string;
   /** The changes in the node's view, and with the detail `states` also in its state and timers. */
   readonly changes: readonly string[];
   /** The heading, changes and effects in one line. */
   readonly line: string;
-  /** Where the move begins in the trace. */
+  /** The index of the move's first event in the trace. */
   readonly firstEvent: number;
 }
 
-const receivedWidth = 180;
-const sentWidth = 100;
-/** A save up to this width is written whole. */
-const saveWidth = 60;
+const maxReceivedWidth = 180;
+const maxSentWidth = 100;
+/** Saved data of up to this many characters is printed in full; for longer data, only the changes are printed. */
+const maxSaveWidth = 60;
 /** The maximum length of a step's changes, in characters. */
-const changesWidth = 450;
-/** The effects that a crash cuts off are found by an extra replay, but only within this many first moves. */
-const replayedMax = 200;
+const maxChangesWidth = 450;
+/** Finding the effects that a crash prevented takes an extra replay, so it is done only in this many first moves. */
+const maxReplayedMoves = 200;
 
-/** What a step's changes are read from: the node's view, or also its state and its timers. */
+/** The level of detail of a step's changes: only the node's view, or also its state and its timers. */
 export type Detail = "views" | "states";
 
 /** Replays a schedule one move at a time, and returns the description of each. */
@@ -53,7 +56,7 @@ export class DescribedReplay {
     schedule: Schedule,
     private readonly detail: Detail,
   ) {
-    this.cutOff = uncutSteps(participants, schedule);
+    this.cutOff = replayWithoutCrashes(participants, schedule);
     this.replay = new ScheduleReplayer(participants, schedule);
     for (const node of this.replay.world.nodes) this.look(node);
   }
@@ -63,23 +66,23 @@ export class DescribedReplay {
     const { replay } = this;
     const node = nodeOf(move);
     if (!this.participants.nodes.includes(node)) return undefined;
-    const from = replay.events.length;
+    const firstEvent = replay.events.length;
     const remark = this.remarkOn(move);
     const disk = ownFields(replay.world.saved(node));
     const timers = replay.timersOf(node);
     if (!replay.play(move)) return undefined;
-    const events = replay.events.slice(from);
-    const saved = new Set<string>();
-    const formats = briefFormats(disk, saved);
-    const { event, effects: performed } = describeMove(events, formats);
-    const effects = withCutOffEffects(performed, events, this.cutOff.get(replay.now - 1), formats);
+    const events = replay.events.slice(firstEvent);
+    const savedChanges = new Set<string>();
+    const formats = briefFormats(disk, savedChanges);
+    const { event, effects: performedEffects } = describeMove(events, formats);
+    const effects = withCutOffEffects(performedEffects, events, this.cutOff.get(replay.now - 1), formats);
     const changes = [
-      ...fittingChanges(this.look(node).filter((change) => !saved.has(change))),
+      ...truncateChanges(this.look(node).filter((change) => !savedChanges.has(change))),
       ...this.timersOf(move, timers),
     ];
-    const found = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, receivedWidth)}` : "";
-    const heading = `${event}${remark}${found}`;
-    return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
+    const diskText = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, maxReceivedWidth)}` : "";
+    const heading = `${event}${remark}${diskText}`;
+    return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent };
   }
 
   /** A note on when a message was sent, if it is a duplicate or a later one of its kind exists. */
@@ -98,8 +101,8 @@ export class DescribedReplay {
   isClient(node: NodeId): boolean {
     const { protocols } = this.participants;
     const name = ownField(protocols, node)?.name;
-    const calls = this.replay.history.some(({ client }) => ownField(protocols, client)?.name === name);
-    return name === undefined || (calls && Object.values(protocols).some((other) => other.name !== name));
+    const hasInvoked = this.replay.history.some(({ client }) => ownField(protocols, client)?.name === name);
+    return name === undefined || (hasInvoked && Object.values(protocols).some((other) => other.name !== name));
   }
 
   /** Describes the timers that start or stop. Resets are too common to mention. */
@@ -115,7 +118,7 @@ export class DescribedReplay {
     ];
   }
 
-  /** Notes the node's view and state, and returns what is new in them. */
+  /** Stores a copy of the node's view and state, and describes the changes since the previous copy. */
   private look(node: NodeId): readonly string[] {
     const { replay, views, states } = this;
     const protocol = ownField(this.participants.protocols, node);
@@ -126,12 +129,16 @@ export class DescribedReplay {
       this.detail === "states" && protocol.view ? copyOf(() => ownFields(replay.world.state(node))) : undefined;
     if (view) views.set(node, view);
     if (state !== undefined) states.set(node, state);
-    const inView = view && viewBefore ? viewChanges(viewBefore, view) : [];
-    if (this.isClient(node)) return protocol.view ? inView : [];
-    const inState = state === undefined || stateBefore === undefined ? [] : differences(stateBefore, state);
+    const changesInView = view && viewBefore ? viewChanges(viewBefore, view) : [];
+    if (this.isClient(node)) return protocol.view ? changesInView : [];
+    const changesInState = state === undefined || stateBefore === undefined ? [] : differences(stateBefore, state);
     // Omit changes that the view already shows.
-    const isRole = (change: string): boolean => inView.includes(change.replace(/^role .* → /, "becomes "));
-    return [...inView, ...inState.filter((change) => !inView.includes(change) && !isRole(change))];
+    const isShownRoleChange = (change: string): boolean =>
+      changesInView.includes(change.replace(/^role .* → /, "becomes "));
+    return [
+      ...changesInView,
+      ...changesInState.filter((change) => !changesInView.includes(change) && !isShownRoleChange(change)),
+    ];
   }
 }
 
@@ -149,84 +156,91 @@ function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView)
   return [
     ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
     ...differences(before.fields ?? {}, fields),
-    ...(isDecision ? [`decides ${briefData(decided, sentWidth)}`] : []),
+    ...(isDecision ? [`decides ${briefData(decided, maxSentWidth)}`] : []),
   ];
 }
 
-/** @param shown collects the differences already shown in saves */
-function briefFormats(disk: Data, shown: Set<string>): ValueFormats {
+/** Short formats for a step's messages and saves. The changes that a save prints are added to `shownChanges`. */
+function briefFormats(disk: Data, shownChanges: Set<string>): ValueFormats {
   let before = disk;
   return {
-    received: (message) => briefMessage(message, receivedWidth),
-    sent: (message) => briefMessage(message, sentWidth),
-    saved(whole) {
-      const saved = ownFields(whole);
+    received: (message) => briefMessage(message, maxReceivedWidth),
+    sent: (message) => briefMessage(message, maxSentWidth),
+    saved(fullSave) {
+      const saved = ownFields(fullSave);
       const changes = differences(before, saved);
       const isFirst = before === null;
       before = saved;
-      if (isFirst || dataText(saved).length <= saveWidth) return briefData(saved, receivedWidth);
-      for (const change of changes) shown.add(change);
-      return changes.length === 0 ? "(no change)" : `(${fittingChanges(changes).join(", ")})`;
+      if (isFirst || dataText(saved).length <= maxSaveWidth) return briefData(saved, maxReceivedWidth);
+      for (const change of changes) shownChanges.add(change);
+      return changes.length === 0 ? "(no change)" : `(${truncateChanges(changes).join(", ")})`;
     },
   };
 }
 
-function fittingChanges(changes: readonly string[]): readonly string[] {
+function truncateChanges(changes: readonly string[]): readonly string[] {
   // Prefer the shortest changes: a changed number says more than a list.
   let width = 0;
-  const byLength = changes.toSorted((one, other) => one.length - other.length);
-  const fitting = new Set(byLength.filter((change, place) => (width += change.length) <= changesWidth || place === 0));
-  const shown = changes.filter((change) => fitting.has(change));
-  return shown.length < changes.length ? [...shown, `${changes.length - shown.length} more`] : shown;
+  const byLength = changes.toSorted((left, right) => left.length - right.length);
+  const shortestChanges = new Set(
+    byLength.filter((change, index) => (width += change.length) <= maxChangesWidth || index === 0),
+  );
+  const shownChanges = changes.filter((change) => shortestChanges.has(change));
+  return shownChanges.length < changes.length
+    ? [...shownChanges, `${changes.length - shownChanges.length} more`]
+    : shownChanges;
 }
 
 /** For each step interrupted by a crash, by move index: the events that it would have had without the crash. */
-function uncutSteps(participants: Participants, schedule: Schedule): ReadonlyMap<number, readonly TraceEvent[]> {
-  const found = new Map<number, readonly TraceEvent[]>();
-  for (const [index, move] of schedule.moves.slice(0, replayedMax).entries()) {
+function replayWithoutCrashes(
+  participants: Participants,
+  schedule: Schedule,
+): ReadonlyMap<number, readonly TraceEvent[]> {
+  const eventsByMove = new Map<number, readonly TraceEvent[]>();
+  for (const [index, move] of schedule.moves.slice(0, maxReplayedMoves).entries()) {
     if (!("effectsKept" in move)) continue;
     const replay = new ScheduleReplayer({ ...participants, properties: [] }, schedule);
-    for (const earlier of schedule.moves.slice(0, index)) replay.play(earlier);
-    const from = replay.events.length;
-    const { effectsKept: _kept, ...whole } = move;
-    if (replay.play(whole) && !replay.wrong) found.set(index, replay.events.slice(from));
+    for (const earlierMove of schedule.moves.slice(0, index)) replay.play(earlierMove);
+    const firstEvent = replay.events.length;
+    const { effectsKept: _kept, ...moveWithoutCrash } = move;
+    if (replay.play(moveWithoutCrash) && !replay.wrong) eventsByMove.set(index, replay.events.slice(firstEvent));
   }
-  return found;
+  return eventsByMove;
 }
 
-/** Names what a crash within the step has cut off. */
+/** Extends the text "and crashes" with the effects that the crash within the step has prevented. */
 function withCutOffEffects(
   effects: readonly string[],
   events: readonly TraceEvent[],
-  uncut: readonly TraceEvent[] | undefined,
+  fullEvents: readonly TraceEvent[] | undefined,
   formats: ValueFormats,
 ): readonly string[] {
   const crashAt = events.findIndex(({ kind }) => kind === "crash");
-  if (!uncut || crashAt < 1) return effects;
-  const lost = describeMove([uncut[0]!, ...uncut.slice(crashAt)], formats).effects;
-  const crash = lost.length === 0 ? "and crashes" : `and crashes before it ${lost.join(" and ")}`;
+  if (!fullEvents || crashAt < 1) return effects;
+  const lostEffects = describeMove([fullEvents[0]!, ...fullEvents.slice(crashAt)], formats).effects;
+  const crash = lostEffects.length === 0 ? "and crashes" : `and crashes before it ${lostEffects.join(" and ")}`;
   return effects.map((effect) => (effect.startsWith("and crashes") ? crash : effect));
 }
 
 /** The widest line of a report. */
-const lineWidth = 120;
+const maxLineWidth = 120;
 
-/** A step with its number: one line where it fits, otherwise one for the event, the changes and each effect. */
+/** Formats a numbered step: on one line if it fits, otherwise with lines for the event, the changes and each effect. */
 export function numberedLines(step: StepDescription, number: number, digits: number): readonly string[] {
-  const first = `  ${String(number).padStart(digits)}. `;
-  if (first.length + step.line.length <= lineWidth) return [first + step.line];
-  const indent = " ".repeat(first.length + 2);
+  const prefix = `  ${String(number).padStart(digits)}. `;
+  if (prefix.length + step.line.length <= maxLineWidth) return [prefix + step.line];
+  const indent = " ".repeat(prefix.length + 2);
   const parts = [...(step.changes.length > 0 ? [step.changes.join(", ")] : []), ...step.effects];
-  return [...wrapped(step.heading, first, `${indent}  `), ...parts.flatMap((part) => wrapped(part, indent))];
+  return [...wrapped(step.heading, prefix, `${indent}  `), ...parts.flatMap((part) => wrapped(part, indent))];
 }
 
-/** A text in lines that fit, broken at spaces. */
-export function wrapped(text: string, first = "", indent = `${" ".repeat(first.length)}  `): readonly string[] {
+/** Wraps text at spaces. The first line starts with `prefix`, and the others with `indent`. */
+export function wrapped(text: string, prefix = "", indent = `${" ".repeat(prefix.length)}  `): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const last = lines.at(-1);
-    if (last === undefined) lines.push(first + word);
-    else if (last.length + 1 + word.length <= lineWidth) lines[lines.length - 1] = `${last} ${word}`;
+    if (last === undefined) lines.push(prefix + word);
+    else if (last.length + 1 + word.length <= maxLineWidth) lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(indent + word);
   }
   return lines;

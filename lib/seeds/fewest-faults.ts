@@ -1,6 +1,6 @@
 /**
- * Shrinks a failure of `check`, which needs a complete simulation, by removing faults instead of moves. The network's
- * random losses and duplicates first become explicit faults, one per message.
+ * Shrinks a run that fails the `check` function of `checkSeeds`. That function needs a complete simulation, so faults
+ * are removed instead of moves. Random losses and duplicates first become explicit faults, one per message.
  */
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
@@ -8,30 +8,32 @@ import type { TraceEvent } from "../trace/trace";
 import { fewest } from "../verify/fewest";
 
 /** A schedule with more faults is not shrunk, because every attempt is a whole simulation. */
-const faultsMax = 400;
+const maxFaults = 400;
 
-/** A failing run from which no fault can be left out. `isWrong` judges a run with its trace. */
-export function fewestFaults(options: SimulateOptions, isWrong: (run: Run) => boolean): Run {
+/** Removes faults while `isFailing` still holds for the run, and returns the last such run. */
+export function fewestFaults(options: SimulateOptions, isFailing: (run: Run) => boolean): Run {
   let best = simulate(options);
-  const fails = (given: PlannedOptions): boolean => {
-    const run = trySimulate(given);
-    if (!run || !isWrong(run)) return false;
+  const acceptIfFailing = (candidate: PlannedOptions): boolean => {
+    const run = trySimulate(candidate);
+    if (!run || !isFailing(run)) return false;
     best = run;
     return true;
   };
-  const exact = withoutChance(best);
-  if ((exact.faults ?? []).length <= faultsMax) fails(exact);
-  if (faultsOf(best).length > faultsMax) return best;
+  const explicitOptions = withExplicitFaults(best);
+  if ((explicitOptions.faults ?? []).length <= maxFaults) acceptIfFailing(explicitOptions);
+  if (faultsOf(best).length > maxFaults) return best;
   for (let count = Infinity; faultsOf(best).length < count;) {
     count = faultsOf(best).length;
     // Remove the latest faults first, since that leaves the earlier part of the run unchanged.
     const latestFirst = [...faultsOf(best).entries()].toReversed();
-    fewest(latestFirst, (rest) => fails({ ...best.options, faults: rest.map(([, fault]) => fault).toReversed() }));
+    fewest(latestFirst, (rest) =>
+      acceptIfFailing({ ...best.options, faults: rest.map(([, fault]) => fault).toReversed() }),
+    );
   }
   return best;
 }
 
-/** Undefined where faults contradict each other: a restart without its crash. */
+/** Simulates, or returns undefined if the faults are invalid, such as a restart whose crash was removed. */
 function trySimulate(options: PlannedOptions): Run | undefined {
   try {
     return simulate(options);
@@ -46,42 +48,41 @@ function faultsOf(run: Run): readonly Fault[] {
 }
 
 /** The same simulation, with random losses and duplicates replaced by explicit faults where possible. */
-function withoutChance({ options, trace }: Run): PlannedOptions {
+function withExplicitFaults({ options, trace }: Run): PlannedOptions {
   const { loss: _loss, duplication: _duplication, links = {}, ...network } = options.network ?? {};
-  const plainLinks = Object.entries(links).map(([name, { loss: _ownLoss, duplication: _own, ...link }]) => [
-    name,
-    link,
-  ]);
+  const plainLinks = Object.entries(links).map(
+    ([name, { loss: _linkLoss, duplication: _linkDuplication, ...link }]) => [name, link],
+  );
   return {
     ...options,
     network: { ...network, links: Object.fromEntries(plainLinks) },
-    faults: [...(options.faults ?? []).flatMap(withoutLinkChance), ...messageFaults(trace.events)],
+    faults: [...(options.faults ?? []).flatMap(withoutRandomLinkFaults), ...messageFaults(trace.events)],
   };
 }
 
-function withoutLinkChance(fault: Fault): readonly Fault[] {
+function withoutRandomLinkFaults(fault: Fault): readonly Fault[] {
   if (fault.kind !== "link") return [fault];
   const { loss: _loss, duplication: _duplication, ...options } = fault.options;
   return Object.keys(options).length === 0 ? [] : [{ ...fault, options }];
 }
 
 function messageFaults(events: readonly TraceEvent[]): readonly Fault[] {
-  const nths = new Map<number, number>();
-  const sent = new Map<string, number>();
+  const nthById = new Map<number, number>();
+  const sentCountByLink = new Map<string, number>();
   const arrivals = new Map<number, number[]>();
   for (const event of events) {
     if (event.kind === "send") {
       const link = JSON.stringify([event.node, event.to]);
-      sent.set(link, (sent.get(link) ?? 0) + 1);
-      nths.set(event.id, sent.get(link)!);
+      sentCountByLink.set(link, (sentCountByLink.get(link) ?? 0) + 1);
+      nthById.set(event.id, sentCountByLink.get(link)!);
     } else if (event.kind === "deliver") arrivals.set(event.id, [...(arrivals.get(event.id) ?? []), event.at]);
   }
   return events.flatMap((event): Fault[] => {
     if (event.kind === "lose" && event.why === "loss") {
-      return [drop({ from: event.from, to: event.to, nth: nths.get(event.id)! })];
+      return [drop({ from: event.from, to: event.to, nth: nthById.get(event.id)! })];
     }
     const [first, second] = event.kind === "duplicate" ? (arrivals.get(event.id) ?? []) : [];
     if (event.kind !== "duplicate" || first === undefined || second === undefined) return [];
-    return [duplicate({ from: event.from, to: event.to, nth: nths.get(event.id)!, afterMs: second - first })];
+    return [duplicate({ from: event.from, to: event.to, nth: nthById.get(event.id)!, afterMs: second - first })];
   });
 }

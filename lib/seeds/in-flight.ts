@@ -1,11 +1,11 @@
-/** Tracks the messages of an exactly scheduled run: which are in flight, and how each is identified. */
+/** Tracks the messages of a replayed schedule: which are in flight, and each one's number on its link. */
 import type { Data, Envelope, NodeId } from "../protocol";
 import { kindOf } from "../step";
 import type { Which } from "./schedule";
 
 /** A message that was sent. */
 export interface SentMessage extends Which, Envelope {
-  /** From 1, in the order of sending. */
+  /** The message's number in the whole run, from 1, in the order of sending. */
   readonly id: number;
   /** The number of the move in which it was sent. */
   readonly sentAt: number;

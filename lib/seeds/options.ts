@@ -11,19 +11,19 @@ import { checkOptions } from "../sim/validate";
 import { timingOf } from "./timing";
 import type { Participants } from "./participants";
 
-/** How many seeds, what each runs, and what must hold. */
-export interface CheckSeedsOptions<Given = ProtocolOrProtocols> {
+/** The options of `checkSeeds`: the seeds, the simulation for each, and the properties that must hold. */
+export interface CheckSeedsOptions<Protocols = ProtocolOrProtocols> {
   /** A list of seeds, or a count starting from seed 1. Default 1000. */
   readonly seeds?: number | readonly number[];
   /** The simulation for a seed: `() => ({ protocol, faults: adversary() })`. */
-  readonly run: (seed: number) => SimulateOptions<Data, Data, Data, Given>;
+  readonly run: (seed: number) => SimulateOptions<Data, Data, Data, Protocols>;
   /**
    * Properties to check after every event, in addition to those of `run`. Default: the contract card's safety
    * properties, even if there is a `check`.
    */
   readonly properties?: readonly Property[];
   /** A claim about a whole run, checked when it has ended: true, or a sentence that says what is wrong. */
-  readonly check?: (run: Run<Data, Data, StatesOf<Given>>) => true | string;
+  readonly check?: (run: Run<Data, Data, StatesOf<Protocols>>) => true | string;
   /**
    * The timing model for shrunk runs. `asynchronous`: only causal order counts, and messages and timers may take any
    * time, as in the checker. `as simulated`: the network's latencies and the timers' ranges must hold too. Default:
@@ -56,7 +56,7 @@ export interface SeedsProgress {
   readonly failed: number;
 }
 
-/** @throws OptionError */
+/** Validates the `seeds` option, and expands a count to a list. @throws OptionError */
 export function seedsOf(seeds: CheckSeedsOptions["seeds"] = 1000): readonly number[] {
   if (typeof seeds === "number") {
     if (!(Number.isInteger(seeds) && seeds >= 1 && seeds <= 10_000_000)) {
@@ -72,39 +72,39 @@ export function seedsOf(seeds: CheckSeedsOptions["seeds"] = 1000): readonly numb
 
 /** The simulation options for this seed, including all properties to check. */
 export function simulationOf(options: CheckSeedsOptions, seed: number): SimulateOptions {
-  const given = options.run(seed);
-  const { properties = [] } = given;
+  const simulation = options.run(seed);
+  const { properties = [] } = simulation;
   checkProperties(properties);
   return {
-    ...given,
-    seed: given.seed ?? seed,
+    ...simulation,
+    seed: simulation.seed ?? seed,
     onFailure: "report",
-    properties: [...properties, ...propertiesOf(options, given)],
+    properties: [...properties, ...propertiesOf(options, simulation)],
   };
 }
 
-function propertiesOf(options: CheckSeedsOptions, given: SimulateOptions): readonly Property[] {
+function propertiesOf(options: CheckSeedsOptions, simulation: SimulateOptions): readonly Property[] {
   if (options.properties !== undefined) {
     checkProperties(options.properties);
     return options.properties;
   }
-  if (given.properties) return [];
-  // A `check` says itself what has to happen in its runs, so the card adds only its invariants.
-  return safetyOf(given).filter(({ kind }) => !options.check || kind === "always");
+  if (simulation.properties) return [];
+  // With a `check`, which defines what a run must achieve, only the contract card's invariants are added.
+  return safetyOf(simulation).filter(({ kind }) => !options.check || kind === "always");
 }
 
 /** The safety properties of the protocols' contract cards. Each group that runs a protocol is checked separately. */
 export function safetyOf(options: SimulateOptions): readonly Property[] {
-  return cardProperties(contractsOf(options), ({ safety = [] }) => safety);
+  return cardProperties(distinctProtocolsOf(options), ({ safety = [] }) => safety);
 }
 
-function contractsOf({ protocol }: SimulateOptions): readonly AnyProtocol[] {
+function distinctProtocolsOf({ protocol }: SimulateOptions): readonly AnyProtocol[] {
   const protocols = isProtocol(protocol) ? [protocol] : Object.values(protocol);
   return [...new Set(protocols)];
 }
 
-function isProtocol(given: SimulateOptions["protocol"]): given is AnyProtocol {
-  return typeof (given as Partial<AnyProtocol>).start === "function";
+function isProtocol(protocol: SimulateOptions["protocol"]): protocol is AnyProtocol {
+  return typeof (protocol as Partial<AnyProtocol>).start === "function";
 }
 
 /**
@@ -113,7 +113,7 @@ function isProtocol(given: SimulateOptions["protocol"]): given is AnyProtocol {
  */
 export function participantsOf(
   options: SimulateOptions,
-  time: CheckSeedsOptions["time"] = timeOf(options),
+  time: CheckSeedsOptions["time"] = defaultTimingModelOf(options),
 ): Participants {
   const { nodes, protocols, clients, seed, properties, network, faults } = checkOptions(options);
   return {
@@ -128,8 +128,8 @@ export function participantsOf(
 }
 
 /** The default timing model. Without a contract card, shrunk runs must respect the simulation's times. */
-function timeOf(options: SimulateOptions): NonNullable<CheckSeedsOptions["time"]> {
-  const contracts = contractsOf(options).flatMap(({ contract }) => contract ?? []);
-  const isPatient = contracts.length > 0 && contracts.every(({ time }) => time !== "synchronous");
-  return isPatient ? "asynchronous" : "as simulated";
+function defaultTimingModelOf(options: SimulateOptions): NonNullable<CheckSeedsOptions["time"]> {
+  const contracts = distinctProtocolsOf(options).flatMap(({ contract }) => contract ?? []);
+  const toleratesDelays = contracts.length > 0 && contracts.every(({ time }) => time !== "synchronous");
+  return toleratesDelays ? "asynchronous" : "as simulated";
 }

@@ -1,4 +1,4 @@
-/** The participants of an exactly scheduled run, and its kinds of failure. */
+/** Types for replaying a schedule (a list of moves): the system that is run, its nodes, and how a run can fail. */
 import type { Script } from "../model/clients";
 import type { AnyProtocol, Millis, NodeId, Property } from "../protocol";
 import { SimulatedNode } from "../sim/node";
@@ -13,7 +13,7 @@ export interface Participants {
   readonly clients: { readonly [node: NodeId]: Script };
   /** The seed of the scripts' random number generators. */
   readonly seed: number | string;
-  /** Checked after every move; the first `always` that fails ends the run. */
+  /** The properties to check after every move. The first `always` that fails ends the run. */
   readonly properties: readonly Property[];
   /** Whether messages of this link arrive in the order in which they were sent. */
   isOrdered(from: NodeId, to: NodeId): boolean;
@@ -23,8 +23,8 @@ export interface Participants {
 
 /** The participants without timing constraints. */
 export function untimed(participants: Participants): Participants {
-  const { timing: _, ...others } = participants;
-  return others;
+  const { timing: _, ...rest } = participants;
+  return rest;
 }
 
 /** Extra information about a move, from the run in which it was recorded. */
@@ -33,23 +33,23 @@ export interface Hint {
   readonly tookMs?: Millis;
 }
 
-/** A timer that is set: in which move, and with what range. */
+/** A pending timer. `since` is the number of the move that set it, and `range` is its allowed delay. */
 export interface SetTimer {
   readonly since: number;
   readonly range: Range;
 }
 
-/** A node whose time is the number of the move. */
+/** A node of a replayed schedule, in which time is counted in moves. */
 export class ReplayedNode extends SimulatedNode {
   /** When each timer was set, and its range. */
   readonly timers = new Map<string, SetTimer>();
   /** The move in which the script began to wait, and its timeout. */
   timeout: { readonly since: number; readonly ms: Millis } | undefined;
-  /** The move in which it booted last. */
+  /** The number of the move in which the node last booted. */
   bootedAt = 0;
 }
 
-/** How a run went wrong: a property that failed, a handler that did, or progress that was not made. */
+/** A run's failure: a violated property (`violation`), a handler that threw (`fail`), or no progress (`stall`). */
 export interface Wrong {
   readonly kind: "violation" | "fail" | "stall";
   /** The property's name, or the handler's. */

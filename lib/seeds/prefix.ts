@@ -1,4 +1,4 @@
-/** A run up to one of its events, as a schedule that can go on in any way. */
+/** Converts the beginning of a run to a schedule, so that it can be replayed and then continued differently. */
 import type { Traced } from "../trace/replay";
 import { untimed } from "./participants";
 import type { Participants } from "./participants";
@@ -12,31 +12,33 @@ export interface Prefix {
   readonly schedule: Schedule;
 }
 
-/** A run up to an event of its trace, with all that belongs to the same step. */
-export function prefixOf(run: Traced, event: number): Prefix {
+/** The schedule of a run up to the trace event with this index, including the rest of that event's step. */
+export function prefixOf(run: Traced, eventIndex: number): Prefix {
   const { trace, protocols } = run;
-  const at = trace.events[event]?.at ?? 0;
+  const at = trace.events[eventIndex]?.at ?? 0;
   if (run instanceof ScheduledRun) {
     const { participants, schedule } = run;
     const isTimed = trace.time === "ms";
     const moves = isTimed ? schedule.moves.filter(({ atMs = 0 }) => atMs <= at) : schedule.moves.slice(0, at);
     return { participants: untimed(participants), schedule: { ...schedule, moves: moves.map(withoutTime) } };
   }
-  const { watched = [], isOrdered = false } = run;
+  const { watched: properties = [], isOrdered = false } = run;
   const participants: Participants = {
     nodes: trace.nodes,
     protocols,
     clients: {},
     seed: 1,
-    properties: watched,
+    properties,
     isOrdered: () => isOrdered,
   };
-  const events = trace.events.filter((each) => each.at <= at && each.kind !== "violation" && each.kind !== "fail");
+  const events = trace.events.filter(
+    (traceEvent) => traceEvent.at <= at && traceEvent.kind !== "violation" && traceEvent.kind !== "fail",
+  );
   const { start, lines } = transcribe({ ...trace, events }, participants);
   return { participants, schedule: scheduleOf(participants, { start, lines }) };
 }
 
 function withoutTime(move: Move): Move {
-  const { atMs: _, ...others } = move;
-  return others as Move;
+  const { atMs: _, ...rest } = move;
+  return rest as Move;
 }

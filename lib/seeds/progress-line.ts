@@ -3,11 +3,11 @@ import type { SeedsProgress } from "./options";
 import { StatusLine } from "../text/status-line";
 
 /** The number of simulated events before the line first appears (about a second), and between its updates. */
-const quietEvents = 500_000;
-const eventsBetween = 100_000;
+const eventsBeforeFirstUpdate = 500_000;
+const eventsPerUpdate = 100_000;
 
 export class ProgressLine {
-  private nextAt = quietEvents;
+  private nextAt = eventsBeforeFirstUpdate;
   private readonly line = new StatusLine();
 
   constructor(private readonly onProgress: ((progress: SeedsProgress) => void) | undefined) {}
@@ -16,7 +16,7 @@ export class ProgressLine {
   show(progress: SeedsProgress, events: number): void {
     if (this.onProgress) return this.onProgress(progress);
     if (events < this.nextAt) return;
-    this.nextAt = events + eventsBetween;
+    this.nextAt = events + eventsPerUpdate;
     const { done, total, failed } = progress;
     this.line.show(`seeds: ${done} of ${total}, ${failed} failed`);
   }

@@ -4,17 +4,17 @@ import { counted } from "../text/plural";
 import type { Move, Which } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";
 
-/** One clause without a full stop, about a move that `replay` has just refused. */
+/** Explains why `replay` has just rejected the move, as a clause without a full stop. */
 export function whyNot(replay: ScheduleReplayer, move: Move): string {
   if (replay.wrong) return `the run has ended: ${replay.wrong.sentence}`;
-  return `it is not possible at this point: ${reason(replay, move)}`;
+  return `it is not possible at this point: ${rejectionReasonOf(replay, move)}`;
 }
 
-function reason(replay: ScheduleReplayer, move: Move): string {
+function rejectionReasonOf(replay: ScheduleReplayer, move: Move): string {
   const { nodes } = replay.participants;
-  const named = "from" in move ? [move.from, move.to] : [move.node];
-  const stranger = named.find((node) => !nodes.includes(node));
-  if (stranger !== undefined) return `there is no node ${stranger}; there are ${nodes.join(", ")}`;
+  const nodesInMove = "from" in move ? [move.from, move.to] : [move.node];
+  const unknownNode = nodesInMove.find((node) => !nodes.includes(node));
+  if (unknownNode !== undefined) return `there is no node ${unknownNode}; there are ${nodes.join(", ")}`;
   switch (move.kind) {
     case "deliver":
     case "drop":
@@ -31,25 +31,25 @@ function reason(replay: ScheduleReplayer, move: Move): string {
   }
 }
 
-function whyNoMessage(replay: ScheduleReplayer, which: Which): string {
-  const { from, to, nth } = which;
+function whyNoMessage(replay: ScheduleReplayer, messageRef: Which): string {
+  const { from, to, nth } = messageRef;
   const kinds = replay.inFlight.sentOn(from, to);
-  if (nth > kinds.length) return `${from} has sent ${to} ${messages(kinds)} so far`;
+  if (nth > kinds.length) return `${from} has sent ${to} ${formatSentMessages(kinds)} so far`;
   if (nth < 1) return "messages are counted from 1";
-  if (!replay.inFlight.find(which)) return "this message has already arrived or been dropped";
+  if (!replay.inFlight.find(messageRef)) return "this message has already arrived or been dropped";
   if (!replay.isUp(to)) return `${to} is down`;
   return "the link is ordered, and an earlier message is still on its way";
 }
 
 function whyNoTimer(replay: ScheduleReplayer, node: NodeId, timer: string): string {
   if (!replay.isUp(node)) return `${node} is down`;
-  const running = replay.timersOf(node);
-  return `${node} has not set the timer ${timer}; ${running.length === 0 ? "it has set none" : `it has set ${running.join(", ")}`}`;
+  const pendingTimers = replay.timersOf(node);
+  return `${node} has not set the timer ${timer}; ${pendingTimers.length === 0 ? "it has set none" : `it has set ${pendingTimers.join(", ")}`}`;
 }
 
 /** Formats the number of messages and the kinds of the last few, since a wrong `nth` is usually a miscount. */
-function messages(kinds: readonly string[]): string {
+function formatSentMessages(kinds: readonly string[]): string {
   if (kinds.length === 0) return "nothing";
-  const last = kinds.slice(-6).join(", ");
-  return `${counted(kinds.length, "message")} (${kinds.length > 6 ? "… " : ""}${last})`;
+  const lastKinds = kinds.slice(-6).join(", ");
+  return `${counted(kinds.length, "message")} (${kinds.length > 6 ? "… " : ""}${lastKinds})`;
 }

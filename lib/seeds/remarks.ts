@@ -1,34 +1,37 @@
-/** Warnings that passing seeds may prove less than they seem to. */
+/** Collects the warnings of `checkSeeds` that passing seeds may prove less than they seem to. */
 import { isOfAbsence, noProperty, remarksOfBoth } from "../options/remarks";
 import type { Run } from "../sim";
 import { remarksOnRun } from "../sim/remarks";
 
 export { remarksOfBoth } from "../options/remarks";
 
-const silentCheck = "No call of check returned anything. Return true, or a sentence that says what is wrong.";
-const noInvariant = "No seed could fail, because only a property made with always(…), or a check, can fail a run.";
-const sameSeed =
+const silentCheckRemark = "No call of check returned anything. Return true, or a sentence that says what is wrong.";
+const noInvariantRemark =
+  "No seed could fail, because only a property made with always(…), or a check, can fail a run.";
+const sameSeedRemark =
   "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";
 
-const runsLookedAt = 20;
+const runsToInspect = 20;
 
 export class SeedsRemarks {
   private found: readonly string[] | undefined;
   private runs = 0;
+  /** The previous run, and the seed that `checkSeeds` requested for it (`asked`). */
   private last: { readonly asked: number; readonly run: Run } | undefined;
 
-  /** @param check whether there is a claim about the whole run, and if so, whether it returned anything */
-  add(asked: number, run: Run, check: "none" | "silent" | "answered"): void {
-    // Ineffective code shows in the first runs. A remark that something never happens must hold for all runs.
-    if (++this.runs > runsLookedAt && !this.found!.some(isOfAbsence)) return;
+  /** @param check whether the `check` option is absent, returned nothing (`silent`), or returned a verdict */
+  add(requestedSeed: number, run: Run, check: "none" | "silent" | "answered"): void {
+    // The first runs suffice for most warnings. Later runs matter only if they could refute a warning that something
+    // never happens.
+    if (++this.runs > runsToInspect && !this.found!.some(isOfAbsence)) return;
     const { properties = [] } = run.options;
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
     if (properties.length === 0) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
     else if (check === "none" && !run.failure && properties.every(({ kind }) => kind !== "always"))
-      remarks.push(noInvariant);
-    if (check === "silent") remarks.push(silentCheck);
-    if (this.last && this.last.asked !== asked && isRepeated(this.last.run, run)) remarks.push(sameSeed);
-    this.last = { asked, run };
+      remarks.push(noInvariantRemark);
+    if (check === "silent") remarks.push(silentCheckRemark);
+    if (this.last && this.last.asked !== requestedSeed && isSameRun(this.last.run, run)) remarks.push(sameSeedRemark);
+    this.last = { asked: requestedSeed, run };
     this.found = remarksOfBoth(this.found ?? remarks, remarks);
   }
 
@@ -37,8 +40,8 @@ export class SeedsRemarks {
   }
 }
 
-/** A fixed seed is fine where the argument decides something else, such as the faults. */
-const isRepeated = (one: Run, other: Run): boolean =>
-  one.seed === other.seed &&
-  JSON.stringify([one.options.faults, one.options.network, one.counts, one.states]) ===
-    JSON.stringify([other.options.faults, other.options.network, other.counts, other.states]);
+/** Whether two runs are the same. Equal seeds alone do not show that: the runs may differ in faults or network. */
+const isSameRun = (left: Run, right: Run): boolean =>
+  left.seed === right.seed &&
+  JSON.stringify([left.options.faults, left.options.network, left.counts, left.states]) ===
+    JSON.stringify([right.options.faults, right.options.network, right.counts, right.states]);

@@ -8,17 +8,17 @@ import type { Beginning, Move, Schedule } from "./schedule";
 import { ScheduledRun } from "./shrunk-run";
 
 /**
- * Plays an exact schedule: nothing is left to chance, and the same run comes of it every time. The nodes and properties
- * come from a simulation's options, or from another run; faults, probabilities and times are ignored.
- * @param original options as for `simulate`, or any run: also a counterexample
- * @throws OptionError where the simulation's options are not allowed
- * @throws RangeError where a move is not possible at its place, naming it
+ * Plays an exact schedule, a list of moves without any randomness, so the run is the same every time. The nodes and
+ * properties come from a simulation's options, or from another run; faults, probabilities and times are ignored.
+ * @param original options as for `simulate`, or any run, including a counterexample of `explore`
+ * @throws OptionError if the simulation's options are invalid
+ * @throws RangeError naming the first move that is not possible
  */
 export function playSchedule(original: SimulateOptions | Traced, schedule: Schedule): ScheduledRun {
   const origin = "an exact schedule";
   if (isRun(original) && !("options" in original)) {
-    const { participants, schedule: before } = prefixOf(original, 0);
-    return new ScheduledRun(participants, { ...before, ...schedule }, origin);
+    const { participants, schedule: initialSchedule } = prefixOf(original, 0);
+    return new ScheduledRun(participants, { ...initialSchedule, ...schedule }, origin);
   }
   const options = isRun(original) ? (original as Run).options : original;
   const properties = options.properties ?? safetyOf(options);
@@ -27,20 +27,20 @@ export function playSchedule(original: SimulateOptions | Traced, schedule: Sched
 
 const isRun = (original: SimulateOptions | Traced): original is Traced => typeof original.trace === "object";
 
-/** Formats moves as lines of code, with a run's `lines` or `headlines` as their comments. */
-export function movesAsCode(moves: readonly Move[], words: readonly string[]): readonly string[] {
-  return moves.map((move, index) => `${literal(move)}, // ${words[index]!}`);
+/** Formats moves as lines of code, each followed by its description as a comment. */
+export function movesAsCode(moves: readonly Move[], descriptions: readonly string[]): readonly string[] {
+  return moves.map((move, index) => `${toLiteral(move)}, // ${descriptions[index]!}`);
 }
 
-/** A cell that plays the run again. `run` and `properties` are what `checkSeeds` was given. */
+/** The code of a cell that replays the run. It refers to `run` and `properties`, the options of `checkSeeds`. */
 export function replayCell(smallest: ScheduledRun, seed: number): string {
   const { moves, ...start } = smallest.schedule;
   const lines = movesAsCode(moves, smallest.lines).map((line) => `    ${line}`);
-  const beginning = isPlain(start) ? [] : [`  ...${literal(start)},`];
+  const startLines = isDefaultStart(start) ? [] : [`  ...${toLiteral(start)},`];
   return [
     `// Seed ${seed}, shrunk to ${smallest.size} events. ${smallest.sentence}`,
     `playSchedule({ ...run(${seed}), properties }, {`,
-    ...beginning,
+    ...startLines,
     "  moves: [",
     ...lines,
     "  ],",
@@ -48,23 +48,23 @@ export function replayCell(smallest: ScheduledRun, seed: number): string {
   ].join("\n");
 }
 
-/** A cell that simulates again, with the faults that are needed. `run` is what `checkSeeds` was given. */
+/** The code of a cell that repeats the simulation with its faults. It refers to the `run` option of `checkSeeds`. */
 export function simulationCell({ options }: Run, seed: number): string {
-  const faults = (options.faults ?? []).map((fault) => `    ${literal(fault)},`);
+  const faults = (options.faults ?? []).map((fault) => `    ${toLiteral(fault)},`);
   return [
     `// Seed ${seed}, with ${faults.length === 1 ? "the one fault" : `the ${faults.length} faults`} that it needs to fail.`,
     "simulate({",
     `  ...run(${seed}),`,
-    `  seed: ${literal(options.seed ?? seed)},`,
-    `  network: ${literal(options.network ?? {})},`,
+    `  seed: ${toLiteral(options.seed ?? seed)},`,
+    `  network: ${toLiteral(options.network ?? {})},`,
     ...(faults.length === 0 ? ["  faults: [],"] : ["  faults: [", ...faults, "  ],"]),
     "});",
   ].join("\n");
 }
 
-function isPlain({ down = [], boots = {} }: Beginning): boolean {
+function isDefaultStart({ down = [], boots = {} }: Beginning): boolean {
   return down.length === 0 && Object.keys(boots).length === 0;
 }
 
 /** Formats a value as a TypeScript literal. */
-const literal = (value: unknown): string => formatValue(value, codeStyle);
+const toLiteral = (value: unknown): string => formatValue(value, codeStyle);

@@ -29,6 +29,7 @@ interface ReplayOptions {
 export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** The number of the move that is being played; 0 while the nodes boot. */
   now = 0;
+  /** The failure that ended the run, if any. */
   wrong: Wrong | undefined;
   /** Whether a handler has read its clock so far. */
   readsClock = false;
@@ -42,7 +43,9 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   private readonly cluster: Cluster<ReplayedNode>;
   private readonly recording: Recording;
   private readonly properties: Properties;
+  /** The choices, clock reading and faults of the step that is being played. */
   private within: Within = {};
+  /** The delay that the current move had in the original run, if known. */
   private hint: Hint = {};
   private chosen = 0;
 
@@ -149,19 +152,19 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return true;
   }
 
-  private fire(node: ReplayedNode, timer: string, within: Within): boolean {
-    const set = node.timers.get(timer);
-    if (!node.up || !set) return false;
+  private fire(node: ReplayedNode, timer: string, stepDetails: Within): boolean {
+    const pendingTimer = node.timers.get(timer);
+    if (!node.up || !pendingTimer) return false;
     node.timers.delete(timer);
-    this.keep(set.since, set.range);
-    this.prepare(node, within);
+    this.keep(pendingTimer.since, pendingTimer.range);
+    this.prepare(node, stepDetails);
     this.cluster.fire(node, { kind: "timer", timer });
     return true;
   }
 
-  private boot(node: ReplayedNode, within: Within): void {
+  private boot(node: ReplayedNode, stepDetails: Within): void {
     node.bootedAt = this.now;
-    this.prepare(node, within);
+    this.prepare(node, stepDetails);
     this.cluster.boot(node);
   }
 
@@ -175,27 +178,27 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   /** Sets up the choices, clock and faults for the node's next step. */
-  private prepare({ disk }: ReplayedNode, within: Within): void {
-    this.within = within;
+  private prepare({ disk }: ReplayedNode, stepDetails: Within): void {
+    this.within = stepDetails;
     this.chosen = 0;
-    disk.losing = within.saves === "lost" ? 1 : 0;
-    disk.tearing = within.saves === "torn" ? 1 : 0;
+    disk.losing = stepDetails.saves === "lost" ? 1 : 0;
+    disk.tearing = stepDetails.saves === "torn" ? 1 : 0;
   }
 
   private judge(node?: NodeId): void {
-    const broken = this.isOver ? undefined : this.properties.judge();
-    if (!broken) return;
-    const { property: name, what: sentence } = broken;
-    const where = node === undefined ? {} : { node };
-    this.wrong = { kind: "violation", name, sentence, ...where };
-    this.recording.add({ kind: "violation", at: this.now, what: `${name}: ${sentence}`, ...where });
+    const violation = this.isOver ? undefined : this.properties.judge();
+    if (!violation) return;
+    const { property: name, what: sentence } = violation;
+    const nodeField = node === undefined ? {} : { node };
+    this.wrong = { kind: "violation", name, sentence, ...nodeField };
+    this.recording.add({ kind: "violation", at: this.now, what: `${name}: ${sentence}`, ...nodeField });
   }
 
   isUp(node: NodeId): boolean {
     return this.cluster.find(node)?.up ?? false;
   }
 
-  /** The timers that are set at a node, by their names. */
+  /** The names of a node's pending timers. */
   timersOf(node: NodeId): readonly string[] {
     return [...(this.cluster.find(node)?.timers.keys() ?? [])];
   }
@@ -250,16 +253,17 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     const { timing } = this.participants;
     if (!timing) return [];
     const bounds: Bound[] = [];
-    const until = (from: number, maxMs: Millis): void => void bounds.push({ from, to: this.now, minMs: 0, maxMs });
+    const addDeadline = (from: number, maxMs: Millis): void =>
+      void bounds.push({ from, to: this.now, minMs: 0, maxMs });
     for (const { from, to, sentAt } of this.inFlight.pending) {
       const receiver = this.cluster.node(to);
       // The message may have arrived while its receiver was down.
       if (receiver.up && receiver.bootedAt <= sentAt && timing.isPunctual(to))
-        until(sentAt, timing.latencyOf(from, to)[1]);
+        addDeadline(sentAt, timing.latencyOf(from, to)[1]);
     }
     for (const { id, timers, timeout } of this.cluster.nodes) {
-      if (timing.isPunctual(id)) for (const { since, range } of timers.values()) until(since, range[1]);
-      if (timeout) until(timeout.since, timeout.ms);
+      if (timing.isPunctual(id)) for (const { since, range } of timers.values()) addDeadline(since, range[1]);
+      if (timeout) addDeadline(timeout.since, timeout.ms);
     }
     return bounds;
   }
@@ -298,9 +302,9 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   cancelTimer({ id, timers }: ReplayedNode, timer: string): void {
-    const set = timers.get(timer);
-    if (set && this.participants.timing?.isPunctual(id))
-      this.notDue.push({ from: set.since, to: this.now, minMs: 0, maxMs: set.range[1] });
+    const pendingTimer = timers.get(timer);
+    if (pendingTimer && this.participants.timing?.isPunctual(id))
+      this.notDue.push({ from: pendingTimer.since, to: this.now, minMs: 0, maxMs: pendingTimer.range[1] });
     timers.delete(timer);
   }
 

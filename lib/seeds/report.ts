@@ -58,37 +58,40 @@ export class SeedsReport implements SeedsFound {
   /** The smallest failing run of a property or a handler: no event can be left out of it. */
   readonly smallest?: ScheduledRun;
   readonly shrinking?: Shrinking;
-  /** The first run that fails `check`, simulated to its end with as few faults as it takes. */
+  /** The first run that fails `check`, with all faults removed that the failure does not need. */
   readonly fewestFaults?: Run;
   /** A cell that plays the smallest failing run again, in TypeScript. */
   readonly replay: string;
 
-  constructor(found: SeedsFound) {
-    this.total = found.total;
-    this.failing = found.failing;
-    this.passed = found.total - found.failing.length;
-    this.neverHeld = found.neverHeld;
-    this.notJudged = found.notJudged;
-    this.remarks = found.remarks ?? [];
-    this.events = found.events;
-    if (found.smallest) this.smallest = found.smallest;
-    if (found.fewestFaults) this.fewestFaults = found.fewestFaults;
-    if (found.shrinking) this.shrinking = found.shrinking;
-    this.replay = found.replay;
+  constructor(results: SeedsFound) {
+    this.total = results.total;
+    this.failing = results.failing;
+    this.passed = results.total - results.failing.length;
+    this.neverHeld = results.neverHeld;
+    this.notJudged = results.notJudged;
+    this.remarks = results.remarks ?? [];
+    this.events = results.events;
+    if (results.smallest) this.smallest = results.smallest;
+    if (results.fewestFaults) this.fewestFaults = results.fewestFaults;
+    if (results.shrinking) this.shrinking = results.shrinking;
+    this.replay = results.replay;
   }
 
-  /** Whether no seed failed. `outcome` also takes account of the properties that these runs left open. */
+  /** Whether no seed failed. Unlike `outcome`, this ignores properties that the runs could not decide. */
   get holds(): boolean {
     return this.failing.length === 0;
   }
 
-  /** As in the verdicts of `explore`. Unknown: no seed failed, but a `sometimes` never held or a property was not judged. */
+  /**
+   * The verdict, as for `explore`. It is `unknown` if no seed failed, but a `sometimes` property never held or a
+   * property could not be judged.
+   */
   get outcome(): "held" | "violated" | "unknown" {
     if (!this.holds) return "violated";
     return this.neverHeld.length + this.notJudged.length > 0 ? "unknown" : "held";
   }
 
-  /** The first failure, in the form that a simulation gives it. */
+  /** The first failure, in the same form as a simulation's `violation`. */
   get violation(): Broken | undefined {
     const [first] = this.failing;
     return first && { property: first.property, what: first.sentence };

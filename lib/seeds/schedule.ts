@@ -19,7 +19,7 @@ export interface Within {
   readonly saves?: "lost" | "torn";
 }
 
-/** The `nth` message (from 1) that is sent on a link. */
+/** Identifies a message: the `nth` (from 1) that is sent on the link from `from` to `to`. */
 export interface Which {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -66,10 +66,10 @@ export interface Schedule extends Beginning {
 /** A move that a reader may choose. */
 export interface NextMove {
   readonly move: Move;
-  /** For example `C receives Vote from A`. */
+  /** The move's description, for example `C receives Vote from A`. */
   readonly text: string;
   /** Whether the move is a fault of the network or a node. A fault never has to happen. */
   readonly isFault: boolean;
-  /** Why it cannot happen now, as a clause. */
+  /** The reason why the move is impossible now, as a clause. Missing if the move is possible. */
   readonly impossible?: string;
 }

@@ -35,66 +35,76 @@ const shrinkOptions = {
    * card.
    */
   properties: propertyList.optional(),
-  /** Demands progress of a simulation in which no property fails. */
+  /** Also fails a simulation that makes no progress after its faults have ended, even if all properties hold. */
   stall: option
     .any<StallOptions>()
     .by((_name, stall) => checkStall(stall))
     .optional(),
   /** Diagnostic properties. They fail no run, but the report marks the first step that violates one. */
   suspects: propertyList.optional(),
-  /** As for `checkSeeds`. */
+  /** Whether the shrunk run must respect the simulation's latencies and timers: see `time` of `checkSeeds`. */
   time: option.any<CheckSeedsOptions["time"]>().by(checkOneOf, ["asynchronous", "as simulated"]).optional(),
-  /** How many moves all tries together may play. Default 300,000; with 0, the run is only explained. */
+  /** The budget: how many moves all attempts together may play. Default 300,000; with 0, the run is only explained. */
   movesMax: option.that<number>((moves) => Number.isInteger(moves) && moves >= 0, "a whole number from 0").optional(),
   /** The `schedule` of an earlier failure: it is played in place of the run. */
   schedule: option.any<KeptSchedule>().optional(),
 };
 
-/** How a run is judged, and how much work its shrinking may take. */
+/** The options of `shrinkRun`: what counts as a failure, and the budget for shrinking. */
 export interface ShrinkOptions extends OptionsOf<typeof shrinkOptions> {}
 
 /**
- * Makes a failing run small, and explains it. A run fails if a property does, a handler throws, or it stalls.
- * @param original options as for `simulate`, or any run: also a counterexample
- * @returns undefined where the run does not fail, or `schedule` can no longer be played
+ * Shrinks a failing run, and explains it. A run fails if a property is violated, a handler throws, or progress stalls.
+ * @param original options as for `simulate`, or any run, including a counterexample of `explore`
+ * @returns undefined if the run does not fail, or `schedule` can no longer be played
  * @throws OptionError before anything runs
  */
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
   readOptions(shrinkOptions, options);
-  const { participants, transcript, simulation, run } = sourceOf(original, options);
-  const work = new Work(options.movesMax ?? defaultMovesMax);
-  const { stall, schedule: kept, suspects = [] } = options;
+  const { participants, transcript, simulation, run } = shrinkInputOf(original, options);
+  const budget = new Work(options.movesMax ?? defaultMovesMax);
+  const { stall, schedule: storedSchedule, suspects = [] } = options;
   const mayOmit = mayOmitSteps(participants, options.time);
   const failing = attempt(run ? participants : untimed(participants), transcript.start, transcript.lines);
-  if (failing && (!kept || failing.lines.every((line, place) => line.origin === transcript.lines[place]))) {
-    const reduction = new Reduction(participants, failing, work, mayOmit);
+  if (failing && (!storedSchedule || failing.lines.every((line, index) => line.origin === transcript.lines[index]))) {
+    const reduction = new Reduction(participants, failing, budget, mayOmit);
     reduction.leaveOut();
     reduction.search();
     const { best, isMinimal } = reduction;
-    const isAsKept = kept !== undefined && best === failing;
-    const schedule = isAsKept ? keptPart(kept, best.lines.length) : scheduleOf(participants, best);
-    const shrunk = new ScheduledRun(participants, schedule, originOf(participants), "states");
-    const from = run ? eventCount(run.trace) : failing.lines.length;
-    const shrinking = { from: Math.max(from, shrunk.size), to: shrunk.size, tries: work.tries, isMinimal };
-    return new ShrunkFailure({ wrong: best.wrong, run: shrunk, schedule, shrinking, suspects });
+    const isUnchanged = storedSchedule !== undefined && best === failing;
+    const schedule = isUnchanged ? truncateSchedule(storedSchedule, best.lines.length) : scheduleOf(participants, best);
+    const shrunkRun = new ScheduledRun(participants, schedule, originOf(participants), "states");
+    const originalSize = run ? eventCount(run.trace) : failing.lines.length;
+    const shrinking = {
+      from: Math.max(originalSize, shrunkRun.size),
+      to: shrunkRun.size,
+      tries: budget.tries,
+      isMinimal,
+    };
+    return new ShrunkFailure({ wrong: best.wrong, run: shrunkRun, schedule, shrinking, suspects });
   }
   if (!stall || !simulation) return undefined;
   const setting = { participants, stall, network: simulation.network ?? {} };
-  const found = run
-    ? shrinkStall(run, setting, work, !mayOmit)
-    : kept?.calm && stallAfter(setting, transcript.start, transcript.lines, kept.calm, work);
-  return found && stallFailure(found, setting, { suspects, work, from: run && eventCount(run.trace) });
+  const stalledRun = run
+    ? shrinkStall(run, setting, budget, !mayOmit)
+    : storedSchedule?.calm && stallAfter(setting, transcript.start, transcript.lines, storedSchedule.calm, budget);
+  return (
+    stalledRun && stallFailure(stalledRun, setting, { suspects, work: budget, from: run && eventCount(run.trace) })
+  );
 }
 
-/** The transcript to shrink, and its participants. `run` is set if it comes from a simulation, not a schedule. */
-interface Source {
+/** The recorded moves to shrink, and the system that made them. `run` is set only if they were just simulated. */
+interface ShrinkInput {
   readonly participants: Participants;
   readonly transcript: Transcript;
   readonly simulation?: SimulateOptions;
   readonly run?: Run;
 }
 
-function sourceOf(original: SimulateOptions | Traced, { properties, time, schedule, stall }: ShrinkOptions): Source {
+function shrinkInputOf(
+  original: SimulateOptions | Traced,
+  { properties, time, schedule, stall }: ShrinkOptions,
+): ShrinkInput {
   const isRun = typeof original.trace === "object";
   if (isRun && !("options" in original)) {
     if (stall) throw new OptionError("stall", stall, "left out, unless the run is a simulation");
@@ -103,9 +113,14 @@ function sourceOf(original: SimulateOptions | Traced, { properties, time, schedu
     const participants = { ...prefix.participants, ...(properties ? { properties } : {}) };
     return { participants, transcript: transcriptOf(schedule ?? prefix.schedule) };
   }
-  const given = (isRun ? (original as Run).options : original) as SimulateOptions;
-  const watched = properties ?? given.properties ?? safetyOf(given);
-  const simulation: SimulateOptions = { ...given, properties: watched, onFailure: "report", trace: true };
+  const originalOptions = (isRun ? (original as Run).options : original) as SimulateOptions;
+  const checkedProperties = properties ?? originalOptions.properties ?? safetyOf(originalOptions);
+  const simulation: SimulateOptions = {
+    ...originalOptions,
+    properties: checkedProperties,
+    onFailure: "report",
+    trace: true,
+  };
   if (schedule)
     return { participants: participantsOf(simulation, time), transcript: transcriptOf(schedule), simulation };
   const run = simulate(simulation);
@@ -121,25 +136,33 @@ function transcriptOf({ moves, calm: _calm, ...start }: KeptSchedule): Transcrip
   return { start, lines };
 }
 
-function keptPart({ calm: _calm, ...kept }: KeptSchedule, length: number): Schedule {
-  return { ...kept, moves: kept.moves.slice(0, length) };
+function truncateSchedule({ calm: _calm, ...storedSchedule }: KeptSchedule, length: number): Schedule {
+  return { ...storedSchedule, moves: storedSchedule.moves.slice(0, length) };
 }
 
 const originOf = ({ seed }: Participants): string => `seed ${seed}, shrunk`;
 
 function stallFailure(
-  found: Stall,
+  stalledRun: Stall,
   setting: StallSetting,
   { suspects, work, from }: { suspects: readonly Property[]; work: Work; from: number | undefined },
 ): ShrunkFailure {
-  const { start, lines, calm } = found;
+  const { start, lines, calm } = stalledRun;
   const participants = untimed(setting.participants);
-  const before = lines.map(({ move, atMs = 0 }) => ({ ...move, atMs }));
-  const whole = { ...start, moves: [...before, ...found.moves] };
-  const run = new ScheduledRun(participants, whole, originOf(participants), "states");
-  const { sentence, lines: ending } = explainStall(participants, whole, found, setting.stall.withinMs);
-  const to = eventCount({ ...run.trace, events: run.trace.events.slice(0, run.steps[before.length]?.firstEvent) });
-  const shrinking = { from: from ?? to, to, tries: work.tries, isMinimal: calm !== undefined && !work.isSpent };
-  const schedule = { ...start, moves: before, ...(calm ? { calm } : {}) };
+  const movesBeforeStall = lines.map(({ move, atMs = 0 }) => ({ ...move, atMs }));
+  const fullSchedule = { ...start, moves: [...movesBeforeStall, ...stalledRun.moves] };
+  const run = new ScheduledRun(participants, fullSchedule, originOf(participants), "states");
+  const { sentence, lines: ending } = explainStall(participants, fullSchedule, stalledRun, setting.stall.withinMs);
+  const shrunkSize = eventCount({
+    ...run.trace,
+    events: run.trace.events.slice(0, run.steps[movesBeforeStall.length]?.firstEvent),
+  });
+  const shrinking = {
+    from: from ?? shrunkSize,
+    to: shrunkSize,
+    tries: work.tries,
+    isMinimal: calm !== undefined && !work.isSpent,
+  };
+  const schedule = { ...start, moves: movesBeforeStall, ...(calm ? { calm } : {}) };
   return new ShrunkFailure({ wrong: { ...noProgress, sentence }, run, schedule, shrinking, suspects, ending });
 }

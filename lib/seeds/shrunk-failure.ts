@@ -1,4 +1,7 @@
-/** A failure as it is shown: the shrunk run, the step where things first go wrong, and the report in words. */
+/**
+ * The result of `shrinkRun`: the shrunk run, the first step that goes wrong, and the printed report. The failure is a
+ * violated property, a handler that threw, or a stall (no progress after the faults have ended).
+ */
 import type { Property } from "../protocol";
 import { untimed } from "./participants";
 import type { Wrong } from "./participants";
@@ -11,25 +14,27 @@ import type { Calm } from "./stalls/calm";
 import { numberedLines, wrapped } from "./described-replay";
 
 /**
- * Plain data that reproduces a failure. For a stall: the moves before the fault-free period (`calm`), and that period.
+ * A schedule to store, as plain data that reproduces a failure. For a stall, `moves` leads up to the fault-free period
+ * in which no progress is made, and `calm` has that period's parameters.
  */
 export interface KeptSchedule extends Schedule {
   readonly calm?: Calm;
 }
 
 /** The inputs of a `ShrunkFailure`. */
-interface Found {
+interface ShrunkFailureInit {
   readonly wrong: Wrong;
   readonly run: ScheduledRun;
   readonly schedule: KeptSchedule;
   readonly shrinking: Omit<Shrinking, "seed">;
+  /** Diagnostic properties: the report marks the first step that violates one. */
   readonly suspects: readonly Property[];
   /** For a stall, the lines that describe what happens after the moves of `schedule`. */
   readonly ending?: readonly string[];
 }
 
 /** The maximum number of steps printed. A longer run shows only its end. */
-const stepsMax = 150;
+const maxPrintedSteps = 150;
 
 /** The result of `shrinkRun`. It prints as a readable report. */
 export class ShrunkFailure {
@@ -44,34 +49,37 @@ export class ShrunkFailure {
   readonly run: ScheduledRun;
   /** The schedule to store: pass it to `shrinkRun` to reproduce the failure. */
   readonly schedule: KeptSchedule;
-  /** Where things first go wrong, as an index into `run.schedule.moves` and into `run.trace.events`. */
+  /** The first step that goes wrong, as an index into `run.schedule.moves`. */
   readonly wrongStep: number;
+  /** The first event of `wrongStep`, as an index into `run.trace.events`. */
   readonly wrongEvent: number;
   readonly shrinking: Omit<Shrinking, "seed">;
   /** The whole report. */
   readonly lines: readonly string[];
 
-  constructor({ wrong, run, schedule, shrinking, suspects, ending }: Found) {
-    this.kind = wrong.kind;
-    this.property = wrong.name;
-    this.sentence = wrong.sentence;
+  constructor({ wrong: failure, run, schedule, shrinking, suspects, ending }: ShrunkFailureInit) {
+    this.kind = failure.kind;
+    this.property = failure.name;
+    this.sentence = failure.sentence;
     this.size = shrinking.to;
     this.run = run;
     this.schedule = schedule;
     this.shrinking = shrinking;
     const moveCount = schedule.moves.length;
-    const mark = firstWrong(run, suspects, wrong);
+    const mark = findStepToMark(run, suspects, failure);
     this.wrongStep = mark?.step ?? Math.max(0, moveCount - 1);
     this.wrongEvent = firstEventOf(run, this.wrongStep);
     const digits = String(run.steps.length).length;
     const steps = run.steps.slice(0, moveCount).map((step, index) => {
-      const marked = index === mark?.step ? wrapped(mark.text, `  ${"".padStart(digits)}  ▲ `) : [];
-      return [...numberedLines(step, index + 1, digits), ...marked];
+      const markerLines = index === mark?.step ? wrapped(mark.text, `  ${"".padStart(digits)}  ▲ `) : [];
+      return [...numberedLines(step, index + 1, digits), ...markerLines];
     });
     this.lines = [
-      ...wrapped(wrong.kind === "violation" ? `${wrong.name}: ${wrong.sentence}` : wrong.sentence, "✗ "),
-      ...(moveCount > stepsMax ? [`  (The first ${moveCount - stepsMax} steps are not shown.)`] : bootCrashLines(run)),
-      ...steps.slice(-stepsMax).flat(),
+      ...wrapped(failure.kind === "violation" ? `${failure.name}: ${failure.sentence}` : failure.sentence, "✗ "),
+      ...(moveCount > maxPrintedSteps
+        ? [`  (The first ${moveCount - maxPrintedSteps} steps are not shown.)`]
+        : bootCrashLines(run)),
+      ...steps.slice(-maxPrintedSteps).flat(),
       ...(ending ?? []),
     ];
   }
@@ -86,26 +94,30 @@ export class ShrunkFailure {
   }
 }
 
-/** The first step that breaks a suspect; or the one that sends a client its wrong answer; or the one that fails. */
-function firstWrong(
+/**
+ * The step to mark in the report: the first that violates a diagnostic property (`suspects`), or else the one that
+ * sends a client its wrong answer, or else the last.
+ */
+function findStepToMark(
   { participants, schedule }: ScheduledRun,
   suspects: readonly Property[],
-  wrong: Wrong,
+  failure: Wrong,
 ): { readonly step: number; readonly text: string } | undefined {
   const replay = new ScheduleReplayer({ ...untimed(participants), properties: suspects }, schedule, { trace: false });
-  let answeredIn = 0;
+  let replySentAt = 0;
   for (const [step, move] of schedule.moves.entries()) {
     const sent = move.kind === "deliver" ? replay.inFlight.find(move) : undefined;
-    const open = sent ? replay.history[replay.openOperationOf(sent.to)] : undefined;
+    const pendingOperation = sent ? replay.history[replay.openOperationOf(sent.to)] : undefined;
     replay.play(move);
     if (replay.wrong?.kind === "violation") return { step, text: `It first goes wrong here: ${replay.wrong.sentence}` };
-    answeredIn = open?.returned === undefined ? 0 : sent!.sentAt;
+    replySentAt = pendingOperation?.returned === undefined ? 0 : sent!.sentAt;
   }
-  if (wrong.kind === "stall" || schedule.moves.length === 0) return undefined;
-  const last = schedule.moves.length;
-  if (wrong.kind === "fail") return { step: last - 1, text: "The handler fails here." };
-  if (answeredIn > 0) return { step: answeredIn - 1, text: `The wrong answer of step ${last} is sent here.` };
-  return { step: last - 1, text: `"${wrong.name}" is violated here.` };
+  if (failure.kind === "stall" || schedule.moves.length === 0) return undefined;
+  const lastStepNumber = schedule.moves.length;
+  if (failure.kind === "fail") return { step: lastStepNumber - 1, text: "The handler fails here." };
+  if (replySentAt > 0)
+    return { step: replySentAt - 1, text: `The wrong answer of step ${lastStepNumber} is sent here.` };
+  return { step: lastStepNumber - 1, text: `"${failure.name}" is violated here.` };
 }
 
 function firstEventOf({ steps, trace }: ScheduledRun, step: number): number {

@@ -1,4 +1,4 @@
-/** The smallest failing run: drawn by `spaceTime` and `player` like any other, described in words, and replayed. */
+/** `ScheduledRun`, the result of shrinking and of `playSchedule`. It can be drawn, printed and replayed. */
 import type { AnyProtocol, NodeId } from "../protocol";
 import type { Broken } from "../sim/properties";
 import type { Traced } from "../trace/replay";
@@ -21,11 +21,11 @@ export class ScheduledRun implements Traced {
   readonly schedule: Schedule;
   /** The property that failed, or the handler; undefined if nothing went wrong. */
   readonly property?: string;
-  /** What is wrong at its end, in one sentence. */
+  /** The failure at the end of the run, in one sentence. */
   readonly sentence: string;
-  /** How many events it has: messages handled, timers fired, and faults. */
+  /** The number of events in the run: messages handled, timers fired, and faults. */
   readonly size: number;
-  /** The run in words, a line for each move. */
+  /** The run's description, with a line for each move. */
   readonly lines: readonly string[];
   /** A short description of each move, without its effects. */
   readonly headlines: readonly string[];
@@ -35,11 +35,11 @@ export class ScheduledRun implements Traced {
 
   constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
     this.#participants = participants;
-    const described = new DescribedReplay(participants, schedule, detail);
-    const { replay } = described;
+    const describedReplay = new DescribedReplay(participants, schedule, detail);
+    const { replay } = describedReplay;
     const steps = schedule.moves.map((move, index) => {
-      const step = described.play(move);
-      if (!step) throw impossible(whyNot(replay, move), move, index);
+      const step = describedReplay.play(move);
+      if (!step) throw impossibleMoveError(whyNot(replay, move), move, index);
       return step;
     });
     this.#steps = steps;
@@ -47,7 +47,7 @@ export class ScheduledRun implements Traced {
     this.protocols = participants.protocols;
     this.schedule = schedule;
     if (replay.wrong) this.property = replay.wrong.name;
-    this.sentence = sentenceOf(replay.wrong, steps.at(-1));
+    this.sentence = describeFailure(replay.wrong, steps.at(-1));
     this.size = eventCount(this.trace);
     this.lines = steps.map(({ line }) => line);
     this.headlines = steps.map(({ event }) => event);
@@ -70,8 +70,8 @@ export class ScheduledRun implements Traced {
 
   toString(): string {
     const width = String(this.lines.length).length;
-    const numbered = this.#steps.flatMap((step, place) => numberedLines(step, place + 1, width));
-    return [...bootCrashLines(this), ...numbered, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
+    const stepLines = this.#steps.flatMap((step, index) => numberedLines(step, index + 1, width));
+    return [...bootCrashLines(this), ...stepLines, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
   }
 
   /** The text for `console.log` and notebook output. */
@@ -83,22 +83,22 @@ export class ScheduledRun implements Traced {
 /** A crash within a node's first start is not a move, so it gets a line before the numbered steps. */
 export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): readonly string[] {
   return Object.entries(schedule.boots ?? {}).flatMap(([node, { effectsKept }]) => {
-    const first = (kind: "start" | "crash"): number =>
+    const firstIndexOf = (kind: "start" | "crash"): number =>
       events.findIndex((event) => event.kind === kind && event.node === node);
-    if (effectsKept === undefined || first("crash") < 0) return [];
-    const { effects } = describeMove(events.slice(first("start"), first("crash") + 1));
+    if (effectsKept === undefined || firstIndexOf("crash") < 0) return [];
+    const { effects } = describeMove(events.slice(firstIndexOf("start"), firstIndexOf("crash") + 1));
     return wrapped([`${node} starts`, ...effects].join(", "), "     ");
   });
 }
 
 /** Describes the failure and the event that caused it. */
-function sentenceOf(wrong: Wrong | undefined, last: StepDescription | undefined): string {
-  if (!wrong) return "Nothing went wrong.";
-  if (wrong.kind === "fail") return wrong.sentence;
-  return `"${wrong.name}" is violated ${last ? `when ${last.event}` : "from the beginning"}: ${wrong.sentence}`;
+function describeFailure(failure: Wrong | undefined, lastStep: StepDescription | undefined): string {
+  if (!failure) return "Nothing went wrong.";
+  if (failure.kind === "fail") return failure.sentence;
+  return `"${failure.name}" is violated ${lastStep ? `when ${lastStep.event}` : "from the beginning"}: ${failure.sentence}`;
 }
 
-/** Times are those of the moves, where they have any, and their numbers elsewhere. */
+/** The replay's trace. Its timestamps are milliseconds if every move has a time, and move numbers otherwise. */
 function traceOf(replay: ScheduleReplayer, moves: readonly Move[], origin: string): Trace {
   const { nodes } = replay.participants;
   const isTimed = moves.length > 0 && moves.every((move) => move.atMs !== undefined);
@@ -107,8 +107,8 @@ function traceOf(replay: ScheduleReplayer, moves: readonly Move[], origin: strin
   return { nodes, time: "ms", events, origin };
 }
 
-function impossible(why: string, move: Move, index: number): RangeError {
-  return new RangeError(`schedule.moves[${index}] is ${JSON.stringify(move)}; ${why}`);
+function impossibleMoveError(reason: string, move: Move, index: number): RangeError {
+  return new RangeError(`schedule.moves[${index}] is ${JSON.stringify(move)}; ${reason}`);
 }
 
 /** The schedule of a run. Its moves have times if there are timing constraints and they can be met. */

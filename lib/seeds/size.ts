@@ -1,18 +1,18 @@
-/** Measures the size of a run, from any source. */
+/** Measures the size of a run from its trace, to report how much shrinking has removed. */
 import type { Trace } from "../trace/trace";
 
 /**
  * The size of a run: messages handled, timers fired, and faults (crashes, restarts, messages that were lost on their
- * way, duplicated or corrupted, saves that were lost). First boots and sends are not counted: they follow from the rest.
+ * way, duplicated or corrupted, saves that were lost). First boots and sends do not count: they follow from the rest.
  */
 export function eventCount(trace: Trace): number {
-  const booted = new Set<string>();
+  const bootedNodes = new Set<string>();
   let count = 0;
   for (const event of trace.events) {
     switch (event.kind) {
       case "start":
-        if (booted.has(event.node)) count += 1;
-        booted.add(event.node);
+        if (bootedNodes.has(event.node)) count += 1;
+        bootedNodes.add(event.node);
         break;
       case "lose":
         if (event.why !== "down") count += 1;

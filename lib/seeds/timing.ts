@@ -10,12 +10,12 @@ import type { Fault, LinkOptions, PlannedOptions } from "../sim";
 import { distributionOf } from "../sim/latency";
 import type { Distribution } from "../sim";
 
-/** The time from one move to another lies in this range. */
+/** A constraint on the time that passes between the moves with the numbers `from` and `to`. */
 export interface Bound {
   readonly from: number;
   readonly to: number;
   readonly minMs: Millis;
-  /** Infinity where there is no limit. */
+  /** The maximum time; Infinity if there is no limit. */
   readonly maxMs: Millis;
 }
 
@@ -30,14 +30,18 @@ export interface Timing {
 }
 
 /**
- * The least times at which moves 0 to `last` can happen, in their order and within the bounds; undefined if they cannot.
- * @param apartMs how far two moves are to be apart at least
+ * The earliest times of moves 0 to `lastMove` that respect their order and the bounds; undefined if there are none.
+ * @param apartMs the minimum time between consecutive moves
  */
-export function leastTimes(last: number, bounds: readonly Bound[], apartMs: Millis = 0): readonly Millis[] | undefined {
-  const times: Millis[] = Array.from({ length: last + 1 }, () => 0);
-  for (let pass = 0; pass <= last + 1; pass++) {
+export function leastTimes(
+  lastMove: number,
+  bounds: readonly Bound[],
+  apartMs: Millis = 0,
+): readonly Millis[] | undefined {
+  const times: Millis[] = Array.from({ length: lastMove + 1 }, () => 0);
+  for (let pass = 0; pass <= lastMove + 1; pass++) {
     let changed = false;
-    for (let move = 1; move <= last; move++) {
+    for (let move = 1; move <= lastMove; move++) {
       if (times[move]! >= times[move - 1]! + apartMs - tolerance) continue;
       times[move] = times[move - 1]! + apartMs;
       changed = true;
@@ -53,7 +57,7 @@ export function leastTimes(last: number, bounds: readonly Bound[], apartMs: Mill
       }
     }
     if (!changed) return times;
-    // Nothing comes before the boot.
+    // Move 0 is the boot, which must stay at time 0.
     if (times[0]! > 0) return undefined;
   }
   return undefined;
@@ -64,41 +68,41 @@ const tolerance = 1e-6;
 
 /** The timing guarantees that follow from a simulation's network and faults. */
 export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: readonly NodeId[]): Timing {
-  const { links = {}, ...common } = network;
+  const { links = {}, ...defaultOptions } = network;
   return {
     latencyOf(from, to) {
-      if (faults.some((fault) => delays(fault, from, to, nodes))) return [0, Infinity];
-      const own = links[`${from}->${to}`];
-      if (from === to && own === undefined) return [0, 0];
-      return linkRange({ ...common, ...own });
+      if (faults.some((fault) => mayDelayLink(fault, from, to, nodes))) return [0, Infinity];
+      const linkOptions = links[`${from}->${to}`];
+      if (from === to && linkOptions === undefined) return [0, 0];
+      return linkRange({ ...defaultOptions, ...linkOptions });
     },
-    isPunctual: (node) => !faults.some((fault) => holdsUp(fault, node, nodes)),
+    isPunctual: (node) => !faults.some((fault) => mayDelayNode(fault, node, nodes)),
   };
 }
 
 /** Whether the fault may change how long messages take on this link. A role may match any node. */
-function delays(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
+function mayDelayLink(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "delay") return fault.from === from && fault.to === to;
   if (fault.kind !== "link" && fault.kind !== "hold") return fault.kind === "scaleLatency";
-  const touches = (named: readonly NodeId[], node: NodeId): boolean =>
-    named.some((name) => name === node || !nodes.includes(name));
-  return touches(fault.from, from) && touches(fault.to, to);
+  const mayInclude = (names: readonly NodeId[], node: NodeId): boolean =>
+    names.some((name) => name === node || !nodes.includes(name));
+  return mayInclude(fault.from, from) && mayInclude(fault.to, to);
 }
 
-function holdsUp(fault: Fault, node: NodeId, nodes: readonly NodeId[]): boolean {
+function mayDelayNode(fault: Fault, node: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "scaleLoad") return true;
   if (fault.kind !== "pause" && fault.kind !== "slow" && fault.kind !== "clock") return false;
   return fault.node === node || !nodes.includes(fault.node);
 }
 
 function linkRange(link: LinkOptions): Range {
-  const [minMs, maxMs] = support(distributionOf(link.latencyMs ?? [5, 15]));
+  const [minMs, maxMs] = rangeOf(distributionOf(link.latencyMs ?? [5, 15]));
   if (link.ordered || link.bandwidthBytesPerMs !== undefined) return [minMs, Infinity];
   return [minMs, maxMs + ((link.reordering ?? 0) > 0 ? (link.reorderingMs ?? 50) : 0)];
 }
 
-/** The range from which a distribution draws. */
-function support(distribution: Distribution): Range {
+/** The smallest and largest value that a distribution can produce. */
+function rangeOf(distribution: Distribution): Range {
   switch (distribution.kind) {
     case "fixed":
       return [distribution.ms, distribution.ms];
@@ -110,7 +114,7 @@ function support(distribution: Distribution): Range {
     case "logNormal":
       return [0, Infinity];
     case "mixture": {
-      const parts = distribution.parts.map((part) => support(part.of));
+      const parts = distribution.parts.map((part) => rangeOf(part.of));
       return [Math.min(...parts.map(([minMs]) => minMs)), Math.max(...parts.map(([, maxMs]) => maxMs))];
     }
     case "empirical":

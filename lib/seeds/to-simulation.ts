@@ -5,14 +5,14 @@ import { withoutGuards } from "../verify/explore";
 import type { ExploreOptions, Network } from "../verify/explore";
 import { settingOf } from "../verify/explore/options";
 
-/** In asynchronous time a message may take longer than most timers. */
-const late: { readonly [network in Network]: NetworkOptions } = {
+/** The simulated network for each network of `explore` in asynchronous time, where messages may outlast timers. */
+const asynchronousNetworks: { readonly [network in Network]: NetworkOptions } = {
   unordered: { reordering: 0.3, reorderingMs: 1000 },
   ordered: { ordered: true, latencyMs: [5, 500] },
   persistent: { reordering: 0.3, reorderingMs: 1000, loss: 0.1, duplication: 0.1 },
 };
 
-const prompt: { readonly [network in Network]: NetworkOptions } = {
+const synchronousNetworks: { readonly [network in Network]: NetworkOptions } = {
   unordered: {},
   ordered: { ordered: true },
   persistent: { duplication: 0.1 },
@@ -28,15 +28,17 @@ const prompt: { readonly [network in Network]: NetworkOptions } = {
  * const setup = { protocol: changRoberts({ members: 3 }), faults: { duplicates: 1 } };
  * simulate({ ...toSimulation(setup), seed: 7 }).nodes; // → ["A", "B", "C"]
  */
-export function toSimulation<Given extends ProtocolOrProtocols>(options: ExploreOptions<Given>): SimulateOptions {
+export function toSimulation<Protocols extends ProtocolOrProtocols>(
+  options: ExploreOptions<Protocols>,
+): SimulateOptions {
   const { members, protocols, knockedOut, time, network, faults, clients, properties } = settingOf(
     options as unknown as ExploreOptions,
   );
   return {
-    protocol: Object.fromEntries(members.map((node, place) => [node, withoutGuards(protocols[place]!, knockedOut)])),
+    protocol: Object.fromEntries(members.map((node, index) => [node, withoutGuards(protocols[index]!, knockedOut)])),
     clients,
     properties,
-    network: (time === "asynchronous" ? late : prompt)[network],
+    network: (time === "asynchronous" ? asynchronousNetworks : synchronousNetworks)[network],
     faults,
   };
 }

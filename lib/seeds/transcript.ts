@@ -10,44 +10,52 @@ import type { Beginning, Move, Within } from "./schedule";
 import { ScheduleReplayer } from "./replayer";
 import type { Participants, Hint } from "./participants";
 
-/** A move with its metadata, which identifies it during shrinking. */
+/** One line of a transcript: a move, with the metadata that identifies it during shrinking. */
 export interface Line extends Hint {
   readonly move: Move;
-  /** When it was made in the simulation. */
+  /** The move's time in the simulation. */
   readonly atMs?: Millis;
   /** The message's content, used to find the message after its number has changed. */
   readonly message?: Data;
   /** The line of the original run from which this one derives. Default: the line itself. */
   readonly origin?: Line;
-  /** The origin of the line in which its message was sent; null for a first boot. Unknown before it has been played. */
+  /**
+   * The `origin` of the line that sent this move's message; null if a first boot sent it. It is missing until the
+   * shrinker has played the line.
+   */
   readonly sentBy?: Line | null;
 }
 
+/** A recorded run: its initial conditions, and a line for each move. */
 export interface Transcript {
   readonly start: Beginning;
   readonly lines: readonly Line[];
 }
 
 interface TranscriptOptions {
-  /** Whether a message that finds its receiver down is dropped. By default it stays on its way, and never arrives. */
+  /** Whether a message to a crashed node becomes a `drop` move. By default it stays in flight, and never arrives. */
   readonly withLossesAtDownNodes?: boolean;
 }
 
 /** The maximum number of consecutive times that a script may resume without a trace event. */
-const silentWakesMax = 100;
+const maxSilentWakes = 100;
 
-type Handled = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
+type StepEvent = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
 
-/** Where the trace cannot be followed to its end, the schedule ends, and does not show what went wrong. */
+/** Converts a trace to a transcript. Events that cannot be replayed are left out, so the failure may be missing. */
 export function transcribe(trace: Trace, participants: Participants, options: TranscriptOptions = {}): Transcript {
   const boots = firstBoots(trace);
   const down = trace.nodes.filter((node) => Object.hasOwn(participants.protocols, node) && !boots.has(node));
-  const special = [...boots].filter(([, within]) => Object.keys(within).length > 0);
+  const bootsWithDetails = [...boots].filter(([, details]) => Object.keys(details).length > 0);
   const start: Beginning = {
     ...(down.length > 0 ? { down } : {}),
-    ...(special.length > 0 ? { boots: Object.fromEntries(special) } : {}),
+    ...(bootsWithDetails.length > 0 ? { boots: Object.fromEntries(bootsWithDetails) } : {}),
   };
-  const writer = new Writer(trace, new ScheduleReplayer(participants, start, { trace: false }), new Set(boots.keys()));
+  const writer = new TranscriptWriter(
+    trace,
+    new ScheduleReplayer(participants, start, { trace: false }),
+    new Set(boots.keys()),
+  );
   for (const [index, event] of trace.events.entries()) {
     if (event.kind !== "lose" || event.why !== "down" || options.withLossesAtDownNodes) writer.follow(index);
   }
@@ -59,22 +67,22 @@ function firstBoots({ events }: Trace): ReadonlyMap<NodeId, Within> {
   const boots = new Map<NodeId, Within>();
   for (const [index, event] of events.entries()) {
     if (event.at > 0 || event.kind === "deliver" || event.kind === "timer") break;
-    if (event.kind === "start" && !boots.has(event.node)) boots.set(event.node, withinOf(event, events, index));
+    if (event.kind === "start" && !boots.has(event.node)) boots.set(event.node, stepDetailsOf(event, events, index));
   }
   return boots;
 }
 
-function withinOf(event: Handled, events: readonly TraceEvent[], index: number): Within {
+function stepDetailsOf(event: StepEvent, events: readonly TraceEvent[], index: number): Within {
   return {
     ...(event.effectsKept === undefined ? {} : { effectsKept: event.effectsKept }),
     ...(event.choices === undefined ? {} : { choices: event.choices }),
     ...(event.clockMs === undefined ? {} : { clockMs: event.clockMs }),
-    ...diskWithin(event, events, index),
+    ...diskFaultsOf(event, events, index),
   };
 }
 
 /** The disk faults of a step: lost or torn saves, and damage by a crash within it. */
-function diskWithin({ node, effectsKept }: Handled, events: readonly TraceEvent[], index: number): Within {
+function diskFaultsOf({ node, effectsKept }: StepEvent, events: readonly TraceEvent[], index: number): Within {
   let saves: Within["saves"];
   for (let next = index + 1; next < events.length; next++) {
     const event = events[next]!;
@@ -88,7 +96,7 @@ function diskWithin({ node, effectsKept }: Handled, events: readonly TraceEvent[
   return saves ? { saves } : {};
 }
 
-/** @param next the event after the crash */
+/** Infers what a crash left on the node's disk from `next`, the event after the crash. */
 function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | undefined {
   // The checker records a lost disk as a condition.
   if (next?.kind === "condition" && next.node === node && next.what === "loses its saved data") return "lost";
@@ -97,7 +105,7 @@ function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | 
   return next.saved === null ? "lost" : "previous";
 }
 
-class Writer {
+class TranscriptWriter {
   readonly lines: Line[] = [];
   /** When each move was made. */
   private readonly atMs: number[] = [0];
@@ -138,8 +146,8 @@ class Writer {
     }
   }
 
-  private within(event: Handled, index: number): Within {
-    return withinOf(event, this.trace.events, index);
+  private within(event: StepEvent, index: number): Within {
+    return stepDetailsOf(event, this.trace.events, index);
   }
 
   private add(move: Move, at: number): void {
@@ -147,8 +155,8 @@ class Writer {
     if (!replay.play(move)) return;
     this.atMs[replay.now] = at;
     const bound = replay.bounds.at(-1);
-    const took = bound?.to === replay.now ? { tookMs: at - this.atMs[bound.from]! } : {};
-    this.lines.push({ move, atMs: at, ...took });
+    const delayField = bound?.to === replay.now ? { tookMs: at - this.atMs[bound.from]! } : {};
+    this.lines.push({ move, atMs: at, ...delayField });
   }
 
   private deliver(event: Extract<TraceEvent, { kind: "deliver" }>, index: number): void {
@@ -168,7 +176,7 @@ class Writer {
     if (kind === "drop") this.gone.set(id, this.lines.at(-1)!);
   }
 
-  /** A message was lost, but not its copy: it is as if there were one message. */
+  /** Removes the drop of a message whose duplicate survives: the two together equal one ordinary message. */
   private takeBack(id: number): void {
     const line = this.gone.get(id);
     if (!line) return;
@@ -187,7 +195,7 @@ class Writer {
     const { participants } = this.replay;
     for (const node of Object.keys(participants.clients)) {
       const isReceiver = event.kind === "deliver" && event.node === node;
-      for (let tries = 0; tries < silentWakesMax; tries++) {
+      for (let tries = 0; tries < maxSilentWakes; tries++) {
         const timeout = this.replay.timeoutOf(node);
         const dueMs = timeout ? this.atMs[timeout.since]! + timeout.ms : Infinity;
         if (dueMs > event.at || (dueMs === event.at && !isReceiver)) break;
@@ -196,10 +204,12 @@ class Writer {
     }
   }
 
-  /** A script that sends without having received anything has slept, or timed out. */
+  /**
+   * Wakes a script until the replay has this send or call too. The trace has no event for an expired sleep or timeout.
+   */
   private wakeUntil(event: Extract<TraceEvent, { kind: "send" | "invoke" }>): void {
     if (!Object.hasOwn(this.replay.participants.clients, event.node)) return;
-    for (let tries = 0; tries < silentWakesMax && !this.hasHappened(event); tries++) {
+    for (let tries = 0; tries < maxSilentWakes && !this.hasHappened(event); tries++) {
       this.add({ kind: "wake", node: event.node }, event.at);
     }
   }

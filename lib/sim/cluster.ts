@@ -13,13 +13,14 @@ import type { Recording } from "./recording";
 import type { Scheduler, StepCrash, StepWatcher } from "./scheduler";
 import { Scripts } from "./scripts";
 
-type Firing = Extract<Input, { kind: "timer" }>;
+type TimerInput = Extract<Input, { kind: "timer" }>;
 
 export class Cluster<Node extends SimulatedNode> {
-  /** The nodes that run a protocol. A scripted client has no state to inspect. */
+  /** The names of the nodes that run a protocol. Scripted clients are left out: they have no state to inspect. */
   readonly withProtocol: readonly NodeId[];
   /** Warnings about handler code that had no effect. */
   readonly remarks = new Remarks();
+  /** Detects objects that `start` gives to several nodes, and that handlers then change. */
   readonly sharedParts = new SharedParts();
   private readonly byName: ReadonlyMap<NodeId, Node>;
   private readonly effects: Effects<Node>;
@@ -49,12 +50,12 @@ export class Cluster<Node extends SimulatedNode> {
     this.scripts = new Scripts(scheduler, recording, seed);
   }
 
-  /** Undefined where there is no such node. */
+  /** The node with this name, or undefined if there is none. */
   find(name: NodeId): Node | undefined {
     return this.byName.get(name);
   }
 
-  /** @throws RangeError where there is no such node */
+  /** The node with this name. @throws RangeError if there is none */
   node(name: NodeId): Node {
     const node = this.byName.get(name);
     if (!node) throw new RangeError(`there is no node ${name}; the nodes are ${this.names}`);
@@ -63,10 +64,10 @@ export class Cluster<Node extends SimulatedNode> {
 
   /** The node of that name, or the first that has that role now. */
   nodeOrRole(name: NodeId): Node | undefined {
-    return this.byName.get(name) ?? this.nodes.find((node) => node.up && roleNow(node) === name);
+    return this.byName.get(name) ?? this.nodes.find((node) => node.up && currentRoleOf(node) === name);
   }
 
-  /** The error for a message to an unknown node. */
+  /** Creates the error for a message that is sent to an unknown node. */
   stranger(to: NodeId): Refusal {
     return new Refusal(`send: to is ${to}; the nodes are ${this.names}`);
   }
@@ -87,14 +88,14 @@ export class Cluster<Node extends SimulatedNode> {
     this.sharedParts.add(node.protocol!.name, node.state);
   }
 
-  /** @param watch compares the message before and after its handler: see `Recorder.perform` */
-  deliver(node: Node, arrival: Arrival, watch = false): void {
+  /** @param checkMutation whether to check that the handler does not change the message, and stores only plain data */
+  deliver(node: Node, arrival: Arrival, checkMutation = false): void {
     this.recording.counts.delivered += 1;
-    if (node.protocol) this.handle(node, arrival, watch);
+    if (node.protocol) this.handle(node, arrival, checkMutation);
     else this.scripts.deliver(node, arrival);
   }
 
-  fire(node: Node, firing: Firing): void {
+  fire(node: Node, firing: TimerInput): void {
     this.recording.counts.timers += 1;
     this.handle(node, firing, false);
   }
@@ -104,70 +105,76 @@ export class Cluster<Node extends SimulatedNode> {
     this.scripts.wake(node);
   }
 
-  /** The node stops, whatever it was doing. */
-  crash(node: Node, survives: Survives = "kept", within?: Parameters<Scheduler<Node>["crashed"]>[1]): void {
+  /** Crashes the node: its state is lost, and `survives` decides what is left on its disk. */
+  crash(node: Node, survives: Survives = "kept", stepCrash?: Parameters<Scheduler<Node>["crashed"]>[1]): void {
     const { recording, scheduler } = this;
     node.up = false;
     node.state = null;
     const { now: at } = scheduler;
     recording.add({ kind: "crash", at, node: node.id });
-    scheduler.crashed(node, within);
+    scheduler.crashed(node, stepCrash);
     const fate = node.disk.crash(survives);
     if (fate) recording.add({ kind: "save", at, node: node.id, saved: node.disk.holds, fate });
   }
 
   /** Runs one handler, records it, and carries out its effects. */
-  private handle(node: Node, input: Firing | Arrival | Extract<Input, { kind: "start" }>, watch: boolean): void {
+  private handle(
+    node: Node,
+    input: TimerInput | Arrival | Extract<Input, { kind: "start" }>,
+    checkMutation: boolean,
+  ): void {
     const { recorder, recording, effects, scheduler } = this;
     node.steps += 1;
     recording.counts.steps += 1;
-    const place = recording.columns.length;
+    const eventIndex = recording.columns.length;
     effects.begin(node, scheduler.crashWithin(node));
     effects.watcher?.begins(node.id, input);
     if (recording.on) recording.handled(scheduler.now, node, input);
     try {
-      node.state = recorder.perform(node.protocol!, node.id, node.state, input, watch);
-      if (watch) recorder.checkState(node.state);
+      node.state = recorder.perform(node.protocol!, node.id, node.state, input, checkMutation);
+      if (checkMutation) recorder.checkState(node.state);
     } catch (error) {
       // Any other exception is a bug in the simulator.
       if (!(error instanceof HandlerError)) throw error;
-      if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);
+      if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, eventIndex);
       return scheduler.fail(error);
     }
-    if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);
+    if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, eventIndex);
     const { crash } = effects;
     if (crash !== undefined) {
-      if (recording.on) recording.columns.extend(place, { effectsKept: crash.effects - Math.max(0, effects.left) });
+      if (recording.on)
+        recording.columns.extend(eventIndex, { effectsKept: crash.effects - Math.max(0, effects.left) });
       this.crash(node, crash.saved, crash);
     }
     effects.watcher?.ends();
   }
 
   /** Adds the handler's choices and clock reading to its event, so that the trace can be replayed. */
-  private recordReads(node: Node, place: number): void {
+  private recordReads(node: Node, eventIndex: number): void {
     const { recorder, recording } = this;
-    recording.columns.extend(place, {
+    recording.columns.extend(eventIndex, {
       ...(recorder.choices.length > 0 ? { choices: recorder.choices } : {}),
       ...(recorder.readClock ? { clockMs: this.scheduler.clockOf(node) } : {}),
     });
   }
 }
 
-function roleNow({ protocol, state }: SimulatedNode): string | undefined {
+function currentRoleOf({ protocol, state }: SimulatedNode): string | undefined {
   return protocol?.view?.(state).role;
 }
 
-/** More effects than any step has, and small enough to be counted fast. */
-const allEffects = 1_000_000_000;
+/** The effect limit of a step without a crash: more than any step has, but unlike Infinity a fast small integer. */
+const noEffectLimit = 1_000_000_000;
 
 /**
  * Applies effects as the handler requests them. That is equivalent to applying them afterwards: no time passes, and a
  * handler that throws ends the run. If the node crashes within the step, only the first effects are applied.
  */
 export class Effects<Node extends SimulatedNode> implements EffectSink {
+  /** The node whose handler is running. */
   node!: Node;
-  /** How many more of this step's effects take place; below 0, how many did not. */
-  left = allEffects;
+  /** How many more of this step's effects are applied. A negative value counts those that a crash has suppressed. */
+  left = noEffectLimit;
   /** The crash that ends this step. */
   crash: StepCrash | undefined;
   watcher: StepWatcher | undefined;
@@ -180,10 +187,10 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   begin(node: Node, crash: StepCrash | undefined): void {
     this.node = node;
     this.crash = crash;
-    this.left = crash === undefined ? allEffects : crash.effects;
+    this.left = crash === undefined ? noEffectLimit : crash.effects;
   }
 
-  /** The watcher sees an effect before it takes place, and may end the step there. */
+  /** Passes an effect to the watcher before it is applied. The watcher may crash the node at that point. */
   private show(effect: Effect): void {
     const crash = this.left > 0 ? this.watcher!.interrupts(effect, this.crash === undefined) : undefined;
     if (crash === undefined) return;

@@ -3,7 +3,7 @@ import type { Millis, NodeId } from "../protocol";
 import type { CrashFault, Fault, MessageFault, RestartFault } from "./faults";
 import { OptionError } from "../options/errors";
 
-type Placed<Of extends Fault> = { readonly fault: Of; readonly path: string };
+type FaultEntry<F extends Fault> = { readonly fault: F; readonly path: string };
 
 /**
  * @param nodes the names of nodes; any other name is a role, whose node is not known yet
@@ -15,41 +15,48 @@ export function checkContradictions(
   nodes: readonly NodeId[],
   pathOf: (fault: Fault, index: number) => string = (_, index) => `faults[${index}]`,
 ): void {
-  const placed = faults.map((fault, index) => ({ fault, path: pathOf(fault, index) }));
-  for (const node of nodes) checkCrashes(node, placed.filter(isCrashOrRestart), mayCrashOtherwise(node, nodes, faults));
-  const seen = new Map<string, string>();
-  for (const { fault, path } of placed) {
+  const entries = faults.map((fault, index) => ({ fault, path: pathOf(fault, index) }));
+  for (const node of nodes)
+    checkCrashes(node, entries.filter(isCrashOrRestart), hasUnpredictableCrashes(node, nodes, faults));
+  const pathByKey = new Map<string, string>();
+  for (const { fault, path } of entries) {
     const reservation = reservationOf(fault);
-    const other = reservation?.keys.map((key) => seen.get(key)).find((found) => found !== undefined);
-    if (reservation && other !== undefined) {
+    const conflictingPath = reservation?.keys
+      .map((key) => pathByKey.get(key))
+      .find((earlierPath) => earlierPath !== undefined);
+    if (reservation && conflictingPath !== undefined) {
       throw new OptionError(
         `${path}.${reservation.field}`,
         reservation.value,
-        `different from ${other}, because ${reservation.allowed}`,
+        `different from ${conflictingPath}, because ${reservation.allowed}`,
       );
     }
-    for (const key of reservation?.keys ?? []) seen.set(key, path);
+    for (const key of reservation?.keys ?? []) pathByKey.set(key, path);
   }
 }
 
-function isCrashOrRestart(placed: Placed<Fault>): placed is Placed<CrashFault | RestartFault> {
-  return placed.fault.kind === "crash" || placed.fault.kind === "restart";
+function isCrashOrRestart(entry: FaultEntry<Fault>): entry is FaultEntry<CrashFault | RestartFault> {
+  return entry.fault.kind === "crash" || entry.fault.kind === "restart";
 }
 
-/** Whether it cannot be known before the run when a node is down: it may crash in a step, or because of its role. */
-function mayCrashOtherwise(node: NodeId, nodes: readonly NodeId[], faults: readonly Fault[]): boolean {
+/** Whether the node's downtimes are unknown before the run: it may crash within a step, or because of its role. */
+function hasUnpredictableCrashes(node: NodeId, nodes: readonly NodeId[], faults: readonly Fault[]): boolean {
   return faults.some(
     (fault) =>
       (fault.kind === "crashInStep" && fault.node === node) || (fault.kind === "crash" && !nodes.includes(fault.node)),
   );
 }
 
-/** Goes through a node's crashes and restarts in the order of their times. */
-function checkCrashes(node: NodeId, placed: readonly Placed<CrashFault | RestartFault>[], unsure: boolean): void {
-  const own = placed.filter(({ fault }) => fault.node === node);
+/** Checks, in order of time, that a node crashes only while it is up and restarts only while it is down. */
+function checkCrashes(
+  node: NodeId,
+  entries: readonly FaultEntry<CrashFault | RestartFault>[],
+  isUnpredictable: boolean,
+): void {
+  const nodeEntries = entries.filter(({ fault }) => fault.node === node);
   let crashedBy = "";
   let downUntilMs: Millis = -1;
-  for (const { fault, path } of own.toSorted((left, right) => left.fault.atMs - right.fault.atMs)) {
+  for (const { fault, path } of nodeEntries.toSorted((left, right) => left.fault.atMs - right.fault.atMs)) {
     const isDown = fault.atMs < downUntilMs;
     if (fault.kind === "crash") {
       if (isDown)
@@ -61,17 +68,21 @@ function checkCrashes(node: NodeId, placed: readonly Placed<CrashFault | Restart
       crashedBy = path;
       downUntilMs = fault.restartAtMs ?? Infinity;
     } else {
-      if (!isDown && !unsure) throw new OptionError(`${path}.atMs`, fault.atMs, `a time at which ${node} is down`);
+      if (!isDown && !isUnpredictable)
+        throw new OptionError(`${path}.atMs`, fault.atMs, `a time at which ${node} is down`);
       downUntilMs = -1;
     }
   }
 }
 
+/** A fault's exclusive claim on a message, a step or a clock change. */
 interface Reservation {
   /** Keys that no other fault of the schedule may have. */
   readonly keys: readonly string[];
+  /** The fault's field that an error names, with its value. */
   readonly field: string;
   readonly value: unknown;
+  /** The rule that a second claim would break, as text for the error. */
   readonly allowed: string;
 }
 
@@ -107,8 +118,8 @@ function reservationOf(fault: Fault): Reservation | undefined {
 /** A message can be delayed and duplicated, but not dropped as well, unless it is dropped on its way. */
 function messageReservation(fault: MessageFault): Reservation {
   const { kind, from, to, nth, message = "" } = fault;
-  const onItsWay = "atMs" in fault && fault.atMs !== undefined ? `${kind} at ${fault.atMs}` : undefined;
-  const reserved = onItsWay ? [onItsWay] : kind === "drop" ? ["delay", "duplicate"] : [kind];
-  const keys = reserved.map((what) => `${what} ${from}->${to} ${nth} ${message}`);
+  const inFlightKind = "atMs" in fault && fault.atMs !== undefined ? `${kind} at ${fault.atMs}` : undefined;
+  const reservedKinds = inFlightKind ? [inFlightKind] : kind === "drop" ? ["delay", "duplicate"] : [kind];
+  const keys = reservedKinds.map((reservedKind) => `${reservedKind} ${from}->${to} ${nth} ${message}`);
   return { keys, field: "nth", value: nth, allowed: `a message from ${from} to ${to} can have only one such fault` };
 }

@@ -24,7 +24,10 @@ import type { Link } from "./link";
 import { messageBytes } from "./link";
 import { noticeInterrupt } from "../step/interrupt";
 
-/** Why a run ended. */
+/**
+ * Why a run ended: the `until` condition was met, no event was left (`quiet`), the limit of `time` or of `events` was
+ * reached, a handler threw (`failure`), or a property did not hold (`violation`).
+ */
 export type Ending = "until" | "quiet" | "time" | "events" | "failure" | "violation";
 
 /** A property that failed. */
@@ -33,12 +36,13 @@ export interface Violation extends Broken {
 }
 
 /** A run with this many events at one instant is assumed to be in an infinite loop. */
-const eventsAtOnceMax = 1_000_000;
+const maxEventsPerInstant = 1_000_000;
 /** The number of events between checks that time has advanced. */
-const eventsPerLook = 100_000;
+const eventsPerProgressCheck = 100_000;
 
 export class Engine implements Scheduler<TimedNode> {
   events = 0;
+  /** Why the run ended; undefined while it is running. */
   why: Ending | undefined;
   failure: HandlerError | undefined;
   violation: Violation | undefined;
@@ -50,6 +54,7 @@ export class Engine implements Scheduler<TimedNode> {
   private readonly network: Network;
   /** The adversary's view of the run, if there is an adversary. */
   private readonly watched: WatchedRun | undefined;
+  /** Holds back the events of paused and slow nodes. */
   private readonly gate: Gate;
   private readonly until: { readonly name: string; holds(world: World): boolean } | undefined;
   private readonly countsBytes: boolean;
@@ -58,7 +63,7 @@ export class Engine implements Scheduler<TimedNode> {
   private messageIds = 0;
   private sinceMs: Millis = 0;
   private eventsSince = 0;
-  /** The number of events at the current instant, counted in units of `eventsPerLook`. */
+  /** The number of events at the current instant, counted in units of `eventsPerProgressCheck`. */
   private eventsAtOnce = 0;
 
   constructor(readonly options: CheckedOptions) {
@@ -88,22 +93,22 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** Runs to the end and returns why it ended. */
   run(): Ending {
-    const { queue, watched } = this;
+    const { queue, watched: watchedRun } = this;
     for (const fault of this.options.faults) this.faults.add(fault);
-    watched?.begin(this.options.adversary!);
+    watchedRun?.begin(this.options.adversary!);
     for (const node of this.cluster.nodes) node.boot = queue.add(0, new Boot(node));
     queue.add(0, new Begin());
     const { untilMs, maxEvents } = this.options;
     while (this.why === undefined) {
       if ((this.events & 255) === 0) noticeInterrupt();
-      watched?.ringAlarms();
+      watchedRun?.ringAlarms();
       if (queue.nextTime > untilMs) {
         this.end(untilMs);
         break;
       }
       const event = queue.take();
       if (event === undefined) continue;
-      if (++this.events - this.eventsSince >= eventsPerLook) this.checkProgress();
+      if (++this.events - this.eventsSince >= eventsPerProgressCheck) this.checkProgress();
       this.happen(event);
       if (this.judges && this.why === undefined) this.judge();
       if (this.events >= maxEvents && this.why === undefined) this.why = "events";
@@ -122,10 +127,10 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** A protocol whose messages take no time can send them for ever without time passing. */
   private checkProgress(): void {
-    this.eventsAtOnce = this.now === this.sinceMs ? this.eventsAtOnce + eventsPerLook : 0;
-    if (this.eventsAtOnce >= eventsAtOnceMax) {
+    this.eventsAtOnce = this.now === this.sinceMs ? this.eventsAtOnce + eventsPerProgressCheck : 0;
+    if (this.eventsAtOnce >= maxEventsPerInstant) {
       this.why = "events";
-      this.recording.notes.push(`${eventsAtOnceMax} events happened at ${this.now} ms without any time passing`);
+      this.recording.notes.push(`${maxEventsPerInstant} events happened at ${this.now} ms without any time passing`);
     }
     this.sinceMs = this.now;
     this.eventsSince = this.events;
@@ -133,7 +138,8 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** The warning for a run that was cut off because time stopped advancing, rather than by the user's `maxEvents`. */
   get timeStopped(): string | undefined {
-    const isCutOff = this.eventsAtOnce >= eventsAtOnceMax || (this.eventsAtOnce > 0 && this.events === eventsAtOnceMax);
+    const isCutOff =
+      this.eventsAtOnce >= maxEventsPerInstant || (this.eventsAtOnce > 0 && this.events === maxEventsPerInstant);
     if (this.why !== "events" || !isCutOff || this.cluster.recorder.input === undefined) return undefined;
     return (
       `Time never advances beyond ${this.now} ms, so nothing later was simulated. The last event was ${this.cluster.recorder.handler}. ` +
@@ -141,12 +147,13 @@ export class Engine implements Scheduler<TimedNode> {
     );
   }
 
+  /** Checks the properties and the `until` condition, either of which may end the run. */
   private judge(): void {
-    const broken = this.properties.judge();
-    if (broken) {
-      this.violation = { ...broken, atMs: this.now };
+    const violation = this.properties.judge();
+    if (violation) {
+      this.violation = { ...violation, atMs: this.now };
       this.why = "violation";
-      this.recording.add({ kind: "violation", at: this.now, what: `${broken.property}: ${broken.what}` });
+      this.recording.add({ kind: "violation", at: this.now, what: `${violation.property}: ${violation.what}` });
     } else if (this.until && this.properties.ask(this.until)) this.why = "until";
   }
 
@@ -190,8 +197,8 @@ export class Engine implements Scheduler<TimedNode> {
   }
 
   deliver(node: TimedNode, delivery: Delivery): void {
-    const cut = delivery.link.cuts > 0;
-    if (cut || !node.up) return this.lose(delivery, cut ? "cut" : "down");
+    const isCut = delivery.link.cuts > 0;
+    if (isCut || !node.up) return this.lose(delivery, isCut ? "cut" : "down");
     this.cluster.deliver(node, delivery, node.protocol !== undefined && isWatched(node, delivery.message));
   }
 
@@ -201,7 +208,7 @@ export class Engine implements Scheduler<TimedNode> {
     this.cluster.fire(node, firing);
   }
 
-  /** A copy of a message will never arrive. */
+  /** Records that one copy of a message will never arrive. */
   lose({ id, from, message, link }: Delivery, why: "loss" | "drop" | "cut" | "down"): void {
     const { recording, now: at } = this;
     recording.counts.lost += 1;
@@ -212,9 +219,11 @@ export class Engine implements Scheduler<TimedNode> {
 
   get messages(): readonly Envelope[] {
     // Messages queued at a paused node are still in flight.
-    const paused = this.cluster.nodes.flatMap(({ waiting }) => waiting.filter((what) => what.kind === "message"));
+    const queuedAtPausedNodes = this.cluster.nodes.flatMap(({ waiting }) =>
+      waiting.filter((event) => event.kind === "message"),
+    );
     return this.queue
-      .deliveries([...this.faults.waiting, ...paused])
+      .deliveries([...this.faults.waiting, ...queuedAtPausedNodes])
       .map(({ from, message, link }) => ({ from, to: link.to.id, message }));
   }
 
@@ -277,8 +286,8 @@ export class Engine implements Scheduler<TimedNode> {
     const { queue } = this;
     let localMs = minMs === maxMs ? minMs : node.durations.between(minMs, maxMs);
     if (node.load !== 1 && timer === node.protocol?.workTimer) localMs /= node.load;
-    const before = node.timers.get(timer);
-    if (before !== undefined) queue.cancel(before);
+    const previousSlot = node.timers.get(timer);
+    if (previousSlot !== undefined) queue.cancel(previousSlot);
     const firesMs = queue.nowMs + node.clock.trueDuration(localMs);
     node.timers.set(timer, queue.add(firesMs, new TimerFiring(timer, node)));
   }
@@ -308,7 +317,7 @@ export class Engine implements Scheduler<TimedNode> {
     node.incarnation += 1;
     node.caughtUpMs = 0;
     node.pausedBy.clear();
-    for (const what of node.waiting.splice(0)) if (what.kind === "message") this.lose(what, "down");
+    for (const event of node.waiting.splice(0)) if (event.kind === "message") this.lose(event, "down");
     if (restartAfterMs !== undefined) node.boot = queue.add(this.now + restartAfterMs, new Boot(node));
   }
 

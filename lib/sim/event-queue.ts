@@ -9,7 +9,7 @@ export class Loss {
   constructor(readonly delivery: Delivery) {}
 }
 
-/** A second copy is made of a message that is on its way. */
+/** An in-flight message is duplicated. */
 export class Copying {
   readonly kind = "copying";
   constructor(
@@ -29,6 +29,7 @@ export class Wake {
 export class Late {
   readonly kind = "late";
   constructor(
+    /** The delayed message or timer. */
     readonly what: Delivery | TimerFiring,
     /** The node's incarnation when the event was queued. A crash since then loses it, even after a restart. */
     readonly incarnation: number,
@@ -54,12 +55,12 @@ export type QueuedEvent = Delivery | Loss | Copying | TimerFiring | Boot | Wake 
 /** The in-flight message that an event carries, if any. */
 function messageIn(event: QueuedEvent): Delivery | undefined {
   if (event.kind === "loss") return event.delivery;
-  const what = event.kind === "late" ? event.what : event;
-  return what.kind === "message" ? what : undefined;
+  const innerEvent = event.kind === "late" ? event.what : event;
+  return innerEvent.kind === "message" ? innerEvent : undefined;
 }
 
 export class EventQueue {
-  /** The virtual time: that of the event which was taken last. */
+  /** The virtual time, which is the time of the event that was taken last. */
   nowMs: Millis = 0;
   private readonly heap = new EventHeap();
   private readonly events: (QueuedEvent | undefined)[] = [];
@@ -116,13 +117,13 @@ export class EventQueue {
 
   /** The messages in flight, including those `held` outside the queue, in the order of sending. */
   deliveries(held: readonly Delivery[] = []): readonly Delivery[] {
-    const found = [...held];
+    const inFlight = [...held];
     for (const slot of this.heap.waiting()) {
       const event = this.events[slot];
       const delivery = event && messageIn(event);
-      if (delivery) found.push(delivery);
+      if (delivery) inFlight.push(delivery);
     }
-    return found.toSorted((left, right) => left.id - right.id);
+    return inFlight.toSorted((left, right) => left.id - right.id);
   }
 
   private compact(): void {
@@ -156,7 +157,7 @@ export class EventHeap {
     return this.length === 0 ? Infinity : this.times[0]!;
   }
 
-  /** @param slot from 0, not in the queue already */
+  /** @param slot a number from 0 up that is not in the heap yet */
   push(time: number, slot: number): void {
     if (this.length === this.times.length || slot >= this.sequences.length) this.grow(slot);
     const { times, slots } = this;
@@ -165,7 +166,7 @@ export class EventHeap {
     while (hole > 0) {
       const parent = (hole - 1) >> 2;
       const parentTime = times[parent]!;
-      // Of equal times the one that was pushed first stays above.
+      // On equal times the parent, which was pushed earlier, stays above the new entry.
       if (parentTime <= time) break;
       times[hole] = parentTime;
       slots[hole] = slots[parent]!;
@@ -200,24 +201,24 @@ export class EventHeap {
     return first;
   }
 
-  /** The slots that are waiting, in no order. */
+  /** The slots in the heap, in no particular order. */
   waiting(): readonly number[] {
     return Array.from(this.slots.subarray(0, this.length));
   }
 
-  /** Drops every slot that is not wanted; the order of the others stays. */
-  retain(wanted: (slot: number) => boolean): void {
+  /** Removes every slot that fails the predicate, and preserves the order of the rest. */
+  retain(predicate: (slot: number) => boolean): void {
     const { times, slots } = this;
-    let kept = 0;
+    let retainedCount = 0;
     for (let index = 0; index < this.length; index++) {
       const slot = slots[index]!;
-      if (!wanted(slot)) continue;
-      times[kept] = times[index]!;
-      slots[kept] = slot;
-      kept += 1;
+      if (!predicate(slot)) continue;
+      times[retainedCount] = times[index]!;
+      slots[retainedCount] = slot;
+      retainedCount += 1;
     }
-    this.length = kept;
-    for (let hole = (kept - 2) >> 2; hole >= 0; hole--) this.sink(hole, times[hole]!, slots[hole]!);
+    this.length = retainedCount;
+    for (let hole = (retainedCount - 2) >> 2; hole >= 0; hole--) this.sink(hole, times[hole]!, slots[hole]!);
   }
 
   /** Sifts an entry down from the index `from`. */

@@ -1,4 +1,4 @@
-/** Carries out the schedule of faults. */
+/** Applies a simulation's faults: queues the start and end of each, and then changes the affected nodes and links. */
 import type { Cluster } from "./cluster";
 import type { Millis, NodeId } from "../protocol";
 import { FaultChange } from "./event-queue";
@@ -47,36 +47,36 @@ export class FaultDriver {
     this.links = new LinkFaults(this.faults, cluster, network, queue);
   }
 
-  /** The schedule as plain data: given from the start, it leads to the same run. */
+  /** All faults so far, with their end times. Passing this list to `simulate` reproduces the run. */
   get all(): readonly Fault[] {
     return this.faults.map((fault) => this.withEnd(fault));
   }
 
-  /** The messages that wait on links which are held. */
+  /** The messages that a `holdLinks` fault is holding back. */
   get waiting(): Delivery[] {
     return this.links.waiting;
   }
 
-  /** Faults come first at their moment, in the order of the schedule, whenever they were added to it. */
+  /** Schedules a fault. Faults run before other events of the same time, in the order in which they were added. */
   add(fault: Fault): void {
     const rank = 2 * (this.faults.push(fault) - 1);
     if (fault.kind === "crashInStep") this.inStep.push(fault);
     if (!("atMs" in fault)) return;
     this.queue.addFirst(fault.atMs, new FaultChange(fault, true), rank);
-    const end = endOf(fault);
+    const end = endTimeOf(fault);
     if (end !== undefined) this.queue.addFirst(end, new FaultChange(fault, false), rank + 1);
   }
 
-  /** Adds a crash that is happening now. */
+  /** Records a crash that an adversary is causing right now, without scheduling it. */
   note(fault: CrashInStepFault): void {
     this.faults.push(fault);
   }
 
-  /** Whether it is a fault of the schedule that can be given an end. */
+  /** Whether the fault is a scheduled crash, partition, cut or hold that has no end time yet. */
   isOpen(fault: Fault): boolean {
     const canEnd =
       fault.kind === "crash" || fault.kind === "partition" || fault.kind === "cut" || fault.kind === "hold";
-    return canEnd && this.faults.includes(fault) && endOf(this.withEnd(fault)) === undefined;
+    return canEnd && this.faults.includes(fault) && endTimeOf(this.withEnd(fault)) === undefined;
   }
 
   endAt(fault: Fault, atMs: Millis): void {
@@ -84,12 +84,13 @@ export class FaultDriver {
     this.queue.addFirst(atMs, new FaultChange(fault, false), 2 * this.faults.indexOf(fault) + 1);
   }
 
-  /** The fault with the end that it was given. */
-  withEnd<Of extends Fault>(fault: Of): Of {
+  /** The fault with the end time that `endAt` has set, if any. */
+  withEnd<F extends Fault>(fault: F): F {
     const endMs = this.ends.get(fault);
     return endMs === undefined ? fault : { ...fault, [fault.kind === "crash" ? "restartAtMs" : "healAtMs"]: endMs };
   }
 
+  /** Applies the start or the end of a fault. */
   happen({ fault, begins }: FaultChange): void {
     switch (fault.kind) {
       case "partition":
@@ -113,21 +114,21 @@ export class FaultDriver {
       case "clock":
         return begins ? this.begin(fault) : this.end(fault);
       default:
-      // Crashes in a step and faults of single messages have no time.
+      // Crashes within a step are applied by the cluster, and faults of single messages by their link.
     }
   }
 
   /**
    * Adds a note for each fault that never began: its time is after the run's end, or its step or message never
    * occurred.
-   * @param isWhole whether the run went on for as long as it was allowed to
+   * @param ranToCompletion whether the run went on for as long as it was allowed to
    */
-  noteMissed(untilMs: Millis, isWhole: boolean): void {
+  noteMissed(untilMs: Millis, ranToCompletion: boolean): void {
     const { notes } = this.cluster.recording;
     for (const fault of this.all) {
       const isLate = "atMs" in fault && fault.atMs !== undefined && fault.atMs > untilMs;
-      const why = isLate ? `the run ends at ${untilMs} ms` : isWhole ? this.whatIsMissing(fault) : undefined;
-      if (why !== undefined) notes.push(`${faultText(fault)} never began: ${why}`);
+      const reason = isLate ? `the run ends at ${untilMs} ms` : ranToCompletion ? this.whatIsMissing(fault) : undefined;
+      if (reason !== undefined) notes.push(`${faultText(fault)} never began: ${reason}`);
     }
   }
 
@@ -137,10 +138,10 @@ export class FaultDriver {
       return steps < fault.event ? `${fault.node} handled only ${counted(steps, "event")}` : undefined;
     }
     if (!("nth" in fault)) return undefined;
-    const sent = this.links.sentSoFar(fault);
+    const sentCount = this.links.sentSoFar(fault);
     const { from, to, message } = fault;
-    const messages = counted(sent, message === undefined ? "message" : `${message} message`);
-    return sent < fault.nth ? `${from} sent only ${messages} to ${to}` : undefined;
+    const messages = counted(sentCount, message === undefined ? "message" : `${message} message`);
+    return sentCount < fault.nth ? `${from} sent only ${messages} to ${to}` : undefined;
   }
 
   private scaleLoad(fault: ScaleFault): void {
@@ -156,7 +157,7 @@ export class FaultDriver {
     this.held.set(fault, node);
     switch (fault.kind) {
       case "crash":
-        // A node that has not booted yet will not; one that is down already stays so.
+        // A crash before the first boot cancels that boot. A node that has already crashed is left alone.
         return node.up || !node.started ? this.cluster.crash(node, fault.saved) : undefined;
       case "pause":
         node.pausedBy.add(fault);
@@ -210,8 +211,8 @@ export class FaultDriver {
     this.cluster.recording.add({ kind, at: this.queue.nowMs, node: node.id });
   }
 
-  private tellCondition(node: TimedNode, what: string): void {
-    this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what });
+  private tellCondition(node: TimedNode, description: string): void {
+    this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: description });
   }
 
   private restart(node: TimedNode): void {
@@ -226,7 +227,7 @@ export class FaultDriver {
   }
 }
 
-function endOf(fault: Fault): number | undefined {
+function endTimeOf(fault: Fault): number | undefined {
   if (fault.kind === "crash") return fault.restartAtMs;
   if (fault.kind === "partition" || fault.kind === "cut" || fault.kind === "hold") return fault.healAtMs;
   return "untilMs" in fault ? fault.untilMs : undefined;
@@ -257,8 +258,8 @@ interface Cut {
   readonly groups?: readonly (readonly NodeId[])[];
 }
 
-/** At their moment, released messages come after all faults and before everything else. */
-const rankOfReleased = 1_000_000_000;
+/** The queue rank of messages released from a hold: after all faults of the same time, before all other events. */
+const releasedMessageRank = 1_000_000_000;
 
 /** Faults of links: cuts, partitions, and links that are held or behave differently for a while. */
 class LinkFaults {
@@ -311,7 +312,7 @@ class LinkFaults {
       // A released message must not overtake those queued at a paused node.
       if (node.pausedBy.size > 0) node.waiting.push(delivery);
       else if (this.resumedAtMs.get(node) === queue.nowMs) queue.add(queue.nowMs, delivery);
-      else queue.addFirst(queue.nowMs, delivery, rankOfReleased + this.released++);
+      else queue.addFirst(queue.nowMs, delivery, releasedMessageRank + this.released++);
     }
     this.tellReceivers(links, (senders) => `gets messages from ${senders} again`);
   }
@@ -320,19 +321,19 @@ class LinkFaults {
   beforeResume(node: TimedNode): void {
     this.resumedAtMs.set(node, this.queue.nowMs);
     const held: Delivery[] = [];
-    for (const what of node.waiting.splice(0)) {
-      if (what.kind === "message" && what.link.holds > 0) held.push(what);
-      else node.waiting.push(what);
+    for (const event of node.waiting.splice(0)) {
+      if (event.kind === "message" && event.link.holds > 0) held.push(event);
+      else node.waiting.push(event);
     }
     this.waiting = held.concat(this.waiting);
   }
 
-  private tellReceivers(links: readonly Link<TimedNode>[], words: (senders: string) => string): void {
+  private tellReceivers(links: readonly Link<TimedNode>[], describe: (senders: string) => string): void {
     const { recording } = this.cluster;
     if (!recording.on) return;
     for (const node of new Set(links.map(({ to }) => to))) {
       const senders = links.filter(({ to }) => to === node).map(({ from }) => from.id);
-      recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: words(senders.join(", ")) });
+      recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: describe(senders.join(", ")) });
     }
   }
 
@@ -349,36 +350,48 @@ class LinkFaults {
   /** Nodes with a protocol that are in no group form one more group. */
   private partition(fault: PartitionFault): Cut {
     const groups = fault.groups.map((group) => this.named(fault, group)).filter((group) => group.length > 0);
-    const placed = new Set(groups.flat());
-    const rest = this.cluster.nodes.filter((node) => node.protocol && !placed.has(node));
-    if (groups.length > 1) this.noteForgotten(fault, rest, placed);
-    const all = rest.length > 0 ? [...groups, rest] : groups;
-    const links = all.flatMap((group) =>
-      all.filter((other) => other !== group).flatMap((other) => this.between(group, other)),
+    const groupedNodes = new Set(groups.flat());
+    const ungroupedNodes = this.cluster.nodes.filter((node) => node.protocol && !groupedNodes.has(node));
+    if (groups.length > 1) this.noteForgotten(fault, ungroupedNodes, groupedNodes);
+    const allGroups = ungroupedNodes.length > 0 ? [...groups, ungroupedNodes] : groups;
+    const links = allGroups.flatMap((group) =>
+      allGroups.filter((other) => other !== group).flatMap((other) => this.between(group, other)),
     );
-    return { links, groups: all.map((group) => group.map((node) => node.id)) };
+    return { links, groups: allGroups.map((group) => group.map((node) => node.id)) };
   }
 
-  /** A partition among servers also cuts off the clients that are protocols, which its author seldom means. */
-  private noteForgotten(fault: PartitionFault, rest: readonly TimedNode[], placed: ReadonlySet<TimedNode>): void {
-    const kinds = new Set([...placed].map(({ protocol }) => protocol?.name));
-    if (kinds.size > 1 || rest.length === 0 || rest.some(({ protocol }) => kinds.has(protocol?.name))) return;
-    const names = rest.map(({ id }) => id).join(", ");
+  /**
+   * Adds a note if a partition lists only servers. Clients that run a protocol are then in no group and are cut off
+   * too, which is seldom intended.
+   */
+  private noteForgotten(
+    fault: PartitionFault,
+    ungroupedNodes: readonly TimedNode[],
+    groupedNodes: ReadonlySet<TimedNode>,
+  ): void {
+    const protocolNames = new Set([...groupedNodes].map(({ protocol }) => protocol?.name));
+    if (
+      protocolNames.size > 1 ||
+      ungroupedNodes.length === 0 ||
+      ungroupedNodes.some(({ protocol }) => protocolNames.has(protocol?.name))
+    )
+      return;
+    const names = ungroupedNodes.map(({ id }) => id).join(", ");
     this.cluster.recording.notes.push(
-      `${faultText(fault)} names no group for ${names}, and so cuts ${rest.length === 1 ? "it" : "them"} off from all ` +
+      `${faultText(fault)} names no group for ${names}, and so cuts ${ungroupedNodes.length === 1 ? "it" : "them"} off from all ` +
         "groups; to separate only the servers, use cutLinks in both directions",
     );
   }
 
   /** Resolves names and roles to distinct nodes. Adds a note for each role that no node has. */
   private named(fault: Fault, names: readonly NodeId[]): readonly TimedNode[] {
-    const found = new Set<TimedNode>();
+    const nodes = new Set<TimedNode>();
     for (const name of names) {
       const node = this.cluster.nodeOrRole(name);
-      if (node) found.add(node);
+      if (node) nodes.add(node);
       else this.noteAbsence(fault, name);
     }
-    return [...found];
+    return [...nodes];
   }
 
   private between(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link<TimedNode>[] {
@@ -396,7 +409,7 @@ class LinkFaults {
     recording.add({ kind, at: this.queue.nowMs, id, links: pairs, ...(groups ? { groups } : {}) });
   }
 
-  /** How many of the messages that a fault counts were sent. */
+  /** How many messages were sent on the fault's link, counting only the fault's message kind if it names one. */
   sentSoFar({ from, to, message }: MessageFault): number {
     return this.network.link(this.cluster.node(from), to)!.sentSoFar(message);
   }

@@ -12,32 +12,32 @@ export function faultText(fault: Fault): string {
     case "clock":
     case "loseSaves":
     case "tearSaves": {
-      const { kind, node, ...how } = fault;
-      return `${kind}(${code(node)}, ${code(how)})`;
+      const { kind, node, ...fields } = fault;
+      return `${kind}(${toLiteral(node)}, ${toLiteral(fields)})`;
     }
     case "crashInStep": {
-      const { kind: _, node, ...where } = fault;
-      return `crash(${code(node)}, ${code(where)})`;
+      const { kind: _, node, ...fields } = fault;
+      return `crash(${toLiteral(node)}, ${toLiteral(fields)})`;
     }
     case "partition": {
-      const { kind, groups, ...when } = fault;
-      return `${kind}(${code(groups)}, ${code(when)})`;
+      const { kind, groups, ...timing } = fault;
+      return `${kind}(${toLiteral(groups)}, ${toLiteral(timing)})`;
     }
     case "cut":
     case "hold": {
-      const { kind, from, to, ...when } = fault;
-      return `${kind}Links(${code(from)}, ${code(to)}, ${code(when)})`;
+      const { kind, from, to, ...timing } = fault;
+      return `${kind}Links(${toLiteral(from)}, ${toLiteral(to)}, ${toLiteral(timing)})`;
     }
     case "link": {
       const { from, to, atMs, untilMs, options } = fault;
-      return `linkFault(${code(from)}, ${code(to)}, ${code({ atMs, untilMs, ...(options as object) })})`;
+      return `linkFault(${toLiteral(from)}, ${toLiteral(to)}, ${toLiteral({ atMs, untilMs, ...(options as object) })})`;
     }
     default: {
-      const { kind, ...which } = fault;
-      return `${kind}(${code(which)})`;
+      const { kind, ...fields } = fault;
+      return `${kind}(${toLiteral(fields)})`;
     }
   }
 }
 
 /** Formats plain data as a TypeScript literal. Field names with a `$` are quoted. */
-const code = (value: unknown): string => formatValue(value, { ...codeStyle, bareName: /^[a-z_]\w*$/i });
+const toLiteral = (value: unknown): string => formatValue(value, { ...codeStyle, bareName: /^[a-z_]\w*$/i });

@@ -10,8 +10,9 @@ import type { Millis, NodeId } from "../protocol";
 import type { LinkOptions } from "./link-options";
 
 /**
- * What a node finds on its disk when it boots again. `previous`: the last save is gone, the one before it is there, as
- * on a disk that is written late. `torn`: the first half of the last save's fields is there, the others are as before.
+ * What a node finds on its disk after a crash. `kept`: everything. `lost`: nothing. `previous`: the save before the
+ * last one, as on a disk that is written late. `torn`: the first half of the last save's fields, with the old values of
+ * the other fields.
  */
 export type Survives = "kept" | "previous" | "torn" | "lost";
 
@@ -26,8 +27,9 @@ export type CrashFault = {
   readonly kind: "crash";
   readonly node: NodeId;
   readonly atMs: Millis;
-  /** Default: never. */
+  /** When the node restarts. Default: never. */
   readonly restartAtMs?: Millis;
+  /** What is left on the node's disk. Default `kept`. */
   readonly saved?: Survives;
 };
 
@@ -39,8 +41,9 @@ export type CrashInStepFault = {
   readonly event: number;
   /** How many of the effects that the handler asks for still take place. */
   readonly effects: number;
-  /** How long after the crash it boots again. Default: never. */
+  /** How long after the crash the node restarts. Default: never. */
   readonly restartAfterMs?: Millis;
+  /** What is left on the node's disk. Default `kept`. */
   readonly saved?: Survives;
 };
 
@@ -104,14 +107,14 @@ export type LinkFault = {
   readonly options: LinkOptions;
 } & Window;
 
-/** The load or the latency of the whole run is a multiple of what it would be: see `scaleLoad` and `scaleLatency`. */
+/** Multiplies the load or the latency of the whole run by a factor: see `scaleLoad` and `scaleLatency`. */
 export type ScaleFault = {
   readonly kind: "scaleLoad" | "scaleLatency";
   readonly atMs: Millis;
   readonly factor: number;
 };
 
-/** The `nth` message (from 1) that is sent on a link, or the `nth` of this kind. */
+/** Selects one message: the `nth` (from 1) that is sent on a link. With `message`, only that kind is counted. */
 export type Nth = { readonly from: NodeId; readonly to: NodeId; readonly nth: number; readonly message?: string };
 
 /** A fault of a single message. With `atMs`, it affects only copies that are still in flight at that time. */
@@ -136,33 +139,36 @@ export type Fault =
   | ScaleFault
   | MessageFault;
 
-type But<Of, Fields extends string> = Omit<Of, Fields | "kind">;
+/** The options of a fault's constructor: the fault's fields without `kind` and without `Fields`. */
+type FaultOptions<F, Fields extends string> = Omit<F, Fields | "kind">;
 
 /**
- * The node stops: its state and its timers are gone. With `restartAtMs` it boots again, with what it had saved.
- * Instead of a time, an `event` of the node's can be given (the n-th run of its handlers), and how many of the
- * `effects` that the handler asks for still take place: `{ event: 3, effects: 1 }`. A node that crashes at 0 ms has
- * never been up.
+ * Crashes a node: its state and its timers are lost. With `restartAtMs` it boots again, with what it had saved. To
+ * crash it within a step, give `{ event: 3, effects: 1 }` instead of a time: the node crashes in its third handler
+ * call, after the first effect. A node that crashes at 0 ms has never been up.
  */
-export function crash(node: NodeId, when: But<CrashFault, "node">): CrashFault;
-export function crash(node: NodeId, when: But<CrashInStepFault, "node">): CrashInStepFault;
-export function crash(node: NodeId, when: But<CrashFault, "node"> | But<CrashInStepFault, "node">): Fault {
-  return "event" in when ? { kind: "crashInStep", node, ...when } : { kind: "crash", node, ...when };
+export function crash(node: NodeId, timing: FaultOptions<CrashFault, "node">): CrashFault;
+export function crash(node: NodeId, timing: FaultOptions<CrashInStepFault, "node">): CrashInStepFault;
+export function crash(
+  node: NodeId,
+  timing: FaultOptions<CrashFault, "node"> | FaultOptions<CrashInStepFault, "node">,
+): Fault {
+  return "event" in timing ? { kind: "crashInStep", node, ...timing } : { kind: "crash", node, ...timing };
 }
 
 /** A node that has crashed boots again, with what it had saved. */
-export function restart(node: NodeId, when: { readonly atMs: Millis }): RestartFault {
-  return { kind: "restart", node, ...when };
+export function restart(node: NodeId, timing: { readonly atMs: Millis }): RestartFault {
+  return { kind: "restart", node, ...timing };
 }
 
 /** The node does nothing for a while and does not know it; messages and timers wait for it. */
-export function pause(node: NodeId, when: Window): PauseFault {
-  return { kind: "pause", node, ...when };
+export function pause(node: NodeId, timing: Window): PauseFault {
+  return { kind: "pause", node, ...timing };
 }
 
 /** The node handles everything late: by `delayMs`, or because each message and timer keeps it busy for `busyMs`. */
-export function slow(node: NodeId, how: But<SlowFault, "node">): SlowFault {
-  return { kind: "slow", node, ...how };
+export function slow(node: NodeId, options: FaultOptions<SlowFault, "node">): SlowFault {
+  return { kind: "slow", node, ...options };
 }
 
 /**
@@ -170,85 +176,85 @@ export function slow(node: NodeId, how: But<SlowFault, "node">): SlowFault {
  * during the partition. One that is sent before and arrives after it is delivered. Nodes with a protocol that are in no
  * group form one more group. Scripted clients in no group reach every node.
  */
-export function partition(groups: readonly (readonly NodeId[])[], when: CutWindow): PartitionFault {
-  return { kind: "partition", groups, ...when };
+export function partition(groups: readonly (readonly NodeId[])[], timing: CutWindow): PartitionFault {
+  return { kind: "partition", groups, ...timing };
 }
 
 /**
  * Cuts the links from the nodes `from` to the nodes `to`: a message is lost if it is sent or would arrive during the
  * cut. The opposite direction stays open.
  */
-export function cutLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): CutFault {
-  return { kind: "cut", from, to, ...when };
+export function cutLinks(from: readonly NodeId[], to: readonly NodeId[], timing: CutWindow): CutFault {
+  return { kind: "cut", from, to, ...timing };
 }
 
 /**
  * Holds back the messages from the nodes `from` to the nodes `to` that would arrive in this window. At `healAtMs` they
  * all arrive, in their original order.
  */
-export function holdLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): HoldFault {
-  return { kind: "hold", from, to, ...when };
+export function holdLinks(from: readonly NodeId[], to: readonly NodeId[], timing: CutWindow): HoldFault {
+  return { kind: "hold", from, to, ...timing };
 }
 
 /** The node's clock is wrong from `atMs` (default 0) on: it has skew or drift, or it jumps. */
-export function clock(node: NodeId, how: Partial<But<ClockFault, "node">>): ClockFault {
-  return { kind: "clock", node, atMs: 0, ...how };
+export function clock(node: NodeId, options: Partial<FaultOptions<ClockFault, "node">>): ClockFault {
+  return { kind: "clock", node, atMs: 0, ...options };
 }
 
 /** Lost writes: the node's saves appear to succeed, but do not reach the disk. */
-export function loseSaves(node: NodeId, when: Window): DiskFault {
-  return { kind: "loseSaves", node, ...when };
+export function loseSaves(node: NodeId, timing: Window): DiskFault {
+  return { kind: "loseSaves", node, ...timing };
 }
 
 /** Torn writes: only the first half of each save reaches the disk; the rest keeps its old value. */
-export function tearSaves(node: NodeId, when: Window): DiskFault {
-  return { kind: "tearSaves", node, ...when };
+export function tearSaves(node: NodeId, timing: Window): DiskFault {
+  return { kind: "tearSaves", node, ...timing };
 }
 
 /** Links behave differently for a while: `linkFault("A", ["B", "C"], { atMs: 100, untilMs: 200, loss: 0.5 })`. */
 export function linkFault(
   from: NodeId | readonly NodeId[],
   to: NodeId | readonly NodeId[],
-  how: Window & LinkOptions,
+  settings: Window & LinkOptions,
 ): LinkFault {
-  const { atMs, untilMs, ...options } = how;
-  return { kind: "link", from: listed(from), to: listed(to), atMs, untilMs, options };
+  const { atMs, untilMs, ...options } = settings;
+  return { kind: "link", from: toNodeList(from), to: toNodeList(to), atMs, untilMs, options };
 }
 
 /**
- * From `atMs` on, nodes make `factor` times as much work: the `workTimer` of a protocol, when it is next set, takes that
- * much less time. A later `scaleLoad` replaces this one, so a factor of 1 ends it.
+ * Multiplies the load by `factor` from `atMs` on: whenever a protocol sets its `workTimer`, the timer that generates
+ * its work, the delay is divided by `factor`. A later `scaleLoad` replaces this one, so a factor of 1 ends it.
  */
-export function scaleLoad(how: But<ScaleFault, never>): ScaleFault {
-  return { kind: "scaleLoad", ...how };
+export function scaleLoad(options: FaultOptions<ScaleFault, never>): ScaleFault {
+  return { kind: "scaleLoad", ...options };
 }
 
 /**
- * Every message that is sent from `atMs` on has `factor` times its latency. A later `scaleLatency` replaces this one, so
- * a factor of 1 ends it.
+ * Every message that is sent from `atMs` on has `factor` times its latency. A later `scaleLatency` replaces this one,
+ * so a factor of 1 ends it.
  */
-export function scaleLatency(how: But<ScaleFault, never>): ScaleFault {
-  return { kind: "scaleLatency", ...how };
+export function scaleLatency(options: FaultOptions<ScaleFault, never>): ScaleFault {
+  return { kind: "scaleLatency", ...options };
 }
 
-function listed(nodes: NodeId | readonly NodeId[]): readonly NodeId[] {
+function toNodeList(nodes: NodeId | readonly NodeId[]): readonly NodeId[] {
   return typeof nodes === "string" ? [nodes] : nodes;
 }
 
 /** One message never arrives. With `atMs` it is lost at that moment, if it is still on its way then. */
-export function drop(which: Nth & { readonly atMs?: Millis }): MessageFault {
-  return { kind: "drop", ...which };
+export function drop(target: Nth & { readonly atMs?: Millis }): MessageFault {
+  return { kind: "drop", ...target };
 }
 
 /** One message arrives later. With `atMs` it is held up at that moment, if it is still on its way then. */
-export function delay(which: Nth & { readonly byMs: Millis; readonly atMs?: Millis }): MessageFault {
-  return { kind: "delay", ...which };
+export function delay(target: Nth & { readonly byMs: Millis; readonly atMs?: Millis }): MessageFault {
+  return { kind: "delay", ...target };
 }
 
 /**
  * One message arrives twice: again `afterMs` (default 1) after the first time. With `atMs` the copy is made at that
  * moment, if the message is still on its way then.
  */
-export function duplicate(which: Nth & { readonly afterMs?: Millis; readonly atMs?: Millis }): MessageFault {
-  return { kind: "duplicate", afterMs: 1, ...which };
+export function duplicate(target: Nth & { readonly afterMs?: Millis; readonly atMs?: Millis }): MessageFault {
+  return { kind: "duplicate", afterMs: 1, ...target };
 }

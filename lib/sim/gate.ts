@@ -1,10 +1,10 @@
-/** Queues the messages and timers of paused or slow nodes, preserving their order. */
+/** The gate between the simulator's event queue and a paused or slow node: delays its messages and timers, in order. */
 import { Late } from "./event-queue";
 import type { EventQueue } from "./event-queue";
 import type { TimedNode, Boot, Delivery, TimerFiring } from "./timed-node";
 
 /** The callbacks for a message or timer that leaves the gate. */
-interface Outcomes {
+interface GateCallbacks {
   deliver(node: TimedNode, delivery: Delivery): void;
   fire(firing: TimerFiring): void;
   lose(delivery: Delivery, why: "down"): void;
@@ -13,14 +13,14 @@ interface Outcomes {
 export class Gate {
   constructor(
     private readonly queue: EventQueue,
-    private readonly outcomes: Outcomes,
+    private readonly outcomes: GateCallbacks,
   ) {}
 
   /** Whether the node handles the event now. If not, the event is queued for later. */
-  admits(node: TimedNode, what: Delivery | TimerFiring): boolean {
-    if (this.waits(node, what)) return false;
+  admits(node: TimedNode, event: Delivery | TimerFiring): boolean {
+    if (this.waits(node, event)) return false;
     // A message that is lost because the node is down or cut off takes no service time.
-    if (!node.up || (what.kind === "message" && what.link.cuts > 0)) return true;
+    if (!node.up || (event.kind === "message" && event.link.cuts > 0)) return true;
     const { queue } = this;
     const handledMs = Math.max(queue.nowMs + node.delayMs, node.caughtUpMs) + node.busyMs;
     if (handledMs <= queue.nowMs) {
@@ -28,41 +28,42 @@ export class Gate {
       return true;
     }
     node.caughtUpMs = handledMs;
-    const slot = queue.add(handledMs, new Late(what, node.incarnation));
-    if (what.kind === "timer") node.timers.set(what.timer, slot);
+    const slot = queue.add(handledMs, new Late(event, node.incarnation));
+    if (event.kind === "timer") node.timers.set(event.timer, slot);
     return false;
   }
 
   /** Handles an event that a slow node had delayed. */
-  late({ what, incarnation }: Late): void {
-    const { node } = what;
+  late({ what: event, incarnation }: Late): void {
+    const { node } = event;
     if (incarnation !== node.incarnation) {
-      if (what.kind === "message") this.outcomes.lose(what, "down");
-    } else if (!this.waits(node, what)) {
-      if (what.kind === "message") this.outcomes.deliver(node, what);
-      else this.outcomes.fire(what);
+      if (event.kind === "message") this.outcomes.lose(event, "down");
+    } else if (!this.waits(node, event)) {
+      if (event.kind === "message") this.outcomes.deliver(node, event);
+      else this.outcomes.fire(event);
     }
   }
 
+  /** Whether the booting node is paused. If so, the boot is deferred until the node resumes. */
   isPaused(boot: Boot): boolean {
     return this.waits(boot.node, boot);
   }
 
-  private waits(node: TimedNode, what: Delivery | TimerFiring | Boot): boolean {
+  private waits(node: TimedNode, event: Delivery | TimerFiring | Boot): boolean {
     if (node.pausedBy.size === 0) return false;
-    node.waiting.push(what);
+    node.waiting.push(event);
     // The event has left the queue, and has no slot until the node resumes.
-    if (what.kind === "timer") node.timers.delete(what.timer);
-    if (what.kind === "boot") node.boot = -1;
+    if (event.kind === "timer") node.timers.delete(event.timer);
+    if (event.kind === "boot") node.boot = -1;
     return true;
   }
 }
 
 /** Resumes a paused node: its waiting events are scheduled now, in order. */
 export function resume(queue: EventQueue, node: TimedNode): void {
-  for (const what of node.waiting.splice(0)) {
-    const slot = queue.add(queue.nowMs, what);
-    if (what.kind === "timer") node.timers.set(what.timer, slot);
-    if (what.kind === "boot") node.boot = slot;
+  for (const event of node.waiting.splice(0)) {
+    const slot = queue.add(queue.nowMs, event);
+    if (event.kind === "timer") node.timers.set(event.timer, slot);
+    if (event.kind === "boot") node.boot = slot;
   }
 }

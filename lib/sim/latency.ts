@@ -3,7 +3,7 @@ import { exp, log, standardNormal } from "../math";
 import { checkList, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Random } from "./random";
 
-/** Plain data, made by `latency.exponential(10)` and its siblings. */
+/** A probability distribution of times, as plain data. Create one with `latency`: `latency.exponential(10)`. */
 export type Distribution =
   | { readonly kind: "fixed"; readonly ms: number }
   | { readonly kind: "uniform"; readonly minMs: number; readonly maxMs: number }
@@ -18,20 +18,20 @@ export type Distribution =
 export const latency = {
   fixed: (ms: number): Distribution => ({ kind: "fixed", ms }),
   uniform: (minMs: number, maxMs: number): Distribution => ({ kind: "uniform", minMs, maxMs }),
-  /** `minMs` is added to every draw; the mean of the rest is `meanMs`. */
+  /** An exponential distribution with the mean `meanMs`. `minMs` is added to every sample. */
   exponential: (meanMs: number, minMs = 0): Distribution => ({ kind: "exponential", meanMs, minMs }),
-  /** Draws below 0 count as 0. */
+  /** A normal distribution. Samples below 0 count as 0. */
   normal: (meanMs: number, stdDevMs: number): Distribution => ({ kind: "normal", meanMs, stdDevMs }),
   /** `sigma` is the standard deviation of the logarithm. */
   logNormal: (medianMs: number, sigma: number): Distribution => ({ kind: "logNormal", medianMs, sigma }),
-  /** No draw is below `minMs`; the smaller the shape, the heavier the tail. */
+  /** A Pareto distribution. No sample is below `minMs`; the smaller the shape, the heavier the tail. */
   pareto: (minMs: number, shape: number): Distribution => ({ kind: "pareto", minMs, shape }),
   /** A weighted mixture of distributions. */
   mixture: (parts: readonly (readonly [weight: number, of: Distribution])[]): Distribution => ({
     kind: "mixture",
     parts: parts.map(([weight, of]) => ({ weight, of })),
   }),
-  /** One of the values that were measured, each as likely. */
+  /** Picks one of the measured values, each with the same probability. */
   empirical: (valuesMs: readonly number[]): Distribution => ({ kind: "empirical", valuesMs }),
 } as const;
 
@@ -71,72 +71,74 @@ function checkRange(option: string, min: unknown, max: unknown): void {
   if (!((min as number) <= (max as number))) throw new OptionError(option, [min, max], "[min, max] with min <= max");
 }
 
-function checkDistribution(option: string, of: Distribution): void {
-  switch (of.kind) {
+function checkDistribution(option: string, distribution: Distribution): void {
+  switch (distribution.kind) {
     case "fixed":
-      return checkTime(`${option}.ms`, of.ms);
+      return checkTime(`${option}.ms`, distribution.ms);
     case "uniform":
-      return checkRange(option, of.minMs, of.maxMs);
+      return checkRange(option, distribution.minMs, distribution.maxMs);
     case "exponential":
-      checkPositive(`${option}.meanMs`, of.meanMs);
-      return checkTime(`${option}.minMs`, of.minMs);
+      checkPositive(`${option}.meanMs`, distribution.meanMs);
+      return checkTime(`${option}.minMs`, distribution.minMs);
     case "normal":
-      checkTime(`${option}.meanMs`, of.meanMs);
-      return checkTime(`${option}.stdDevMs`, of.stdDevMs);
+      checkTime(`${option}.meanMs`, distribution.meanMs);
+      return checkTime(`${option}.stdDevMs`, distribution.stdDevMs);
     case "logNormal":
-      checkPositive(`${option}.medianMs`, of.medianMs);
-      return checkTime(`${option}.sigma`, of.sigma);
+      checkPositive(`${option}.medianMs`, distribution.medianMs);
+      return checkTime(`${option}.sigma`, distribution.sigma);
     case "pareto":
-      checkPositive(`${option}.minMs`, of.minMs);
-      return checkPositive(`${option}.shape`, of.shape);
+      checkPositive(`${option}.minMs`, distribution.minMs);
+      return checkPositive(`${option}.shape`, distribution.shape);
     case "empirical":
-      checkList(`${option}.valuesMs`, of.valuesMs);
-      return of.valuesMs.forEach((value, index) => checkTime(`${option}.valuesMs[${index}]`, value));
+      checkList(`${option}.valuesMs`, distribution.valuesMs);
+      return distribution.valuesMs.forEach((value, index) => checkTime(`${option}.valuesMs[${index}]`, value));
     case "mixture":
-      checkList(`${option}.parts`, of.parts);
-      return of.parts.forEach((part, index) => {
+      checkList(`${option}.parts`, distribution.parts);
+      return distribution.parts.forEach((part, index) => {
         checkPositive(`${option}.parts[${index}].weight`, part.weight);
         checkDistribution(`${option}.parts[${index}].of`, part.of);
       });
     default:
       throw new OptionError(
         `${option}.kind`,
-        (of as { kind?: unknown }).kind,
+        (distribution as { kind?: unknown }).kind,
         `one of ${Object.keys(latency).join(", ")}`,
       );
   }
 }
 
 /**
- * A function that draws times, in milliseconds: `sampler(latency.exponential(10), createRandom(7))`.
+ * Creates a function that returns random times in milliseconds: `sampler(latency.exponential(10), createRandom(7))`.
  * @throws OptionError if the distribution is invalid
  */
-export function sampler(of: Latency, random: Random): () => number {
-  checkLatency("latency", of);
-  return samplerOf(distributionOf(of), random);
+export function sampler(distribution: Latency, random: Random): () => number {
+  checkLatency("latency", distribution);
+  return samplerOf(distributionOf(distribution), random);
 }
 
-export function samplerOf(of: Distribution, random: Random): () => number {
-  switch (of.kind) {
+/** Like `sampler`, for a distribution that has already been validated. */
+export function samplerOf(distribution: Distribution, random: Random): () => number {
+  switch (distribution.kind) {
     case "fixed":
-      return () => of.ms;
+      return () => distribution.ms;
     case "uniform": {
-      const { minMs } = of;
-      const width = of.maxMs - minMs;
+      const { minMs } = distribution;
+      const width = distribution.maxMs - minMs;
       return () => minMs + random.next() * width;
     }
     case "exponential":
-      return () => of.minMs - log(1 - random.next()) * of.meanMs;
+      return () => distribution.minMs - log(1 - random.next()) * distribution.meanMs;
     case "normal":
-      return () => Math.max(0, of.meanMs + of.stdDevMs * standardNormal(random.next(), random.next()));
+      return () =>
+        Math.max(0, distribution.meanMs + distribution.stdDevMs * standardNormal(random.next(), random.next()));
     case "logNormal":
-      return () => of.medianMs * exp(of.sigma * standardNormal(random.next(), random.next()));
+      return () => distribution.medianMs * exp(distribution.sigma * standardNormal(random.next(), random.next()));
     case "pareto":
-      return () => of.minMs * exp(-log(1 - random.next()) / of.shape);
+      return () => distribution.minMs * exp(-log(1 - random.next()) / distribution.shape);
     case "empirical":
-      return () => of.valuesMs[random.index(of.valuesMs.length)]!;
+      return () => distribution.valuesMs[random.index(distribution.valuesMs.length)]!;
     case "mixture":
-      return mixtureSampler(of.parts, random);
+      return mixtureSampler(distribution.parts, random);
   }
 }
 
@@ -147,10 +149,10 @@ function mixtureSampler(
   const samplers = parts.map((part) => samplerOf(part.of, random));
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
   return () => {
-    let left = random.next() * total;
+    let remainingWeight = random.next() * total;
     for (let index = 0; index < parts.length - 1; index++) {
-      left -= parts[index]!.weight;
-      if (left < 0) return samplers[index]!();
+      remainingWeight -= parts[index]!.weight;
+      if (remainingWeight < 0) return samplers[index]!();
     }
     return samplers.at(-1)!();
   };

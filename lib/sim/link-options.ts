@@ -1,4 +1,4 @@
-/** What a link between two nodes does to messages: the options of the network, and of faults that change it. */
+/** The options of a simulated link, used by the `network` option of `simulate` and by `linkFault`. */
 import type { Millis } from "../protocol";
 import type { Latency } from "./latency";
 

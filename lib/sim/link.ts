@@ -9,10 +9,11 @@ import { createRandom } from "./random";
 import type { Random } from "./random";
 import type { SimulatedNode } from "./node";
 
-/** When a message arrives (negative: never), and its second copy. Reused from message to message. */
-interface Fate {
+/** The link's decisions about one message. One object is reused for all messages. */
+interface SendOutcome {
+  /** The arrival time; negative if the message is lost. */
   arrivesMs: number;
-  /** Negative where there is no second copy. */
+  /** The arrival time of a duplicate; negative if there is none. */
   copyArrivesMs: number;
   corrupt: boolean;
   /** The cause of a loss: random (`loss`) or scheduled (`drop`). */
@@ -20,45 +21,45 @@ interface Fate {
   /** The time of an in-flight drop, which loses all copies due after it. Infinity if there is none. */
   lostAtMs: number;
   /** Duplicates made while the message is in flight. */
-  lateCopies: readonly LateCopy[];
+  lateCopies: readonly InFlightCopy[];
 }
 
-interface LateCopy {
+interface InFlightCopy {
   readonly madeMs: Millis;
   arrivesMs: Millis;
 }
 
-const noCopies: readonly LateCopy[] = [];
+const noCopies: readonly InFlightCopy[] = [];
 
-const never = -1;
+const noArrival = -1;
 
-type Concern = "latency" | "loss" | "duplication" | "copies" | "reordering" | "corruption" | "garbling";
+type StreamPurpose = "latency" | "loss" | "duplication" | "copies" | "reordering" | "corruption" | "garbling";
 
-/** Delays a message; with `atMs` also its copies, and only what has not arrived by then. */
-function delayed(fate: Fate, { byMs, atMs }: Extract<MessageFault, { kind: "delay" }>): void {
-  if (fate.arrivesMs >= 0 && fate.arrivesMs > (atMs ?? never)) fate.arrivesMs += byMs;
+/** Applies a `delay` fault. With `atMs`, it delays every copy of the message that is still in flight at that time. */
+function applyDelay(outcome: SendOutcome, { byMs, atMs }: Extract<MessageFault, { kind: "delay" }>): void {
+  if (outcome.arrivesMs >= 0 && outcome.arrivesMs > (atMs ?? noArrival)) outcome.arrivesMs += byMs;
   if (atMs === undefined) return;
-  if (fate.copyArrivesMs > atMs) fate.copyArrivesMs += byMs;
-  for (const copy of fate.lateCopies) if (copy.arrivesMs > atMs) copy.arrivesMs += byMs;
+  if (outcome.copyArrivesMs > atMs) outcome.copyArrivesMs += byMs;
+  for (const copy of outcome.lateCopies) if (copy.arrivesMs > atMs) copy.arrivesMs += byMs;
 }
 
 /** One direction of a link between two nodes. */
 export class Link<Node extends SimulatedNode> {
   /** The number of active faults that cut this link. */
   cuts = 0;
-  /** How many faults hold its messages back. */
+  /** The number of active faults that hold back this link's messages. */
   holds = 0;
-  /** Whether a message's size matters here. */
+  /** Whether the bandwidth is limited, so that `send` needs each message's size. */
   hasBandwidth = false;
-  private readonly fate: Fate = {
+  private readonly fate: SendOutcome = {
     arrivesMs: 0,
-    copyArrivesMs: never,
+    copyArrivesMs: noArrival,
     corrupt: false,
     lostBy: "loss",
     lostAtMs: Infinity,
     lateCopies: noCopies,
   };
-  private readonly streams = new Map<Concern, Random>();
+  private readonly streams = new Map<StreamPurpose, Random>();
   private readonly overrides: LinkOptions[] = [];
   private sample!: () => number;
   private sampleCopy!: () => number;
@@ -71,6 +72,7 @@ export class Link<Node extends SimulatedNode> {
   private sent = 0;
   private readonly sentOfKind = new Map<string, number>();
   private lastArrivalMs = 0;
+  /** When a link with limited bandwidth will have transmitted all earlier messages. */
   private freeAtMs = 0;
 
   constructor(
@@ -105,9 +107,9 @@ export class Link<Node extends SimulatedNode> {
     this.compile();
   }
 
-  private samplerOf(latency: Distribution, concern: Concern): () => number {
+  private samplerOf(latency: Distribution, purpose: StreamPurpose): () => number {
     const { latencyFactor } = this;
-    const sample = samplerOf(latency, this.stream(concern));
+    const sample = samplerOf(latency, this.stream(purpose));
     return latencyFactor === 1 ? sample : () => latencyFactor * sample();
   }
 
@@ -135,52 +137,52 @@ export class Link<Node extends SimulatedNode> {
       loss + duplication + corruption + reordering === 0 && !ordered && !this.hasBandwidth && this.faults.length === 0;
   }
 
-  /** Each concern has its own random stream, so changing one option does not change the others' random numbers. */
-  private stream(concern: Concern): Random {
-    let stream = this.streams.get(concern);
+  /** Each purpose has its own random stream, so changing one option does not change the others' random numbers. */
+  private stream(purpose: StreamPurpose): Random {
+    let stream = this.streams.get(purpose);
     if (!stream) {
-      stream = createRandom(this.seed, `${concern} ${this.from.id}->${this.to.id}`);
-      this.streams.set(concern, stream);
+      stream = createRandom(this.seed, `${purpose} ${this.from.id}->${this.to.id}`);
+      this.streams.set(purpose, stream);
     }
     return stream;
   }
 
   /**
-   * Decides the fate of the next message. Whether the link is cut is not looked at here: so the same numbers are
-   * drawn with and without the cut.
-   * @param bytes its size, where the link has a bandwidth
+   * Decides whether and when the next message arrives. Cuts are left to the caller, so that a run uses the same random
+   * numbers with and without a cut.
+   * @param bytes the message's size, needed only if the bandwidth is limited
    */
-  send(nowMs: number, message: Data, bytes: number): Fate {
-    const { fate } = this;
+  send(nowMs: number, message: Data, bytes: number): SendOutcome {
+    const { fate: outcome } = this;
     this.sent += 1;
-    fate.arrivesMs = nowMs + this.sample();
-    fate.copyArrivesMs = never;
-    fate.corrupt = false;
-    if (!this.simple) this.meddle(fate, nowMs, message, bytes);
-    return fate;
+    outcome.arrivesMs = nowMs + this.sample();
+    outcome.copyArrivesMs = noArrival;
+    outcome.corrupt = false;
+    if (!this.simple) this.meddle(outcome, nowMs, message, bytes);
+    return outcome;
   }
 
-  private meddle(fate: Fate, nowMs: number, message: Data, bytes: number): void {
+  private meddle(outcome: SendOutcome, nowMs: number, message: Data, bytes: number): void {
     const { loss, duplication, reordering, corruption, ordered } = this.current;
-    const lost = loss > 0 && this.drawLoss() < loss;
+    const isLost = loss > 0 && this.drawLoss() < loss;
     if (reordering > 0) {
       const random = this.stream("reordering");
-      const by = random.next() * this.current.reorderingMs;
-      if (random.next() < reordering) fate.arrivesMs += by;
+      const extraDelayMs = random.next() * this.current.reorderingMs;
+      if (random.next() < reordering) outcome.arrivesMs += extraDelayMs;
     }
-    fate.corrupt = corruption > 0 && this.stream("corruption").next() < corruption;
+    outcome.corrupt = corruption > 0 && this.stream("corruption").next() < corruption;
     const waitsMs = this.hasBandwidth ? this.transmit(nowMs, bytes) : 0;
-    fate.arrivesMs += waitsMs;
+    outcome.arrivesMs += waitsMs;
     if (duplication > 0 && this.drawDuplication() < duplication) {
-      fate.copyArrivesMs = nowMs + waitsMs + this.sampleCopy();
+      outcome.copyArrivesMs = nowMs + waitsMs + this.sampleCopy();
     }
-    fate.lostBy = "loss";
-    fate.lostAtMs = Infinity;
-    fate.lateCopies = noCopies;
-    const arrives = fate.arrivesMs;
-    if (lost) fate.arrivesMs = never;
-    if (this.faults.length > 0) this.applyFaults(fate, nowMs, message, arrives);
-    if (ordered) this.keepOrder(fate);
+    outcome.lostBy = "loss";
+    outcome.lostAtMs = Infinity;
+    outcome.lateCopies = noCopies;
+    const originalArrivalMs = outcome.arrivesMs;
+    if (isLost) outcome.arrivesMs = noArrival;
+    if (this.faults.length > 0) this.applyFaults(outcome, nowMs, message, originalArrivalMs);
+    if (ordered) this.keepOrder(outcome);
   }
 
   /** A message's queueing and transmission delay. */
@@ -190,41 +192,46 @@ export class Link<Node extends SimulatedNode> {
     return this.freeAtMs - nowMs;
   }
 
-  private applyFaults(fate: Fate, nowMs: Millis, message: Data, arrives: number): void {
+  private applyFaults(outcome: SendOutcome, nowMs: Millis, message: Data, originalArrivalMs: number): void {
     const kind = kindOf(message);
-    const ofKind = (this.sentOfKind.get(kind) ?? 0) + 1;
-    this.sentOfKind.set(kind, ofKind);
+    const countOfKind = (this.sentOfKind.get(kind) ?? 0) + 1;
+    this.sentOfKind.set(kind, countOfKind);
     for (const fault of this.faults) {
-      if (fault.message === undefined ? fault.nth !== this.sent : fault.message !== kind || fault.nth !== ofKind)
+      if (fault.message === undefined ? fault.nth !== this.sent : fault.message !== kind || fault.nth !== countOfKind)
         continue;
       // The message was sent after the fault's time.
       if (fault.atMs !== undefined && fault.atMs < nowMs) continue;
-      if (fault.kind === "delay") delayed(fate, fault);
-      else if (fault.kind === "duplicate") this.copy(fate, arrives, fault);
-      else if (fault.atMs !== undefined) fate.lostAtMs = fault.atMs;
+      if (fault.kind === "delay") applyDelay(outcome, fault);
+      else if (fault.kind === "duplicate") this.copy(outcome, originalArrivalMs, fault);
+      else if (fault.atMs !== undefined) outcome.lostAtMs = fault.atMs;
       else {
-        fate.arrivesMs = never;
-        fate.copyArrivesMs = never;
-        fate.lostBy = "drop";
+        outcome.arrivesMs = noArrival;
+        outcome.copyArrivesMs = noArrival;
+        outcome.lostBy = "drop";
       }
     }
   }
 
-  private copy(fate: Fate, arrivesMs: Millis, { afterMs, atMs }: Extract<MessageFault, { kind: "duplicate" }>): void {
+  private copy(
+    outcome: SendOutcome,
+    arrivesMs: Millis,
+    { afterMs, atMs }: Extract<MessageFault, { kind: "duplicate" }>,
+  ): void {
     const copyArrivesMs = arrivesMs + afterMs;
-    if (atMs === undefined) fate.copyArrivesMs = copyArrivesMs;
-    else if (Math.max(arrivesMs, fate.copyArrivesMs) > atMs) {
-      fate.lateCopies = [...fate.lateCopies, { madeMs: atMs, arrivesMs: Math.max(atMs, copyArrivesMs) }];
+    if (atMs === undefined) outcome.copyArrivesMs = copyArrivesMs;
+    else if (Math.max(arrivesMs, outcome.copyArrivesMs) > atMs) {
+      outcome.lateCopies = [...outcome.lateCopies, { madeMs: atMs, arrivesMs: Math.max(atMs, copyArrivesMs) }];
     }
   }
 
   /** Enforces FIFO order: no message overtakes an earlier one. */
-  private keepOrder(fate: Fate): void {
-    if (fate.arrivesMs >= 0) this.lastArrivalMs = fate.arrivesMs = Math.max(fate.arrivesMs, this.lastArrivalMs);
-    if (fate.copyArrivesMs >= 0) {
-      this.lastArrivalMs = fate.copyArrivesMs = Math.max(fate.copyArrivesMs, this.lastArrivalMs);
+  private keepOrder(outcome: SendOutcome): void {
+    if (outcome.arrivesMs >= 0)
+      this.lastArrivalMs = outcome.arrivesMs = Math.max(outcome.arrivesMs, this.lastArrivalMs);
+    if (outcome.copyArrivesMs >= 0) {
+      this.lastArrivalMs = outcome.copyArrivesMs = Math.max(outcome.copyArrivesMs, this.lastArrivalMs);
     }
-    for (const copy of fate.lateCopies) {
+    for (const copy of outcome.lateCopies) {
       this.lastArrivalMs = copy.arrivesMs = Math.max(copy.arrivesMs, this.lastArrivalMs);
     }
   }
@@ -260,7 +267,7 @@ function countLeaves(value: Data): number {
 
 /** A copy of `value` with the leaf at index `counter.left` changed. */
 function changeLeaf(value: Data, counter: { left: number }, random: Random): Data {
-  if (isLeaf(value)) return counter.left-- === 0 ? otherLeaf(value, random) : value;
+  if (isLeaf(value)) return counter.left-- === 0 ? corruptLeaf(value, random) : value;
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return Object.freeze(value.map((item) => changeLeaf(item as Data, counter, random)));
   const copy = Object.entries(value).map(([field, item]) => [
@@ -270,18 +277,18 @@ function changeLeaf(value: Data, counter: { left: number }, random: Random): Dat
   return Object.freeze(Object.fromEntries(copy)) as Data;
 }
 
-function otherLeaf(value: number | string, random: Random): number | string {
+function corruptLeaf(value: number | string, random: Random): number | string {
   if (typeof value === "number") {
-    const other = value + (1 << random.index(8)) * (random.chance(0.5) ? -1 : 1);
+    const changedValue = value + (1 << random.index(8)) * (random.chance(0.5) ? -1 : 1);
     // Adding to a very large number may leave it unchanged.
-    return other === value ? 0 : other;
+    return changedValue === value ? 0 : changedValue;
   }
   if (value.length === 0) return "\uFFFD";
-  const at = random.index(value.length);
-  return `${value.slice(0, at)}\uFFFD${value.slice(at + 1)}`;
+  const position = random.index(value.length);
+  return `${value.slice(0, position)}\uFFFD${value.slice(position + 1)}`;
 }
 
-// How large a message is on the wire.
+// Message size.
 
 /** The size of a message as JSON, in UTF-8 bytes. */
 export function messageBytes(message: Data): number {

@@ -27,7 +27,8 @@ export interface LiveStep {
 
 /** A fault that can be injected while a run goes on. */
 export type TimedFault = Exclude<Fault, CrashInStepFault | MessageFault | RestartFault>;
-type Interruption = Omit<StepCrash, "effects">;
+/** The details of a crash within a step: what is left on the disk, and when the node restarts. */
+type CrashDetails = Omit<StepCrash, "effects">;
 
 /** A run while it goes on, as an adversary sees it. It shows no node's state. */
 export interface LiveRun {
@@ -43,18 +44,18 @@ export interface LiveRun {
   readonly soonMs: Millis;
   /** Whether the node runs, and no crash is about to begin. */
   isUp(node: NodeId): boolean;
-  /** Undefined while the node is down, or where its protocol has no `view`. */
+  /** The result of the protocol's `view`, such as the node's role. Undefined if the node is down or has no `view`. */
   view(node: NodeId): NodeView | undefined;
   /** Adds a fault that begins at `soonMs` or later, and returns it. @throws OptionError */
-  inject<Of extends TimedFault>(fault: Of): Of;
+  inject<F extends TimedFault>(fault: F): F;
   /** Ends, at `soonMs`, a crash, partition, cut or hold that was injected without an end. @throws OptionError */
   end(fault: TimedFault): void;
   /** Adds a sentence to the run's `remarks`. */
   remark?(text: string): void;
-  /** Calls `ring` at that time. An alarm is no event of the run. @throws OptionError */
+  /** Sets an alarm: calls the function at that virtual time. This does not count as an event. @throws OptionError */
   at(atMs: Millis, ring: () => void): void;
   /** Calls `listener` after each step. */
   afterStep(listener: (step: LiveStep) => void): void;
-  /** Calls `listener` before each effect. If it returns a crash, the node crashes instead, in the middle of its step. */
-  beforeEffect(listener: (step: LiveStep, effect: Effect) => Interruption | undefined): void;
+  /** Calls `listener` before each effect. If it returns a crash, the node crashes there, within its step. */
+  beforeEffect(listener: (step: LiveStep, effect: Effect) => CrashDetails | undefined): void;
 }

@@ -14,8 +14,8 @@ export class Network {
     options: Pick<CheckedOptions, "network" | "seed" | "faults">,
     private readonly find: (name: NodeId) => TimedNode | undefined,
   ) {
-    const { links = {}, countBytes: _countBytes, ...everywhere } = options.network;
-    this.everywhere = everywhere;
+    const { links = {}, countBytes: _countBytes, ...defaultOptions } = options.network;
+    this.everywhere = defaultOptions;
     this.ofLinks = links;
     this.seed = options.seed;
     this.faults = options.faults.filter(isMessageFault);
@@ -38,11 +38,11 @@ export class Network {
   private make(from: TimedNode, name: NodeId): Link<TimedNode> | undefined {
     const to = this.find(name);
     if (!to) return undefined;
-    // A node reaches itself at once and for certain, unless its own link is given options.
-    const everywhere: LinkOptions = from === to ? { latencyMs: 0 } : this.everywhere;
-    const own = this.ofLinks[`${from.id}->${to.id}`];
+    // A node's messages to itself arrive at once and are never lost, unless that link has its own options.
+    const defaultOptions: LinkOptions = from === to ? { latencyMs: 0 } : this.everywhere;
+    const linkOptions = this.ofLinks[`${from.id}->${to.id}`];
     const faults = this.faults.filter((fault) => fault.from === from.id && fault.to === to.id);
-    const link = new Link(from, to, this.seed, { ...everywhere, ...own }, faults);
+    const link = new Link(from, to, this.seed, { ...defaultOptions, ...linkOptions }, faults);
     if (this.latencyFactor !== 1) link.scaleLatency(this.latencyFactor);
     from.links.set(name, link);
     return link;

@@ -3,7 +3,7 @@ import type { Script, ScriptCommand } from "../model/clients";
 import type { AnyProtocol, Data, NodeId } from "../protocol";
 import type { Survives } from "./faults";
 
-/** A script that is under way. */
+/** The state of a running client script. */
 export interface ScriptState {
   readonly generator: ReturnType<Script>;
   /** The command that the script waits on, and the history index of its operation if it is a call. */
@@ -24,7 +24,7 @@ export class SimulatedNode {
   state: Data = null;
   up = false;
   readonly disk = new Disk();
-  /** How often its handlers have run. */
+  /** The number of handler calls so far. */
   steps = 0;
   /** The history index of the node's pending operation; -1 if there is none. */
   openOperation = -1;
@@ -89,8 +89,8 @@ export function torn(before: Data, after: Data): Data {
   if (Array.isArray(after)) return Object.freeze([...after.slice(0, half), ...(before as readonly Data[]).slice(half)]);
   const mixed: Record<string, Data> = {};
   fields.forEach((field, index) => {
-    const from = (index < half ? after : before) as { readonly [field: string]: Data };
-    if (Object.hasOwn(from, field)) mixed[field] = from[field]!;
+    const source = (index < half ? after : before) as { readonly [field: string]: Data };
+    if (Object.hasOwn(source, field)) mixed[field] = source[field]!;
   });
   return Object.freeze(mixed);
 }

@@ -9,7 +9,7 @@ import type { Adversary } from "./live-run";
 
 export type { LinkOptions } from "./link-options";
 
-/** How the network behaves. A message from a node to itself arrives at once, unless that link has options of its own. */
+/** How the network behaves. A message from a node to itself arrives at once, unless that link has its own options. */
 export interface NetworkOptions extends LinkOptions {
   /** Options of single links, by `A->B`; they add to those of the network. */
   readonly links?: { readonly [link: string]: LinkOptions };
@@ -25,17 +25,18 @@ export interface SimulateOptions<
   State extends Data = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  Given = ProtocolOrProtocols<State, Message, Saved>,
+  Protocols = ProtocolOrProtocols<State, Message, Saved>,
 > {
-  readonly protocol: ProtocolOrProtocols<State, Message, Saved, Given>;
+  /** One protocol for all nodes, or a record with one for each node. */
+  readonly protocol: ProtocolOrProtocols<State, Message, Saved, Protocols>;
   /** How many nodes, or their names. Default: the protocol's members, or the record's keys. */
   readonly nodes?: number | readonly NodeId[];
-  /** Default 1. */
+  /** The seed of all random numbers in the run. Default 1. */
   readonly seed?: number | string;
   /** When the run ends, in virtual time. Default 10,000 ms. */
   readonly untilMs?: Millis;
   /** A stop condition, checked after every event. */
-  readonly until?: (world: World<Data, MessageOf<Given>, Saved, StatesOf<Given, State>>) => boolean;
+  readonly until?: (world: World<Data, MessageOf<Protocols>, Saved, StatesOf<Protocols, State>>) => boolean;
   readonly network?: NetworkOptions;
   /**
    * The faults to inject: a schedule; or bounds as for `explore`, with times drawn from the seed; or an adversary that
@@ -72,7 +73,7 @@ export interface CheckedOptions {
   readonly untilMs: Millis;
   readonly until: ((world: World) => boolean) | undefined;
   readonly network: NetworkOptions;
-  /** Empty where an adversary decides. */
+  /** The fault schedule. It is empty if an adversary injects the faults. */
   readonly faults: readonly Fault[];
   readonly adversary: Adversary | undefined;
   readonly properties: readonly Property[];

@@ -1,4 +1,4 @@
-/** One machine, one year: when it fails, and how long each repair takes. */
+/** Simulates the failures and repairs of one machine over a year, to illustrate availability. */
 import { log } from "../math";
 import { checkPositive } from "../options/errors";
 import { option, readOptions } from "../options/table";
@@ -35,13 +35,13 @@ export type Outage = {
 export function outagesInAYear(options: OutagesOptions): Outage[] {
   const { daysBetweenFailures, repairHours, seed } = readOptions(outagesOptions, options);
   const random = createRandom(seed, "failures");
-  const draw = (average: number): number => -average * log(1 - random.next());
+  const sampleExponential = (average: number): number => -average * log(1 - random.next());
   const outages: Outage[] = [];
-  let day = draw(daysBetweenFailures);
+  let day = sampleExponential(daysBetweenFailures);
   while (day < 365) {
-    const hoursDown = Math.min(draw(repairHours), (365 - day) * 24);
+    const hoursDown = Math.min(sampleExponential(repairHours), (365 - day) * 24);
     outages.push({ day, hoursDown });
-    day += hoursDown / 24 + draw(daysBetweenFailures);
+    day += hoursDown / 24 + sampleExponential(daysBetweenFailures);
   }
   return outages;
 }

@@ -5,16 +5,16 @@ import type { Cluster } from "./cluster";
 import type { SimulatedNode } from "./node";
 import type { Scheduler } from "./scheduler";
 
-/** An `always` that does not hold. */
+/** A violated invariant: an `always` property that does not hold. */
 export interface Broken {
   readonly property: string;
-  /** A sentence: what is wrong. */
+  /** A sentence that describes the violation. */
   readonly what: string;
 }
 
 export class Properties {
   private readonly always: readonly Property[];
-  /** The `sometimes` that have not held yet. */
+  /** The `sometimes` properties that have not held yet. */
   private waiting: readonly Property[];
 
   constructor(
@@ -32,7 +32,7 @@ export class Properties {
     return this.all.filter(({ kind }) => kind === "canAlwaysReach").map(({ name }) => name);
   }
 
-  /** The `sometimes` that never held. */
+  /** The names of the `sometimes` properties that never held. */
   get neverHeld(): readonly string[] {
     return this.waiting.map((property) => property.name);
   }
@@ -40,8 +40,8 @@ export class Properties {
   /** Checks all properties, and returns the first `always` that fails. */
   judge(): Broken | undefined {
     if (this.waiting.length > 0) {
-      const still = this.waiting.filter((property) => this.ask(property) !== true);
-      if (still.length < this.waiting.length) this.waiting = still;
+      const stillPending = this.waiting.filter((property) => this.ask(property) !== true);
+      if (stillPending.length < this.waiting.length) this.waiting = stillPending;
     }
     for (const property of this.always) {
       const verdict = this.ask(property);
@@ -55,12 +55,12 @@ export class Properties {
   }
 
   /** Evaluates a predicate. If it throws, the error names the predicate and the point of the run. */
-  ask(question: Pick<Property, "name" | "holds">): boolean | string {
+  ask(predicate: Pick<Property, "name" | "holds">): boolean | string {
     try {
-      return question.holds(this.world);
+      return predicate.holds(this.world);
     } catch (error) {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-      throw new Error(`"${question.name}" threw ${text} (${this.place()})`, { cause: error });
+      throw new Error(`"${predicate.name}" threw ${text} (${this.place()})`, { cause: error });
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The only source of randomness. A stream is named, so that each concern (a link's latencies, a link's losses, a node's
- * timers, …) draws from its own: changing one option, or adding a fault or a node, leaves the other streams unchanged.
+ * The simulator's only source of randomness. Each purpose (a link's latencies, a link's losses, a node's timers, …) has
+ * its own named stream, so changing one option, or adding a fault or a node, leaves the other streams unchanged.
  *
  * Source: Baagøe's Alea, by the package seedrandom: fast, and the same on every machine.
  */
@@ -42,7 +42,7 @@ class Alea implements Random {
 /**
  * A seeded random number generator. The same seed and stream name give the same numbers.
  * @param seed a run's seed
- * @param stream the concern, for example `latency A->B`
+ * @param stream a name for what the numbers are used for, such as `latency A->B`
  * @example
  * createRandom(1, "timers").next() === createRandom(1, "timers").next(); // → true
  * createRandom(1, "timers").next() === createRandom(1, "latency").next(); // → false

@@ -5,7 +5,7 @@ import type { TraceEvent } from "../trace/trace";
 import type { SimulatedNode, Arrival } from "./node";
 import { messageBytes } from "./link";
 
-/** How often things happened in a run. */
+/** The numbers of messages, timers, steps and saves in a run. */
 export interface Counts {
   /** Messages that nodes and clients sent. */
   sent: number;
@@ -24,11 +24,11 @@ export interface Counts {
   bytes?: number;
 }
 
-type OpenOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
+type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 export class Recording {
   readonly columns: TraceColumns;
-  readonly history: OpenOperation[] = [];
+  readonly history: MutableOperation[] = [];
   readonly notes: string[] = [];
   readonly counts = { sent: 0, delivered: 0, lost: 0, duplicated: 0, corrupted: 0, timers: 0, steps: 0, saves: 0 };
   bytes = 0;
@@ -55,7 +55,7 @@ export class Recording {
     else columns.event({ kind: "start", at, node: node.id, saved: input.saved });
   }
 
-  /** Returns the operation's index. */
+  /** Records the start of a client's operation, and returns its index in the history. */
   invoke(at: Millis, client: NodeId, operation: Data): number {
     const op = this.history.push({ client, operation, invoked: at }) - 1;
     this.add({ kind: "invoke", at, node: client, op, operation });
@@ -69,31 +69,31 @@ export class Recording {
     this.add({ kind: "complete", at, node: operation.client, op, result });
   }
 
-  /** The counts; bytes are added up only when they are asked for, where the trace has them. */
+  /** The counts of the finished run. If the engine did not count bytes, they are computed lazily from the trace. */
   final(): Readonly<Counts> {
     const { counts, columns, countsBytes, bytes } = this;
     if (countsBytes) return { ...counts, bytes };
     if (!this.on) return { ...counts };
-    let known: number | undefined;
+    let cachedBytes: number | undefined;
     return {
       ...counts,
       get bytes() {
-        known ??= columns.sentMessages().reduce<number>((sum, message) => sum + messageBytes(message), 0);
-        return known;
+        cachedBytes ??= columns.sentMessages().reduce<number>((sum, message) => sum + messageBytes(message), 0);
+        return cachedBytes;
       },
     };
   }
 }
 
 /** Tags of the common events, which are stored in columns. Other events are stored as objects. */
-const sent = 1;
-const delivered = 2;
-const fired = 3;
-const other = 0;
+const sendTag = 1;
+const deliverTag = 2;
+const timerTag = 3;
+const objectTag = 0;
 
 /**
- * The trace while it is written: columns of numbers, and one of references. An object for each event would cost as
- * much as the simulation itself; the objects are created when the events are first read.
+ * Stores the trace in columns while it is recorded: typed arrays for numbers, and one array for messages and other
+ * values. An object per event would cost as much as the simulation itself, so objects are created when first read.
  */
 class TraceColumns {
   length = 0;
@@ -110,64 +110,64 @@ class TraceColumns {
   constructor(private readonly names: readonly NodeId[]) {}
 
   send(at: Millis, node: number, to: number, id: number, message: Data): void {
-    this.add(sent, at, node, to, id, message);
+    this.add(sendTag, at, node, to, id, message);
   }
 
   deliver(at: Millis, node: number, from: number, id: number, message: Data): void {
-    this.add(delivered, at, node, from, id, message);
+    this.add(deliverTag, at, node, from, id, message);
   }
 
   timer(at: Millis, node: number, timer: string): void {
-    this.add(fired, at, node, 0, 0, timer);
+    this.add(timerTag, at, node, 0, 0, timer);
   }
 
   event(event: TraceEvent): void {
-    this.add(other, event.at, 0, 0, 0, event);
+    this.add(objectTag, event.at, 0, 0, 0, event);
   }
 
-  /** Adds fields to the event at the index `place`. */
-  extend(place: number, fields: object): void {
-    const event = { ...this.eventAt(place), ...fields } as TraceEvent;
-    this.kinds[place] = other;
-    this.references[place] = event;
-    if (place < this.events.length) this.events[place] = event;
+  /** Adds fields to the event at `index`. */
+  extend(index: number, fields: object): void {
+    const event = { ...this.eventAt(index), ...fields } as TraceEvent;
+    this.kinds[index] = objectTag;
+    this.references[index] = event;
+    if (index < this.events.length) this.events[index] = event;
   }
 
   /** All events, as objects. The list grows with the run. */
   all(): readonly TraceEvent[] {
     const { events } = this;
-    for (let place = events.length; place < this.length; place++) events.push(this.eventAt(place));
+    for (let index = events.length; index < this.length; index++) events.push(this.eventAt(index));
     return events;
   }
 
   /** Every message that was sent, in order. */
   sentMessages(): readonly Data[] {
-    return this.references.filter((_, place) => this.kinds[place] === sent) as readonly Data[];
+    return this.references.filter((_, index) => this.kinds[index] === sendTag) as readonly Data[];
   }
 
   private add(kind: number, at: Millis, node: number, peer: number, id: number, reference: unknown): void {
     if (this.length === this.capacity) this.grow();
-    const place = this.length++;
-    this.kinds[place] = kind;
-    this.times[place] = at;
-    this.nodes[place] = node;
-    this.peers[place] = peer;
-    this.ids[place] = id;
+    const index = this.length++;
+    this.kinds[index] = kind;
+    this.times[index] = at;
+    this.nodes[index] = node;
+    this.peers[index] = peer;
+    this.ids[index] = id;
     this.references.push(reference);
   }
 
-  private eventAt(place: number): TraceEvent {
-    const at = this.times[place]!;
-    const node = this.names[this.nodes[place]!]!;
-    const peer = this.names[this.peers[place]!]!;
-    const id = this.ids[place]!;
-    const reference = this.references[place];
-    switch (this.kinds[place]) {
-      case sent:
+  private eventAt(index: number): TraceEvent {
+    const at = this.times[index]!;
+    const node = this.names[this.nodes[index]!]!;
+    const peer = this.names[this.peers[index]!]!;
+    const id = this.ids[index]!;
+    const reference = this.references[index];
+    switch (this.kinds[index]) {
+      case sendTag:
         return { kind: "send", at, node, id, to: peer, message: reference as Data };
-      case delivered:
+      case deliverTag:
         return { kind: "deliver", at, node, id, from: peer, message: reference as Data };
-      case fired:
+      case timerTag:
         return { kind: "timer", at, node, timer: reference as string };
       default:
         return reference as TraceEvent;
@@ -176,15 +176,15 @@ class TraceColumns {
 
   private grow(): void {
     this.capacity *= 2;
-    this.kinds = larger(this.kinds, new Uint8Array(this.capacity));
-    this.times = larger(this.times, new Float64Array(this.capacity));
-    this.nodes = larger(this.nodes, new Int32Array(this.capacity));
-    this.peers = larger(this.peers, new Int32Array(this.capacity));
-    this.ids = larger(this.ids, new Int32Array(this.capacity));
+    this.kinds = copyInto(this.kinds, new Uint8Array(this.capacity));
+    this.times = copyInto(this.times, new Float64Array(this.capacity));
+    this.nodes = copyInto(this.nodes, new Int32Array(this.capacity));
+    this.peers = copyInto(this.peers, new Int32Array(this.capacity));
+    this.ids = copyInto(this.ids, new Int32Array(this.capacity));
   }
 }
 
-function larger<Column extends Uint8Array | Float64Array | Int32Array>(from: Column, to: Column): Column {
+function copyInto<Column extends Uint8Array | Float64Array | Int32Array>(from: Column, to: Column): Column {
   to.set(from);
   return to;
 }

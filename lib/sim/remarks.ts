@@ -3,7 +3,7 @@ import { nothingHappens, remarksOnProperties, remarksOnProtocols } from "../opti
 import type { CheckedOptions } from "./options";
 import type { Run } from "./run";
 
-/** @param isChecked whether a verdict depends on the run */
+/** @param isChecked whether properties or other checks were applied to the run */
 export function remarksOnRun(run: Run, isChecked: boolean): readonly string[] {
   const { counts, options, protocols, timeStopped, violation, failure } = run;
   const isIdle = counts.delivered + counts.lost + counts.timers === 0 && !violation && !failure;
@@ -22,9 +22,8 @@ function remarksOnEnding({ why, endedAtMs, options: { faults = [] } }: Run): rea
   return isTooShort ? ["No fault began before the run ended. Let it run longer, or schedule the faults earlier."] : [];
 }
 
-const noFaultInjected =
-  "No fault was injected by the function given as faults. What such a function returns is ignored.";
-const unordered =
+const noFaultRemark = "No fault was injected by the function given as faults. What such a function returns is ignored.";
+const unorderedLinksRemark =
   "The contract card assumes ordered links, but this network may reorder. Add network: { ordered: true }.";
 
 export function remarksOnAdversary(
@@ -32,8 +31,8 @@ export function remarksOnAdversary(
   { adversary, properties, network, protocols }: CheckedOptions,
 ): readonly string[] {
   if (!adversary || properties.length === 0 || run.failure) return [];
-  if (!run.violation) return run.options.faults?.length === 0 ? [noFaultInjected] : [];
-  // A function that wraps `adversary()` hides its `keepsOrder`.
+  if (!run.violation) return run.options.faults?.length === 0 ? [noFaultRemark] : [];
+  // A function that wraps `adversary()` lacks its `keepsOrder` property, so the links are not ordered automatically.
   const needsOrder = Object.values(protocols).some(({ contract }) => contract?.links?.reordering === false);
-  return needsOrder && !adversary.keepsOrder && network.ordered === undefined ? [unordered] : [];
+  return needsOrder && !adversary.keepsOrder && network.ordered === undefined ? [unorderedLinksRemark] : [];
 }

@@ -1,9 +1,9 @@
-/** A node's role at the end of a run, whatever its protocol: what diagrams show, and what faults may name. */
+/** Looks up a node's role, such as `leader`, at the end of a run of any protocol. */
 import type { AnyProtocol, Data, NodeId } from "../protocol";
 
 /**
- * The role that a node's protocol shows, for example `leader`; `down` for a node that is down, and an empty text where
- * the protocol has no roles.
+ * A node's final role according to its protocol's `view`, for example `leader`. It is `down` for a node that is down,
+ * and the empty string if the protocol has no roles.
  * @throws RangeError where the run has no such node
  * @example
  * const run = simulate({ protocol: raft({ members: 3, firstLeader: "A" }), untilMs: 100 });

@@ -5,7 +5,7 @@ import type { Run } from "./run";
 import { replayLine, roundMs } from "./run";
 import { counted } from "../text/plural";
 
-const endings: { readonly [why in Ending]: string } = {
+const endingTexts: { readonly [why in Ending]: string } = {
   until: "the condition in `until` was met",
   quiet: "there was nothing left to do",
   time: "it reached its time limit",
@@ -17,7 +17,7 @@ const endings: { readonly [why in Ending]: string } = {
 export function describeRun(run: Run): string {
   const nodes = counted(Object.keys(run.states).length, "node");
   const lines = [
-    `seed ${run.seed}: ${nodes}, ${counted(run.events, "event")} in ${roundMs(run.endedAtMs)} ms; ended because ${endings[run.why]}${limitOf(run)}`,
+    `seed ${run.seed}: ${nodes}, ${counted(run.events, "event")} in ${roundMs(run.endedAtMs)} ms; ended because ${endingTexts[run.why]}${eventLimitSuffix(run)}`,
     describeCounts(run),
   ];
   if (run.history.length > 0) lines.push(describeHistory(run));
@@ -31,12 +31,12 @@ export function describeRun(run: Run): string {
   return [...lines, ...run.notes, ...run.remarks.map(remarkLine)].join("\n");
 }
 
-/** Why some properties have no verdict. */
+/** The report line for `canAlwaysReach` properties, which a simulation cannot decide. */
 export function notJudgedText(names: readonly string[]): string {
   return `not judged: ${names.join("; ")} (simulated runs cannot show what stays reachable; explore can)`;
 }
 
-function limitOf({ why, options, events }: Run): string {
+function eventLimitSuffix({ why, options, events }: Run): string {
   return why === "events" && events === (options.maxEvents ?? 1_000_000) ? ` (maxEvents: ${events})` : "";
 }
 
@@ -52,6 +52,6 @@ function describeCounts({ counts }: Run): string {
 }
 
 function describeHistory({ history }: Run): string {
-  const open = history.filter((operation) => operation.returned === undefined).length;
-  return `${counted(history.length, "client operation")}${open > 0 ? `, ${open} without an answer` : ""}`;
+  const pendingCount = history.filter((operation) => operation.returned === undefined).length;
+  return `${counted(history.length, "client operation")}${pendingCount > 0 ? `, ${pendingCount} without an answer` : ""}`;
 }

@@ -22,6 +22,7 @@ export interface Run<
   /** The nodes with a protocol. */
   readonly nodes: readonly NodeId[];
   readonly endedAtMs: Millis;
+  /** Why the run ended. */
   readonly why: Ending;
   /** How many events there were. */
   readonly events: number;
@@ -32,9 +33,9 @@ export interface Run<
   /** The operations of clients, in the order in which they were invoked. */
   readonly history: readonly Operation[];
   readonly counts: Readonly<Counts>;
-  /** The handler that failed, where one did and `onFailure` is "report". */
+  /** The error of the handler that failed, if one did and `onFailure` is "report". */
   readonly failure?: SimulationFailure;
-  /** The first property that failed, where one did. */
+  /** The first property that failed, if any. */
   readonly violation?: Violation;
   /** Names of the `sometimes` properties that never held. */
   readonly neverHeld: readonly string[];
@@ -56,7 +57,7 @@ export class SimulationFailure extends HandlerError {
   declare readonly run: Run;
 
   constructor(cause: HandlerError, run: Run) {
-    super(cause.protocol, cause.node, plain(cause.input), cause.reason, { cause: cause.cause ?? cause });
+    super(cause.protocol, cause.node, toPlainInput(cause.input), cause.reason, { cause: cause.cause ?? cause });
     this.message = `${cause.message} (at ${roundMs(run.endedAtMs)} ms, seed ${run.seed})\nto see the run: ${replayLine(run, 'onFailure: "report"')}`;
     if (cause.stack) this.stack = cause.stack.replace(cause.message, () => this.message);
     // Not enumerable, or printing the error would print the whole run.
@@ -65,7 +66,7 @@ export class SimulationFailure extends HandlerError {
 }
 
 /** Strips the simulator's internal fields from an input. */
-function plain(input: Input): Input {
+function toPlainInput(input: Input): Input {
   switch (input.kind) {
     case "message":
       return { kind: "message", from: input.from, message: input.message };
@@ -76,9 +77,9 @@ function plain(input: Input): Input {
   }
 }
 
-/** The call that gives the same run: the reader's own options, with this seed. */
-export function replayLine(run: Run, more?: string): string {
-  return `simulate({ …, seed: ${JSON.stringify(run.seed)}${more === undefined ? "" : `, ${more}`} })`;
+/** The text of the `simulate` call that reproduces the run. An ellipsis stands for the user's own options. */
+export function replayLine(run: Run, extraOptions?: string): string {
+  return `simulate({ …, seed: ${JSON.stringify(run.seed)}${extraOptions === undefined ? "" : `, ${extraOptions}`} })`;
 }
 
 export function roundMs(ms: number): number {

@@ -1,6 +1,6 @@
 /**
- * A scheduler decides when things happen to the nodes of a run, and in what order. There are two: the engine of
- * `simulate` lets virtual time decide; `ScheduleReplayer`, in `lib/seeds`, plays the moves that it is given.
+ * A scheduler decides the time and order of a run's events. There are two: the engine of `simulate` uses virtual time,
+ * and `ScheduleReplayer`, in `lib/seeds`, follows a given list of moves.
  */
 import type { Data, Envelope, Millis, NodeId } from "../protocol";
 import type { Effect, HandlerError, Input } from "../step";
@@ -15,12 +15,16 @@ export interface StepCrash {
   readonly restartAfterMs?: Millis;
 }
 
-/** Sees each step while it is made. */
+/** Observes each step while it runs, and may crash the node in the middle of it. Adversaries use this. */
 export interface StepWatcher {
+  /** Called before the handler runs. */
   begins(node: NodeId, input: Input): void;
-  /** Whether the node crashes instead of carrying out this effect. It may not if it crashes in this step anyway. */
+  /**
+   * Called before each effect. Returns a crash that replaces the effect, or undefined. `mayCrash` is false if a crash
+   * is already scheduled in this step.
+   */
   interrupts(effect: Effect, mayCrash: boolean): StepCrash | undefined;
-  /** The step is over, and so is a crash within it. */
+  /** Called after the step, and after any crash within it. */
   ends(): void;
 }
 
@@ -35,17 +39,17 @@ export interface Scheduler<Node extends SimulatedNode> {
   clockOf(node: Node): Millis;
   /** Decides an `out.choose`: returns an index below `options`. */
   choose(node: Node, options: number): number;
-  /** Whether the node crashes in the step that it is about to make. */
+  /** The crash that is scheduled within the node's next step, if any. */
   crashWithin(node: Node): StepCrash | undefined;
-  /** @throws Refusal where there is no such receiver */
+  /** Puts a message in flight. @throws Refusal if there is no such receiver */
   send(from: Node, to: NodeId, message: Data): void;
   setTimer(node: Node, timer: string, minMs: Millis, maxMs: Millis): void;
   cancelTimer(node: Node, timer: string): void;
   /** Resumes the node's script after `ms`, unless `stopWaiting` cancels that first. */
   wakeAfter(node: Node, ms: Millis): void;
   stopWaiting(node: Node): void;
-  /** The node has just crashed: its timers will not fire. */
-  crashed(node: Node, within?: StepCrash): void;
+  /** Called when a node has crashed, to cancel its timers. */
+  crashed(node: Node, stepCrash?: StepCrash): void;
   /** A handler or a script has failed, which ends the run. */
   fail(error: HandlerError): void;
 }

@@ -1,4 +1,4 @@
-/** Runs clients that are scripts. */
+/** Runs a cluster's scripted clients: generators that yield commands to call, send, receive or sleep. */
 import { isReply, scriptContext } from "../model/clients";
 import type { Call, Script, ScriptCommand } from "../model/clients";
 import { frozenCopy } from "../model/data";
@@ -11,7 +11,7 @@ import type { Recording } from "./recording";
 import type { Scheduler } from "./scheduler";
 
 /** A script that yields this many commands at one instant is assumed to be in an infinite loop. */
-const commandsAtOnceMax = 100_000;
+const maxCommandsPerInstant = 100_000;
 
 export class Scripts<Node extends SimulatedNode> {
   constructor(
@@ -38,9 +38,9 @@ export class Scripts<Node extends SimulatedNode> {
   deliver(node: Node, arrival: Arrival): void {
     const { recording, scheduler } = this;
     if (recording.on) recording.handled(scheduler.now, node, arrival);
-    const waiting = node.script?.waitsFor;
-    if (!waiting || waiting.command.kind === "sleep") return;
-    if (waiting.command.kind === "call" && !this.takesReply(node, waiting.command, arrival, waiting.operation)) return;
+    const pending = node.script?.waitsFor;
+    if (!pending || pending.command.kind === "sleep") return;
+    if (pending.command.kind === "call" && !this.takesReply(node, pending.command, arrival, pending.operation)) return;
     scheduler.stopWaiting(node);
     node.script!.waitsFor = undefined;
     this.resume(node, arrival.message);
@@ -48,32 +48,32 @@ export class Scripts<Node extends SimulatedNode> {
 
   /** Whether the message is the call's reply. If so, records the operation's result. */
   private takesReply(node: Node, call: Call, { from, message }: Arrival, operation: number): boolean {
-    let answers = false;
+    let isAccepted = false;
     this.guarded(node, () => {
       if (!isReply(call, message, from)) return;
       const result = call.result ? frozenCopy(call.result(message), "result") : message;
       this.recording.complete(this.scheduler.now, operation, result);
-      answers = true;
+      isAccepted = true;
     });
-    return answers;
+    return isAccepted;
   }
 
-  private resume(node: Node, given: Data): void {
-    let answer = given;
+  private resume(node: Node, resumeValue: Data): void {
+    let nextValue = resumeValue;
     this.guarded(node, () => {
-      for (let commands = 0; commands < commandsAtOnceMax; commands++) {
+      for (let commands = 0; commands < maxCommandsPerInstant; commands++) {
         if (this.scheduler.isOver) return;
-        const { done, value } = node.script!.generator.next(answer);
+        const { done, value } = node.script!.generator.next(nextValue);
         if (done || !this.begin(node, value as ScriptCommand)) return;
-        answer = null;
+        nextValue = null;
       }
       throw new RangeError(
-        `sent ${commandsAtOnceMax} messages without any time passing: yield client.sleep(…) between them`,
+        `sent ${maxCommandsPerInstant} messages without any time passing: yield client.sleep(…) between them`,
       );
     });
   }
 
-  /** Begins a command of the script; true if it is done at once. */
+  /** Starts a command that the script has yielded. Returns true if the script can continue without waiting. */
   private begin(node: Node, command: ScriptCommand): boolean {
     switch ((command as ScriptCommand | undefined)?.kind) {
       case "send": {
@@ -119,7 +119,7 @@ export class Scripts<Node extends SimulatedNode> {
     return false;
   }
 
-  /** A script that throws has failed like a handler that does. */
+  /** Runs a script's code. An exception ends the run, as a handler's exception does. */
   private guarded(node: Node, run: () => void): void {
     try {
       run();

@@ -19,7 +19,7 @@ import type { Run } from "./run";
 export type { Run } from "./run";
 
 /**
- * Simulates. The same options and the same seed give the same run, on every machine.
+ * Runs a protocol on simulated nodes in virtual time. The same options and seed give the same run on every machine.
  * @throws OptionError before anything runs, naming the option, its value and what is allowed
  * @throws SimulationFailure where a handler fails, unless `onFailure` is "report"
  * @example
@@ -31,19 +31,21 @@ export function simulate<
   State extends Data = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  Given = Nodes,
->(options: SimulateOptions<State, Message, Saved, Given>): Run<Data, Saved, StatesOf<Given, State>> {
-  const given = options as unknown as SimulateOptions;
-  const checked = checkOptions(given);
-  const engine = new Engine(checked);
-  const unmetGuards = watchGuards(Object.values(checked.protocols));
+  Protocols = Nodes,
+>(options: SimulateOptions<State, Message, Saved, Protocols>): Run<Data, Saved, StatesOf<Protocols, State>> {
+  const rawOptions = options as unknown as SimulateOptions;
+  const checkedOptions = checkOptions(rawOptions);
+  const engine = new Engine(checkedOptions);
+  const unusedGuardRemarks = watchGuards(Object.values(checkedOptions.protocols));
   const why = watchingMachine(() => engine.run());
-  const isPlanned = given.faults === undefined || given.faults === checked.faults;
-  const network = checked.network.ordered ? { network: checked.network } : {};
-  const planned = (isPlanned ? given : { ...given, ...network, faults: engine.faults.all }) as PlannedOptions;
-  const run = new FinishedRun(planned, engine, why, unmetGuards());
-  if (run.failure && checked.onFailure === "throw") throw run.failure;
-  return run as unknown as Run<Data, Saved, StatesOf<Given, State>>;
+  const hasExplicitSchedule = rawOptions.faults === undefined || rawOptions.faults === checkedOptions.faults;
+  const network = checkedOptions.network.ordered ? { network: checkedOptions.network } : {};
+  const replayOptions = (
+    hasExplicitSchedule ? rawOptions : { ...rawOptions, ...network, faults: engine.faults.all }
+  ) as PlannedOptions;
+  const run = new FinishedRun(replayOptions, engine, why, unusedGuardRemarks());
+  if (run.failure && checkedOptions.onFailure === "throw") throw run.failure;
+  return run as unknown as Run<Data, Saved, StatesOf<Protocols, State>>;
 }
 
 class FinishedRun implements Run {
@@ -61,8 +63,8 @@ class FinishedRun implements Run {
   readonly neverHeld: readonly string[];
   readonly notJudged: readonly string[];
   readonly notes: readonly string[];
-  /** The remarks that only the running engine could make. */
-  readonly #noticed: readonly string[];
+  /** The warnings collected during the run. `remarks` adds those that follow from its result. */
+  readonly #engineRemarks: readonly string[];
   declare readonly timeStopped?: string;
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
   readonly trace: Trace;
@@ -71,7 +73,7 @@ class FinishedRun implements Run {
     readonly options: PlannedOptions,
     engine: Engine,
     why: Ending,
-    unmetGuards: readonly string[],
+    unusedGuardRemarks: readonly string[],
   ) {
     const nodes = engine.cluster.nodes.filter((node) => node.protocol);
     this.why = why;
@@ -94,28 +96,33 @@ class FinishedRun implements Run {
     if (timeStopped !== undefined) this.timeStopped = timeStopped;
     const isCutShort = this.violation !== undefined || this.failure !== undefined;
     for (const remark of remarksOnAdversary(this, engine.options)) cluster.remarks.add(remark);
-    this.#noticed = [...cluster.remarks, ...cluster.sharedParts.remarks, ...(isCutShort ? [] : unmetGuards)];
+    this.#engineRemarks = [
+      ...cluster.remarks,
+      ...cluster.sharedParts.remarks,
+      ...(isCutShort ? [] : unusedGuardRemarks),
+    ];
   }
 
   get remarks(): readonly string[] {
-    return [...this.#noticed, ...remarksOnRun(this, (this.options.properties ?? []).length > 0)];
+    return [...this.#engineRemarks, ...remarksOnRun(this, (this.options.properties ?? []).length > 0)];
   }
 
+  /** The times and factors of the run's `scaleLoad` and `scaleLatency` faults. */
   get scalings(): Scalings {
-    const of = (kind: ScaleFault["kind"]): NonNullable<Scalings["load"]> =>
+    const factorsOf = (kind: ScaleFault["kind"]): NonNullable<Scalings["load"]> =>
       (this.options.faults ?? [])
         .filter((fault): fault is ScaleFault => fault.kind === kind)
         .map(({ atMs, factor }) => [atMs, factor] as const)
-        .toSorted(([one], [other]) => one - other);
-    const makesWork = Object.values(this.protocols).some(({ workTimer }) => workTimer !== undefined);
-    return { ...(makesWork ? { load: of("scaleLoad") } : {}), latency: of("scaleLatency") };
+        .toSorted(([leftMs], [rightMs]) => leftMs - rightMs);
+    const hasWorkTimer = Object.values(this.protocols).some(({ workTimer }) => workTimer !== undefined);
+    return { ...(hasWorkTimer ? { load: factorsOf("scaleLoad") } : {}), latency: factorsOf("scaleLatency") };
   }
 
   toString(): string {
     return describeRun(this);
   }
 
-  /** A notebook that shows a run, and `console.log`, print its text, and not everything that it holds. */
+  /** Makes notebooks and `console.log` print the run's summary instead of all its fields. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return describeRun(this);
   }

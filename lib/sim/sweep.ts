@@ -14,12 +14,9 @@ export type Settings<G extends Grid> = {
 };
 
 /** A row: the settings, the seed, and what was measured (its fields, or `value`). */
-export type SweepRow<G extends Grid, Measured> = Settings<G> & { readonly seed: number } & (Measured extends Record<
-    string,
-    unknown
-  >
-    ? Measured
-    : { readonly value: Measured });
+export type SweepRow<G extends Grid, Measurement> = Settings<G> & {
+  readonly seed: number;
+} & (Measurement extends Record<string, unknown> ? Measurement : { readonly value: Measurement });
 
 /**
  * Measures once for every combination of settings and every seed, in order: `sweep({ seeds: 1000 }, (seed) => …)`,
@@ -30,28 +27,28 @@ export type SweepRow<G extends Grid, Measured> = Settings<G> & { readonly seed: 
  * const rows = sweep({ members: [3, 5] }, (_seed, { members }) => simulate({ protocol: broadcast({ members }) }).counts.sent);
  * rows.map((row) => row.value); // → [4, 16]
  */
-export function sweep<const G extends Grid, Measured>(
+export function sweep<const G extends Grid, Measurement>(
   grid: G,
-  measure: (seed: number, settings: Settings<G>) => Measured,
-): readonly SweepRow<G, Exclude<Measured, undefined>>[] {
+  measure: (seed: number, settings: Settings<G>) => Measurement,
+): readonly SweepRow<G, Exclude<Measurement, undefined>>[] {
   if (typeof measure !== "function") throw new OptionError("measure", measure, "a function: (seed, settings) => …");
   const seeds = seedsOf(grid.seeds ?? 1);
-  const all = combinations(grid);
+  const allSettings = combinations(grid);
   const rows: Record<string, unknown>[] = [];
-  const progress = new Progress("sweep", all.length * seeds.length);
-  let done = 0;
+  const progress = new Progress("sweep", allSettings.length * seeds.length);
+  let doneCount = 0;
   try {
-    for (const settings of all) {
+    for (const settings of allSettings) {
       for (const seed of seeds) {
-        const measured: unknown = measureOne(measure as Measure, seed, settings);
-        if (measured !== undefined) rows.push({ ...settings, seed, ...fieldsOf(measured) });
-        progress.tell(++done);
+        const measurement: unknown = measureOne(measure as Measure, seed, settings);
+        if (measurement !== undefined) rows.push({ ...settings, seed, ...fieldsOf(measurement) });
+        progress.tell(++doneCount);
       }
     }
   } finally {
     progress.end();
   }
-  return rows as unknown as readonly SweepRow<G, Exclude<Measured, undefined>>[];
+  return rows as unknown as readonly SweepRow<G, Exclude<Measurement, undefined>>[];
 }
 
 type Measure = (seed: number, settings: Readonly<Record<string, Data>>) => unknown;
@@ -59,22 +56,22 @@ type Measure = (seed: number, settings: Readonly<Record<string, Data>>) => unkno
 /** Runs one measurement, and adds its settings and seed to any error. */
 function measureOne(measure: Measure, seed: number, settings: Readonly<Record<string, Data>>): unknown {
   try {
-    const measured = measure(seed, settings);
-    if (typeof (measured as { then?: unknown } | undefined)?.then !== "function") return measured;
+    const measurement = measure(seed, settings);
+    if (typeof (measurement as { then?: unknown } | undefined)?.then !== "function") return measurement;
     throw new TypeError("measure is async, but a sweep does not wait for it: simulate returns its result at once");
   } catch (error) {
-    const where = [...Object.entries(settings), ["seed", seed] as const].map(
+    const settingTexts = [...Object.entries(settings), ["seed", seed] as const].map(
       ([name, value]) => `${name} ${JSON.stringify(value)}`,
     );
-    if (error instanceof Error) error.message += `\nin the sweep at ${where.join(", ")}`;
+    if (error instanceof Error) error.message += `\nin the sweep at ${settingTexts.join(", ")}`;
     throw error;
   }
 }
 
-function fieldsOf(measured: unknown): Record<string, unknown> {
-  return typeof measured === "object" && measured !== null && !Array.isArray(measured)
-    ? (measured as Record<string, unknown>)
-    : { value: measured };
+function fieldsOf(measurement: unknown): Record<string, unknown> {
+  return typeof measurement === "object" && measurement !== null && !Array.isArray(measurement)
+    ? (measurement as Record<string, unknown>)
+    : { value: measurement };
 }
 
 function seedsOf(seeds: unknown): readonly number[] {
@@ -83,29 +80,29 @@ function seedsOf(seeds: unknown): readonly number[] {
     return Array.from({ length: seeds }, (_, index) => index + 1);
   }
   checkList("seeds", seeds);
-  const wrong = (seeds as readonly unknown[]).find((seed) => typeof seed !== "number" || !Number.isFinite(seed));
-  if (wrong !== undefined) throw new OptionError("seeds", wrong, "a finite number");
+  const invalidSeed = (seeds as readonly unknown[]).find((seed) => typeof seed !== "number" || !Number.isFinite(seed));
+  if (invalidSeed !== undefined) throw new OptionError("seeds", invalidSeed, "a finite number");
   return seeds as readonly number[];
 }
 
 function combinations(grid: Grid): readonly Readonly<Record<string, Data>>[] {
-  let found: readonly Readonly<Record<string, Data>>[] = [{}];
+  let settingsList: readonly Readonly<Record<string, Data>>[] = [{}];
   for (const [name, values] of Object.entries(grid)) {
     if (name === "seeds" || values === undefined) continue;
     const list = typeof values === "number" ? [values] : values;
     checkList(name, list);
-    found = found.flatMap((settings) => list.map((value) => ({ ...settings, [name]: value })));
+    settingsList = settingsList.flatMap((settings) => list.map((value) => ({ ...settings, [name]: value })));
   }
-  return found;
+  return settingsList;
 }
 
-const quietAtFirstMs = 2000;
-const betweenMs = 100;
+const initialDelayMs = 2000;
+const updateIntervalMs = 100;
 
 /** A progress line for a long task. It appears on standard error after two seconds, and only in a terminal. */
 export class Progress {
   private readonly startedMs = performance.now();
-  private nextMs = this.startedMs + quietAtFirstMs;
+  private nextMs = this.startedMs + initialDelayMs;
   private readonly line = new StatusLine();
 
   constructor(
@@ -115,13 +112,15 @@ export class Progress {
   ) {}
 
   /** Reports progress. Call it after every piece of work: the output is throttled. */
-  tell(done: number): void {
+  tell(doneCount: number): void {
     const nowMs = performance.now();
     if (nowMs < this.nextMs) return;
-    this.nextMs = nowMs + betweenMs;
-    const leftSeconds = ((nowMs - this.startedMs) / done) * (this.total - done) * 0.001;
-    const percent = Math.floor((100 * done) / this.total);
-    this.line.show(`${this.what}: ${percent}% (${done} of ${this.total}), ${leftText(leftSeconds)} left`);
+    this.nextMs = nowMs + updateIntervalMs;
+    const remainingSeconds = ((nowMs - this.startedMs) / doneCount) * (this.total - doneCount) * 0.001;
+    const percent = Math.floor((100 * doneCount) / this.total);
+    this.line.show(
+      `${this.what}: ${percent}% (${doneCount} of ${this.total}), ${formatDuration(remainingSeconds)} left`,
+    );
   }
 
   /** Clears the progress line. */
@@ -130,6 +129,6 @@ export class Progress {
   }
 }
 
-function leftText(seconds: number): string {
+function formatDuration(seconds: number): string {
   return seconds < 90 ? `${Math.ceil(seconds)} s` : `${Math.ceil(seconds / 60)} min`;
 }

@@ -10,7 +10,7 @@ import type { Link } from "./link";
 
 /** A simulated node with its clock, timers and delays. */
 export class TimedNode extends SimulatedNode {
-  /** How often it has crashed. */
+  /** How many times the node has crashed. */
   incarnation = 0;
   readonly clock = new Clock();
   /** Outgoing links by receiver name, created on first use. */
@@ -19,19 +19,20 @@ export class TimedNode extends SimulatedNode {
   readonly timers = new Map<string, number>();
   /** The queue slot of the script's sleep or timeout. */
   wake = -1;
-  /** Whether it has booted, or crashed before it could. */
+  /** Whether the node has booted at least once, or crashed before its first boot. */
   started = false;
-  /** The slot of its next boot; -1 where none is planned. */
+  /** The queue slot of the node's next boot; -1 if none is scheduled. */
   boot = -1;
-  /** How often each kind of message has been compared before and after its handler: see `isWatched`. */
+  /** How many messages of each kind the node has received, to decide which are checked for mutation. */
   readonly seen: { readonly kind: unknown; count: number }[] = [];
 
   /** The load factor set by `scaleLoad`. */
   load = 1;
 
-  /** Whether events must pass the `Gate`: while the node is paused or slow, and until it has caught up. */
+  /** Whether the node's events may be delayed by the `Gate`: while it is paused or slow, and until it has caught up. */
   gated = false;
   readonly pausedBy = new Set<Fault>();
+  /** The events that became due while the node was paused. */
   readonly waiting: (Delivery | TimerFiring | Boot)[] = [];
   /** A slow node's delay and service time for each event. */
   delayMs: Millis = 0;
@@ -46,10 +47,10 @@ export class TimedNode extends SimulatedNode {
     id: NodeId,
     index: number,
     protocol: AnyProtocol | undefined,
-    plays: Script | undefined,
+    clientScript: Script | undefined,
     private readonly seed: number | string,
   ) {
-    super(id, index, protocol, plays);
+    super(id, index, protocol, clientScript);
   }
 
   /** The random stream for `out.choose`. Timer durations have their own. */
@@ -57,6 +58,7 @@ export class TimedNode extends SimulatedNode {
     return (this.choiceStream ??= createRandom(this.seed, `choices ${this.id}`));
   }
 
+  /** The random stream for timer durations. */
   get durations(): Random {
     return (this.timerStream ??= createRandom(this.seed, `timers ${this.id}`));
   }
@@ -73,10 +75,10 @@ export class Clock {
     return this.showedMs + (nowMs - this.atMs) * this.rate;
   }
 
-  /** `skewMs`: how far ahead it is from now on; `jumpMs`: how far it jumps; `driftPpm`: how much too fast it runs. */
+  /** Applies a clock fault: `skewMs` sets the offset from true time, `jumpMs` adds to it, `driftPpm` sets the rate. */
   change(nowMs: Millis, change: { skewMs?: Millis; jumpMs?: Millis; driftPpm?: number }): void {
-    const shows = this.shows(nowMs);
-    this.showedMs = (change.skewMs === undefined ? shows : nowMs + change.skewMs) + (change.jumpMs ?? 0);
+    const localMs = this.shows(nowMs);
+    this.showedMs = (change.skewMs === undefined ? localMs : nowMs + change.skewMs) + (change.jumpMs ?? 0);
     this.atMs = nowMs;
     if (change.driftPpm !== undefined) this.rate = 1 + change.driftPpm / 1_000_000;
   }
@@ -87,14 +89,14 @@ export class Clock {
   }
 }
 
-// Which messages are compared before and after their handler. In a notebook's sloppy mode a write to a frozen message
-// fails silently; so the first few of each kind at each node are handed over thawed, then ever fewer (the 4th, 8th,
-// 16th, …). A handler that changes its messages is found early and named, and watching costs next to nothing.
+// Detecting handlers that mutate a message. Notebook cells do not run in strict mode, so a write to a frozen message
+// fails silently. A sample of messages is therefore passed as unfrozen copies, and compared afterwards: the first four
+// of each kind at each node, then the 8th, 16th and so on. That finds the mistake early, and costs almost nothing.
 
 /** The maximum number of message kinds that are tracked. Real protocols have fewer. */
-const kindsMax = 64;
+const maxMessageKinds = 64;
 
-/** Counts a message, and says whether it is one of those to compare. */
+/** Counts a message, and returns whether it belongs to the sample that is checked for mutation. */
 export function isWatched(node: TimedNode, message: Data): boolean {
   const kind =
     typeof message === "object" && message !== null ? (message as { readonly kind?: unknown }).kind : undefined;
@@ -105,7 +107,7 @@ export function isWatched(node: TimedNode, message: Data): boolean {
     const count = ++entry.count;
     return count <= 4 || (count & (count - 1)) === 0;
   }
-  if (seen.length < kindsMax) seen.push({ kind, count: 1 });
+  if (seen.length < maxMessageKinds) seen.push({ kind, count: 1 });
   return true;
 }
 

@@ -31,113 +31,119 @@ export const roles: readonly string[] = [
   "member",
 ];
 
-interface Names {
+interface NodeNames {
   /** Nodes with a protocol. */
   readonly nodes: readonly NodeId[];
   /** Scripted clients. */
   readonly clients: readonly NodeId[];
 }
 
-type Check = (option: string, value: unknown, names: Names) => void;
+type FieldCheck = (option: string, value: unknown, names: NodeNames) => void;
 
-/** A node, or the role that it has at that moment. */
-const node: Check = (option, value, { nodes, clients }) => {
+const checkNodeOrRole: FieldCheck = (option, value, { nodes, clients }) => {
   if (nodes.includes(value as NodeId) || roles.includes(value as string)) return;
-  const not = clients.includes(value as NodeId) ? ` (not a scripted client)` : "";
+  const clientHint = clients.includes(value as NodeId) ? ` (not a scripted client)` : "";
   throw new OptionError(
     option,
     value,
-    `one of the nodes ${nodes.join(", ")}${not} or a role such as ${roles.slice(0, 3).join(", ")}`,
+    `one of the nodes ${nodes.join(", ")}${clientHint} or a role such as ${roles.slice(0, 3).join(", ")}`,
   );
 };
 
-/** A node's name but no role, for faults whose target must be known before the run. */
-const certainNode: Check = (option, value, { nodes }) => {
+/** Accepts a node's name but no role, for faults whose target must be known before the run. */
+const checkNodeName: FieldCheck = (option, value, { nodes }) => {
   if (!nodes.includes(value as NodeId)) throw new OptionError(option, value, `one of the nodes ${nodes.join(", ")}`);
 };
 
-/** An end of a link: a node or a client. */
-const end: Check = (option, value, { nodes, clients }) => {
-  const all = [...nodes, ...clients];
-  if (!all.includes(value as NodeId)) throw new OptionError(option, value, `one of the nodes ${all.join(", ")}`);
+/** Accepts an endpoint of a link: a node or a client. */
+const checkEndpoint: FieldCheck = (option, value, { nodes, clients }) => {
+  const allNames = [...nodes, ...clients];
+  if (!allNames.includes(value as NodeId))
+    throw new OptionError(option, value, `one of the nodes ${allNames.join(", ")}`);
 };
 
-const ends: Check = (option, value, names) => {
+const checkEndpoints: FieldCheck = (option, value, names) => {
   if (!Array.isArray(value)) throw new OptionError(option, value, "a list of nodes");
-  value.forEach((each: unknown, index) => {
-    if (!roles.includes(each as string)) end(`${option}[${index}]`, each, names);
+  value.forEach((name: unknown, index) => {
+    if (!roles.includes(name as string)) checkEndpoint(`${option}[${index}]`, name, names);
   });
 };
 
-const someEnds: Check = (option, value, names) => {
+const checkNonEmptyEndpoints: FieldCheck = (option, value, names) => {
   checkList(option, value);
-  ends(option, value, names);
+  checkEndpoints(option, value, names);
 };
 
-const groups: Check = (option, value, names) => {
+const checkGroups: FieldCheck = (option, value, names) => {
   checkList(option, value);
-  (value as readonly unknown[]).forEach((group, index) => ends(`${option}[${index}]`, group, names));
-  const all = (value as readonly (readonly NodeId[])[]).flat();
-  const twice = all.find((each, index) => all.indexOf(each) !== index);
-  if (twice !== undefined)
-    throw new OptionError(option, value, `groups without common nodes, but ${twice} is there twice`);
+  (value as readonly unknown[]).forEach((group, index) => checkEndpoints(`${option}[${index}]`, group, names));
+  const allNames = (value as readonly (readonly NodeId[])[]).flat();
+  const duplicateName = allNames.find((name, index) => allNames.indexOf(name) !== index);
+  if (duplicateName !== undefined)
+    throw new OptionError(option, value, `groups without common nodes, but ${duplicateName} is there twice`);
 };
 
-const drift: Check = (option, value) => {
+const checkDrift: FieldCheck = (option, value) => {
   checkFinite(option, value);
   if ((value as number) <= -1_000_000) {
     throw new OptionError(option, value, "more than -1000000, because a clock cannot stop or run backwards");
   }
 };
 
-const link: Check = (option, value) => {
+const checkLinkOptions: FieldCheck = (option, value) => {
   if (typeof value !== "object" || value === null)
     throw new OptionError(option, value, "an object with options of a link");
   checkLink(value as LinkOptions, option);
 };
 
-const survives: Check = (option, value) => checkOneOf(option, value, ["kept", "previous", "torn", "lost"]);
-const text: Check = (option, value) => {
+const checkDiskOutcome: FieldCheck = (option, value) => checkOneOf(option, value, ["kept", "previous", "torn", "lost"]);
+const checkMessageKind: FieldCheck = (option, value) => {
   if (typeof value !== "string") throw new OptionError(option, value, "a message's kind");
 };
-const fromOne: Check = (option, value) => checkCount(option, value, 1);
-const fromZero: Check = (option, value) => checkCount(option, value, 0);
+const checkCountFromOne: FieldCheck = (option, value) => checkCount(option, value, 1);
+const checkCountFromZero: FieldCheck = (option, value) => checkCount(option, value, 0);
 
-/** A scale factor. Far outside these limits, a run would be flooded with events, or stand still. */
-const factor: Check = (option, value) => {
+/** Checks a scale factor. Far outside these limits, a run would be flooded with events, or make no progress. */
+const checkFactor: FieldCheck = (option, value) => {
   if (typeof value !== "number" || !(value >= 0.01 && value <= 100))
     throw new OptionError(option, value, "a number from 0.01 to 100");
 };
 
-const window = { atMs: checkTime, untilMs: checkTime };
-const cut = { atMs: checkTime, "healAtMs?": checkTime };
-const nth = { from: end, to: end, nth: fromOne, "message?": text };
+const windowChecks = { atMs: checkTime, untilMs: checkTime };
+const cutChecks = { atMs: checkTime, "healAtMs?": checkTime };
+const messageChecks = { from: checkEndpoint, to: checkEndpoint, nth: checkCountFromOne, "message?": checkMessageKind };
 
-/** Every kind's fields, with their checks; a question mark says that it may be left out. */
-const fields: { readonly [Kind in Fault["kind"]]: { readonly [field: string]: Check } } = {
-  crash: { node, atMs: checkTime, "restartAtMs?": checkTime, "saved?": survives },
+/** The check for each field of each kind of fault. A question mark marks an optional field. */
+const checksByKind: { readonly [Kind in Fault["kind"]]: { readonly [field: string]: FieldCheck } } = {
+  crash: { node: checkNodeOrRole, atMs: checkTime, "restartAtMs?": checkTime, "saved?": checkDiskOutcome },
   crashInStep: {
-    node: certainNode,
-    event: fromOne,
-    effects: fromZero,
+    node: checkNodeName,
+    event: checkCountFromOne,
+    effects: checkCountFromZero,
     "restartAfterMs?": checkTime,
-    "saved?": survives,
+    "saved?": checkDiskOutcome,
   },
-  restart: { node: certainNode, atMs: checkTime },
-  pause: { node, ...window },
-  slow: { node, ...window, "delayMs?": checkTime, "busyMs?": checkTime },
-  partition: { groups, ...cut },
-  cut: { from: someEnds, to: someEnds, ...cut },
-  hold: { from: someEnds, to: someEnds, ...cut },
-  clock: { node, atMs: checkTime, "skewMs?": checkFinite, "driftPpm?": drift, "jumpMs?": checkFinite },
-  loseSaves: { node, ...window },
-  tearSaves: { node, ...window },
-  link: { from: someEnds, to: someEnds, options: link, ...window },
-  scaleLoad: { atMs: checkTime, factor },
-  scaleLatency: { atMs: checkTime, factor },
-  drop: { ...nth, "atMs?": checkTime },
-  delay: { ...nth, byMs: checkTime, "atMs?": checkTime },
-  duplicate: { ...nth, afterMs: checkTime, "atMs?": checkTime },
+  restart: { node: checkNodeName, atMs: checkTime },
+  pause: { node: checkNodeOrRole, ...windowChecks },
+  slow: { node: checkNodeOrRole, ...windowChecks, "delayMs?": checkTime, "busyMs?": checkTime },
+  partition: { groups: checkGroups, ...cutChecks },
+  cut: { from: checkNonEmptyEndpoints, to: checkNonEmptyEndpoints, ...cutChecks },
+  hold: { from: checkNonEmptyEndpoints, to: checkNonEmptyEndpoints, ...cutChecks },
+  clock: {
+    node: checkNodeOrRole,
+    atMs: checkTime,
+    "skewMs?": checkFinite,
+    "driftPpm?": checkDrift,
+    "jumpMs?": checkFinite,
+  },
+  loseSaves: { node: checkNodeOrRole, ...windowChecks },
+  tearSaves: { node: checkNodeOrRole, ...windowChecks },
+  link: { from: checkNonEmptyEndpoints, to: checkNonEmptyEndpoints, options: checkLinkOptions, ...windowChecks },
+  scaleLoad: { atMs: checkTime, factor: checkFactor },
+  scaleLatency: { atMs: checkTime, factor: checkFactor },
+  drop: { ...messageChecks, "atMs?": checkTime },
+  delay: { ...messageChecks, byMs: checkTime, "atMs?": checkTime },
+  duplicate: { ...messageChecks, afterMs: checkTime, "atMs?": checkTime },
 };
 
 /** @throws OptionError naming the first fault that is wrong, with the option, its value and what is allowed */
@@ -147,14 +153,16 @@ export function checkFaults(faults: readonly Fault[], nodes: readonly NodeId[], 
   checkContradictions(faults, nodes);
 }
 
-/** @throws OptionError */
-export function checkFault(fault: Fault, path: string, names: Names): void {
-  const checks = Object.hasOwn(fields, (fault as Fault | null)?.kind ?? "") ? fields[fault.kind] : undefined;
+/** Validates one fault, which errors name by `path`. @throws OptionError */
+export function checkFault(fault: Fault, path: string, names: NodeNames): void {
+  const checks = Object.hasOwn(checksByKind, (fault as Fault | null)?.kind ?? "")
+    ? checksByKind[fault.kind]
+    : undefined;
   if (!checks)
     throw new OptionError(
       path,
       fault,
-      `a fault from crash, pause, partition and so on; its kind can be ${Object.keys(fields).join(", ")}`,
+      `a fault from crash, pause, partition and so on; its kind can be ${Object.keys(checksByKind).join(", ")}`,
     );
   refuseUnknown(path, fault, ["kind", ...Object.keys(checks).map((field) => field.replace("?", ""))]);
   const values = fault as unknown as { readonly [field: string]: unknown };
@@ -164,7 +172,7 @@ export function checkFault(fault: Fault, path: string, names: Names): void {
   }
   for (const name of ["untilMs", "healAtMs", "restartAtMs"])
     checkAfter(`${path}.${name}`, values["atMs"], values[name]);
-  checkWhole(fault, path);
+  checkHasEffect(fault, path);
 }
 
 function checkAfter(option: string, from: unknown, until: unknown): void {
@@ -173,7 +181,7 @@ function checkAfter(option: string, from: unknown, until: unknown): void {
 }
 
 /** Cross-field validation: rejects faults that would do nothing. */
-function checkWhole(fault: Fault, path: string): void {
+function checkHasEffect(fault: Fault, path: string): void {
   if (fault.kind === "slow" && !((fault.delayMs ?? 0) > 0 || (fault.busyMs ?? 0) > 0)) {
     throw new OptionError(path, fault, "a fault with a delayMs or busyMs above 0");
   }

@@ -6,13 +6,13 @@ import { readOptions, unchecked, uncheckedOptions } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { LinkOptions, NetworkOptions } from "./options";
 
-const chance = unchecked.by(checkChance).optional();
+const probabilityOption = unchecked.by(checkChance).optional();
 const linkOptions = {
   latencyMs: unchecked.by(checkLatency).optional(),
-  loss: chance,
-  duplication: chance,
-  corruption: chance,
-  reordering: chance,
+  loss: probabilityOption,
+  duplication: probabilityOption,
+  corruption: probabilityOption,
+  reordering: probabilityOption,
   reorderingMs: unchecked.by(checkTime).optional(),
   ordered: unchecked.by(checkBoolean).optional(),
   bandwidthBytesPerMs: unchecked.by((name, value) => value === Infinity || checkPositive(name, value)).optional(),
@@ -22,21 +22,21 @@ export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]):
   if (typeof network !== "object" || network === null) {
     throw new OptionError("network", network, "an object: { latencyMs, loss, … }");
   }
-  const { links = {}, countBytes = false, ...everywhere } = network;
+  const { links = {}, countBytes = false, ...defaultOptions } = network;
   checkBoolean("network.countBytes", countBytes);
-  checkLink(everywhere, "network", ["links", "countBytes"]);
+  checkLink(defaultOptions, "network", ["links", "countBytes"]);
   for (const [name, options] of Object.entries(links)) {
     const [from = "", to = "", ...rest] = name.split("->");
     if (rest.length > 0 || !nodes.includes(from) || !nodes.includes(to)) {
       throw new OptionError("network.links", name, `"FROM->TO" with two of the nodes ${nodes.join(", ")}`);
     }
-    checkLink({ ...everywhere, ...options }, `network.links["${name}"]`);
+    checkLink({ ...defaultOptions, ...options }, `network.links["${name}"]`);
   }
 }
 
-/** @param others further option names that are allowed in the same object */
-export function checkLink(link: LinkOptions, path: string, others: readonly string[] = []): void {
-  readOptions({ ...linkOptions, ...uncheckedOptions(others) }, link, path);
+/** @param extraNames further option names that are allowed in the same object */
+export function checkLink(link: LinkOptions, path: string, extraNames: readonly string[] = []): void {
+  readOptions({ ...linkOptions, ...uncheckedOptions(extraNames) }, link, path);
   if (link.ordered === true && (link.reordering ?? 0) > 0) {
     throw new OptionError(
       `${path}.reordering`,

@@ -36,11 +36,11 @@ const simulateOptions = {
   onFailure: option.oneOf("throw", "report").default("throw"),
 } satisfies TableFor<SimulateOptions>;
 
-/** The options with their defaults. @throws OptionError naming the first that is wrong */
+/** Validates the options and applies their defaults. @throws OptionError naming the first invalid option */
 export function checkOptions(options: SimulateOptions): CheckedOptions {
-  const allowed = "an object: simulate({ protocol, … })";
-  if (typeof options !== "object" || options === null) throw new OptionError("options", options, allowed);
-  if (isProtocol(options)) throw new OptionError("options", "a protocol", allowed);
+  const expectedText = "an object: simulate({ protocol, … })";
+  if (typeof options !== "object" || options === null) throw new OptionError("options", options, expectedText);
+  if (isProtocol(options)) throw new OptionError("options", "a protocol", expectedText);
   const {
     seed,
     untilMs,
@@ -85,7 +85,7 @@ function orderedByDefault(network: NetworkOptions): NetworkOptions {
   return reorders ? network : { ...network, ordered: network.ordered ?? true };
 }
 
-/** The fault schedule. If only bounds are given, it is drawn from the seed. */
+/** The fault schedule. If only bounds such as `{ crashes: 1 }` are given, it is generated from the seed. */
 function scheduleOf(faults: NonNullable<SimulateOptions["faults"]>, scope: Scope): readonly Fault[] {
   if (isSchedule(faults)) return faults;
   if (typeof faults === "function") return [];
@@ -119,10 +119,10 @@ function protocolsOf({ protocol, nodes }: SimulateOptions): { readonly [node: No
     }
     return Object.fromEntries(namesOf(names).map((name) => [name, protocol]));
   }
-  for (const [name, each] of Object.entries(protocol)) checkProtocol(`protocol.${name}`, each);
+  for (const [name, nodeProtocol] of Object.entries(protocol)) checkProtocol(`protocol.${name}`, nodeProtocol);
   if (nodes === undefined) return protocol;
   const entries = namesOf(nodes).map((name) => [name, ownField(protocol, name)] as const);
-  const missing = entries.find(([, each]) => each === undefined);
+  const missing = entries.find(([, nodeProtocol]) => nodeProtocol === undefined);
   if (missing)
     throw new OptionError("nodes", missing[0], `one of the nodes in protocol: ${Object.keys(protocol).join(", ")}`);
   return Object.fromEntries(entries) as { readonly [node: NodeId]: AnyProtocol };
@@ -136,8 +136,8 @@ function checkProtocol(path: string, value: unknown): void {
 
 function namesOf(nodes: number | readonly NodeId[]): readonly NodeId[] {
   const names = members(nodes);
-  const repeated = names.find((name, index) => names.indexOf(name) !== index);
-  if (repeated !== undefined) throw new OptionError("nodes", repeated, "a name that occurs only once");
+  const duplicateName = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicateName !== undefined) throw new OptionError("nodes", duplicateName, "a name that occurs only once");
   return names;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The simulator's side of a `LiveRun`: it notifies an adversary of steps and alarms, and checks the faults that it
- * injects.
+ * Implements `LiveRun`, an adversary's view of a running simulation. It notifies the adversary of steps and alarms
+ * (callbacks at a virtual time), and validates the faults that the adversary injects.
  */
 import { checkTime, OptionError } from "../options/errors";
 import type { Millis, NodeId, NodeView, Operation } from "../protocol";
@@ -16,10 +16,10 @@ import type { CheckedOptions } from "./options";
 import type { StepCrash, StepWatcher } from "./scheduler";
 import { checkFault } from "./validate-faults";
 
-/** A fault that reacts begins at the next hundredth of a millisecond. */
+/** The next hundredth of a millisecond: the earliest start of a fault that is injected during the run. */
 const justAfter = (ms: Millis): Millis => Math.round(ms * 100 + 1) / 100;
 
-const notInjected: readonly string[] = ["crashInStep", "restart", "drop", "delay", "duplicate"];
+const nonInjectableKinds: readonly string[] = ["crashInStep", "restart", "drop", "delay", "duplicate"];
 
 export class WatchedRun implements LiveRun, StepWatcher {
   readonly seed: number | string;
@@ -28,7 +28,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   readonly protocols: LiveRun["protocols"];
   private readonly names: { readonly nodes: readonly NodeId[]; readonly clients: readonly NodeId[] };
   private hasBegun = false;
-  /** Pending alarms, the latest first. */
+  /** Pending alarms, the latest first. `ring` is the callback. */
   private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
   private rangAtMs: Millis = 0;
   private readonly stepListeners: Parameters<LiveRun["afterStep"]>[0][] = [];
@@ -68,9 +68,9 @@ export class WatchedRun implements LiveRun, StepWatcher {
 
   isUp(node: NodeId): boolean {
     const { soonMs } = this;
-    const stops = (fault: TimedFault): boolean =>
+    const crashesNode = (fault: TimedFault): boolean =>
       fault.kind === "crash" && fault.node === node && fault.atMs <= soonMs && !this.isOver(fault);
-    return this.cluster.node(node).up && !this.current.some(stops);
+    return this.cluster.node(node).up && !this.current.some(crashesNode);
   }
 
   view(node: NodeId): NodeView | undefined {
@@ -78,19 +78,21 @@ export class WatchedRun implements LiveRun, StepWatcher {
     return up ? protocol?.view?.(state) : undefined;
   }
 
-  inject<Of extends TimedFault>(fault: Of): Of {
+  inject<F extends TimedFault>(fault: F): F {
     checkFault(fault, "inject(fault)", this.names);
-    if (notInjected.includes(fault.kind)) {
-      const instead = "restart a node with run.end(crash), and crash it within a step with run.beforeEffect";
-      throw new OptionError("inject(fault).kind", fault.kind, `a fault of nodes or links with an atMs; ${instead}`);
+    if (nonInjectableKinds.includes(fault.kind)) {
+      const advice = "restart a node with run.end(crash), and crash it within a step with run.beforeEffect";
+      throw new OptionError("inject(fault).kind", fault.kind, `a fault of nodes or links with an atMs; ${advice}`);
     }
     if (fault.atMs < this.soonMs) {
       throw new OptionError("inject(fault).atMs", fault.atMs, `run.soonMs, which is ${this.soonMs}, or later`);
     }
     if (fault.kind === "crash" || fault.kind === "clock") {
       this.current = [...this.current.filter((other) => !this.isOver(other)), fault];
-      const current = this.current.map((each) => this.faults.withEnd(each));
-      checkContradictions(current, this.names.nodes, (each) => (each === fault ? "inject(fault)" : "an earlier fault"));
+      const activeFaults = this.current.map((activeFault) => this.faults.withEnd(activeFault));
+      checkContradictions(activeFaults, this.names.nodes, (activeFault) =>
+        activeFault === fault ? "inject(fault)" : "an earlier fault",
+      );
     }
     this.faults.add(fault);
     return fault;
@@ -146,7 +148,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   }
 
   begins(node: NodeId, input: Input): void {
-    this.step = { node, input: plain(input), effects: [] };
+    this.step = { node, input: toPlainInput(input), effects: [] };
   }
 
   interrupts(effect: Effect, mayCrash: boolean): StepCrash | undefined {
@@ -163,10 +165,10 @@ export class WatchedRun implements LiveRun, StepWatcher {
   private crashBefore(effect: Effect): CrashInStepFault | undefined {
     const { node, effects } = this.step;
     for (const listener of this.effectListeners) {
-      const how = listener(this.step, effect);
-      if (how === undefined) continue;
+      const crashDetails = listener(this.step, effect);
+      if (crashDetails === undefined) continue;
       const event = this.cluster.node(node).steps;
-      const fault: CrashInStepFault = { kind: "crashInStep", node, event, effects: effects.length, ...how };
+      const fault: CrashInStepFault = { kind: "crashInStep", node, event, effects: effects.length, ...crashDetails };
       checkFault(fault, "beforeEffect(…)", this.names);
       this.faults.note(fault);
       return fault;
@@ -180,8 +182,8 @@ export class WatchedRun implements LiveRun, StepWatcher {
   }
 }
 
-/** The input without the simulator's own fields, which lead to the nodes and their states. */
-function plain(input: Input): Input {
+/** Strips the simulator's internal fields from an input: through them an adversary could reach the nodes' states. */
+function toPlainInput(input: Input): Input {
   if (input.kind === "message") return { kind: "message", from: input.from, message: input.message };
   return input.kind === "timer" ? { kind: "timer", timer: input.timer } : input;
 }

@@ -1,7 +1,7 @@
 /**
- * Loaded with `distlab`, before the code that imports it: `const { random } = Math` and
- * `import { randomInt } from "node:crypto"` then get wrappers that detect calls from handlers. `distlab/core` leaves
- * this out, because it goes into other people's programs.
+ * Wraps `Math.random`, `Date.now` and Node's random functions as soon as `distlab` is loaded, so that a handler's calls
+ * are detected even through an alias such as `const { random } = Math`. `distlab/core` does not load this file, because
+ * it is embedded in other people's programs, whose globals it should not change permanently.
  */
 import { watchForGood } from "./machine";
 

@@ -1,7 +1,7 @@
 /**
- * `step`: one handler of a protocol as a pure function. The handler gets a private draft of the state and a recorder;
- * what comes back is the new state and the list of effects, in the order in which the handler asked for them. Like
- * the simulator, the checker and real processes, it calls the handler through `Recorder.perform`.
+ * `step`: one handler of a protocol as a pure function. It runs the handler on a copy of the state, and returns the new
+ * state and the effects, in the order in which the handler requested them. Like the simulator, the model checker and
+ * real processes, it calls the handler through `Recorder.perform`.
  */
 import type { Data } from "../model/data";
 import { cloneDraft } from "../model/data";
@@ -31,12 +31,13 @@ export function step(
   environment: Environment,
 ): Transition {
   const recorder = new Recorder(environment);
-  const next = recorder.perform(protocol, self, cloneDraft(state), input);
-  return { state: next, effects: recorder.effects, choices: recorder.choices };
+  const nextState = recorder.perform(protocol, self, cloneDraft(state), input);
+  return { state: nextState, effects: recorder.effects, choices: recorder.choices };
 }
 
 /**
- * Every outcome of a step: the handler is run again for each prefix of choices, in lexicographic order.
+ * Every possible outcome of a step: runs the handler for each combination of `out.choose` results, in lexicographic
+ * order.
  * @throws HandlerError with the handler's name where it throws or is not deterministic
  */
 export function outcomes(
@@ -46,30 +47,30 @@ export function outcomes(
   input: Input,
   environment: Omit<Environment, "choose">,
 ): readonly Transition[] {
-  const found: Transition[] = [];
+  const transitions: Transition[] = [];
   let prefix: number[] | undefined = [];
   while (prefix !== undefined) {
-    const given: readonly number[] = prefix;
-    const widths: number[] = [];
+    const fixedChoices: readonly number[] = prefix;
+    const optionCounts: number[] = [];
     const choose = (options: number): number => {
-      widths.push(options);
-      return given[widths.length - 1] ?? 0;
+      optionCounts.push(options);
+      return fixedChoices[optionCounts.length - 1] ?? 0;
     };
     const transition = step(protocol, self, state, input, {
       ...environment,
       localTime: () => environment.localTime(),
       choose,
     });
-    found.push(transition);
-    prefix = nextPrefix(transition.choices, widths);
+    transitions.push(transition);
+    prefix = nextPrefix(transition.choices, optionCounts);
   }
-  return found;
+  return transitions;
 }
 
-function nextPrefix(choices: readonly number[], widths: readonly number[]): number[] | undefined {
+function nextPrefix(choices: readonly number[], optionCounts: readonly number[]): number[] | undefined {
   for (let index = choices.length - 1; index >= 0; index--) {
     const choice = choices[index]!;
-    if (choice + 1 < widths[index]!) return [...choices.slice(0, index), choice + 1];
+    if (choice + 1 < optionCounts[index]!) return [...choices.slice(0, index), choice + 1];
   }
   return undefined;
 }

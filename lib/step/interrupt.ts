@@ -1,27 +1,27 @@
 /**
- * Interrupt handling in a notebook. Its long loops call `noticeInterrupt`, where an interrupt becomes an
- * ordinary exception. Code that never gets there is terminated from outside, by the kernel or by a time limit, and then
- * no `finally` runs: so whatever changes shared state for a while does that in `withCleanUp`.
+ * Lets a notebook cell be interrupted. The library's long loops call `noticeInterrupt`, which turns an interrupt into
+ * an ordinary exception. Code that never calls it is terminated by the kernel or by a time limit, and then no `finally`
+ * block runs. Code that changes shared state temporarily must therefore use `withCleanUp`.
  */
 
-interface Interrupts {
+interface InterruptState {
   /** Throws if an interrupt was requested. */
   notice: (() => void) | undefined;
   /** The clean-up functions of the active `withCleanUp` calls, outermost first. */
   readonly cleanUps: (() => void)[];
 }
 
-/** The kernel has its own copy of this file, and leaves its state here before it loads the library. */
-const key = Symbol.for("distlab.interrupts");
-const interrupts: Interrupts = Reflect.get(globalThis, key) ?? { notice: undefined, cleanUps: [] };
+/** The global key under which the kernel, which has its own copy of this module, shares its state with the library. */
+const stateKey = Symbol.for("distlab.interrupts");
+const interrupts: InterruptState = Reflect.get(globalThis, stateKey) ?? { notice: undefined, cleanUps: [] };
 
 /**
  * Installs the kernel's interrupt check.
- * @param notice throws if an interrupt was requested
+ * @param throwIfInterrupted throws if an interrupt was requested
  */
-export function answerInterrupts(notice: () => void): void {
-  interrupts.notice = notice;
-  Reflect.set(globalThis, key, interrupts);
+export function answerInterrupts(throwIfInterrupted: () => void): void {
+  interrupts.notice = throwIfInterrupted;
+  Reflect.set(globalThis, stateKey, interrupts);
 }
 
 /** Throws if the cell has been interrupted. To be called outside of handlers, many times a second. */

@@ -5,10 +5,10 @@
  */
 import { withCleanUp } from "./interrupt";
 
-interface Machine {
-  /** 0 outside handlers. 1 when one begins, and 1 more whenever `runningHandler` finds it still at work. */
+interface HandlerMonitor {
+  /** 0 outside handlers. Set to 1 when a handler starts, and incremented by each `runningHandler` call during it. */
   handling: number;
-  /** The recorder of the handler that runs now, or ran last. */
+  /** The `out` object of the handler that is running, or ran last. Its `handler` describes that call. */
   recorder: { readonly handler: string } | undefined;
   /** The error text for that handler's forbidden call. The wrappers write it, and the recorder reads it. */
   asked: string | undefined;
@@ -16,155 +16,159 @@ interface Machine {
   readonly cancels: (() => void)[];
 }
 
-export const machine: Machine = { handling: 0, recorder: undefined, asked: undefined, cancels: [] };
+/** The state that the wrappers share with `Recorder`, which calls the handlers. */
+export const machine: HandlerMonitor = { handling: 0, recorder: undefined, asked: undefined, cancels: [] };
 
 /**
- * The handler that is running, for a watchdog that interrupts the thread from time to time. `looks` says how many calls
- * of this function, this one included, have found the same call of that handler.
+ * The handler that is running, for a watchdog that polls for infinite loops. `looks` counts the polls, including this
+ * one, that have found the same handler call still running.
  */
 export function runningHandler(): { readonly name: string; readonly looks: number } | undefined {
   return machine.handling === 0 ? undefined : { name: machine.recorder!.handler, looks: machine.handling++ };
 }
 
-type Callable = (...given: never[]) => unknown;
+type Callable = (...args: never[]) => unknown;
 
-const chance = "use out.choose([…]) instead, which the seed decides";
-const time = "use out.localTime, the node's own clock, or a timer instead";
-const timer = "use out.setTimer and onTimer instead, which run in the simulation's time";
-const network = "a handler reaches others only through out.send";
+const randomAdvice = "use out.choose([…]) instead, which the seed decides";
+const clockAdvice = "use out.localTime, the node's own clock, or a timer instead";
+const timerAdvice = "use out.setTimer and onTimer instead, which run in the simulation's time";
+const networkAdvice = "a handler reaches others only through out.send";
 
-let isWatched = false;
+let isMonitoring = false;
 /** The wrappers that `watchForGood` has installed. */
-const watchedForGood = new WeakSet<Callable>();
+const permanentWrappers = new WeakSet<Callable>();
 
 /** Permanently wraps the built-ins that user code often aliases. Outside handlers, the wrappers only forward calls. */
 export function watchForGood(): void {
-  const { process: node } = globalThis as { readonly process?: { getBuiltinModule?(name: string): object } };
-  const crypto = node?.getBuiltinModule?.("node:crypto");
-  const watch = (owner: object | undefined, name: string, what: string, advice: string): void => {
-    watchFunction(owner, name, what, advice);
-    const watched: unknown = owner && Reflect.get(owner, name);
-    if (typeof watched !== "function") return;
-    watchedForGood.add(Object.defineProperty(watched as Callable, "name", { value: name }));
+  const { process: nodeProcess } = globalThis as { readonly process?: { getBuiltinModule?(name: string): object } };
+  const crypto = nodeProcess?.getBuiltinModule?.("node:crypto");
+  const wrapPermanently = (owner: object | undefined, name: string, callText: string, advice: string): void => {
+    wrapFunction(owner, name, callText, advice);
+    const wrapper: unknown = owner && Reflect.get(owner, name);
+    if (typeof wrapper !== "function") return;
+    permanentWrappers.add(Object.defineProperty(wrapper as Callable, "name", { value: name }));
   };
-  watch(Math, "random", "Math.random()", chance);
-  watch(Date, "now", "Date.now()", time);
+  wrapPermanently(Math, "random", "Math.random()", randomAdvice);
+  wrapPermanently(Date, "now", "Date.now()", clockAdvice);
   for (const name of ["randomInt", "randomBytes", "randomFillSync", "randomUUID"]) {
-    watch(crypto, name, `crypto.${name}()`, chance);
+    wrapPermanently(crypto, name, `crypto.${name}()`, randomAdvice);
   }
   (
-    node?.getBuiltinModule?.("node:module") as { syncBuiltinESMExports?(): void } | undefined
+    nodeProcess?.getBuiltinModule?.("node:module") as { syncBuiltinESMExports?(): void } | undefined
   )?.syncBuiltinESMExports?.();
 }
 
 /** Calls `run` with the nondeterministic built-ins wrapped. A nested call reuses the wrappers. */
 export function watchingMachine<Result>(run: () => Result): Result {
-  if (isWatched) return run();
-  isWatched = true;
-  const restore = [
-    watchFunction(Math, "random", "Math.random()", chance),
-    watchFunction(Date, "now", "Date.now()", time),
-    watchFunction(performance, "now", "performance.now()", time),
-    watchFunction(globalThis.crypto, "randomUUID", "crypto.randomUUID()", chance),
-    watchFunction(globalThis.crypto, "getRandomValues", "crypto.getRandomValues()", chance),
-    watchFunction(globalThis, "fetch", "fetch()", network),
-    watchTimer("setTimeout", "clearTimeout"),
-    watchTimer("setInterval", "clearInterval"),
-    watchTimer("setImmediate", "clearImmediate"),
-    watchTimer("queueMicrotask"),
-    watchDate(),
-    ...watchTemporal(),
+  if (isMonitoring) return run();
+  isMonitoring = true;
+  const undoFunctions = [
+    wrapFunction(Math, "random", "Math.random()", randomAdvice),
+    wrapFunction(Date, "now", "Date.now()", clockAdvice),
+    wrapFunction(performance, "now", "performance.now()", clockAdvice),
+    wrapFunction(globalThis.crypto, "randomUUID", "crypto.randomUUID()", randomAdvice),
+    wrapFunction(globalThis.crypto, "getRandomValues", "crypto.getRandomValues()", randomAdvice),
+    wrapFunction(globalThis, "fetch", "fetch()", networkAdvice),
+    wrapTimer("setTimeout", "clearTimeout"),
+    wrapTimer("setInterval", "clearInterval"),
+    wrapTimer("setImmediate", "clearImmediate"),
+    wrapTimer("queueMicrotask"),
+    wrapDate(),
+    ...wrapTemporal(),
   ];
   const { handling } = machine;
   return withCleanUp(run, () => {
-    for (const undo of restore.toReversed()) undo();
-    isWatched = false;
+    for (const undo of undoFunctions.toReversed()) undo();
+    isMonitoring = false;
     machine.handling = handling;
     // The recorder references the whole run: release it for garbage collection.
     if (handling === 0) machine.recorder = undefined;
   });
 }
 
-/** @param instead replaces the original function when a handler calls it */
-function watchFunction(
+/**
+ * Wraps a built-in to detect calls from handlers, and returns a function that restores it. A handler's call goes to
+ * `replacement`, if there is one.
+ */
+function wrapFunction(
   owner: object | undefined,
   name: string,
-  what: string,
+  callText: string,
   advice: string,
-  instead?: (original: Callable, given: readonly unknown[]) => unknown,
+  replacement?: (original: Callable, args: readonly unknown[]) => unknown,
 ): () => void {
-  const own = owner !== undefined && Object.hasOwn(owner, name);
+  const isOwnProperty = owner !== undefined && Object.hasOwn(owner, name);
   const original = (owner as { readonly [name: string]: Callable } | undefined)?.[name];
-  if (owner === undefined || typeof original !== "function" || watchedForGood.has(original)) return () => undefined;
-  const watched = function (this: unknown, ...given: never[]): unknown {
-    const isFoundOut = machine.handling > 0 && note(what, advice);
-    return isFoundOut && instead ? instead(original, given) : Reflect.apply(original, this, given);
+  if (owner === undefined || typeof original !== "function" || permanentWrappers.has(original)) return () => undefined;
+  const wrapper = function (this: unknown, ...args: never[]): unknown {
+    const isForbidden = machine.handling > 0 && recordForbiddenCall(callText, advice);
+    return isForbidden && replacement ? replacement(original, args) : Reflect.apply(original, this, args);
   };
   // A read-only built-in cannot be wrapped, and stays unchecked.
-  if (!Reflect.set(owner, name, watched)) return () => undefined;
+  if (!Reflect.set(owner, name, wrapper)) return () => undefined;
   return () => {
-    if ((owner as { readonly [name: string]: unknown })[name] !== watched) return;
-    if (own) Reflect.set(owner, name, original);
+    if ((owner as { readonly [name: string]: unknown })[name] !== wrapper) return;
+    if (isOwnProperty) Reflect.set(owner, name, original);
     else Reflect.deleteProperty(owner, name);
   };
 }
 
-/** Wraps a timer function. A handler's timer is still set, and the recorder cancels it. */
-function watchTimer(name: string, clear?: string): () => void {
-  return watchFunction(globalThis, name, `${name}()`, timer, (original, [work, ...rest]) => {
-    let isOff = false;
-    const unlessOff = (...given: never[]): unknown => isOff || (work as Callable)(...given);
-    const handle: unknown = Reflect.apply(original, globalThis, [unlessOff, ...rest]);
+/** Wraps a timer function. A timer that a handler sets is created, and is cancelled when the step fails. */
+function wrapTimer(name: string, clearName?: string): () => void {
+  return wrapFunction(globalThis, name, `${name}()`, timerAdvice, (original, [callback, ...rest]) => {
+    let isCancelled = false;
+    const runUnlessCancelled = (...args: never[]): unknown => isCancelled || (callback as Callable)(...args);
+    const handle: unknown = Reflect.apply(original, globalThis, [runUnlessCancelled, ...rest]);
     machine.cancels.push(() => {
-      isOff = true;
-      if (clear !== undefined) Reflect.apply(Reflect.get(globalThis, clear) as Callable, globalThis, [handle]);
+      isCancelled = true;
+      if (clearName !== undefined) Reflect.apply(Reflect.get(globalThis, clearName) as Callable, globalThis, [handle]);
     });
     return handle;
   });
 }
 
-/** `new Date()` and `Date()` read the clock; `new Date(0)` does not. */
-function watchDate(): () => void {
+/** Wraps the `Date` constructor: `new Date()` and `Date()` read the clock, but `new Date(0)` does not. */
+function wrapDate(): () => void {
   const original = Date;
-  const watched: DateConstructor = new Proxy(original, {
-    construct(target, given: unknown[], asked) {
-      if (given.length === 0 && machine.handling > 0) note("new Date()", time);
-      return Reflect.construct(target, given, asked === watched ? target : asked) as object;
+  const wrapper: DateConstructor = new Proxy(original, {
+    construct(target, args: unknown[], newTarget) {
+      if (args.length === 0 && machine.handling > 0) recordForbiddenCall("new Date()", clockAdvice);
+      return Reflect.construct(target, args, newTarget === wrapper ? target : newTarget) as object;
     },
-    apply(target, self, given) {
-      if (machine.handling > 0) note("Date()", time);
-      return Reflect.apply(target as unknown as Callable, self, given as never[]);
+    apply(target, self, args) {
+      if (machine.handling > 0) recordForbiddenCall("Date()", clockAdvice);
+      return Reflect.apply(target as unknown as Callable, self, args as never[]);
     },
   });
-  if (!Reflect.set(globalThis, "Date", watched)) return () => undefined;
+  if (!Reflect.set(globalThis, "Date", wrapper)) return () => undefined;
   return () => {
-    if (globalThis.Date === watched) globalThis.Date = original;
+    if (globalThis.Date === wrapper) globalThis.Date = original;
   };
 }
 
 /** Wraps `Temporal.Now`, which exists from Node 26 on and in recent browsers. */
-function watchTemporal(): (() => void)[] {
+function wrapTemporal(): (() => void)[] {
   const { Temporal } = globalThis as { readonly Temporal?: { readonly Now: object } };
   if (Temporal === undefined) return [];
   const { Now } = Temporal;
-  return Object.getOwnPropertyNames(Now).map((name) => watchFunction(Now, name, `Temporal.Now.${name}()`, time));
+  return Object.getOwnPropertyNames(Now).map((name) => wrapFunction(Now, name, `Temporal.Now.${name}()`, clockAdvice));
 }
 
 /**
  * Records a handler's forbidden call. Calls from the console are exempt: `console.log` in a notebook reads the clock.
  * @returns whether the handler has made a forbidden call
  */
-function note(what: string, advice: string): boolean {
-  if (!isWatched) return false;
+function recordForbiddenCall(callText: string, advice: string): boolean {
+  if (!isMonitoring) return false;
   if (machine.asked !== undefined) return true;
   // A V8 extension, which the browser's type definitions lack.
-  const errors = Error as { stackTraceLimit?: number };
-  const limit = errors.stackTraceLimit ?? 10;
-  errors.stackTraceLimit = 50;
-  const { stack = "" } = new Error(what);
-  errors.stackTraceLimit = limit;
+  const errorClass = Error as { stackTraceLimit?: number };
+  const limit = errorClass.stackTraceLimit ?? 10;
+  errorClass.stackTraceLimit = 50;
+  const { stack = "" } = new Error(callText);
+  errorClass.stackTraceLimit = limit;
   if (stack.includes("node:internal/console")) return false;
   machine.cancels.length = 0;
-  machine.asked = `used ${what}; ${advice}`;
+  machine.asked = `used ${callText}; ${advice}`;
   return true;
 }

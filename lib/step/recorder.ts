@@ -1,4 +1,7 @@
-/** The `out` argument of handlers: it validates and freezes their effects. */
+/**
+ * Calls a protocol's handlers for every host (simulator, model checker, real process, grader), and implements their
+ * `out` argument, which validates and freezes effects.
+ */
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
@@ -8,7 +11,7 @@ import { HandlerError, handlerName, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";
 
 /** A handler that sends more than this in one step is taken to be in an infinite loop. */
-const sentMax = 1_000_000;
+const maxSendsPerStep = 1_000_000;
 
 /** A sink that collects effects in a list. */
 class EffectList implements EffectSink {
@@ -40,9 +43,8 @@ class EffectList implements EffectSink {
 }
 
 /**
- * The `out` of a step: checks and freezes the handler's effects and passes them to a sink. A host that owns its
- * states, as the simulator does, keeps one recorder and calls `perform` on the state itself, which saves the copy;
- * other hosts call `step`.
+ * The `out` of a step: validates and freezes the handler's effects and passes them to a sink. Code that may mutate its
+ * states, as the simulator does, reuses one recorder and calls `perform`, which avoids a copy. Other code calls `step`.
  */
 export class Recorder implements Out<Data, string, Data> {
   /** The effects of this step, unless the host has its own sink. */
@@ -69,11 +71,11 @@ export class Recorder implements Out<Data, string, Data> {
 
   /**
    * Runs the handler for `input` on `draft`, which it may change, and returns the node's new state.
-   * @param watch also compares the message before and after, to name a handler that changes it. In a notebook's
-   *   sloppy mode a write to a frozen message fails silently, so freezing alone would not show it.
-   * @throws HandlerError where the handler throws, changes the message, or returns what it may not
+   * @param checkMutation also checks that the handler leaves its message unchanged. Notebook cells do not run in strict
+   *   mode, so a write to a frozen message fails silently, and freezing alone would not show it.
+   * @throws HandlerError if the handler throws, changes the message, or returns a new state, a promise or a generator
    */
-  perform(protocol: AnyProtocol, self: NodeId, draft: Data, input: Input, watch = false): Data {
+  perform(protocol: AnyProtocol, self: NodeId, draft: Data, input: Input, checkMutation = false): Data {
     if (this.effects.length > 0) this.effects = [];
     if (this.choices.length > 0) this.choices = [];
     this.readClock = false;
@@ -87,7 +89,7 @@ export class Recorder implements Out<Data, string, Data> {
     if (machine.recorder !== this) machine.recorder = this;
     machine.asked = undefined;
     try {
-      const state = this.dispatch(protocol, self, draft, watch ? thawed(input) : input, input);
+      const state = this.dispatch(protocol, self, draft, checkMutation ? unfrozenCopyOf(input) : input, input);
       if (this.refused.error !== undefined) throw this.refused.error;
       if (machine.asked !== undefined) throw this.failure(machine.asked);
       return state;
@@ -105,7 +107,7 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   /**
-   * Looks for something in `state` that is not plain data. A host that never copies a state would not notice it.
+   * Checks that `state` is plain data, which a host that never copies its states would otherwise not find out.
    * @throws HandlerError that names the handler that ran last, and the field
    */
   checkState(state: Data): void {
@@ -116,14 +118,14 @@ export class Recorder implements Out<Data, string, Data> {
     }
   }
 
-  private dispatch(protocol: AnyProtocol, self: NodeId, draft: Data, given: Input, original: Input): Data {
-    let returned: unknown;
+  private dispatch(protocol: AnyProtocol, self: NodeId, draft: Data, input: Input, original: Input): Data {
+    let returnValue: unknown;
     let state = draft;
-    if (given.kind === "message") returned = protocol.onMessage(draft, given.message, given.from, this);
-    else if (given.kind === "timer") returned = this.fire(protocol, draft, given.timer);
-    else state = protocol.start(self, given.saved, this);
-    if (returned !== undefined) this.checkReturned(returned, draft, given);
-    if (given !== original) this.compare(given, original);
+    if (input.kind === "message") returnValue = protocol.onMessage(draft, input.message, input.from, this);
+    else if (input.kind === "timer") returnValue = this.fire(protocol, draft, input.timer);
+    else state = protocol.start(self, input.saved, this);
+    if (returnValue !== undefined) this.checkReturned(returnValue, draft, input);
+    if (input !== original) this.compare(input, original);
     if (original.kind === "start") this.checkStart(state);
     return state;
   }
@@ -135,20 +137,22 @@ export class Recorder implements Out<Data, string, Data> {
     return protocol.onTimer(draft, timer, this);
   }
 
-  /** An arrow function often returns something, which is fine unless it was meant to have an effect. */
-  private checkReturned(returned: unknown, state: Data, given: Input): void {
-    if (!isObject(returned) && typeof state === "object") return;
-    // A node without a state may note its message somewhere: `(_, message) => (last = message)`.
-    if (given.kind === "message" && returned === given.message && isObject(state) && Object.keys(state).length === 0)
+  /**
+   * Rejects a return value that was meant to have an effect. Other values are fine: arrow functions often return one.
+   */
+  private checkReturned(returnValue: unknown, state: Data, input: Input): void {
+    if (!isObject(returnValue) && typeof state === "object") return;
+    // Allow a handler with an empty state to return its message, as `(_, message) => (last = message)` does.
+    if (input.kind === "message" && returnValue === input.message && isObject(state) && Object.keys(state).length === 0)
       return;
-    const name = given.kind === "timer" ? "onTimer" : "onMessage";
+    const name = input.kind === "timer" ? "onTimer" : "onMessage";
     const handler = this.protocol![name];
-    const reason = unfinished(returned) ?? lostState(returned, state, handler);
+    const reason = unfinished(returnValue) ?? lostState(returnValue, state, handler);
     if (reason !== undefined) throw this.failure(reason);
-    if (!isObject(returned) || returned === state) return;
+    if (!isObject(returnValue) || returnValue === state) return;
     // Searching the state is slow: check the first 64 returned objects, then only at powers of two.
     const count = ++this.objects;
-    if ((count > 64 && (count & (count - 1)) !== 0) || !isAstray(returned, state, handler)) return;
+    if ((count > 64 && (count & (count - 1)) !== 0) || !isAstray(returnValue, state, handler)) return;
     this.environment.remark?.(
       `${this.protocol!.name}: ${name} returns an object, which is ignored. ` +
         "Change the state in place, and send a reply with out.send(from, …).",
@@ -162,14 +166,14 @@ export class Recorder implements Out<Data, string, Data> {
     this.checkState(state as Data);
   }
 
-  private compare(given: Input, original: Input): void {
-    if (given.kind === "timer" || original.kind === "timer") return;
+  private compare(input: Input, original: Input): void {
+    if (input.kind === "timer" || original.kind === "timer") return;
     const [after, before] =
-      given.kind === "message" && original.kind === "message"
-        ? [given.message, original.message]
-        : [given.kind === "start" ? given.saved : null, original.kind === "start" ? original.saved : null];
-    const where = firstDifference(before, after, given.kind === "message" ? "message" : "saved");
-    if (where) throw this.failure(`changed ${where}, which it shares with other nodes: copy it first`);
+      input.kind === "message" && original.kind === "message"
+        ? [input.message, original.message]
+        : [input.kind === "start" ? input.saved : null, original.kind === "start" ? original.saved : null];
+    const difference = firstDifference(before, after, input.kind === "message" ? "message" : "saved");
+    if (difference) throw this.failure(`changed ${difference}, which it shares with other nodes: copy it first`);
     deepFreeze(after);
   }
 
@@ -190,6 +194,7 @@ export class Recorder implements Out<Data, string, Data> {
     return error;
   }
 
+  /** Reports a warning about the protocol's code to the host. */
   remark(text: string): void {
     this.environment.remark?.(`${this.protocol!.name}: ${text}`);
   }
@@ -206,7 +211,7 @@ export class Recorder implements Out<Data, string, Data> {
     }
   }
 
-  /** A handler that stores `out` and calls it later would change a run from outside it. */
+  /** Throws if no handler is running: calling a stored `out` later would change the run from outside a step. */
   private mustRun(call: string): void {
     if (this.running) return;
     throw new Error(`out.${call} was called after its handler had returned; use the out that each handler is given`);
@@ -225,7 +230,8 @@ export class Recorder implements Out<Data, string, Data> {
   send(to: NodeId, message: Data): void {
     this.mustRun("send");
     if (typeof to !== "string") throw this.failure(`called send: to is ${String(to)}; it must be a node's name`);
-    if (++this.sent > sentMax) throw this.failure("sent more than 1,000,000 messages in one step: end its loop");
+    if (++this.sent > maxSendsPerStep)
+      throw this.failure("sent more than 1,000,000 messages in one step: end its loop");
     try {
       this.sink.send(to, this.frozen(message, "send", "message"));
     } catch (error) {
@@ -284,7 +290,7 @@ export class Recorder implements Out<Data, string, Data> {
   }
 }
 
-function thawed(input: Input): Input {
+function unfrozenCopyOf(input: Input): Input {
   if (input.kind === "message") return { kind: "message", from: input.from, message: thawedCopy(input.message) };
   if (input.kind === "start") return { kind: "start", saved: thawedCopy(input.saved) };
   return input;
@@ -316,12 +322,12 @@ function firstDifference(before: unknown, after: unknown, path: string): string 
     return before === after ? undefined : `${path} from ${JSON.stringify(before)} to ${JSON.stringify(after)}`;
   }
   for (const field of new Set([...Object.keys(before), ...Object.keys(after)])) {
-    const found = firstDifference(
+    const difference = firstDifference(
       before[field],
       after[field],
       Array.isArray(before) ? `${path}[${field}]` : `${path}.${field}`,
     );
-    if (found) return found;
+    if (difference) return difference;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds out when `start` gives the same object to several nodes (`start: () => initial`) and handlers then change it.
- * A host that works on its states in place would let one node write into another's.
+ * Detects when a protocol's `start` gives the same object to several nodes (`start: () => initial`) and handlers then
+ * change it. The simulator mutates states in place, so one node would write into another's state.
  */
 import type { Data } from "../model/data";
 
@@ -19,28 +19,30 @@ export class SharedParts {
     }
   }
 
+  /** Registers an object, and returns whether it is new. A mutable object that is not new is recorded as shared. */
   private isNew(part: object, protocol: string, field: string): boolean {
     if (!this.seen.has(part)) return this.seen.add(part).size > 0;
     if (!this.shared.has(part) && !Object.isFrozen(part)) {
-      const what = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;
-      this.shared.set(part, { what, text: JSON.stringify(part) });
+      const description = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;
+      this.shared.set(part, { what: description, text: JSON.stringify(part) });
     }
     return false;
   }
 
+  /** A warning for each shared object that has changed. */
   get remarks(): readonly string[] {
     return [...this.shared]
-      .filter(([part, { text }]) => hasChanged(part, text))
+      .filter(([part, { text: originalJson }]) => hasChanged(part, originalJson))
       .map(
-        ([, { what }]) =>
-          `${what}, so one node's changes reach the others and outlive crashes. Build it anew inside start.`,
+        ([, { what: description }]) =>
+          `${description}, so one node's changes reach the others and outlive crashes. Build it anew inside start.`,
       );
   }
 }
 
-function hasChanged(part: object, text: string): boolean {
+function hasChanged(part: object, originalJson: string): boolean {
   try {
-    return JSON.stringify(part) !== text;
+    return JSON.stringify(part) !== originalJson;
   } catch {
     return true;
   }

@@ -1,4 +1,7 @@
-/** The types of a step: inputs, effects, the host's environment, and errors. */
+/**
+ * The types of a step (one handler call): inputs, effects, errors, and the environment that its host provides. A host
+ * is whatever runs the protocol: the simulator, the model checker or a real process.
+ */
 import type { Data } from "../model/data";
 import type { Millis, NodeId } from "../protocol";
 
@@ -17,17 +20,17 @@ export type Effect =
   | { readonly kind: "invoke"; readonly operation: Data }
   | { readonly kind: "complete"; readonly result: Data };
 
-/** The services that a host supplies to a step. */
+/** The services that a step needs from its host, such as the simulator or the model checker. */
 export interface Environment {
   /** The node's own clock. A host that has none throws. */
   localTime(): Millis;
-  /** An index from 0 to `options` − 1. */
+  /** Decides an `out.choose`: returns an index from 0 to `options` − 1. */
   choose(options: number): number;
   /** The names of disabled guards. The name `save` makes every save a no-op. */
   readonly knockedOut?: Pick<ReadonlySet<string>, "has">;
   /** Receives a warning about handler code that has no effect, but is not necessarily a mistake. */
   remark?(remark: string): void;
-  /** Takes a remark back for the rest of the run or search. */
+  /** Removes a warning, and suppresses it for the rest of the run or search. */
   withdrawRemark?(remark: string): void;
 }
 
@@ -35,11 +38,13 @@ export interface Environment {
 export interface Diagnostics {
   remark?(text: string): void;
   withdrawRemark?(text: string): void;
-  /** Receives each function passed to `node.local`, which a replay skips. */
-  inspectLocal?(run: (...given: never[]) => unknown): void;
+  /**
+   * Receives each function that sequential code passes to `node.local`. A replay of that code skips these functions.
+   */
+  inspectLocal?(run: (...args: never[]) => unknown): void;
 }
 
-/** The remarks of a run or a search. One that was withdrawn is not added again. */
+/** The set of warnings of a run or a search. A warning that was withdrawn cannot be added again. */
 export class Remarks extends Set<string> {
   private readonly withdrawn = new Set<string>();
 
@@ -66,12 +71,18 @@ export interface EffectSink {
   complete(result: Data): void;
 }
 
-/** Thrown when a host rejects an effect. The message follows "called": `send: to is Z; the nodes are A, B`. */
+/**
+ * Thrown when the code that runs a protocol rejects an effect. The message is appended to the handler's name and
+ * "called", for example `send: to is Z; the nodes are A, B`.
+ */
 export class Refusal extends Error {
   override readonly name = "Refusal";
 }
 
-/** A handler failed outside this host. The message follows the handler's name: `was stopped after 1000 steps`. */
+/**
+ * Reports the failure of a handler that ran elsewhere, such as in the grader's sandbox. The message is appended to the
+ * handler's name, for example `was stopped after 1000 steps`.
+ */
 export class Misstep extends Error {
   override readonly name = "Misstep";
 }
@@ -90,7 +101,7 @@ export class HandlerError extends Error {
   }
 }
 
-/** `onMessage(RequestVote from A)`, `onTimer(election)` or `start(reboot)`. */
+/** Names a handler call for messages: `onMessage(RequestVote from A)`, `onTimer(election)` or `start(reboot)`. */
 export function handlerName(input: Input): string {
   switch (input.kind) {
     case "start":

@@ -1,7 +1,7 @@
 /**
- * Whether a failure is possible in the simulation's time, once the steps that were left out as irrelevant are put
- * back: heartbeats, retries, other clients. Each move is made as early as it may be, and whatever would be overdue by
- * then happens first. If that run fails too, the short one does not rest on a timer or a message that is too late.
+ * Checks that a run which was shrunk without timing constraints could also fail in the simulator. Each of its moves
+ * (`lines`) is played as early as allowed, after any omitted step that would be overdue by then, such as a heartbeat or
+ * a retry. If that run fails too, the failure does not depend on an impossibly late timer or message.
  */
 import type { Millis } from "../../protocol";
 import { Agenda, Clocks } from "../agenda";
@@ -15,27 +15,27 @@ import type { Failing, Trial } from "./trial";
 /** The timing constraints of the original run. */
 export interface Promised {
   readonly timing: Timing;
-  /** Whether the original run lost messages. If so, a message that no line delivers need not arrive. */
+  /** Whether the original run lost messages. If so, a message that the shrunk run does not deliver need not arrive. */
   readonly isLossy: boolean;
   /** Whether moves keep their times, because handlers read their clocks. */
   readonly isPinned: boolean;
 }
 
-/** The maximum number of moves that are put back. */
-const addedMax = 2000;
+/** The maximum number of overdue moves that are inserted. */
+const maxInsertedMoves = 2000;
 
-/** @param referee a referee without timing constraints */
+/** @param referee decides whether a run has the original failure; it must have no timing constraints */
 export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLossy, isPinned }: Promised): boolean {
   const trial = referee.begin();
   const { replay, played } = trial;
-  const isTaken = (sent: SentMessage): boolean =>
+  const isUsedBySchedule = (sent: SentMessage): boolean =>
     lines.some(({ move, sentBy }) => sentBy === trial.senderOf(sent) && nodeOf(move) === sent.to);
   const times = [0];
   const agenda = new Agenda(
     replay,
     {
       ofMessage: (sent, sentMs) =>
-        !timing.isPunctual(sent.to) || (isLossy && !isTaken(sent))
+        !timing.isPunctual(sent.to) || (isLossy && !isUsedBySchedule(sent))
           ? Infinity
           : sentMs + timing.latencyOf(sent.from, sent.to)[1],
       ofTimer: (node, { range }, setMs) => (timing.isPunctual(node) ? setMs + range[1] : Infinity),
@@ -46,17 +46,17 @@ export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLo
   const play = (line: Line, atMs: Millis): boolean => trial.follow(line, "skip") && times.push(atMs) > 0;
   for (const line of lines) {
     clocks.note(nodeOf(line.move), line.move, line.atMs ?? 0);
-    while (!replay.wrong && played.length < lines.length + addedMax) {
+    while (!replay.wrong && played.length < lines.length + maxInsertedMoves) {
       const nowMs = times.at(-1)!;
       const atMs = Math.max(nowMs, isPinned ? (line.atMs ?? 0) : earliestMs(trial, line, times, timing));
-      const due = agenda.next();
+      const dueMove = agenda.next();
       // The due move may be this line itself: with pinned times, it can be due a little before its recorded time.
-      if (!due || due.atMs >= atMs) {
+      if (!dueMove || dueMove.atMs >= atMs) {
         play(line, atMs);
         break;
       }
-      const dueMs = Math.max(nowMs, due.atMs);
-      if (!play({ move: clocks.shownIn(nodeOf(due.move), due.move, dueMs), atMs: dueMs }, dueMs)) break;
+      const dueMs = Math.max(nowMs, dueMove.atMs);
+      if (!play({ move: clocks.shownIn(nodeOf(dueMove.move), dueMove.move, dueMs), atMs: dueMs }, dueMs)) break;
     }
   }
   return referee.judge(trial, Infinity) !== undefined;
@@ -69,7 +69,11 @@ function earliestMs(trial: Trial, line: Line, times: readonly Millis[], timing: 
     const sent = trial.messageOf(line, move, "skip");
     return sent ? times[sent.sentAt]! + timing.latencyOf(move.from, move.to)[0] : 0;
   }
-  const set = move.kind === "timer" ? replay.setTimersOf(move.node).get(move.timer) : undefined;
+  const pendingTimer = move.kind === "timer" ? replay.setTimersOf(move.node).get(move.timer) : undefined;
   const timeout = move.kind === "wake" ? replay.timeoutOf(move.node) : undefined;
-  return set ? times[set.since]! + set.range[0] : timeout ? times[timeout.since]! + timeout.ms : 0;
+  return pendingTimer
+    ? times[pendingTimer.since]! + pendingTimer.range[0]
+    : timeout
+      ? times[timeout.since]! + timeout.ms
+      : 0;
 }

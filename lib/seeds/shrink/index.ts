@@ -1,4 +1,4 @@
-/** Shrinking: from a failing schedule to a small one that fails in the same way. `strategy.ts` has the order of the steps. */
+/** Shrinking: reduces a failing schedule to a small one that fails in the same way. `strategy.ts` has the phases. */
 /** @public */
 export { Shrinker } from "./shrinker";
 export { attempt } from "./trial";

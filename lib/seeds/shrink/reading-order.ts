@@ -1,28 +1,28 @@
-/** Reorders a run's moves for readability, so that causes are close to their effects. */
+/** Reorders a shrunk run's moves (its `lines`) for readability, so that causes are close to their effects. */
 import { nodeOf } from "../schedule";
 import type { Line } from "../transcript";
 import type { Referee } from "./referee";
 import type { Failing } from "./trial";
 
-/** A longer run is left as it is: each move costs a try. */
-const movesMax = 100;
+/** A longer run is not reordered, because each move costs one replay. */
+const maxMoves = 100;
 
-/** Makes each move as late as it can be, just before the first one that follows from it, if the run then still fails. */
+/** Postpones each move until just before the first move that depends on it, provided that the run still fails. */
 export function inReadingOrder(referee: Referee, failing: Failing): Failing {
-  if (failing.lines.length > movesMax) return failing;
+  if (failing.lines.length > maxMoves) return failing;
   let best = failing;
   for (const { origin } of failing.lines.toReversed()) {
     const { lines } = best;
-    const from = lines.findIndex((line) => line.origin === origin);
-    const line = lines[from];
-    const next = line ? lines.findIndex((other, place) => place > from && follows(other, line)) : -1;
-    if (!line || next <= from + 1 || referee.work.isSpent) continue;
-    const moved = referee.try(lines.toSpliced(next, 0, line).toSpliced(from, 1), Infinity, "skip");
-    if (moved?.lines.length === lines.length) best = moved;
+    const lineIndex = lines.findIndex((line) => line.origin === origin);
+    const line = lines[lineIndex];
+    const dependentIndex = line ? lines.findIndex((other, index) => index > lineIndex && dependsOn(other, line)) : -1;
+    if (!line || dependentIndex <= lineIndex + 1 || referee.work.isSpent) continue;
+    const candidate = referee.try(lines.toSpliced(dependentIndex, 0, line).toSpliced(lineIndex, 1), Infinity, "skip");
+    if (candidate?.lines.length === lines.length) best = candidate;
   }
   return best;
 }
 
-function follows(later: Line, earlier: Line): boolean {
+function dependsOn(later: Line, earlier: Line): boolean {
   return later.sentBy === earlier.origin || nodeOf(later.move) === nodeOf(earlier.move);
 }

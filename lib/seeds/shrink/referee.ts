@@ -1,4 +1,7 @@
-/** Says whether a changed schedule still goes wrong in the same way, and counts the work that all tries take. */
+/**
+ * The shrinker's test oracle: `Referee` replays a candidate schedule (a trial), decides whether it still has the
+ * original failure, and charges the moves to the shrinking budget.
+ */
 import type { Participants, Wrong } from "../participants";
 import type { Line } from "../transcript";
 import { Trial, weightOf } from "./trial";
@@ -17,10 +20,10 @@ export class Work {
     return this.played >= this.movesMax;
   }
 
-  /** Runs `task` with at most the fraction `part` of the remaining budget. */
-  share<Result>(part: number, task: () => Result): Result {
+  /** Runs `task` with at most this fraction of the remaining budget. */
+  share<Result>(fraction: number, task: () => Result): Result {
     const { movesMax, played } = this;
-    this.movesMax = played + (movesMax - played) * part;
+    this.movesMax = played + (movesMax - played) * fraction;
     const result = task();
     this.movesMax = movesMax;
     return result;
@@ -43,31 +46,33 @@ export class Referee {
     private readonly demands: Demands = {},
   ) {}
 
-  /** Plays lines, leaving out those that are not possible; undefined unless it fails, with at most that weight. */
-  try(lines: readonly Line[], weightMax: number, orphans: Orphans = "alike"): Failing | undefined {
+  /** Replays the recorded moves, skipping impossible ones, and judges the result. */
+  try(lines: readonly Line[], maxWeight: number, orphanPolicy: Orphans = "alike"): Failing | undefined {
     const trial = this.begin();
     for (const line of lines) {
       if (trial.replay.wrong) break;
-      trial.follow(line, orphans);
+      trial.follow(line, orphanPolicy);
     }
-    // A line that is not possible costs less than a move, but not nothing.
+    // A skipped move is charged as an eighth of a played one.
     this.work.played += (lines.length - trial.played.length) >> 3;
-    return this.judge(trial, weightMax);
+    return this.judge(trial, maxWeight);
   }
 
+  /** Starts an empty trial from the original run's initial conditions. */
   begin(): Trial {
     return new Trial(this.participants, this.like.start);
   }
 
-  judge(trial: Trial, weightMax: number): Failing | undefined {
-    const { like, work, demands } = this;
+  /** The trial's schedule, if it has the original failure and at most `maxWeight` moves and faults within them. */
+  judge(trial: Trial, maxWeight: number): Failing | undefined {
+    const { like: original, work, demands: conditions } = this;
     const { replay } = trial;
-    const isWanted = (demands.wrongOf ?? replay.wrong) && weightOf(trial.played) <= weightMax && replay.isInTime;
-    const wrong = !isWanted ? undefined : demands.wrongOf ? demands.wrongOf(trial) : replay.wrong;
+    const isCandidate = (conditions.wrongOf ?? replay.wrong) && weightOf(trial.played) <= maxWeight && replay.isInTime;
+    const failure = !isCandidate ? undefined : conditions.wrongOf ? conditions.wrongOf(trial) : replay.wrong;
     work.tries += 1;
     work.played += replay.now + this.participants.nodes.length;
-    if (wrong?.kind !== like.wrong.kind || wrong.name !== like.wrong.name) return undefined;
-    const failing = { start: like.start, lines: trial.lines(), wrong };
-    return (demands.isPossible?.(failing) ?? true) ? failing : undefined;
+    if (failure?.kind !== original.wrong.kind || failure.name !== original.wrong.name) return undefined;
+    const failing = { start: original.start, lines: trial.lines(), wrong: failure };
+    return (conditions.isPossible?.(failing) ?? true) ? failing : undefined;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Leaves moves out of a schedule as long as what is left still goes wrong in the same way. First all that cannot have
- * led to the failure, then whole nodes and kinds of timers, then ever smaller parts (delta debugging), then ranges and
- * pairs of moves, until none can be removed: a local minimum.
+ * Removes moves (`lines`) from a schedule as long as it still fails in the same way. It first removes moves that cannot
+ * have caused the failure, then whole nodes and kinds of timers, then ever smaller chunks (delta debugging), then
+ * ranges and pairs of moves, until none can be removed: a local minimum.
  */
 import { fewest } from "../../verify/fewest";
 import type { Participants } from "../participants";
@@ -13,6 +13,7 @@ import { weightOf } from "./trial";
 import type { Failing, Orphans } from "./trial";
 
 export class Shrinker {
+  /** The size of the best schedule so far: its moves, plus the faults within them. */
   private weight: number;
   private readonly referee: Referee;
   /** The keys of the schedules tried since the last success. */
@@ -23,22 +24,22 @@ export class Shrinker {
     participants: Participants,
     private best: Failing,
     private readonly work: Work,
-    demands: Demands,
+    conditions: Demands,
   ) {
-    this.referee = new Referee(participants, best, work, demands);
+    this.referee = new Referee(participants, best, work, conditions);
     this.weight = weightOf(best.lines);
   }
 
-  /** @param pairsMax up to this many moves, also tries removing every pair and range, and moving crashes earlier */
-  shrink(pairsMax: number): Failing {
-    let weight = Infinity;
-    while (this.weight < weight && !this.work.isSpent) {
-      weight = this.weight;
+  /** Shrinks the schedule. With at most `maxMovesForPairs` moves, it also tries pairs, ranges and earlier crashes. */
+  shrink(maxMovesForPairs: number): Failing {
+    let previousWeight = Infinity;
+    while (this.weight < previousWeight && !this.work.isSpent) {
+      previousWeight = this.weight;
       this.try(causalPast(this.best.lines));
       this.leaveOutGroups();
       this.leaveOutParts();
       this.simplify();
-      if (this.weight < weight || this.best.lines.length > pairsMax) continue;
+      if (this.weight < previousWeight || this.best.lines.length > maxMovesForPairs) continue;
       this.leaveOutRuns();
       this.leaveOutTwo();
       this.crashEarlier();
@@ -46,15 +47,15 @@ export class Shrinker {
     return this.best;
   }
 
-  private try(lines: readonly Line[], orphans: Orphans = "alike"): boolean {
+  private try(lines: readonly Line[], orphanPolicy: Orphans = "alike"): boolean {
     if (this.work.isSpent || weightOf(lines) >= this.weight) return false;
-    const key = this.keyOf(lines) + orphans;
+    const key = this.keyOf(lines) + orphanPolicy;
     if (this.tried.has(key)) return false;
     this.tried.add(key);
-    const found = this.referee.try(lines, this.weight - 1, orphans);
-    if (!found) return false;
-    this.best = found;
-    this.weight = weightOf(found.lines);
+    const smallerSchedule = this.referee.try(lines, this.weight - 1, orphanPolicy);
+    if (!smallerSchedule) return false;
+    this.best = smallerSchedule;
+    this.weight = weightOf(smallerSchedule.lines);
     this.tried.clear();
     this.numbers = new Map();
     return true;
@@ -63,9 +64,9 @@ export class Shrinker {
   private keyOf(lines: readonly Line[]): string {
     let key = "";
     for (const line of lines) {
-      let number = this.numbers.get(line);
-      if (number === undefined) this.numbers.set(line, (number = this.numbers.size));
-      key += `${number},`;
+      let lineId = this.numbers.get(line);
+      if (lineId === undefined) this.numbers.set(line, (lineId = this.numbers.size));
+      key += `${lineId},`;
     }
     return key;
   }
@@ -80,10 +81,10 @@ export class Shrinker {
   private leaveOutParts(): void {
     const latestFirst = this.best.lines.map(({ origin }) => origin).toReversed();
     const fails = (remaining: readonly (Line | undefined)[]): boolean => {
-      const kept = new Set(remaining);
-      const lines = this.best.lines.filter(({ origin }) => kept.has(origin));
+      const remainingOrigins = new Set(remaining);
+      const lines = this.best.lines.filter(({ origin }) => remainingOrigins.has(origin));
       if (lines.length === this.best.lines.length) return true;
-      return this.try(lines) || (hasOrphans(lines, kept) && this.try(lines, "skip"));
+      return this.try(lines) || (hasOrphans(lines, remainingOrigins) && this.try(lines, "skip"));
     };
     fewest(latestFirst, fails, this.work);
   }
@@ -110,19 +111,19 @@ export class Shrinker {
     for (let index = this.best.lines.length - 1; index >= 0; index--) {
       const line = this.best.lines[index];
       if (!line || !(line.move.kind === "crash" || "effectsKept" in line.move)) continue;
-      for (let earlier = 0; earlier < index; earlier++) {
-        if (this.crashAt(earlier, index)) return;
+      for (let earlierIndex = 0; earlierIndex < index; earlierIndex++) {
+        if (this.crashAt(earlierIndex, index)) return;
       }
     }
   }
 
-  private crashAt(earlier: number, index: number): boolean {
+  private crashAt(earlierIndex: number, index: number): boolean {
     const { lines } = this.best;
-    const step = lines[earlier]!;
+    const step = lines[earlierIndex]!;
     if (nodeOf(step.move) !== nodeOf(lines[index]!.move)) return false;
-    for (let effectsKept = 0; effectsKept <= effectsKeptMax; effectsKept++) {
-      const crashed = crashing(step, effectsKept);
-      if (crashed && this.try(lines.toSpliced(index, 1).with(earlier, crashed))) return true;
+    for (let effectsKept = 0; effectsKept <= maxEffectsBeforeCrash; effectsKept++) {
+      const crashLine = crashing(step, effectsKept);
+      if (crashLine && this.try(lines.toSpliced(index, 1).with(earlierIndex, crashLine))) return true;
     }
     return false;
   }
@@ -131,16 +132,17 @@ export class Shrinker {
   private simplify(): void {
     for (let index = this.best.lines.length - 1; index >= 0; index--) {
       const line = this.best.lines[index];
-      for (const simpler of line ? simplerThan(line) : []) this.try(this.best.lines.with(index, simpler));
+      for (const variant of line ? simplerVariantsOf(line) : []) this.try(this.best.lines.with(index, variant));
     }
   }
 }
 
-function hasOrphans(lines: readonly Line[], kept: ReadonlySet<Line | undefined>): boolean {
-  return lines.some(({ sentBy }) => sentBy && !kept.has(sentBy));
+/** Whether a remaining move refers to a message whose sending step was removed. */
+function hasOrphans(lines: readonly Line[], remainingOrigins: ReadonlySet<Line | undefined>): boolean {
+  return lines.some(({ sentBy }) => sentBy && !remainingOrigins.has(sentBy));
 }
 
-/** The lines that happened before the last one: earlier steps of its node, the steps that sent them something, and so on. */
+/** The last move and its causal past: earlier steps of its node, the steps that sent their messages, and so on. */
 function causalPast(lines: readonly Line[]): readonly Line[] {
   const nodes = new Set(lines.slice(-1).map(({ move }) => nodeOf(move)));
   const senders = new Set<Line | null | undefined>();
@@ -154,9 +156,9 @@ function causalPast(lines: readonly Line[]): readonly Line[] {
 }
 
 /** A crash is tried after up to this many effects of a step. */
-const effectsKeptMax = 4;
+const maxEffectsBeforeCrash = 4;
 
-/** The same step, in which the node crashes; undefined where no handler runs. */
+/** The same step with a crash after `effectsKept` effects; undefined if the move calls no handler. */
 export function crashing(line: Line, effectsKept: number): Line | undefined {
   const { move } = line;
   const isStep = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
@@ -165,27 +167,27 @@ export function crashing(line: Line, effectsKept: number): Line | undefined {
 
 const timeOf = ({ atMs }: Line): Pick<Line, "atMs"> => (atMs === undefined ? {} : { atMs });
 
-function simplerThan(line: Line): readonly Line[] {
+function simplerVariantsOf(line: Line): readonly Line[] {
   const { move } = line;
-  const found: Line[] = [];
+  const variants: Line[] = [];
   if ("effectsKept" in move) {
-    const { effectsKept: _kept, saved, ...whole } = move;
+    const { effectsKept: _kept, saved, ...plainMove } = move;
     const node = move.kind === "deliver" ? move.to : move.node;
-    found.push(
+    variants.push(
       { ...timeOf(line), move: { kind: "crash", node, ...(saved ? { saved } : {}) } },
-      { ...line, move: whole },
+      { ...line, move: plainMove },
     );
   }
   if ("saves" in move) {
-    const { saves: _saves, ...whole } = move;
-    found.push({ ...line, move: whole });
+    const { saves: _saves, ...plainMove } = move;
+    variants.push({ ...line, move: plainMove });
   }
   if ("corrupted" in move) {
-    const { corrupted: _corrupted, ...whole } = move;
-    found.push({ ...line, move: whole });
+    const { corrupted: _corrupted, ...plainMove } = move;
+    variants.push({ ...line, move: plainMove });
   }
-  if (move.kind === "crash" && move.saved) found.push({ ...line, move: { kind: "crash", node: move.node } });
-  return found;
+  if (move.kind === "crash" && move.saved) variants.push({ ...line, move: { kind: "crash", node: move.node } });
+  return variants;
 }
 
 /** The groups of a move that may be removed as a whole: a node, a timer, a kind of fault, a link. */

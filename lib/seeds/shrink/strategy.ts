@@ -1,4 +1,4 @@
-/** The phases of shrinking, and the budget of each. */
+/** Runs the phases of shrinking, each with a share of the budget: removing moves, random search, and reordering. */
 import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
 import { participantsOf } from "../options";
@@ -19,19 +19,20 @@ import type { Failing } from "./trial";
 
 /** The default budget for shrinking one run, in moves played. */
 export const defaultMovesMax = 300_000;
-/** A run of at most this many moves is readable even with the steps that only timing constraints require. */
-const shortMax = 12;
+/** A run of at most this many moves is easy to read, so it is not reordered or shrunk without timing constraints. */
+const maxShortRunMoves = 12;
 
-/** One failing run while it is made smaller. */
+/** The shrinking of one failing run. `best` is the smallest failing schedule so far. */
 export class Reduction {
   /** Whether no single move can be left out of `best`. */
   isMinimal = false;
   private readonly first: readonly Line[];
+  /** Whether moves must stay at their recorded times, because handlers read their clocks. */
   private readonly isPinned: boolean;
   private participants: Participants;
   private demands: Demands = {};
 
-  /** @param mayOmit whether a run may be shown without steps that only the simulation's times demand */
+  /** @param mayOmit whether the result may omit steps that only timing constraints require, such as heartbeats */
   constructor(
     participants: Participants,
     public best: Failing,
@@ -45,43 +46,47 @@ export class Reduction {
 
   /** Removes every move that the failure does not need. */
   leaveOut(): void {
-    const { work, best } = this;
+    const { work: budget, best } = this;
     const { timing } = this.participants;
     if (!timing || !this.mayOmit) return this.shrink();
-    work.share(0.1, () => this.shrink());
-    if (this.isMinimal && this.best.lines.length <= shortMax) return;
+    budget.share(0.1, () => this.shrink());
+    if (this.isMinimal && this.best.lines.length <= maxShortRunMoves) return;
     this.participants = untimed(this.participants);
-    const referee = new Referee(this.participants, best, work);
-    const promised = { timing, isPinned: this.isPinned, isLossy: this.first.some(({ move }) => move.kind === "drop") };
-    const isPossible = (failing: Failing): boolean => failsInTime(referee, failing, promised);
-    const timed = this.best;
+    const referee = new Referee(this.participants, best, budget);
+    const originalTiming = {
+      timing,
+      isPinned: this.isPinned,
+      isLossy: this.first.some(({ move }) => move.kind === "drop"),
+    };
+    const isPossible = (failing: Failing): boolean => failsInTime(referee, failing, originalTiming);
+    const bestWithTiming = this.best;
     this.best = best;
-    work.share(0.5, () => this.shrink());
+    budget.share(0.5, () => this.shrink());
     this.demands = { isPossible };
-    if (weightOf(this.best.lines) < weightOf(timed.lines) && isPossible(this.best)) return;
-    this.best = timed;
+    if (weightOf(this.best.lines) < weightOf(bestWithTiming.lines) && isPossible(this.best)) return;
+    this.best = bestWithTiming;
     this.shrink();
   }
 
   /** Looks for a smaller run that is not a subsequence of this one, and orders its moves for reading. */
   search(): void {
-    const { work, best, participants, demands } = this;
-    const search = new Search(new Referee(participants, best, work, demands), this.first, this.isPinned);
-    this.best = work.share(0.9, () => search.from(best));
+    const { work: budget, best, participants, demands: conditions } = this;
+    const search = new Search(new Referee(participants, best, budget, conditions), this.first, this.isPinned);
+    this.best = budget.share(0.9, () => search.from(best));
     if (this.best !== best) this.shrink(0);
-    if (this.isPinned || work.tries === 0 || this.best.lines.length <= shortMax) return;
-    this.best = inReadingOrder(new Referee(participants, best, work, demands), this.best);
+    if (this.isPinned || budget.tries === 0 || this.best.lines.length <= maxShortRunMoves) return;
+    this.best = inReadingOrder(new Referee(participants, best, budget, conditions), this.best);
   }
 
-  private shrink(pairsMax = 20): void {
-    this.best = new Shrinker(this.participants, this.best, this.work, this.demands).shrink(pairsMax);
+  private shrink(maxMovesForPairs = 20): void {
+    this.best = new Shrinker(this.participants, this.best, this.work, this.demands).shrink(maxMovesForPairs);
     this.isMinimal = !this.work.isSpent;
   }
 }
 
 /**
- * Whether steps that only timing requires may be omitted: yes, unless `time` is given or a card is synchronous. Timing
- * then serves only to rule out false failures.
+ * Whether a shrunk run may omit steps that only timing constraints require. It may, unless the `time` option is given
+ * or a protocol's contract card assumes synchrony. The constraints are still used to rule out impossible failures.
  */
 export function mayOmitSteps({ protocols }: Participants, time: CheckSeedsOptions["time"]): boolean {
   return time === undefined && Object.values(protocols).every(({ contract }) => contract?.time !== "synchronous");
@@ -93,37 +98,38 @@ export interface Smallest {
   readonly place: number;
   readonly participants: Participants;
   readonly failing: Failing;
+  /** Statistics for the report. `from` is the run's size before shrinking. */
   readonly effort: { readonly from: number; readonly tries: number; readonly isMinimal: boolean };
 }
 
 /**
  * Removes moves from each run, then searches on from the smallest. Undefined if no failure can be reproduced as an
  * exact schedule.
- * @param movesMax the budget for all runs together
+ * @param maxMoves the budget for all runs together
  */
 export function shrinkSmallest(
   simulations: readonly SimulateOptions[],
   time: CheckSeedsOptions["time"],
-  movesMax: number,
+  maxMoves: number,
 ): Smallest | undefined {
-  const work = new Work(Math.min(movesMax, defaultMovesMax * (1 + simulations.length)));
-  const reduced = simulations.flatMap((simulation, place) => {
-    if (work.isSpent) return [];
+  const budget = new Work(Math.min(maxMoves, defaultMovesMax * (1 + simulations.length)));
+  const candidates = simulations.flatMap((simulation, index) => {
+    if (budget.isSpent) return [];
     const { trace, options } = simulate({ ...simulation, trace: true });
     const participants = participantsOf(options, time);
     const { start, lines } = transcribe(trace, participants);
     const failing = attempt(participants, start, lines);
     if (!failing) return [];
-    const reduction = new Reduction(participants, failing, work, mayOmitSteps(participants, time));
+    const reduction = new Reduction(participants, failing, budget, mayOmitSteps(participants, time));
     reduction.leaveOut();
-    return [{ place, participants, reduction, from: eventCount(trace) }];
+    return [{ place: index, participants, reduction, from: eventCount(trace) }];
   });
-  const weight = ({ reduction }: (typeof reduced)[number]): number => weightOf(reduction.best.lines);
-  const [smallest] = reduced.toSorted((one, other) => weight(one) - weight(other));
+  const weight = ({ reduction }: (typeof candidates)[number]): number => weightOf(reduction.best.lines);
+  const [smallest] = candidates.toSorted((left, right) => weight(left) - weight(right));
   if (!smallest) return undefined;
-  const { place, participants, reduction, from } = smallest;
-  work.movesMax = Math.min(work.movesMax, work.played + defaultMovesMax);
+  const { place: index, participants, reduction, from } = smallest;
+  budget.movesMax = Math.min(budget.movesMax, budget.played + defaultMovesMax);
   reduction.search();
   const { best: failing, isMinimal } = reduction;
-  return { place, participants, failing, effort: { from, tries: work.tries, isMinimal } };
+  return { place: index, participants, failing, effort: { from, tries: budget.tries, isMinimal } };
 }

@@ -1,6 +1,7 @@
 /**
- * One try of a changed schedule. When a move is left out, terms and serial numbers shift, and later messages say
- * something else. A line therefore finds its message by the step that sent it, not by its number or its content.
+ * A trial is one replay of a candidate schedule during shrinking. The schedule is a list of lines: recorded moves with
+ * their metadata. Removing a move changes the numbers and contents of later messages (Raft's terms, for example), so a
+ * line identifies its message by the step that sent it.
  */
 import { sameData } from "../../model/data";
 import { kindOf } from "../../step";
@@ -10,19 +11,19 @@ import { ScheduleReplayer } from "../replayer";
 import type { Beginning, Move, Which } from "../schedule";
 import type { Line } from "../transcript";
 
-/** A schedule that goes wrong. */
+/** A failing schedule: its initial conditions, its moves, and its failure (`wrong`). */
 export interface Failing {
   readonly start: Beginning;
   readonly lines: readonly Line[];
   readonly wrong: Wrong;
 }
 
-/** What a line does when the step that sent its message is gone: `skip` itself, or take a message that is `alike`. */
+/** How to play a move whose message's sending step was removed: `skip` it, or use a message of that kind (`alike`). */
 export type Orphans = "skip" | "alike";
 
 export class Trial {
   readonly replay: ScheduleReplayer;
-  /** The lines that were possible, and the message of each. */
+  /** The lines that have been played. `messages` has the message of each at the same index. */
   readonly played: Line[] = [];
   private readonly messages: (SentMessage | undefined)[] = [];
 
@@ -34,11 +35,11 @@ export class Trial {
   }
 
   /** Plays a line; false if it is not possible. */
-  follow(line: Line, orphans: Orphans = "alike"): boolean {
+  follow(line: Line, orphanPolicy: Orphans = "alike"): boolean {
     let { move } = line;
     let sent: SentMessage | undefined;
     if ("nth" in move) {
-      sent = this.messageOf(line, move, orphans);
+      sent = this.messageOf(line, move, orphanPolicy);
       if (!sent) return false;
       if (sent.nth !== move.nth) move = { ...move, nth: sent.nth };
     }
@@ -48,26 +49,29 @@ export class Trial {
     return true;
   }
 
-  /** The message that the line would take now. */
-  messageOf({ message, sentBy }: Line, which: Which, orphans: Orphans): SentMessage | undefined {
+  /** The in-flight message that the line refers to in this replay. */
+  messageOf({ message, sentBy }: Line, messageRef: Which, orphanPolicy: Orphans): SentMessage | undefined {
     const { inFlight } = this.replay;
-    if (message === undefined) return inFlight.find(which);
+    if (message === undefined) return inFlight.find(messageRef);
     const kind = kindOf(message);
-    const link = inFlight.on(which.from, which.to);
-    let own: SentMessage | undefined;
-    for (let place = link.length - 1; place >= 0; place--) {
-      const sent = link[place]!;
+    const link = inFlight.on(messageRef.from, messageRef.to);
+    let match: SentMessage | undefined;
+    for (let index = link.length - 1; index >= 0; index--) {
+      const sent = link[index]!;
       if (sent.copies === 0 || this.senderOf(sent) !== sentBy || kindOf(sent.message) !== kind) continue;
-      // One step may send several of a kind.
-      if (!own || !sameData(own.message, message)) own = sent;
-      if (link[place - 1]?.sentAt !== sent.sentAt) break;
+      // One step may send several messages of the same kind: prefer one with the recorded content.
+      if (!match || !sameData(match.message, message)) match = sent;
+      if (link[index - 1]?.sentAt !== sent.sentAt) break;
     }
-    if (own || orphans === "skip") return own;
-    const alike = link.filter((sent) => sent.copies > 0 && kindOf(sent.message) === kind);
-    return (alike.length > 1 ? alike.find((sent) => sameData(sent.message, message)) : undefined) ?? alike.at(-1);
+    if (match || orphanPolicy === "skip") return match;
+    const sameKindMessages = link.filter((sent) => sent.copies > 0 && kindOf(sent.message) === kind);
+    return (
+      (sameKindMessages.length > 1 ? sameKindMessages.find((sent) => sameData(sent.message, message)) : undefined) ??
+      sameKindMessages.at(-1)
+    );
   }
 
-  /** The origin of the line in which the message was sent. */
+  /** The line of the original run that corresponds to the step that sent the message; null for a first boot. */
   senderOf({ sentAt }: SentMessage): Line | null {
     const line = this.played[sentAt - 1];
     return line ? (line.origin ?? line) : null;

@@ -20,18 +20,18 @@ const stallOptions = {
     .optional(),
 };
 
-/** The progress that is demanded of a run. */
+/** The `stall` option of `shrinkRun`: the progress that a run must make after its faults have ended. */
 export interface StallOptions extends OptionsOf<typeof stallOptions> {}
 
-/** @throws OptionError */
+/** Validates the `stall` option. @throws OptionError */
 export function checkStall(stall: StallOptions): void {
   readOptions(stallOptions, stall, "stall");
 }
 
-/** Says what is still missing; undefined once the progress has been made. */
+/** A progress check: describes what is still missing, or returns undefined once the progress has been made. */
 export type Goal = () => string | undefined;
 
-/** The goal of a run from this moment on. */
+/** Creates the progress check: the `until` condition, or else that every operation now pending gets its answer. */
 export function goalOf({ until }: StallOptions, replay: ScheduleReplayer): Goal {
   if (until) {
     return () => {
@@ -39,12 +39,12 @@ export function goalOf({ until }: StallOptions, replay: ScheduleReplayer): Goal 
       return verdict === true ? undefined : verdict === false ? "no progress" : verdict;
     };
   }
-  const waiting = openOperations(replay).map(({ client, operation }) => ({
+  const pendingOperations = openOperations(replay).map(({ client, operation }) => ({
     client,
     index: replay.openOperationOf(client),
     text: `no answer to ${client}'s ${briefData(operation, 60)}`,
   }));
-  return () => waiting.find(({ client, index }) => replay.openOperationOf(client) === index)?.text;
+  return () => pendingOperations.find(({ client, index }) => replay.openOperationOf(client) === index)?.text;
 }
 
 /** The operations that clients wait for, the oldest first. */

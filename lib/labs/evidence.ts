@@ -2,30 +2,34 @@
 
 /** What the judge observed when a stage failed. */
 export interface LabEvidence {
-  /** `error`: a handler threw or never ended. `stall`: something was still missing at the deadline. */
+  /**
+   * `violation`: a safety rule is broken. `error`: a handler threw or never ended. `stall`: a goal was still unmet at
+   * the deadline. `flood`: too many messages or timers. `over par`: a score exceeds its limit. `undecided`: a check
+   * gave up.
+   */
   readonly kind: "violation" | "error" | "stall" | "flood" | "over par" | "undecided";
   /** The rule of the specification that is broken. */
   readonly rule: string;
-  /** The kind of run that found it. A shrunk run may have fewer faults than this title names. */
+  /** The title of the test scenario that failed. A shrunk run may have fewer faults than this title names. */
   readonly situation: string;
   /** Whether the run that is shown has fewer steps, faults or requests than the run that was found. */
   readonly isShrunk: boolean;
-  /** Missing if only a score is wrong, or only the verdict was asked for. */
+  /** The run's relevant steps. Missing if only a score is wrong, or only the verdict was asked for. */
   readonly storyboard?: Storyboard;
 }
 
-/** The few steps of a run that concern the disputed position, command, order or value. */
+/** The few steps of a failing run that concern the broken rule. */
 export interface Storyboard {
-  /** What is disputed, for example `position 2`. Empty if the failure is about the whole run. */
+  /** The item that the failure is about, for example `position 2`. Empty if the failure is about the whole run. */
   readonly subject: string;
-  /** The answer's file name, once the actions have their lines. */
+  /** The name of the learner's file. It is set when the grader adds line numbers to the actions. */
   readonly file?: string;
   /** How many steps the whole run has. */
   readonly steps: number;
   /** The columns, if any. Each frame has one cell per column. */
   readonly columns: readonly StoryColumn[];
   readonly frames: readonly StoryFrame[];
-  /** The end of a stall or a flood. */
+  /** A summary of the run's end, if the run makes no progress or floods the network. */
   readonly ending?: StoryEnding;
 }
 
@@ -40,9 +44,9 @@ export interface StoryColumn {
 
 /** One step of the run. */
 export interface StoryFrame {
-  /** Its number in the whole run, from 1. The first start of a node is step 0. */
+  /** The step's number in the whole run, from 1. The first start of a node is step 0. */
   readonly step: number;
-  /** The index of its first event in the trace. */
+  /** The index of the step's first event in the trace. */
   readonly event: number;
   readonly node: string;
   /** For example `C gets Append from A, sent in step 8`. */
@@ -56,22 +60,23 @@ export interface StoryFrame {
   readonly cells: readonly StoryCell[];
   /** Whether the message and some actions are omitted to save space. */
   readonly isShort?: boolean;
-  /** For a repeating step: how often. The frame shows the last time. */
+  /** How often the step occurs, if it repeats. The frame shows the last occurrence. */
   readonly times?: number;
 }
 
 /** One thing that a step did. */
 export interface StoryAction {
-  /** `note`: what it means for the subject. `change`: a field of the state. `crash`: what a crash cut off. */
+  /** `note`: the lab's annotation. `change`: a field of the state changed. `crash`: the node crashed mid-step. */
   readonly kind: "note" | "change" | "send" | "save" | "timer" | "crash" | "error";
   /** For example `commits position 2`. */
   readonly text: string;
-  /** The line of the answer that did it, from 1. At a service, it is the line that sent the request. */
+  /** The line of the learner's code that caused the action, from 1. At a service, the line that sent the request. */
   readonly line?: number;
   /** If `line` is in a short helper function: the line that called it. */
   readonly calledFrom?: number;
   /**
-   * How the grader finds the line: a step's event, and `effect 2`, `state.log`, `view.leads` or `error` in that step.
+   * The key by which the grader looks up `line`: the index of a step's event in the trace, and a part of that step,
+   * such as `effect 2`, `state.log`, `view.leads` or `error`.
    */
   readonly origin?: readonly [event: number, what: string];
 }
@@ -90,7 +95,7 @@ export interface StoryBox {
   /** A second line, for example `epoch 1`. */
   readonly detail?: string;
   readonly isCommitted?: boolean;
-  /** Whether it is the disputed one. */
+  /** Whether the box is highlighted as the item that the failure is about. */
   readonly isMarked?: boolean;
 }
 
@@ -102,7 +107,7 @@ export interface StoryEnding {
   readonly lastProgress?: number;
   /** In a shrunk run, messages and timers may be late up to this step. */
   readonly lastFaulty?: number;
-  /** The steps that repeat since then. */
+  /** The steps that repeat after `lastProgress`. */
   readonly repeats: readonly StoryFrame[];
   /** The servers' timers and states at the end of the run. */
   readonly states: readonly { readonly node: string; readonly text: string }[];

@@ -1,4 +1,7 @@
-/** The types that define a lab: stages, their kinds of runs, and for each seed a scene with its rules. */
+/**
+ * The types that define a lab: a stage has test scenarios (`LabTrial`), and each scenario turns a seed into the nodes,
+ * faults and rules of one run (`LabScene`).
+ */
 import type { AnyProtocol, Data, Millis, NodeId, World } from "../protocol";
 import type { LiveRun, NetworkOptions, Random, Run } from "../sim";
 import type { LabStep, LabStory } from "./story/story";
@@ -8,9 +11,9 @@ export type LabConfig = { readonly servers: readonly NodeId[]; readonly [field: 
 
 /** The learner's servers, for one configuration. */
 export interface LabSystem {
-  /** For searching and shrinking: the judge never looks into its states, or into what it saves. */
+  /** The server's protocol for searching and shrinking. Its states and saved data may be opaque handles. */
   readonly protocol: AnyProtocol;
-  /** The same behaviour with the real states, for the run that is shown. */
+  /** The same protocol with readable states, for the run that is shown. */
   readonly withStates: AnyProtocol;
   /** Whatever the learner's `view` returns, which may have any shape. */
   viewOf(state: Data): unknown;
@@ -29,7 +32,7 @@ export interface LabProblem {
   readonly sentence: string;
   /** The value that the violation is about, such as an order's id. The storyboard follows it. */
   readonly about?: Data;
-  /** From `wholeRun`: the run is shown up to this time. */
+  /** The time up to which the run is shown. Only a `wholeRun` rule sets it. */
   readonly atMs?: Millis;
   /** The rule could not be decided within its limits. The run then counts neither for nor against the answer. */
   readonly isUndecided?: boolean;
@@ -38,7 +41,7 @@ export interface LabProblem {
 /** A rule returns its violation, or undefined if it holds. Each run has its own `world` object. */
 export type LabRule = (world: World, system: LabSystem) => LabProblem | undefined;
 
-/** A metric of a run. Lower is better, and the stage is passed at par or below. */
+/** A metric of a run. Lower is better, and `par` is the highest value that passes. */
 export interface LabScore {
   readonly name: string;
   readonly value: number;
@@ -47,12 +50,12 @@ export interface LabScore {
 }
 
 /** Nodes by name, with protocols of any types. */
-export type LabNodes = { readonly [node: NodeId]: { start(...given: never[]): unknown } };
+export type LabNodes = { readonly [node: NodeId]: { start(...args: never[]): unknown } };
 
 /** The setup and the rules of one run: everything except the learner's code. */
 export interface LabScene {
   readonly config: LabConfig;
-  /** If a service throws on a server's message, the server has sent an invalid request. */
+  /** Helper nodes that the lab provides. If one throws on a server's message, the request counts as invalid. */
   readonly services?: LabNodes;
   readonly clients?: LabNodes;
   /** Default: messages take 1 to 15 ms. */
@@ -67,9 +70,7 @@ export interface LabScene {
   readonly minMs?: Millis;
   /** An invariant, checked after every event. It must not depend on times, because a shrunk run has none. */
   readonly safety?: LabRule;
-  /**
-   * An expensive invariant that stays broken once it is, such as linearizability. It is checked at the end of a run.
-   */
+  /** An expensive invariant, such as linearizability. It is checked at the end of a run, so violations must last. */
   readonly costlySafety?: LabRule;
   /**
    * Returns the goal that is still unmet. The run ends when there is none, and fails if there is one at the deadline.
@@ -83,11 +84,11 @@ export interface LabScene {
    * 20,000 events per server.
    */
   readonly limits?: { readonly perSecond?: number; readonly events?: number };
-  /** Whether the rules are fair only with all of the faults. Shrinking then reduces only the workload. */
+  /** Whether a correct solution could fail if faults were removed. Shrinking then reduces only the workload. */
   readonly needsAllFaults?: boolean;
   /** Whether the specification lets any message or timer be late while faults last. Runs then shrink further. */
   readonly isAsynchronous?: boolean;
-  /** What the storyboard shows. Default: the steps whose messages or changes contain `problem.about`. */
+  /** Chooses the storyboard's contents. Default: the steps whose messages or changes contain `problem.about`. */
   readonly story?: (problem: LabProblem, steps: readonly LabStep[]) => LabStory;
   /** Steers the run and decides when it ends, in place of `faults`, `calmAtMs` and `liveness`. */
   readonly script?: (run: LiveRun, system: LabSystem) => LabScript;
@@ -95,13 +96,14 @@ export interface LabScene {
   readonly goalOf?: (stall: LabStall) => LabGoal;
 }
 
-/** A script while it runs. */
+/** A running script, which watches a simulation and injects faults to bring about a particular situation. */
 export interface LabScript {
   /** Called after every event. */
   advance(): void;
   readonly isDone: boolean;
   /** Whether the run reached the situation that the script aims for. */
   readonly hasReached: boolean;
+  /** The violation that the script has detected, if any. `stall` is set if a goal was not reached in time. */
   readonly complaint: (LabProblem & { readonly stall?: LabStall }) | undefined;
 }
 
@@ -110,24 +112,28 @@ export interface LabStall {
   readonly goal: string;
   /** When the faults ended. */
   readonly sinceMs: Millis;
-  /** The servers that have had a healthy network since. */
+  /** The servers that have had a healthy network since `sinceMs`. */
   readonly connected: readonly NodeId[];
 }
 
-/** How a stall is recognised in a shrunk run. */
+/** A liveness goal, by which a stall (a run without progress) is recognised during shrinking. */
 export interface LabGoal {
+  /** Returns a problem for as long as the goal is unmet. */
   readonly missing: LabRule;
-  /** Whether the goal is that waiting clients get their answers. The other clients are then left out. */
+  /** Whether the goal is that waiting clients get their replies. Shrinking then leaves out the other clients. */
   readonly isAnswers?: boolean;
-  /** An early sign of the stall. Shrinking aims for it, and then confirms that the stall follows. */
+  /** A rule whose violation predicts the stall. Shrinking preserves the violation, then confirms the stall. */
   readonly sign?: LabRule;
 }
 
-/** The random inputs of a scene. The same draw must give the same scene. */
+/** The random inputs of a scene. The same inputs must give the same scene. */
 export interface LabDraw {
   readonly seed: number;
   readonly random: Random;
-  /** Marks a list as workload. It returns the list, or during shrinking a part of it. Draw the items first. */
+  /**
+   * Marks a list as workload that shrinking may reduce, and returns the remaining items. Make the items' random choices
+   * before this call, so that removing one item does not change the others.
+   */
   readonly shrinkable: <Item>(items: readonly Item[]) => readonly Item[];
 }
 
@@ -135,7 +141,7 @@ export interface LabDraw {
 export interface LabTrial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
-  /** How many seeds the quick and the thorough check give it. */
+  /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
   readonly scene: (draw: LabDraw) => LabScene;
 }

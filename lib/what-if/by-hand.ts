@@ -1,6 +1,6 @@
 /**
- * Stepping through a run by hand: nothing happens by itself, and at each step the reader chooses what comes
- * next. It begins in any run that counts steps, such as a counterexample, or in one that has only just begun.
+ * Manual stepping in the player: the reader chooses each next move, such as a delivery, a timer or a crash. It works on
+ * runs that are measured in steps and not in milliseconds, such as a model checker's counterexample.
  */
 import { canonical } from "../model/data";
 import { gist } from "../draw/words";
@@ -13,7 +13,7 @@ import { ScheduledRun } from "../seeds/shrunk-run";
 import type { Traced } from "../trace/replay";
 import type { NextStep, Outlook, Standing } from "./messages";
 
-/** Whether a run can be continued by hand: its steps are moves, and not moments of a simulation. */
+/** Whether a run can be continued by hand: it is a list of moves, and not a timed simulation. */
 export function isPlayable(run: Traced): boolean {
   return run instanceof ScheduledRun || run.trace.time === "steps";
 }
@@ -24,19 +24,19 @@ function replayOf({ participants, schedule }: Prefix): ScheduleReplayer {
   return replay;
 }
 
-/** What can happen after the last move of a schedule. */
+/** The candidate moves after a schedule's last move, and the status of each property at that point. */
 export function nextStep(prefix: Prefix): Pick<NextStep, "moves" | "standings"> {
   const replay = replayOf(prefix);
-  const standing = ({ kind, name }: Property): Standing["state"] => {
+  const statusOf = ({ kind, name }: Property): Standing["state"] => {
     if (kind === "canAlwaysReach") return "not known here";
     if (kind === "sometimes") return replay.neverHeld.includes(name) ? "not yet" : "holds";
     return replay.wrong?.name === name ? "broken" : "holds";
   };
   return {
-    moves: labelled(replay),
+    moves: labelledMovesOf(replay),
     standings: prefix.participants.properties.map((property) => ({
       property: property.name,
-      state: standing(property),
+      state: statusOf(property),
     })),
   };
 }
@@ -61,8 +61,10 @@ function labelOf(move: Move, message: string): string {
 /** The message that a move is about. */
 function messageOf(move: Move, events: Traced["trace"]["events"]): Data {
   if (!("nth" in move)) return null;
-  const sent = events.filter((event) => event.kind === "send" && event.node === move.from && event.to === move.to);
-  const event = sent[move.nth - 1];
+  const sendEvents = events.filter(
+    (event) => event.kind === "send" && event.node === move.from && event.to === move.to,
+  );
+  const event = sendEvents[move.nth - 1];
   return event?.kind === "send" ? event.message : null;
 }
 
@@ -72,17 +74,20 @@ export function moveLabel({ schedule, trace }: ScheduledRun, index: number): str
   return labelOf(move, gist(messageOf(move, trace.events)));
 }
 
-/** Messages on one link that would have the same label are numbered, the oldest first. */
-function labelled(replay: ScheduleReplayer): NextStep["moves"] {
-  const moves = nextMoves(replay).map((next) => ({
-    ...next,
-    label: labelOf(next.move, gist(messageOf(next.move, replay.events))),
+/** The next moves with their labels. Moves that would have the same label are numbered, the oldest message first. */
+function labelledMovesOf(replay: ScheduleReplayer): NextStep["moves"] {
+  const moves = nextMoves(replay).map((candidate) => ({
+    ...candidate,
+    label: labelOf(candidate.move, gist(messageOf(candidate.move, replay.events))),
   }));
-  return moves.map((next) => {
-    const alike = moves.filter(({ label }) => label === next.label);
-    return alike.length === 1
-      ? next
-      : { ...next, label: `${next.label} (${alike.indexOf(next) + 1} of ${alike.length})` };
+  return moves.map((candidate) => {
+    const sameLabelMoves = moves.filter(({ label }) => label === candidate.label);
+    return sameLabelMoves.length === 1
+      ? candidate
+      : {
+          ...candidate,
+          label: `${candidate.label} (${sameLabelMoves.indexOf(candidate) + 1} of ${sameLabelMoves.length})`,
+        };
   });
 }
 
@@ -91,51 +96,51 @@ export function playOn({ participants, schedule }: Prefix, moves: readonly Move[
   return new ScheduledRun(participants, { ...schedule, moves: [...schedule.moves, ...moves] }, "played by hand");
 }
 
-/** The number of messages that one `onward` move delivers at most, so that the reader need not deliver each. */
-const onwardMost = 12;
+/** How many messages are delivered at most when the reader skips ahead (a change of the kind `onward`). */
+const maxOnwardDeliveries = 12;
 
-/** What a network without faults would do next: messages arrive in the order in which they were sent. */
-export function asTheNetworkWould(prefix: Prefix, most = onwardMost): readonly Move[] {
+/** The next deliveries of a network without faults, in the order in which the messages were sent. */
+export function asTheNetworkWould(prefix: Prefix, maxDeliveries = maxOnwardDeliveries): readonly Move[] {
   const replay = replayOf(prefix);
   const moves: Move[] = [];
-  while (moves.length < most) {
-    const next = nextMoves(replay).find(
+  while (moves.length < maxDeliveries) {
+    const candidate = nextMoves(replay).find(
       ({ isFault, impossible, move }) => !isFault && !impossible && move.kind === "deliver",
     );
-    if (!next || !replay.play(next.move)) break;
-    moves.push(next.move);
+    if (!candidate || !replay.play(candidate.move)) break;
+    moves.push(candidate.move);
   }
   return moves;
 }
 
 /**
- * Looks for the fewest steps after which a property fails, without any further fault.
- * @param runsMost how many runs are played at most
+ * Searches breadth first for the fewest steps after which a property fails, without any further fault.
+ * @param maxRuns how many runs are played at most
  */
-export function canGoWrong(prefix: Prefix, runsMost = 4000): Omit<Outlook, "kind"> {
+export function canGoWrong(prefix: Prefix, maxRuns = 4000): Omit<Outlook, "kind"> {
   const { participants, schedule } = prefix;
-  const seen = new Set<string>();
-  let level: readonly (readonly Move[])[] = [[]];
+  const visitedStates = new Set<string>();
+  let frontier: readonly (readonly Move[])[] = [[]];
   let runs = 0;
-  for (let steps = 0; level.length > 0; steps++) {
-    const next: (readonly Move[])[] = [];
-    for (const moves of level) {
-      if (++runs > runsMost) return { tried: steps - 1 };
+  for (let steps = 0; frontier.length > 0; steps++) {
+    const nextFrontier: (readonly Move[])[] = [];
+    for (const moves of frontier) {
+      if (++runs > maxRuns) return { tried: steps - 1 };
       const replay = replayOf({ participants, schedule: { ...schedule, moves: [...schedule.moves, ...moves] } });
       if (replay.wrong) return { steps, tried: steps };
-      const state = stateText(replay, moves);
-      if (seen.has(state)) continue;
-      seen.add(state);
+      const state = stateKeyOf(replay, moves);
+      if (visitedStates.has(state)) continue;
+      visitedStates.add(state);
       for (const { move, isFault, impossible } of nextMoves(replay))
-        if (!isFault && !impossible) next.push([...moves, move]);
+        if (!isFault && !impossible) nextFrontier.push([...moves, move]);
     }
-    level = next;
+    frontier = nextFrontier;
   }
   return {};
 }
 
 /** A key for deduplicating states: everything that determines the next moves or that a property can read. */
-function stateText(replay: ScheduleReplayer, moves: readonly Move[]): string {
+function stateKeyOf(replay: ScheduleReplayer, moves: readonly Move[]): string {
   const { now, participants, events, world } = replay;
   const states = participants.nodes.map((node) => [
     world.state(node),
@@ -145,19 +150,19 @@ function stateText(replay: ScheduleReplayer, moves: readonly Move[]): string {
   ]);
   const messages = replay.messages.map((message) => canonical(message));
   const isAnyOrdered = replay.messages.some(({ from, to }) => participants.isOrdered(from, to));
-  // In order: a property may ask what had returned before another operation began.
+  // Keep the operations in order, since a property may depend on which returned before another began.
   const operations = events.flatMap((event) => {
     if (event.kind === "invoke") return [[event.node, event.operation]];
     return event.kind === "complete" ? [[event.op, event.result]] : [];
   });
-  // A script's state follows from the messages that it received, and from when its waits timed out.
+  // A scripted client's state cannot be read, but follows from its received messages and its timeouts.
   const deliveries = events
     .filter((event) => event.kind === "deliver")
     .filter(({ node }) => Object.hasOwn(participants.clients, node));
-  const given = deliveries.map(({ node, from, message }) => [node, from, message]);
-  const first = now - moves.length + 1;
+  const clientInputs = deliveries.map(({ node, from, message }) => [node, from, message]);
+  const firstStep = now - moves.length + 1;
   const wakes = moves.flatMap((move, index) =>
-    move.kind === "wake" ? [[move.node, deliveries.filter(({ at }) => at < first + index).length]] : [],
+    move.kind === "wake" ? [[move.node, deliveries.filter(({ at }) => at < firstStep + index).length]] : [],
   );
-  return canonical([states, isAnyOrdered ? messages : messages.toSorted(), operations, given, wakes]);
+  return canonical([states, isAnyOrdered ? messages : messages.toSorted(), operations, clientInputs, wakes]);
 }

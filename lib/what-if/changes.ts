@@ -1,4 +1,4 @@
-/** Applies a reader's changes to a run. They are untrusted plain data, so each is validated first. */
+/** Applies a reader's what-if changes to a run, and lists the possible ones. Changes are untrusted, and validated. */
 import { replayFrom } from "../draw/space/changes";
 import { brief, list, timeText } from "../draw/words";
 import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionError } from "../options/errors";
@@ -18,17 +18,17 @@ import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
 import { changedAt, isMirror } from "./simulation";
 
-/** A run, and what was done to get it. */
+/** A changed run, with the changes that produced it. */
 export interface Changed {
   readonly run: Traced;
   /** The changes, except those that a later change undid. */
   readonly changes: readonly RunChange[];
-  /** A clause for each change: `C crashes at 301 ms`. */
+  /** A description of each change: `C crashes at 301 ms`. */
   readonly story: readonly string[];
 }
 
-/** Each change runs the protocol again. */
-const changesMost = 200;
+/** The number of changes is limited, because each one reruns the protocol. */
+const maxChanges = 200;
 
 export function isSimulation(run: Traced): run is Run {
   return "options" in run && "endedAtMs" in run;
@@ -45,38 +45,52 @@ export const isHandMove = <Change extends Intervention | HandMove>(change: Chang
  * withChanges(run, [{ at: 5, kind: "crash", node: "C" }]).story; // → ["C crashes at 5 ms"]
  */
 export function withChanges(run: Traced, changes: readonly RunChange[]): Changed {
-  if (!Array.isArray(changes) || changes.length > changesMost)
-    throw new OptionError("changes", changes, `a list of at most ${changesMost} changes`);
+  if (!Array.isArray(changes) || changes.length > maxChanges)
+    throw new OptionError("changes", changes, `a list of at most ${maxChanges} changes`);
   return (changes as readonly RunChange[]).reduce(withOneMore, { run, changes: [], story: [] });
 }
 
-/** @throws RangeError as `withChanges` */
+/**
+ * Applies one further change to a changed run.
+ * @throws RangeError if the change is malformed, or not possible at its moment
+ */
 export function withOneMore(before: Changed, change: RunChange): Changed {
-  check(change, `changes[${before.changes.length}]`);
+  validateChange(change, `changes[${before.changes.length}]`);
   if (change.kind === "without") return withoutGuard(before, change);
   const { run, changes, story } = before;
   if (isSimulation(run)) {
     if (isHandMove(change))
       throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
-    const other = changedAt(run, change.at, change);
-    replayFrom(run, other, eventFrom(other, change.at));
-    const words = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
-    // A slider's new value replaces its later ones, unless another kind of change has built on them.
-    const built = changes.findLastIndex((one) => !("factor" in one));
-    const stays = (_: unknown, at: number): boolean =>
-      at <= built || changes[at]!.kind !== change.kind || changes[at]!.at < change.at;
-    return { run: other, changes: [...changes.filter(stays), change], story: [...story.filter(stays), words] };
+    const changedRun = changedAt(run, change.at, change);
+    replayFrom(run, changedRun, eventFrom(changedRun, change.at));
+    const description = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
+    // A new load or latency factor replaces those at the same or later times, except those that were set before a
+    // change of another sort, such as a crash.
+    const lastNonScalingIndex = changes.findLastIndex((previousChange) => !("factor" in previousChange));
+    const isRetained = (_: unknown, at: number): boolean =>
+      at <= lastNonScalingIndex || changes[at]!.kind !== change.kind || changes[at]!.at < change.at;
+    return {
+      run: changedRun,
+      changes: [...changes.filter(isRetained), change],
+      story: [...story.filter(isRetained), description],
+    };
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   if (!isHandMove(change)) throw new RangeError("In a run that counts steps, choose what happens next.");
-  const prefix = afterSteps(run, change.at);
+  const prefix = prefixAfterSteps(run, change.at);
   const moves = change.kind === "play" ? [change.move] : asTheNetworkWould(prefix);
-  const other = playOn(prefix, moves);
-  const kept = changes.filter(({ at }) => at < change.at);
+  const changedRun = playOn(prefix, moves);
+  const retainedChanges = changes.filter(({ at }) => at < change.at);
   return {
-    run: other,
-    changes: [...kept, ...moves.map((move, index): RunChange => ({ at: change.at + index, kind: "play", move }))],
-    story: [...story.slice(0, kept.length), ...moves.map((_, index) => moveLabel(other, change.at + index))],
+    run: changedRun,
+    changes: [
+      ...retainedChanges,
+      ...moves.map((move, index): RunChange => ({ at: change.at + index, kind: "play", move })),
+    ],
+    story: [
+      ...story.slice(0, retainedChanges.length),
+      ...moves.map((_, index) => moveLabel(changedRun, change.at + index)),
+    ],
   };
 }
 
@@ -84,38 +98,44 @@ function withoutGuard({ run, changes, story }: Changed, change: RunChange & Guar
   if (!isSimulation(run)) throw new RangeError("A guard can be switched off only in a simulated run.");
   const { guard } = change;
   const protocol = Object.fromEntries(run.nodes.map((node) => [node, withoutGuards(run.protocols[node]!, [guard])]));
-  const other = simulate({ ...run.options, protocol, onFailure: "report" });
-  const [was, is] = [run.trace.events, other.trace.events];
-  const parting = [...is, undefined].findIndex((event, index) => JSON.stringify(event) !== JSON.stringify(was[index]));
+  const changedRun = simulate({ ...run.options, protocol, onFailure: "report" });
+  const [originalEvents, changedEvents] = [run.trace.events, changedRun.trace.events];
+  const divergenceIndex = [...changedEvents, undefined].findIndex(
+    (event, index) => JSON.stringify(event) !== JSON.stringify(originalEvents[index]),
+  );
   const at =
-    parting < 0 ? change.at : Math.floor(Math.min(...[was, is].map((events) => events[parting]?.at ?? Infinity)));
+    divergenceIndex < 0
+      ? change.at
+      : Math.floor(
+          Math.min(...[originalEvents, changedEvents].map((events) => events[divergenceIndex]?.at ?? Infinity)),
+        );
   return {
-    run: other,
+    run: changedRun,
     changes: [...changes, { at, kind: "without", guard }],
     story: [...story, `the guard “${guard}” is switched off`],
   };
 }
 
-/** The first event at or after a time; the number of events where there is none. */
+/** The index of the first event at or after a time, or the number of events if there is none. */
 export function eventFrom({ trace: { events } }: Traced, time: number): number {
   const index = events.findIndex(({ at }) => at >= time);
   return index < 0 ? events.length : index;
 }
 
-function afterSteps(run: Traced, steps: number): Prefix {
+function prefixAfterSteps(run: Traced, steps: number): Prefix {
   const { participants, schedule } = prefixOf(run, run.trace.events.length - 1);
   if (!Number.isInteger(steps) || steps > schedule.moves.length)
     throw new OptionError("at", steps, `a whole number of steps from 0 to ${schedule.moves.length}`);
   return { participants, schedule: { ...schedule, moves: schedule.moves.slice(0, steps) } };
 }
 
-const kinds = ["crash", "restart", "pause", "resume", "clock", "cut", "heal", "drop", "delay", "duplicate"];
+const faultKinds = ["crash", "restart", "pause", "resume", "clock", "cut", "heal", "drop", "delay", "duplicate"];
 const moveKinds = ["deliver", "timer", "restart", "crash", "drop", "duplicate", "wake"];
 
-/** Nodes, messages and cuts are checked against the run, when the change is made. */
-function check(change: RunChange, name: string): void {
+/** Validates a change's shape. Its nodes, messages and cuts are checked against the run when it is applied. */
+function validateChange(change: RunChange, name: string): void {
   if (typeof change !== "object" || change === null) throw new OptionError(name, change, "an object");
-  checkOneOf(`${name}.kind`, change.kind, [...kinds, "load", "latency", "play", "onward", "without"]);
+  checkOneOf(`${name}.kind`, change.kind, [...faultKinds, "load", "latency", "play", "onward", "without"]);
   checkTime(`${name}.at`, change.at);
   if ("forMs" in change) checkPositive(`${name}.forMs`, change.forMs);
   if (change.kind === "clock") checkFinite(`${name}.byMs`, change.byMs);
@@ -145,38 +165,40 @@ export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
       return {
         id: cut.id,
         ids: mirror ? [cut.id, mirror.id] : [cut.id],
-        ...cutWords(cut, mirror !== undefined, run.nodes.length),
+        ...describeCut(cut, mirror !== undefined, run.nodes.length),
       };
     }),
   };
 }
 
-function cutWords(
+function describeCut(
   { groups, links }: Moment["cuts"][number],
   bothWays: boolean,
-  nodes: number,
+  nodeCount: number,
 ): { readonly text: string; readonly words: string } {
   const side = (end: 0 | 1): readonly NodeId[] => [...new Set(links.map((link) => link[end]))];
   const sides = groups ?? [side(0), side(1)];
   const text = sides.map((group) => group.join(" ")).join(groups || bothWays ? " ‖ " : " → ");
-  const [fewer = [], more = []] = sides.toSorted((one, other) => one.length - other.length);
+  const [smallerSide = [], largerSide = []] = sides.toSorted((group, other) => group.length - other.length);
   if (!groups && !bothWays) return { text, words: `from ${list(side(0))} to ${list(side(1))}` };
   if (sides.length > 2) return { text, words: `into ${sides.length} groups` };
-  if (more.length === 1) return { text, words: `between ${fewer[0]} and ${more[0]}` };
-  const isFromAll = fewer.length + more.length === nodes;
+  if (largerSide.length === 1) return { text, words: `between ${smallerSide[0]} and ${largerSide[0]}` };
+  const coversAllNodes = smallerSide.length + largerSide.length === nodeCount;
   return {
     text,
-    words: isFromAll ? `that isolates ${list(fewer)}` : `that separates ${list(fewer)} from ${list(more)}`,
+    words: coversAllNodes
+      ? `that isolates ${list(smallerSide)}`
+      : `that separates ${list(smallerSide)} from ${list(largerSide)}`,
   };
 }
 
-/** Whether nothing is left to change. A run that has only fallen silent goes on when a node restarts or resumes. */
+/** Whether it is too late to change the run. An idle run can still continue if a node can restart or resume. */
 export function hasEnded(run: Run, atMs: Millis): boolean {
   const { trace, endedAtMs } = run;
   if (atMs <= endedAtMs) return false;
   if (trace.events.some(({ kind }) => kind === "violation" || kind === "fail")) return true;
   if (atMs > (run.options.untilMs ?? defaultUntilMs)) return true;
-  // A run of a single moment has no earlier one to go back to.
+  // A run that ends at 0 ms stays changeable, since the reader could not go back to an earlier time.
   return endedAtMs > 0 && [...momentAt(trace, atMs).conditions.values()].every((condition) => condition === "up");
 }
 
@@ -187,22 +209,24 @@ export function offeredChanges(run: Traced, event: number): readonly RunChange[]
     const at = prefix.schedule.moves.length;
     return nextStep(prefix).moves.flatMap(({ move, impossible }) => (impossible ? [] : { at, kind: "play", move }));
   }
-  const possible = possibilitiesAt(run, timeAfter(run.trace, event));
-  if (hasEnded(run, possible.atMs)) return [];
+  const possibilities = possibilitiesAt(run, timeAfter(run.trace, event));
+  if (hasEnded(run, possibilities.atMs)) return [];
   const { nodes } = run;
   const choices = [
-    ...possible.nodes.flatMap(({ name, condition }) => choicesOfNode(name, condition, othersThan(name, possible))),
-    ...possible.messages.flatMap(({ id }) => choicesOfMessage(id)),
+    ...possibilities.nodes.flatMap(({ name, condition }) =>
+      choicesOfNode(name, condition, othersThan(name, possibilities)),
+    ),
+    ...possibilities.messages.flatMap(({ id }) => choicesOfMessage(id)),
     ...nodes.slice(1).flatMap((_, gap) => choicesOfLinks(nodes.slice(0, gap + 1), nodes.slice(gap + 1))),
   ];
-  const links = nodes.flatMap((one, index) =>
+  const links = nodes.flatMap((node, index) =>
     nodes
       .slice(index + 1)
-      .flatMap((other) => [cutOf([one], [other], true), cutOf([one], [other], false), cutOf([other], [one], false)]),
+      .flatMap((other) => [cutOf([node], [other], true), cutOf([node], [other], false), cutOf([other], [node], false)]),
   );
-  const repairs = possible.cuts.map(({ id }): Intervention => ({ kind: "heal", cut: id }));
+  const repairs = possibilities.cuts.map(({ id }): Intervention => ({ kind: "heal", cut: id }));
   return [...choices.map(({ change }) => change), ...links, ...repairs].map((change) => ({
-    at: possible.atMs,
+    at: possibilities.atMs,
     ...change,
   }));
 }

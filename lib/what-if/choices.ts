@@ -1,4 +1,4 @@
-/** The changes offered at a moment of a simulation, and each change in words. The page uses this file too. */
+/** The player's what-if menu: the changes offered for a node, a message or a link, and their descriptions. */
 import { list, number } from "../draw/words";
 import type { NodeId } from "../protocol";
 import type { Intervention } from "./intervention";
@@ -8,14 +8,15 @@ import type { Possibilities } from "./messages";
 export const usualMs = 100;
 
 export interface Choice {
-  /** The button's text, which follows the target's name. */
+  /** The button's text, such as `crashes`. It follows the name of the node, message or links. */
   readonly verb: string;
   readonly change: Intervention;
 }
 
 type Condition = Possibilities["nodes"][number]["condition"];
 
-const lasting = (forMs: number | undefined): { readonly forMs?: number } => (forMs === undefined ? {} : { forMs });
+const durationOption = (forMs: number | undefined): { readonly forMs?: number } =>
+  forMs === undefined ? {} : { forMs };
 
 /** @param forMs the fault's duration; default: until the reader ends it */
 export function choicesOfNode(
@@ -27,10 +28,10 @@ export function choicesOfNode(
   if (condition === "down") return [{ verb: "restarts", change: { kind: "restart", node } }];
   const byMs = forMs ?? usualMs;
   return [
-    { verb: "crashes", change: { kind: "crash", node, ...lasting(forMs) } },
+    { verb: "crashes", change: { kind: "crash", node, ...durationOption(forMs) } },
     condition === "paused"
       ? { verb: "resumes", change: { kind: "resume", node } }
-      : { verb: "pauses", change: { kind: "pause", node, ...lasting(forMs) } },
+      : { verb: "pauses", change: { kind: "pause", node, ...durationOption(forMs) } },
     ...(others.length > 0 ? [{ verb: "is cut off", change: cutOf([node], others, true, forMs) }] : []),
     { verb: `clock jumps ${byMs} ms ahead`, change: { kind: "clock", node, byMs } },
   ];
@@ -44,7 +45,7 @@ export function choicesOfMessage(message: number, byMs = usualMs): readonly Choi
   ];
 }
 
-/** @param left and right the nodes on both sides of the links */
+/** The ways to cut the links between the nodes on the left and those on the right. */
 export function choicesOfLinks(left: readonly NodeId[], right: readonly NodeId[]): readonly Choice[] {
   return [
     { verb: "are cut", change: cutOf(left, right, true) },
@@ -54,10 +55,10 @@ export function choicesOfLinks(left: readonly NodeId[], right: readonly NodeId[]
 }
 
 export function cutOf(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean, forMs?: number): Intervention {
-  return { kind: "cut", from, to, ...(bothWays ? { bothWays } : {}), ...lasting(forMs) };
+  return { kind: "cut", from, to, ...(bothWays ? { bothWays } : {}), ...durationOption(forMs) };
 }
 
-/** All nodes but one. */
+/** The names of all nodes except `node`. */
 export function othersThan(node: NodeId, { nodes }: Pick<Possibilities, "nodes">): readonly NodeId[] {
   return nodes.flatMap(({ name }) => (name === node ? [] : [name]));
 }
@@ -66,44 +67,45 @@ export function othersThan(node: NodeId, { nodes }: Pick<Possibilities, "nodes">
  * A change as a clause: `C crashes`, `the link from A to B is cut for 20 ms`.
  * @param when for example ` at 301 ms`
  */
-export function changeText(change: Intervention, possible: Possibilities, when = ""): string {
-  const during = "forMs" in change && change.forMs !== undefined ? ` for ${change.forMs} ms` : "";
+export function changeText(change: Intervention, possibilities: Possibilities, when = ""): string {
+  const durationText = "forMs" in change && change.forMs !== undefined ? ` for ${change.forMs} ms` : "";
   switch (change.kind) {
     case "crash":
-      return `${change.node} crashes${when}${during === "" ? "" : ` and restarts ${change.forMs} ms later`}`;
+      return `${change.node} crashes${when}${durationText === "" ? "" : ` and restarts ${change.forMs} ms later`}`;
     case "restart":
     case "pause":
     case "resume":
-      return `${change.node} ${change.kind}s${during}${when}`;
+      return `${change.node} ${change.kind}s${durationText}${when}`;
     case "clock":
       return `${change.node}'s clock jumps ${Math.abs(change.byMs)} ms ${change.byMs < 0 ? "back" : "ahead"}${when}`;
     case "cut":
-      return `${cutText(change, possible)}${during}${when}`;
+      return `${describeCut(change, possibilities)}${durationText}${when}`;
     case "heal":
-      return `the cut ${possible.cuts.find(({ ids }) => ids.includes(change.cut))?.words} is repaired${when}`;
+      return `the cut ${possibilities.cuts.find(({ ids }) => ids.includes(change.cut))?.words} is repaired${when}`;
     case "load":
     case "latency":
-      return `the ${change.kind} ${scaledText(change.factor)}${when.replace(/^ at (.*)/, " from $1 on")}`;
+      return `the ${change.kind} ${describeFactor(change.factor)}${when.replace(/^ at (.*)/, " from $1 on")}`;
     default: {
-      const { name, from, to } = possible.messages.find(({ id }) => id === change.message)!;
-      const fate = change.kind === "delay" ? `is delayed by ${change.byMs} ms` : fates[change.kind];
-      return `“${name}” from ${from} to ${to} ${fate}${when}`;
+      const { name, from, to } = possibilities.messages.find(({ id }) => id === change.message)!;
+      const effectText = change.kind === "delay" ? `is delayed by ${change.byMs} ms` : messageFaultTexts[change.kind];
+      return `“${name}” from ${from} to ${to} ${effectText}${when}`;
     }
   }
 }
 
-function scaledText(factor: number): string {
+function describeFactor(factor: number): string {
   if (factor === 1) return "is back to normal";
   return factor > 1 ? `is ${factor} times as high` : `is only ${number(100 * factor)}% as high`;
 }
 
-const fates = { drop: "is lost", duplicate: "is duplicated" } as const;
+const messageFaultTexts = { drop: "is lost", duplicate: "is duplicated" } as const;
 
-function cutText({ from, to, bothWays }: Extract<Intervention, { kind: "cut" }>, { nodes }: Possibilities): string {
-  const [one, other] = [list(from), list(to)];
-  const isOne = from.length === 1 && to.length === 1;
-  if (bothWays !== true) return `the ${isOne ? "link" : "links"} from ${one} to ${other} ${isOne ? "is" : "are"} cut`;
-  if (isOne) return `the link between ${one} and ${other} is cut`;
-  if (from.length > 1) return `${one} are cut off from ${other}`;
-  return to.length === nodes.length - 1 ? `${one} is cut off` : `${one} is cut off from ${other}`;
+function describeCut({ from, to, bothWays }: Extract<Intervention, { kind: "cut" }>, { nodes }: Possibilities): string {
+  const [senders, receivers] = [list(from), list(to)];
+  const isSingleLink = from.length === 1 && to.length === 1;
+  if (bothWays !== true)
+    return `the ${isSingleLink ? "link" : "links"} from ${senders} to ${receivers} ${isSingleLink ? "is" : "are"} cut`;
+  if (isSingleLink) return `the link between ${senders} and ${receivers} is cut`;
+  if (from.length > 1) return `${senders} are cut off from ${receivers}`;
+  return to.length === nodes.length - 1 ? `${senders} is cut off` : `${senders} is cut off from ${receivers}`;
 }

@@ -1,4 +1,4 @@
-/** A protocol's contract card with switches: what happens without an assumption, or without a rule? */
+/** `contractCard`: model-checks a protocol's promised properties, with controls that drop an assumption or a rule. */
 import { choice } from "../draw/control";
 import { player } from "../draw/player";
 import { show } from "../draw/show";
@@ -24,35 +24,37 @@ const defaultLimits = { states: 50_000 };
  */
 export function contractCard(protocol: ExploreOptions["protocol"], options: ContractCardOptions = {}): void {
   const { assumed, run } = readContract(protocol, { limits: defaultLimits, ...options });
-  const own = run();
-  const off = chosen(
+  const baseline = run();
+  const assumptionIndex = chooseOption(
     "What else may happen",
     "nothing",
     assumed.map((assumption) => without[assumption].replace(/^if /, "")),
   );
-  const rules = own.guards.map((guard) => (guard === "save" ? "saves its state" : guard));
-  const rule = chosen("Rule switched off", "none", rules);
-  const isAsItIs = off === undefined && rule === undefined;
-  const found = isAsItIs ? own : run(assumed[off ?? -1], rule === undefined ? [] : [own.guards[rule]!]);
-  show(verdictsOf(found));
-  if (found.counterexample) show(player(found.counterexample));
+  const rules = baseline.guards.map((guard) => (guard === "save" ? "saves its state" : guard));
+  const ruleIndex = chooseOption("Rule switched off", "none", rules);
+  const isUnchanged = assumptionIndex === undefined && ruleIndex === undefined;
+  const exploration = isUnchanged
+    ? baseline
+    : run(assumed[assumptionIndex ?? -1], ruleIndex === undefined ? [] : [baseline.guards[ruleIndex]!]);
+  show(verdictTableOf(exploration));
+  if (exploration.counterexample) show(player(exploration.counterexample));
 }
 
 /** Lets the reader choose one of the options, or none. Returns the option's index. */
-function chosen(label: string, nothing: string, options: readonly string[]): number | undefined {
+function chooseOption(label: string, noneLabel: string, options: readonly string[]): number | undefined {
   if (options.length === 0) return undefined;
-  const place = options.indexOf(choice(nothing, [nothing, ...options], { label }));
-  return place < 0 ? undefined : place;
+  const index = options.indexOf(choice(noneLabel, [noneLabel, ...options], { label }));
+  return index < 0 ? undefined : index;
 }
 
-function verdictsOf(found: Exploration): ReturnType<typeof table> {
-  const { verdicts, counterexample, failure, subject, stoppedBy } = found;
-  // The search ends where something goes wrong: what it had not decided by then is of no interest.
-  const decided = counterexample ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
+function verdictTableOf(exploration: Exploration): ReturnType<typeof table> {
+  const { verdicts, counterexample, failure, subject, stoppedBy } = exploration;
+  // The search stops at a counterexample, so leave out the properties that it had not decided by then.
+  const visibleVerdicts = counterexample ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
   const isCutShort = stoppedBy !== undefined && !counterexample && !failure;
   // Report the extent of an incomplete search once, in the caption, not for every property.
-  const result = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
-  const rows = decided.map(({ property, text }) => ({ property, result: result(text) }));
-  const failed = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];
-  return table([...failed, ...rows], { caption: isCutShort ? `${subject}; ${howFar(found)}` : subject });
+  const formatResult = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
+  const rows = visibleVerdicts.map(({ property, text }) => ({ property, result: formatResult(text) }));
+  const failureRows = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];
+  return table([...failureRows, ...rows], { caption: isCutShort ? `${subject}; ${howFar(exploration)}` : subject });
 }

@@ -1,7 +1,6 @@
 /**
- * How two futures differ, in sentences and in the order in which it matters to the users of the system: which property
- * fails or holds now, what clients got, who leads and what was decided, what the nodes hold in the end, and what only
- * took longer. Each kind has its file in `findings/`.
+ * Describes how a changed run differs from the original, most important first: properties that now fail or hold,
+ * clients' results, leaders and decisions, final states, and mere delays. Each kind has its file in `findings/`.
  */
 import type { Traced } from "../trace/replay";
 import { clientFindings, clientsOf } from "./findings/clients";
@@ -12,10 +11,10 @@ import { decisionFindings, leaderFindings } from "./findings/protocol-events";
 import { messageFindings, stateFindings } from "./findings/states";
 import type { Difference } from "./messages";
 
-interface Telling {
-  /** The words with which the first sentence begins. */
+interface DifferenceOptions {
+  /** A prefix for the first sentence. */
   readonly opening?: string;
-  /** Whether only properties, answers and the protocol's own events are reported. */
+  /** Whether to report only properties, clients' results and protocol events, and leave out states and delays. */
   readonly onlyNews?: boolean;
 }
 
@@ -26,24 +25,24 @@ interface Telling {
 export function differencesBetween(
   original: Traced,
   changed: Traced,
-  { opening = "", onlyNews = false }: Telling = {},
+  { opening = "", onlyNews = false }: DifferenceOptions = {},
 ): readonly Difference[] {
-  // Step numbers are not comparable between two runs that count steps.
+  // Times are comparable only in milliseconds: the same step number means different things in two runs.
   const isTimed = changed.trace.time === "ms";
-  const until = isTimed ? Math.min(stopOf(original), stopOf(changed)) : Infinity;
-  const isComparable = ({ subject, was, isGain }: Finding): boolean => {
+  const until = isTimed ? Math.min(failureTimeOf(original), failureTimeOf(changed)) : Infinity;
+  const isComparable = ({ subject, was: originalFact, isGain }: Finding): boolean => {
     if (isTimed || subject === "property") return true;
-    if (subject === "delay" || stopOf(changed) < Infinity) return false;
+    if (subject === "delay" || failureTimeOf(changed) < Infinity) return false;
     // Events after the point where the original failed cannot be attributed to the change.
-    return (was !== undefined && !isGain) || stopOf(original) === Infinity;
+    return (originalFact !== undefined && !isGain) || failureTimeOf(original) === Infinity;
   };
-  const isTold = (one: Finding): boolean =>
-    isComparable(one) && (!onlyNews || subjects.indexOf(one.subject) <= subjects.indexOf("protocol"));
+  const shouldReport = (finding: Finding): boolean =>
+    isComparable(finding) && (!onlyNews || subjects.indexOf(finding.subject) <= subjects.indexOf("protocol"));
   const [before, after] = [new Side(original, until), new Side(changed, until)];
   const clients = clientsOf(before, after);
   const decisions = decisionFindings(before, after, clients.all);
   const answers = clientFindings(before, after, clients);
-  const found = [
+  const mainFindings = [
     ...propertyFindings(before, after),
     ...decisions.filter(({ subject }) => subject === "answer"),
     ...answers,
@@ -51,40 +50,44 @@ export function differencesBetween(
     ...decisions.filter(({ subject }) => subject !== "answer"),
     ...stateFindings(before, after, clients),
   ]
-    .filter(isTold)
-    .toSorted((one, other) => subjects.indexOf(one.subject) - subjects.indexOf(other.subject));
-  const findings = found.length > 0 ? found : messageFindings(before, after).filter(isTold);
+    .filter(shouldReport)
+    .toSorted((finding, other) => subjects.indexOf(finding.subject) - subjects.indexOf(other.subject));
+  const findings = mainFindings.length > 0 ? mainFindings : messageFindings(before, after).filter(shouldReport);
   if (findings.length === 0) return [];
-  const first = leadingOf(findings, isTimed);
-  const same =
+  const summaryFindings = selectForSummary(findings, isTimed);
+  const unchangedText =
     clients.all.length > 0 && !answers.some(({ subject }) => subject === "detail")
       ? "clients get the same answers"
       : stoppedIn(before, after).length > 0
         ? "the other nodes reach the same result"
         : "the result is the same";
-  const summary = { ...findings[0]!, clause: opening + summaryOf(first, `${same} as before`) };
-  const parting = partingOf(original, changed);
-  return [summary, ...findings.filter((one) => !first.includes(one))].map((one) => differenceOf(one, after, parting));
+  const summary = { ...findings[0]!, clause: opening + summaryOf(summaryFindings, `${unchangedText} as before`) };
+  const divergence = divergenceOf(original, changed);
+  return [summary, ...findings.filter((finding) => !summaryFindings.includes(finding))].map((finding) =>
+    differenceOf(finding, after, divergence),
+  );
 }
 
 /** The first event that the runs do not share, and the earlier of its two times. */
-function partingOf({ trace: one }: Traced, { trace: other }: Traced): Omit<Fact, "text"> {
-  const found = other.events.findIndex((event, place) => JSON.stringify(event) !== JSON.stringify(one.events[place]));
-  const event = found < 0 ? other.events.length : found;
-  const times = [one, other].flatMap(({ events }) => events[event]?.at ?? []);
-  return { event, at: times.length > 0 ? Math.min(...times) : other.events.at(-1)!.at };
+function divergenceOf({ trace: originalTrace }: Traced, { trace: changedTrace }: Traced): Omit<Fact, "text"> {
+  const mismatchIndex = changedTrace.events.findIndex(
+    (event, index) => JSON.stringify(event) !== JSON.stringify(originalTrace.events[index]),
+  );
+  const event = mismatchIndex < 0 ? changedTrace.events.length : mismatchIndex;
+  const times = [originalTrace, changedTrace].flatMap(({ events }) => events[event]?.at ?? []);
+  return { event, at: times.length > 0 ? Math.min(...times) : changedTrace.events.at(-1)!.at };
 }
 
-/** When a failure ended a run. What the other run does after that cannot be compared. */
-function stopOf({ trace: { events } }: Traced): number {
+/** The time at which a failure ended the run, or Infinity. The runs are compared only up to this time. */
+function failureTimeOf({ trace: { events } }: Traced): number {
   return events.find(({ kind }) => kind === "violation" || kind === "fail")?.at ?? Infinity;
 }
 
 /** The length limit of the summary sentence, in characters. */
-const lettersMost = 190;
+const maxSummaryLength = 190;
 
-/** How many findings of a subject the first sentence may have, and how many others may stand before them. */
-const room = {
+/** For each subject: the most findings that the summary may have, and the most findings that may precede one. */
+const summaryLimits = {
   property: { most: 1, after: 0 },
   answer: { most: 2, after: 2 },
   protocol: { most: 2, after: 2 },
@@ -93,49 +96,63 @@ const room = {
   detail: { most: 0, after: 0 },
 } as const;
 
-/** The findings for the first sentence. If the continuation is not drawn, decisions may accompany a property. */
-function leadingOf(findings: readonly Finding[], isDrawn: boolean): readonly Finding[] {
-  const chosen: Finding[] = [];
-  for (const next of findings) {
-    const { most, after } = room[next.subject];
-    const countOf = (subject: Finding["subject"]): number => chosen.filter((one) => one.subject === subject).length;
-    const isAside = countOf("property") > 0 && next.subject !== "answer" && (isDrawn || next.subject !== "protocol");
-    if (countOf(next.subject) >= most || chosen.length > after || isAside) continue;
-    const letters = [...chosen, next].reduce((sum, { clause }) => sum + clause.length, 0);
-    if (letters > lettersMost && chosen.length > countOf("property")) break;
-    chosen.push(next);
+/**
+ * Selects the findings for the summary sentence. A finding about a property is joined only by clients' results, and in
+ * an untimed run, whose continuation the reader does not see, also by leaders and decisions.
+ */
+function selectForSummary(findings: readonly Finding[], isTimed: boolean): readonly Finding[] {
+  const selection: Finding[] = [];
+  for (const candidate of findings) {
+    const { most: maxCount, after: maxPreceding } = summaryLimits[candidate.subject];
+    const countOf = (subject: Finding["subject"]): number =>
+      selection.filter((finding) => finding.subject === subject).length;
+    const isSecondary =
+      countOf("property") > 0 && candidate.subject !== "answer" && (isTimed || candidate.subject !== "protocol");
+    if (countOf(candidate.subject) >= maxCount || selection.length > maxPreceding || isSecondary) continue;
+    const totalLength = [...selection, candidate].reduce((sum, { clause }) => sum + clause.length, 0);
+    if (totalLength > maxSummaryLength && selection.length > countOf("property")) break;
+    selection.push(candidate);
   }
-  return chosen;
+  return selection;
 }
 
-/** @param same the text to use if nothing has changed for the users */
-function summaryOf(findings: readonly Finding[], same: string): string {
+/**
+ * Joins findings into one sentence.
+ * @param unchangedText the clause which says that nothing has changed for the users
+ */
+function summaryOf(findings: readonly Finding[], unchangedText: string): string {
   const [first, ...others] = findings;
-  if (!first) return same;
-  // `C ends with …, and with …`
+  if (!first) return unchangedText;
+  // Do not repeat a shared beginning: `C ends with …, and with …`.
   const opening = /^.*? ends? (?=with )/.exec(first.clause)?.[0];
-  const said = [
+  const clauses = [
     first.clause,
     ...others.map(({ clause }) => (opening && clause.startsWith(opening) ? clause.slice(opening.length) : clause)),
   ];
-  const joined = said.length === 1 ? said[0]! : `${said.slice(0, -1).join(", ")}, and ${said.at(-1)!}`;
-  const isNews = first.subject === "property" || first.subject === "answer";
-  return isNews || (first.subject !== "delay" && !same.startsWith("clients")) ? joined : `${same}, but ${joined}`;
+  const sentence = clauses.length === 1 ? clauses[0]! : `${clauses.slice(0, -1).join(", ")}, and ${clauses.at(-1)!}`;
+  const affectsUsers = first.subject === "property" || first.subject === "answer";
+  return affectsUsers || (first.subject !== "delay" && !unchangedText.startsWith("clients"))
+    ? sentence
+    : `${unchangedText}, but ${sentence}`;
 }
 
-function differenceOf({ subject, clause, was, is }: Finding, after: Side, parting: Omit<Fact, "text">): Difference {
-  const dated = (fact: Fact | undefined): string | undefined => fact && `${fact.text} at ${after.time(fact.at)}`;
+function differenceOf(
+  { subject, clause, was: originalFact, is: changedFact }: Finding,
+  after: Side,
+  divergence: Omit<Fact, "text">,
+): Difference {
+  const withTime = (fact: Fact | undefined): string | undefined => fact && `${fact.text} at ${after.time(fact.at)}`;
   // Do not capitalise a node's name.
-  const isName = after.run.trace.nodes.includes(/^[^ ,']*/.exec(clause)![0]);
+  const startsWithNodeName = after.run.trace.nodes.includes(/^[^ ,']*/.exec(clause)![0]);
   // An event in the runs' common prefix cannot show a difference.
-  const seen = [is, was].find((fact) => fact && fact.event >= parting.event);
-  const event = seen?.event ?? Math.min(parting.event, after.run.trace.events.length - 1);
+  const divergentFact = [changedFact, originalFact].find((fact) => fact && fact.event >= divergence.event);
+  const event = divergentFact?.event ?? Math.min(divergence.event, after.run.trace.events.length - 1);
   return {
-    at: (seen ?? parting).at,
-    text: `${isName ? clause : clause[0]!.toUpperCase() + clause.slice(1)}.`,
-    changed: dated(is),
-    original: dated(was),
-    where: { run: seen && seen !== is ? "before" : "after", event },
-    ...(subject === "property" && is ? { isFailure: true } : {}),
+    at: (divergentFact ?? divergence).at,
+    text: `${startsWithNodeName ? clause : clause[0]!.toUpperCase() + clause.slice(1)}.`,
+    changed: withTime(changedFact),
+    original: withTime(originalFact),
+    where: { run: divergentFact && divergentFact !== changedFact ? "before" : "after", event },
+    ...(subject === "property" && changedFact ? { isFailure: true } : {}),
   };
 }

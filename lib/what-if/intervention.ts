@@ -1,4 +1,4 @@
-/** The changes that a reader can make to a run, as the plain data that the page sends. */
+/** The what-if changes that a reader can make to a run, as the plain data that the page sends. */
 import type { Millis, NodeId } from "../protocol";
 import type { Move } from "../seeds/schedule";
 
@@ -27,19 +27,20 @@ export type MessageIntervention =
   | { readonly kind: "drop" | "duplicate"; readonly message: number }
   | { readonly kind: "delay"; readonly message: number; readonly byMs: Millis };
 
-/** From now on the load or the latency is `factor` times what the run began with. */
+/** A change that sets the load or the latency to `factor` times its initial value, from that moment on. */
 export type ScaleIntervention = { readonly kind: "load" | "latency"; readonly factor: number };
 
 /** One change to a run. */
 export type Intervention = NodeIntervention | LinkIntervention | MessageIntervention | ScaleIntervention;
 
-/** In a run that is played by hand: what comes next, or what a network without faults would do for a while. */
+/** A step of a run that is played by hand: `play` makes one move, and `onward` delivers several messages in order. */
 export type HandMove = { readonly kind: "play"; readonly move: Move } | { readonly kind: "onward" };
 
 /**
- * Disables this `out.guard` on all nodes for a whole simulation. Its time is that of the first resulting difference.
+ * A change that disables the named `out.guard` condition on all nodes for the whole simulation. The change's time is
+ * that of the first resulting difference.
  */
 export type GuardRemoval = { readonly kind: "without"; readonly guard: string };
 
-/** A change with its moment: milliseconds in a simulation, the number of steps that stay in a run that counts steps. */
+/** A change with its moment `at`: milliseconds in a simulation, and otherwise the number of steps before it. */
 export type RunChange = { readonly at: number } & (Intervention | HandMove | GuardRemoval);

@@ -1,4 +1,4 @@
-/** The requests that a page sends about a displayed run, and the responses, as plain data. */
+/** The what-if requests that a page sends to the kernel about a displayed run, and the responses, as plain data. */
 import type { Finds } from "../draw/player/find";
 import type { FutureVerdict, PlayerModel } from "../draw/player/model";
 import type { CodeFile, RunLines } from "../lines/model";
@@ -20,8 +20,12 @@ export interface WhatIfRequest {
   readonly change?: Intervention | HandMove | GuardRemoval;
   /** Marks a preview. Its result is not cached, so it evicts no other run. */
   readonly tentative?: boolean;
+  /** Asks whether the run can still fail after the event without a further fault. */
   readonly outlook?: boolean;
-  /** Asks for the part of a long run in which the event is: a page has only what is in view. `before`: an event of the original. */
+  /**
+   * Asks for the part of a long run around `event`, since the page holds only the part in view. With `"before"`,
+   * `event` is an index into the original run.
+   */
   readonly part?: boolean | "before";
   /** Asks for the run as a player: a `ChangedRun`, or without `changes` an `OtherPart`. */
   readonly show?: boolean;
@@ -36,10 +40,10 @@ export interface Possibilities {
   readonly kind: "possible";
   readonly atMs: Millis;
   readonly nodes: readonly { readonly name: NodeId; readonly condition: "up" | "down" | "paused" }[];
-  /** Messages on their way, in the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   readonly messages: readonly {
     readonly id: number;
-    /** `Apply 2`; in `text`, with its sender and receiver. */
+    /** The message's short label, such as `Apply 2`. `text` adds its sender and receiver. */
     readonly name: string;
     readonly text: string;
     readonly from: NodeId;
@@ -48,10 +52,11 @@ export interface Possibilities {
   }[];
   readonly cuts: readonly {
     readonly id: number;
-    /** A cut in both directions is two in the trace. */
+    /** The cut's ids in the trace: two for a cut in both directions. */
     readonly ids: readonly number[];
-    /** `A ‖ B C`; in `words`, `that isolates A`. */
+    /** The cut in symbols: `A ‖ B C`. */
     readonly text: string;
+    /** The cut as a phrase that follows "the cut": `that isolates A`. */
     readonly words: string;
   }[];
 }
@@ -62,7 +67,7 @@ export interface Standing {
   readonly state: "holds" | "broken" | "not yet" | "not known here";
 }
 
-/** What can happen next in a run that counts steps. */
+/** The next moves and the properties' statuses, in a run that is played step by step. */
 export interface NextStep {
   readonly kind: "next";
   /** How many steps there have been. */
@@ -84,18 +89,18 @@ export interface Outlook {
 /** A difference between two runs. `changed` or `original` is undefined if that run has no such event. */
 export interface Difference {
   readonly at: number;
-  /** For a reader: `Sam's “get seat” returns Sam instead of Ben.` */
+  /** The difference as a sentence: `Sam's “get seat” returns Sam instead of Ben.` */
   readonly text: string;
-  /** Whether it says that a property or a handler fails in the changed run. */
+  /** Whether the difference is that a property or a handler fails in the changed run. */
   readonly isFailure?: true;
   /** The event that shows the difference: in the changed run, unless it happens only in the original. */
   readonly where: { readonly run: "before" | "after"; readonly event: number };
-  /** A sentence without a full stop, for example `C becomes leader at 350 ms`. */
+  /** The changed run's event, without a full stop, for example `C becomes leader at 350 ms`. */
   readonly changed: string | undefined;
   readonly original: string | undefined;
 }
 
-/** A part of the same run. */
+/** The response with a requested part of a run, ready for the player to draw. */
 export interface OtherPart {
   readonly kind: "part";
   readonly model: PlayerModel;
@@ -105,19 +110,20 @@ export interface OtherPart {
   readonly events: number;
 }
 
-/** Another future, as a player that can be changed in turn. */
+/** The response with a changed run, as a player that can be changed in turn. */
 export interface ChangedRun {
   readonly kind: "changed";
   readonly player: string;
   /** The name of the player whose run was changed first. */
   readonly original: string;
   readonly model: PlayerModel;
-  /** The original run, to the same scale; missing where it has ended by then. */
+  /** The original run, drawn to the same scale; missing if it has ended before the part that is shown. */
   readonly before?: PlayerModel;
-  /** How many events both runs have. */
+  /** The numbers of events in the original and in the changed run. */
   readonly events: { readonly before: number; readonly after: number };
-  /** All that was done to the original, and each change in words: `C crashes at 301 ms`. */
+  /** All changes that were applied to the original run. */
   readonly changes: readonly RunChange[];
+  /** A description of each change: `C crashes at 301 ms`. */
   readonly story: readonly string[];
   /** The time at which this run diverges from the original, in the run's unit. */
   readonly partsAt: number;
@@ -127,13 +133,13 @@ export interface ChangedRun {
   readonly differences: readonly Difference[];
   /** The points of divergence, for a shared link's checksum. They do not depend on the wording of `differences`. */
   readonly turningPoints: readonly number[];
-  /** What the player's `outcome` says of the original run and of this one. */
+  /** The results of the player's `outcome` option for the original run and for this one. */
   readonly outcome?: { readonly before: string; readonly after: string };
-  /** What the player's `verdict` says of it. */
+  /** The result of the player's `verdict` option for this run. */
   readonly verdict?: FutureVerdict;
   /** For a run played by hand, what can happen after its last step. */
   readonly next?: NextStep;
-  /** Why the moves of an answer were not played to their end. */
+  /** The reason, if the moves in a learner's answer to an exercise could not all be played. */
   readonly stopped?: string;
   /** Code that reproduces this run: the `faults` of `simulate`, or the `moves` of `playSchedule`. */
   readonly code: string;
@@ -147,7 +153,7 @@ export type WhatIfAnswer =
   | OtherPart
   | ChangedRun
   | ({ readonly kind: "found" } & Finds)
-  /** A file of the library is given by its key. */
+  /** The lines of code that ran. A file of the library is identified by a string, and not sent whole. */
   | ({ readonly kind: "lines" } & RunLines<CodeFile | string>)
   | { readonly kind: "unknown" }
   | { readonly kind: "refused"; readonly reason: string };

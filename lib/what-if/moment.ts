@@ -22,39 +22,37 @@ export interface Moment {
   readonly cuts: readonly CutEvent[];
 }
 
-/**
- * A time after an event and before anything that comes later, with as few digits as possible: whatever else happens at
- * the event's own time comes before it.
- */
+/** The roundest time that is after an event and before the next event with a later time. */
 export function timeAfter({ events }: Trace, event: number): Millis {
   const { at } = events[event]!;
-  const next = events.find((other, index) => index > event && other.at > at)?.at ?? Infinity;
+  const nextTime = events.find((other, index) => index > event && other.at > at)?.at ?? Infinity;
   for (let unit = 1; unit <= 1e6; unit *= 10) {
     const time = (Math.floor(at * unit) + 1) / unit;
-    if (time < next) return time;
+    if (time < nextTime) return time;
   }
-  return (at + next) / 2;
+  return (at + nextTime) / 2;
 }
 
-/** The run's state at a time; events of that very time are still to come. */
+/** The status of nodes, messages and cuts just before `time`: events at exactly that time are not included. */
 export function momentAt({ nodes, events }: Trace, time: number): Moment {
   const conditions = new Map<NodeId, "up" | "down" | "paused">(nodes.map((node) => [node, "up"]));
-  const copies = new Map<number, number>();
-  const sent = new Map<number, Underway>();
-  const onLink = new Map<string, number>();
+  const copiesInFlight = new Map<number, number>();
+  const sentMessages = new Map<number, Underway>();
+  const countsByLink = new Map<string, number>();
   const cuts = new Map<number, CutEvent>();
   for (const event of events) {
     if (event.at >= time) break;
-    const add = (id: number, change: number): void => void copies.set(id, (copies.get(id) ?? 0) + change);
+    const addCopies = (id: number, change: number): void =>
+      void copiesInFlight.set(id, (copiesInFlight.get(id) ?? 0) + change);
     if (event.kind === "send") {
       const { id, node: from, to, message } = event;
       const link = JSON.stringify([from, to]);
-      const nth = (onLink.get(link) ?? 0) + 1;
-      onLink.set(link, nth);
-      sent.set(id, { id, from, to, message, nth, sentAt: event.at });
-      add(id, 1);
-    } else if (event.kind === "duplicate") add(event.id, 1);
-    else if (event.kind === "deliver" || event.kind === "lose") add(event.id, -1);
+      const nth = (countsByLink.get(link) ?? 0) + 1;
+      countsByLink.set(link, nth);
+      sentMessages.set(id, { id, from, to, message, nth, sentAt: event.at });
+      addCopies(id, 1);
+    } else if (event.kind === "duplicate") addCopies(event.id, 1);
+    else if (event.kind === "deliver" || event.kind === "lose") addCopies(event.id, -1);
     else if (event.kind === "crash") conditions.set(event.node, "down");
     else if (event.kind === "start") conditions.set(event.node, "up");
     else if (event.kind === "pause" || event.kind === "resume") {
@@ -65,7 +63,7 @@ export function momentAt({ nodes, events }: Trace, time: number): Moment {
   }
   return {
     conditions,
-    underway: [...sent.values()].filter(({ id }) => copies.get(id)! > 0),
+    underway: [...sentMessages.values()].filter(({ id }) => copiesInFlight.get(id)! > 0),
     cuts: [...cuts.values()],
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Answers what a page asks of a run that it shows: what can be done at a moment, and what would have happened then.
- * A kernel finds `answerRequest` in the global scope, whichever copy of the library a cell uses.
+ * Handles the page's what-if requests about a displayed run: which changes are possible at a moment, and the run that
+ * results from one. The kernel finds `answerRequest` in the global scope, whichever copy of the library a cell uses.
  */
 import { playerModel, playerModels, playerPlan } from "../draw/player";
 import type { PlayerOptions } from "../draw/player";
@@ -32,54 +32,56 @@ import { differencesByHand } from "./played-on";
 import { OptionError } from "../options/errors";
 import { failureOf } from "./rescue";
 
-/** A run that a cell shows, or a future of it. */
-interface Subject extends ShownRun, Changed {
+/** The run that a request is about: one that a cell shows, or a changed version of it. */
+interface TargetRun extends ShownRun, Changed {
   /** The run that the cell shows, and its player's name. */
   readonly original: Traced;
   readonly originalName: string;
 }
 
-/** Answers a page. Never throws: what is wrong is part of the answer. */
+/** Handles one request from the page. Never throws: an error becomes a `refused` response. */
 export function answerRequest(request: WhatIfRequest): WhatIfAnswer {
   try {
-    const subject = subjectOf(request.player, request.changes ?? []);
-    return subject ? answerAbout(subject, request) : { kind: "unknown" };
+    const target = findTargetRun(request.player, request.changes ?? []);
+    return target ? dispatchRequest(target, request) : { kind: "unknown" };
   } catch (error) {
     return { kind: "refused", reason: error instanceof Error ? error.message : String(error) };
   }
 }
 
-const nameOf = (original: string, changes: readonly RunChange[]): string =>
+const changedPlayerName = (original: string, changes: readonly RunChange[]): string =>
   changes.length === 0 ? original : `${original}${fingerprint(JSON.stringify(changes))}`;
 
 /** Looks up a run with these changes, and recomputes it if it is no longer cached. */
-function subjectOf(player: string, changes: readonly RunChange[]): Subject | undefined {
-  const shown: (ShownRun & Partial<Subject>) | undefined = recentRun(player);
-  if (!shown) return undefined;
-  const subject: Subject = { original: shown.run, originalName: player, changes: [], story: [], ...shown };
-  if (Array.isArray(changes) && changes.length === 0) return subject;
-  const known = recentRun(nameOf(player, changes)) as Subject | undefined;
-  // The cell may have been run again, with a run that is drawn alike or with another `outcome`.
-  return known?.original === subject.original
-    ? { ...known, options: subject.options }
-    : kept({ ...subject, ...withChanges(subject.original, changes) });
+function findTargetRun(player: string, changes: readonly RunChange[]): TargetRun | undefined {
+  const shownRun: (ShownRun & Partial<TargetRun>) | undefined = recentRun(player);
+  if (!shownRun) return undefined;
+  const target: TargetRun = { original: shownRun.run, originalName: player, changes: [], story: [], ...shownRun };
+  if (Array.isArray(changes) && changes.length === 0) return target;
+  const cachedRun = recentRun(changedPlayerName(player, changes)) as TargetRun | undefined;
+  // Rerunning the cell can give the same player name another run or other options, so check the cached entry.
+  return cachedRun?.original === target.original
+    ? { ...cachedRun, options: target.options }
+    : cacheRun({ ...target, ...withChanges(target.original, changes) });
 }
 
-function kept(subject: Subject): Subject {
-  const { original, originalName, options, changes } = subject;
-  rememberRun(nameOf(originalName, changes), subject);
+function cacheRun(target: TargetRun): TargetRun {
+  const { original, originalName, options, changes } = target;
+  rememberRun(changedPlayerName(originalName, changes), target);
   rememberRun(originalName, { run: original, options });
-  return subject;
+  return target;
 }
 
-function answerAbout(subject: Subject, request: WhatIfRequest): WhatIfAnswer {
+function dispatchRequest(target: TargetRun, request: WhatIfRequest): WhatIfAnswer {
   const { event, change, tentative, lines, outlook, part, show, query } = request;
-  const { run, original, options } = subject;
+  const { run, original, options } = target;
   if (lines) return { kind: "lines", ...linesOfRun(run, event) };
   if (query !== undefined) return { kind: "found", ...find(stepsOf(run, options.nodes), query) };
   if (show)
-    return subject.changes.length > 0 ? futureOf(subject) : partOf(run, { ...playerModel(run, options), whole: true });
-  if (part) return partAround(subject, event, part === "before" ? original : run);
+    return target.changes.length > 0
+      ? drawChangedRun(target)
+      : partResponse(run, { ...playerModel(run, options), whole: true });
+  if (part) return drawPartAround(target, event, part === "before" ? original : run);
   if (run.trace.events[event] === undefined)
     throw new OptionError("event", event, `from 0 to ${run.trace.events.length - 1}`);
   if (isSimulation(run)) {
@@ -88,120 +90,141 @@ function answerAbout(subject: Subject, request: WhatIfRequest): WhatIfAnswer {
     if (!change && hasEnded(run, at))
       throw new RangeError("The run is over at this moment. Go back to an earlier step to change it.");
     if (!change) return possibilitiesAt(run, at);
-    const changed = { ...subject, ...withOneMore(subject, { at, ...change }) };
-    return futureOf(tentative ? changed : kept(changed));
+    const changed = { ...target, ...withOneMore(target, { at, ...change }) };
+    return drawChangedRun(tentative ? changed : cacheRun(changed));
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   const prefix = prefixOf(run, event);
   if (outlook) return { kind: "outlook", ...canGoWrong(prefix) };
-  if (!change) return nextAfter(run, event);
-  return futureOf(kept({ ...subject, ...withOneMore(subject, { at: prefix.schedule.moves.length, ...change }) }));
+  if (!change) return nextStepAfter(run, event);
+  return drawChangedRun(
+    cacheRun({ ...target, ...withOneMore(target, { at: prefix.schedule.moves.length, ...change }) }),
+  );
 }
 
-function nextAfter(run: Traced, event: number): NextStep {
+function nextStepAfter(run: Traced, event: number): NextStep {
   const prefix = prefixOf(run, event);
   return { kind: "next", step: prefix.schedule.moves.length, ...nextStep(prefix) };
 }
 
 /**
- * A run that its reader plays by hand, as a player at its last step.
- * @param moves are played as far as they are possible; `stopped` says why the next is not
+ * Plays moves on a run that is stepped by hand, and returns its player at the last step.
+ * @param moves are played up to the first impossible one, and the result's `stopped` then gives the reason
  */
 export function shownByHand(run: ScheduledRun, moves: readonly Move[] = []): ChangedRun {
   const originalName = playerName(playerModel(run));
-  let subject: Subject = { run, options: {}, original: run, originalName, changes: [], story: [] };
+  let target: TargetRun = { run, options: {}, original: run, originalName, changes: [], story: [] };
   for (const [at, move] of moves.entries()) {
     try {
-      subject = { ...subject, ...withOneMore(subject, { at, kind: "play", move }) };
+      target = { ...target, ...withOneMore(target, { at, kind: "play", move }) };
     } catch (error) {
-      const why = (error as Error).message.replace(/^schedule\.moves.*?\}; /, "");
-      return { ...futureOf(kept(subject)), stopped: `Move ${at + 1} of your answer is not possible: ${why}` };
+      const reason = (error as Error).message.replace(/^schedule\.moves.*?\}; /, "");
+      return {
+        ...drawChangedRun(cacheRun(target)),
+        stopped: `Move ${at + 1} of your answer is not possible: ${reason}`,
+      };
     }
   }
-  return futureOf(kept(subject));
+  return drawChangedRun(cacheRun(target));
 }
 
 /** The number of events in a drawn part. More would be slow to draw and to read. */
-const partMost = 160;
+const maxPartEvents = 160;
 
-function partOf(run: Traced, model: OtherPart["model"]): OtherPart {
+function partResponse(run: Traced, model: OtherPart["model"]): OtherPart {
   return { kind: "part", model, events: run.trace.events.length };
 }
 
-/** @param within the run whose event it is: the subject's own, or the original */
-function partAround({ run, original, options }: Subject, event: number, within: Traced): OtherPart {
-  const { begin: _, part: __, window: ___, ...others } = options;
-  const drawn: PlayerOptions = { ...others, highlight: event, maxEvents: 2 * partMost, ...windowAround(within, event) };
-  if (run === original) return partOf(run, playerModel(run, drawn));
-  const [model, other] = playerModels(within, within === run ? original : run, drawn);
-  return { ...partOf(within, model), ...(other.steps.length > 0 ? { other } : {}) };
+/**
+ * Draws the part of a run around an event.
+ * @param eventRun the run that `event` indexes: the changed run or the original
+ */
+function drawPartAround({ run, original, options }: TargetRun, event: number, eventRun: Traced): OtherPart {
+  const { begin: _, part: __, window: ___, ...otherOptions } = options;
+  const drawOptions: PlayerOptions = {
+    ...otherOptions,
+    highlight: event,
+    maxEvents: 2 * maxPartEvents,
+    ...windowAround(eventRun, event),
+  };
+  if (run === original) return partResponse(run, playerModel(run, drawOptions));
+  const [model, other] = playerModels(eventRun, eventRun === run ? original : run, drawOptions);
+  return { ...partResponse(eventRun, model), ...(other.steps.length > 0 ? { other } : {}) };
 }
 
-/** The part of a long run in which an event is in view, with something before and after it. */
+/** The time window of a long run that shows an event with some context before and after it. */
 function windowAround({ trace: { events } }: Traced, event: number): Pick<PlayerOptions, "window"> {
-  if (events.length <= partMost) return {};
+  if (events.length <= maxPartEvents) return {};
   const { at } = events[event]!;
-  // What follows matters more than what came before.
-  const first = Math.max(0, Math.min(event - partMost / 4, events.length - partMost));
-  // Very many events may have one time.
-  const fromMs = Math.min(events[first]!.at, events.findLast((one) => one.at < at)?.at ?? at);
-  const toMs = Math.max(events[first + partMost - 1]!.at, events.find((one) => one.at > at)?.at ?? at);
+  // Put the event a quarter of the way in, since its consequences matter more than its past.
+  const first = Math.max(0, Math.min(event - maxPartEvents / 4, events.length - maxPartEvents));
+  // Many events may share one time, so extend the window at least to the previous and the next distinct time.
+  const fromMs = Math.min(events[first]!.at, events.findLast((other) => other.at < at)?.at ?? at);
+  const toMs = Math.max(events[first + maxPartEvents - 1]!.at, events.find((other) => other.at > at)?.at ?? at);
   return { window: { fromMs, toMs: toMs > fromMs ? toMs : fromMs + 1 } };
 }
 
 /** Draws a changed run as the original was drawn, and the original to the same scale. */
-function futureOf(subject: Subject): ChangedRun {
-  const { run, original, originalName, options, changes, story } = subject;
+function drawChangedRun(target: TargetRun): ChangedRun {
+  const { run, original, originalName, options, changes, story } = target;
   const { events, time } = run.trace;
-  const byHand = run instanceof ScheduledRun;
-  const event = Math.min(byHand ? Infinity : eventFrom(run, changes.at(-1)!.at), events.length - 1);
-  const { begin: _, title: __, ...others } = options;
-  const [model, before] = playerModels(run, original, { ...others, highlight: event, ...windowFor(subject, event) });
-  const partsAt = Math.min(...changes.map(({ at }) => at), byHand ? events.at(-1)!.at : Infinity);
+  const isByHand = run instanceof ScheduledRun;
+  const event = Math.min(isByHand ? Infinity : eventFrom(run, changes.at(-1)!.at), events.length - 1);
+  const { begin: _, title: __, ...otherOptions } = options;
+  const [model, before] = playerModels(run, original, {
+    ...otherOptions,
+    highlight: event,
+    ...windowFor(target, event),
+  });
+  const divergesAt = Math.min(...changes.map(({ at }) => at), isByHand ? events.at(-1)!.at : Infinity);
   // If the original has no steps after the change, there is nothing to compare with.
-  const isCompared = !byHand || original.trace.events.at(-1)!.at > partsAt;
+  const isCompared = !isByHand || original.trace.events.at(-1)!.at > divergesAt;
   const verdict = changes.length > 0 ? options.verdict?.(run, changes) : undefined;
-  const was = (): Prefix => prefixOf(original, original.trace.events.length - 1);
-  const differences = byHand ? differencesByHand(was(), run) : differencesBetween(original, run);
+  const originalPrefix = (): Prefix => prefixOf(original, original.trace.events.length - 1);
+  const differences = isByHand ? differencesByHand(originalPrefix(), run) : differencesBetween(original, run);
   return {
     kind: "changed",
-    player: nameOf(originalName, changes),
+    player: changedPlayerName(originalName, changes),
     original: originalName,
     model,
     ...(isCompared && before.steps.length > 0 ? { before } : {}),
     events: { before: original.trace.events.length, after: events.length },
     changes,
     story,
-    partsAt,
-    when: timeText(time, byHand ? run.schedule.moves.length : changes.at(-1)!.at),
-    differences: verdict?.good === false && !failureOf(run) ? differences.map(withoutRelief) : differences,
-    turningPoints: !byHand ? turningPoints(original, run) : isCompared ? otherStep(subject, was(), partsAt) : [],
-    ...outcomesOf(subject),
+    partsAt: divergesAt,
+    when: timeText(time, isByHand ? run.schedule.moves.length : changes.at(-1)!.at),
+    differences: verdict?.good === false && !failureOf(run) ? differences.map(rewordAsReplacedFailure) : differences,
+    turningPoints: !isByHand
+      ? turningPoints(original, run)
+      : isCompared
+        ? manualTurningPoints(target, originalPrefix(), divergesAt)
+        : [],
+    ...outcomesOf(target),
     ...(verdict ? { verdict: { text: verdict.text, good: verdict.good } } : {}),
-    ...(byHand ? { next: nextAfter(run, events.length - 1) } : {}),
-    code: codeOf(run) + guardsOf(changes),
+    ...(isByHand ? { next: nextStepAfter(run, events.length - 1) } : {}),
+    code: codeOf(run) + guardRemovalCodeOf(changes),
   };
 }
 
-function outcomesOf({ run, original, options }: Subject): Pick<ChangedRun, "outcome"> {
+function outcomesOf({ run, original, options }: TargetRun): Pick<ChangedRun, "outcome"> {
   const before = outcomeOf(original, options);
   if (before === undefined) return {};
   try {
     return { outcome: { before, after: outcomeOf(run, options)! } };
   } catch {
-    // The author did not expect this state. The differences still describe the change.
+    // The cell's `outcome` function may throw on an unforeseen state. The differences still describe the change.
     return {};
   }
 }
 
-/** Below a verdict that the run fails in another way, a property that holds must not read like a rescue. */
-function withoutRelief(difference: Difference): Difference {
+/** Rewords "… no longer fails", which would sound like success although the verdict on the run is negative. */
+function rewordAsReplacedFailure(difference: Difference): Difference {
   const text = difference.text.replace(/^.*? no longer fails/, "This failure replaces the original one");
   return { ...difference, text };
 }
 
-/** The part that the cell shows, if the change is well within it; else the part around the change. */
-function windowFor({ run, options }: Subject, event: number): Pick<PlayerOptions, "window"> {
+/** Keeps the cell's time window if the change is well within it, and otherwise chooses one around the change. */
+function windowFor({ run, options }: TargetRun, event: number): Pick<PlayerOptions, "window"> {
   const { at } = run.trace.events[event]!;
   const { from, to } = playerPlan(run, { ...options, highlight: event });
   const isCutShort = to < Math.min(options.window?.toMs ?? Infinity, run.trace.events.at(-1)!.at);
@@ -209,13 +232,20 @@ function windowFor({ run, options }: Subject, event: number): Pick<PlayerOptions
   return { window: {}, ...windowAround(run, event) };
 }
 
-/** The turning point of a run that is played by hand: its first chosen step, if it differs. Links depend on it. */
-function otherStep({ story: [changed] }: Subject, was: Prefix, partsAt: number): readonly number[] {
-  if (changed === undefined || was.schedule.moves[partsAt] === undefined) return [];
-  return moveLabel(playOn(was, []), partsAt) === changed ? [] : [partsAt + 1];
+/**
+ * The point of divergence of a run played by hand: its first chosen step, if that differs from the original's. The
+ * checksums of shared links depend on this result.
+ */
+function manualTurningPoints(
+  { story: [firstChangeText] }: TargetRun,
+  originalPrefix: Prefix,
+  divergesAt: number,
+): readonly number[] {
+  if (firstChangeText === undefined || originalPrefix.schedule.moves[divergesAt] === undefined) return [];
+  return moveLabel(playOn(originalPrefix, []), divergesAt) === firstChangeText ? [] : [divergesAt + 1];
 }
 
-function guardsOf(changes: readonly RunChange[]): string {
+function guardRemovalCodeOf(changes: readonly RunChange[]): string {
   const names = changes.flatMap((change) => (change.kind === "without" ? JSON.stringify(change.guard) : []));
   return names.length === 0 ? "" : `,\nprotocol: withoutGuards(protocol, [${names.join(", ")}])`;
 }

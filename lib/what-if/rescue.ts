@@ -1,4 +1,7 @@
-/** Whether a change to a run that fails has prevented the failure, or has only removed the node that would show it. */
+/**
+ * Judges a "rescue": a reader's change to a failing run. The change must prevent the failure, and not merely remove the
+ * node that would show it.
+ */
 import type { FutureVerdict } from "../draw/player/model";
 import { timeText } from "../draw/words";
 import { OptionError } from "../options/errors";
@@ -8,8 +11,8 @@ import type { FailureEvent } from "../trace/trace";
 import { isSimulation } from "./changes";
 import { momentAt } from "./moment";
 
-/** What a property remembers of one run. */
-interface Memory {
+/** The node states that `despiteCrashes` records during one run. */
+interface RecordedStates {
   /** The state of every node that is up. */
   readonly running: Map<NodeId, Data>;
   /** The last state before each crash. */
@@ -18,8 +21,8 @@ interface Memory {
 
 function withState(world: World, node: NodeId, state: Data): World {
   const { nodes, messages, history } = world;
-  const stateOf = (asked: NodeId): Data => (asked === node ? state : world.state(asked));
-  return { nodes, messages, history, state: stateOf, saved: (asked) => world.saved(asked) };
+  const stateOf = (queriedNode: NodeId): Data => (queriedNode === node ? state : world.state(queriedNode));
+  return { nodes, messages, history, state: stateOf, saved: (queriedNode) => world.saved(queriedNode) };
 }
 
 /**
@@ -31,40 +34,44 @@ function withState(world: World, node: NodeId, state: Data): World {
  */
 export function despiteCrashes(property: Property): Property {
   if (property.kind !== "always") return property;
-  // A simulation shows its properties the same world after every event.
-  const memories = new WeakMap<World, Memory>();
+  // A simulation passes the same `world` object after every event, so the object identifies the run.
+  const statesByRun = new WeakMap<World, RecordedStates>();
   const holds = (world: World): boolean | string => {
-    const memory: Memory = memories.get(world) ?? { running: new Map(), crashed: [] };
-    memories.set(world, memory);
+    const states: RecordedStates = statesByRun.get(world) ?? { running: new Map(), crashed: [] };
+    statesByRun.set(world, states);
     for (const node of world.nodes) {
-      const [before, now] = [memory.running.get(node) ?? null, world.state(node)];
-      if (now === null && before !== null) memory.crashed.push([node, before]);
-      memory.running.set(node, now);
+      const [previousState, currentState] = [states.running.get(node) ?? null, world.state(node)];
+      if (currentState === null && previousState !== null) states.crashed.push([node, previousState]);
+      states.running.set(node, currentState);
     }
-    const worlds = [world, ...memory.crashed.map(([node, state]) => withState(world, node, state))];
-    return worlds.map((one) => property.holds(one)).find((verdict) => verdict !== true) ?? true;
+    const worlds = [world, ...states.crashed.map(([node, state]) => withState(world, node, state))];
+    return worlds.map((variant) => property.holds(variant)).find((verdict) => verdict !== true) ?? true;
   };
   return { ...property, holds };
 }
 
 /**
- * The nodes that a rescue must leave running and within reach of the other nodes, each with the consequence if it does
- * not: `{ dns: "no name is found" }`.
+ * The nodes that a reader's changes must leave running and reachable, each with the consequence of losing it:
+ * `{ dns: "no name is found" }`.
  */
 export interface Witnesses {
   readonly [node: NodeId]: string;
 }
 
 export function failureOf(run: Traced): Pick<FailureEvent, "at" | "what"> | undefined {
-  const event = run.trace.events.find((one): one is FailureEvent => one.kind === "violation" || one.kind === "fail");
-  // The event begins with the property's name, which says the opposite of what has happened.
-  const what = isSimulation(run) ? run.violation?.what : undefined;
-  return event && { at: event.at, what: what ?? event.what };
+  const event = run.trace.events.find(
+    (candidate): candidate is FailureEvent => candidate.kind === "violation" || candidate.kind === "fail",
+  );
+  // Prefer the violation's own text. The event's text begins with the property's name, which reads as if it held.
+  const violationText = isSimulation(run) ? run.violation?.what : undefined;
+  return event && { at: event.at, what: violationText ?? event.what };
 }
 
 /** The name of the property that fails, or `a handler`. */
-function failingIn({ trace: { events } }: Traced): string | undefined {
-  const event = events.find((one): one is FailureEvent => one.kind === "violation" || one.kind === "fail");
+function failureNameOf({ trace: { events } }: Traced): string | undefined {
+  const event = events.find(
+    (candidate): candidate is FailureEvent => candidate.kind === "violation" || candidate.kind === "fail",
+  );
   return event?.kind === "fail" ? "a handler" : event?.what.split(": ")[0];
 }
 
@@ -84,21 +91,22 @@ function isolatedWitness({ trace }: Traced, witnesses: Witnesses): Pick<FailureE
   const { cuts } = momentAt(trace, Infinity);
   const others = trace.nodes.filter((node) => !Object.hasOwn(witnesses, node));
   if (others.length === 0) return undefined;
-  const cutSince = (one: NodeId, other: NodeId): number =>
-    cuts.find(({ links }) => links.some((link) => link.includes(one) && link.includes(other)))?.at ?? Infinity;
-  for (const [node, harm] of Object.entries(witnesses)) {
+  const cutSince = (witness: NodeId, other: NodeId): number =>
+    cuts.find(({ links }) => links.some((link) => link.includes(witness) && link.includes(other)))?.at ?? Infinity;
+  for (const [node, consequence] of Object.entries(witnesses)) {
     const at = Math.max(...others.map((other) => cutSince(node, other)));
-    if (at < Infinity) return { at, what: `${node} is cut off, so ${harm}` };
+    if (at < Infinity) return { at, what: `${node} is cut off, so ${consequence}` };
   }
   return undefined;
 }
 
-const counts = ["no change", "one change", "two changes", "three changes"];
+const changeCountTexts = ["no change", "one change", "two changes", "three changes"];
 
 /**
- * Judges the changes that a reader makes to a run that fails: the option `verdict` of `player`. A run that does not fail
- * gets no verdict.
- * @throws OptionError where a witness is not a node of the run
+ * Creates a `verdict` option for `player`, which says whether a reader's changes prevent the run's failure. If the
+ * original run does not fail, there is no verdict.
+ * @param witnesses the nodes that must stay running and reachable
+ * @throws OptionError if a witness is not a node of the run
  * @example
  * const system = { protocol: fencedLease({ fencing: false }), faults: [pause("A", { atMs: 30, untilMs: 250 })] };
  * const run = simulate({ ...system, network: { latencyMs: 5 }, properties: safetyOf(system) });
@@ -110,14 +118,15 @@ export function judgeRescue(
   witnesses: Witnesses = {},
 ): (changed: Traced, changes: readonly unknown[]) => FutureVerdict | undefined {
   const { nodes, time } = original.trace;
-  const stranger = Object.keys(witnesses).find((node) => !nodes.includes(node));
-  if (stranger !== undefined) throw new OptionError("witness", stranger, `one of ${nodes.join(", ")}`);
+  const unknownNode = Object.keys(witnesses).find((node) => !nodes.includes(node));
+  if (unknownNode !== undefined) throw new OptionError("witness", unknownNode, `one of ${nodes.join(", ")}`);
   return (changed, { length }) => {
     if (failureOf(original) === undefined) return undefined;
     const failure = failureOf(changed) ?? missingWitness(changed, witnesses) ?? isolatedWitness(changed, witnesses);
-    if (failure === undefined) return { text: `Prevented, with ${counts[length] ?? `${length} changes`}`, good: true };
+    if (failure === undefined)
+      return { text: `Prevented, with ${changeCountTexts[length] ?? `${length} changes`}`, good: true };
     const when = timeText(time, Math.round(failure.at * 10) / 10);
-    const how = failingIn(changed) === failingIn(original) ? "still fails" : "fails in another way";
-    return { text: `It ${how}, at ${when}: ${failure.what}`, good: false };
+    const outcomeText = failureNameOf(changed) === failureNameOf(original) ? "still fails" : "fails in another way";
+    return { text: `It ${outcomeText}, at ${when}: ${failure.what}`, good: false };
   };
 }

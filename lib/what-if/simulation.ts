@@ -1,6 +1,6 @@
 /**
- * A simulation that diverges from one moment on. Because a run is its options and its seed, the other future is
- * another simulation with one more fault; every event before that moment is the same.
+ * `whatIf`: reruns a simulation with one change. A run is determined by its options and its seed, so the changed run is
+ * a new simulation with an edited list of faults, and every event before the change is the same.
  */
 import { sameData } from "../model/data";
 import { OptionError } from "../options/errors";
@@ -18,7 +18,7 @@ import type {
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
 
-/** The run under one more fault, and the time of that fault. */
+/** The result of `whatIf`: the changed run, and the time of the change. */
 export interface OtherFuture {
   readonly run: Run;
   readonly atMs: Millis;
@@ -42,23 +42,24 @@ export function whatIf(run: Run, event: number, change: Intervention): OtherFutu
 
 /** Like `whatIf`, with a time instead of an event. */
 export function changedAt(run: Run, atMs: Millis, change: Intervention): Run {
-  return simulate({ ...run.options, faults: withChange(run, atMs, change), onFailure: "report" });
+  return simulate({ ...run.options, faults: faultsWithChange(run, atMs, change), onFailure: "report" });
 }
 
 type Cut = Moment["cuts"][number];
 
-/** Whether two cuts are the two directions of one. */
-export function isMirror(one: Cut, other: Cut): boolean {
-  if (one.id === other.id || one.at !== other.at || one.groups || other.groups) return false;
-  const hasBack = ([from, to]: Cut["links"][number]): boolean => other.links.some((link) => sameData(link, [to, from]));
-  return one.links.length === other.links.length && one.links.every(hasBack);
+/** Whether two cuts are the opposite directions of one two-way cut. */
+export function isMirror(cut: Cut, other: Cut): boolean {
+  if (cut.id === other.id || cut.at !== other.at || cut.groups || other.groups) return false;
+  const hasReverseLink = ([from, to]: Cut["links"][number]): boolean =>
+    other.links.some((link) => sameData(link, [to, from]));
+  return cut.links.length === other.links.length && cut.links.every(hasReverseLink);
 }
 
 /** The end time of a temporary change, rounded to remove floating-point noise. */
 const endOf = (atMs: Millis, forMs: Millis): Millis => Number((atMs + forMs).toPrecision(12));
 
-/** The schedule of faults with the change in it. */
-function withChange(run: Run, atMs: Millis, change: Intervention): readonly Fault[] {
+/** The run's list of faults, with the change applied. */
+function faultsWithChange(run: Run, atMs: Millis, change: Intervention): readonly Fault[] {
   const faults = run.options.faults ?? [];
   const moment = momentAt(run.trace, atMs);
   switch (change.kind) {
@@ -82,11 +83,11 @@ function withScaling({ options, scalings }: Run, atMs: Millis, change: ScaleInte
   if (scalings?.[change.kind] === undefined)
     throw new RangeError("This run has no load to change, because none of its protocols has a workTimer.");
   const kind = change.kind === "load" ? "scaleLoad" : "scaleLatency";
-  const others = (options.faults ?? []).filter((fault) => fault.kind !== kind || fault.atMs < atMs);
-  return [...others, { kind, atMs, factor: change.factor }];
+  const otherFaults = (options.faults ?? []).filter((fault) => fault.kind !== kind || fault.atMs < atMs);
+  return [...otherFaults, { kind, atMs, factor: change.factor }];
 }
 
-const needed = {
+const requiredConditions = {
   crash: ["up", "paused"],
   restart: ["down"],
   pause: ["up"],
@@ -101,26 +102,30 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
   const condition = conditions.get(node);
   if (condition === undefined || !nodes.includes(node))
     throw new OptionError("node", node, `one of ${nodes.join(", ")}`);
-  if (!needed[change.kind].includes(condition)) {
-    throw new OptionError("node", node, `a node that is ${needed[change.kind].join(" or ")} at ${atMs} ms`);
+  if (!requiredConditions[change.kind].includes(condition)) {
+    throw new OptionError("node", node, `a node that is ${requiredConditions[change.kind].join(" or ")} at ${atMs} ms`);
   }
-  /** Whether the node went into its present condition because of this fault, which may name its role then. */
+  /**
+   * Whether this fault crashed or paused the node. It is matched by time, since a fault may name a role, not a node.
+   */
   const isCause = (fault: Fault, kind: "crash" | "pause"): boolean =>
     fault.kind === kind &&
     trace.events.some((event) => event.kind === kind && event.node === node && event.at === fault.atMs);
   switch (change.kind) {
     case "crash": {
       // The node stays down until the reader restarts it, so its later scheduled crashes and restarts are removed.
-      const later = (fault: Fault): boolean =>
+      const isLaterCrashOrRestart = (fault: Fault): boolean =>
         (fault.kind === "crash" || fault.kind === "restart") && fault.node === node && fault.atMs >= atMs;
       const restart = change.forMs === undefined ? {} : { restartAtMs: endOf(atMs, change.forMs) };
-      return [...faults.filter((fault) => !later(fault)), { kind: "crash", node, atMs, ...restart }];
+      return [...faults.filter((fault) => !isLaterCrashOrRestart(fault)), { kind: "crash", node, atMs, ...restart }];
     }
     case "restart": {
-      const others = faults.filter((fault) => !(fault.kind === "restart" && fault.node === node && fault.atMs >= atMs));
-      const cause = others.findLast((fault) => isCause(fault, "crash") && (fault as { atMs: Millis }).atMs < atMs);
-      if (cause === undefined) return [...others, { kind: "restart", node, atMs }];
-      return others.map((fault) => (fault === cause ? ({ ...cause, restartAtMs: atMs } as Fault) : fault));
+      const otherFaults = faults.filter(
+        (fault) => !(fault.kind === "restart" && fault.node === node && fault.atMs >= atMs),
+      );
+      const cause = otherFaults.findLast((fault) => isCause(fault, "crash") && (fault as { atMs: Millis }).atMs < atMs);
+      if (cause === undefined) return [...otherFaults, { kind: "restart", node, atMs }];
+      return otherFaults.map((fault) => (fault === cause ? ({ ...cause, restartAtMs: atMs } as Fault) : fault));
     }
     case "pause": {
       // Pause until the time limit, not the original's end: a run that a violation ended may now continue.
@@ -148,13 +153,13 @@ function withLinkChange(
   if (change.kind === "heal") {
     const cut = cuts.find(({ id }) => id === change.cut);
     if (!cut) throw new OptionError("cut", change.cut, "a cut that is not healed yet");
-    const healed = [cut.id, cuts.find((other) => isMirror(cut, other))?.id];
-    return faults.map((fault, index) => (healed.includes(index) ? ({ ...fault, healAtMs: atMs } as Fault) : fault));
+    const healedIds = [cut.id, cuts.find((other) => isMirror(cut, other))?.id];
+    return faults.map((fault, index) => (healedIds.includes(index) ? ({ ...fault, healAtMs: atMs } as Fault) : fault));
   }
   const { from, to, bothWays, forMs } = change;
-  const when = { atMs, ...(forMs === undefined ? {} : { healAtMs: endOf(atMs, forMs) }) };
-  const back: readonly Fault[] = bothWays ? [{ kind: "cut", from: to, to: from, ...when }] : [];
-  return [...faults, { kind: "cut", from, to, ...when }, ...back];
+  const timing = { atMs, ...(forMs === undefined ? {} : { healAtMs: endOf(atMs, forMs) }) };
+  const reverseCuts: readonly Fault[] = bothWays ? [{ kind: "cut", from: to, to: from, ...timing }] : [];
+  return [...faults, { kind: "cut", from, to, ...timing }, ...reverseCuts];
 }
 
 function withMessageChange(
@@ -166,19 +171,19 @@ function withMessageChange(
   const message = underway.find(({ id }) => id === change.message);
   if (!message) throw new OptionError("message", change.message, `the id of a message on its way at ${atMs} ms`);
   const { from, to, nth } = message;
-  const what = { from, to, nth, atMs };
+  const target = { from, to, nth, atMs };
   switch (change.kind) {
     case "drop":
-      return [...faults, { kind: "drop", ...what }];
+      return [...faults, { kind: "drop", ...target }];
     case "duplicate":
-      return [...faults, { kind: "duplicate", ...what, afterMs: 1 }];
+      return [...faults, { kind: "duplicate", ...target, afterMs: 1 }];
     case "delay": {
-      // A delay adds no trace event, so a second one can have the same time. The two are added up.
-      const before = faults.find(
-        (fault) => fault.kind === "delay" && sameData({ ...fault, byMs: 0 }, { kind: "delay", ...what, byMs: 0 }),
+      // A delay adds no trace event, so the reader can delay a message twice at the same time. Add the delays up.
+      const existingDelay = faults.find(
+        (fault) => fault.kind === "delay" && sameData({ ...fault, byMs: 0 }, { kind: "delay", ...target, byMs: 0 }),
       );
-      const byMs = change.byMs + (before?.kind === "delay" ? before.byMs : 0);
-      return [...faults.filter((fault) => fault !== before), { kind: "delay", ...what, byMs }];
+      const byMs = change.byMs + (existingDelay?.kind === "delay" ? existingDelay.byMs : 0);
+      return [...faults.filter((fault) => fault !== existingDelay), { kind: "delay", ...target, byMs }];
     }
   }
 }

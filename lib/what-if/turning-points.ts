@@ -9,106 +9,119 @@ import type { NodeId, NodeView } from "../protocol";
 import type { Traced } from "../trace/replay";
 
 /** A new value of one observed item, for example C's role. */
-interface Turn {
+interface Transition {
   readonly at: number;
+  /** The value in a form that can be compared. */
   readonly key: string;
-  /** A mere consequence: a leader that crashes leads no more. */
+  /** Set if the new value follows trivially from a fault, as when a crashed leader stops leading. */
   readonly isObvious?: boolean;
 }
 
 /** Each observed item's values, in order. */
-type Turns = Map<string, Turn[]>;
+type Timelines = Map<string, Transition[]>;
 
-/** The times of divergence, earliest first. If all outcomes are equal, times and states count, and then messages. */
+/** The times of divergence, earliest first. Outcomes are compared first, then timing and states, then messages. */
 export function turningPoints(original: Traced, changed: Traced): readonly number[] {
   const outcomes = [outcomesOf(original), outcomesOf(changed)] as const;
-  const levels = [
-    () => compared(...outcomes),
-    () => [...delays(...outcomes), ...compared(statesOf(original), statesOf(changed))],
-    () => compared(messagesOf(original), messagesOf(changed)),
+  const comparisons = [
+    () => valueDivergences(...outcomes),
+    () => [...timingDivergences(...outcomes), ...valueDivergences(statesOf(original), statesOf(changed))],
+    () => valueDivergences(messagesOf(original), messagesOf(changed)),
   ];
-  for (const level of levels) {
-    const found = level();
-    if (found.length > 0) return found.toSorted((first, second) => first - second);
+  for (const compare of comparisons) {
+    const times = compare();
+    if (times.length > 0) return times.toSorted((first, second) => first - second);
   }
   return [];
 }
 
-function compared(before: Turns, after: Turns): readonly number[] {
+function valueDivergences(before: Timelines, after: Timelines): readonly number[] {
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((subject) => {
-    const [one = [], other = []] = [before.get(subject), after.get(subject)];
-    const index = (one.length > other.length ? one : other).findIndex((_, at) => one[at]?.key !== other[at]?.key);
-    const [was, is] = [one[index], other[index]];
-    return index < 0 || (is?.isObvious && !was) ? [] : Math.min(was?.at ?? Infinity, is?.at ?? Infinity);
+    const [oldTimeline = [], newTimeline = []] = [before.get(subject), after.get(subject)];
+    const index = (oldTimeline.length > newTimeline.length ? oldTimeline : newTimeline).findIndex(
+      (_, position) => oldTimeline[position]?.key !== newTimeline[position]?.key,
+    );
+    const [original, changed] = [oldTimeline[index], newTimeline[index]];
+    return index < 0 || (changed?.isObvious && !original)
+      ? []
+      : Math.min(original?.at ?? Infinity, changed?.at ?? Infinity);
   });
 }
 
-/** The same outcomes at times that differ by more than 5%. */
-function delays(before: Turns, after: Turns): readonly number[] {
-  return [...after].flatMap(([subject, turns]) => {
-    const pairs = turns.map((is, index) => [before.get(subject)?.[index], is] as const);
-    const [was, is] = pairs.find(([one, other]) => one && Math.abs(one.at - other.at) > 0.05 * one.at) ?? [];
-    return was && is && !is.isObvious ? Math.min(was.at, is.at) : [];
+/** For each item, the first time at which its timing in the two runs differs by more than 5%. */
+function timingDivergences(before: Timelines, after: Timelines): readonly number[] {
+  return [...after].flatMap(([subject, transitions]) => {
+    const pairs = transitions.map((changed, index) => [before.get(subject)?.[index], changed] as const);
+    const [original, changed] = pairs.find(([a, b]) => a && Math.abs(a.at - b.at) > 0.05 * a.at) ?? [];
+    return original && changed && !changed.isObvious ? Math.min(original.at, changed.at) : [];
   });
 }
 
-function add(turns: Turns, subject: string, turn: Turn): void {
-  const list = turns.get(subject);
-  if (!list) turns.set(subject, [turn]);
-  else if (list.at(-1)!.key !== turn.key) list.push(turn);
+function addTransition(timelines: Timelines, subject: string, transition: Transition): void {
+  const list = timelines.get(subject);
+  if (!list) timelines.set(subject, [transition]);
+  else if (list.at(-1)!.key !== transition.key) list.push(transition);
 }
 
-const leading = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
+const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
-/** What happened to every node's role and decision, to every operation of a client, and to the properties. */
-function outcomesOf(run: Traced): Turns {
-  const turns: Turns = new Map();
+/** The timelines of each node's leadership and decision, each client operation, and each failure. */
+function outcomesOf(run: Traced): Timelines {
+  const timelines: Timelines = new Map();
   const { events } = run.trace;
   const views = new Map<NodeId, NodeView | undefined>();
   for (const { event, node, view } of changes(run)) {
-    const last = views.get(node);
+    const previousView = views.get(node);
     views.set(node, view);
-    // Nearly every event leaves both as they were.
-    if (view && last && view.role === last.role && view.decided === last.decided) continue;
+    // Most events change neither the role nor the decision.
+    if (view && previousView && view.role === previousView.role && view.decided === previousView.decided) continue;
     const { at } = events[event]!;
-    if (view?.decided !== undefined) add(turns, `decision ${node}`, { at, key: canonical(view.decided) });
-    const [role = "", lead] = [view?.role, `lead ${node}`];
-    if (leading.has(role)) add(turns, lead, { at, key: role });
-    else if (turns.has(lead)) add(turns, lead, { at, key: "", isObvious: !view });
+    if (view?.decided !== undefined) addTransition(timelines, `decision ${node}`, { at, key: canonical(view.decided) });
+    const [role = "", leadershipKey] = [view?.role, `lead ${node}`];
+    if (leaderRoles.has(role)) addTransition(timelines, leadershipKey, { at, key: role });
+    else if (timelines.has(leadershipKey)) addTransition(timelines, leadershipKey, { at, key: "", isObvious: !view });
   }
   // The order of invocations may differ, so an operation is identified by its client and its sequence number there.
   const operations = new Map<number, string>();
-  const begun = new Map<NodeId, number>();
-  for (const one of events) {
-    const { at } = one;
-    if (one.kind === "invoke") {
-      begun.set(one.node, (begun.get(one.node) ?? 0) + 1);
-      operations.set(one.op, `operation ${one.node} ${begun.get(one.node)}`);
+  const operationCounts = new Map<NodeId, number>();
+  for (const traceEvent of events) {
+    const { at } = traceEvent;
+    if (traceEvent.kind === "invoke") {
+      operationCounts.set(traceEvent.node, (operationCounts.get(traceEvent.node) ?? 0) + 1);
+      operations.set(traceEvent.op, `operation ${traceEvent.node} ${operationCounts.get(traceEvent.node)}`);
     }
-    if (one.kind === "complete") add(turns, operations.get(one.op)!, { at, key: canonical(one.result) });
-    if (one.kind === "fail") add(turns, "handler", { at, key: "fails" });
-    if (one.kind === "violation") add(turns, `property ${/^(.+?): /s.exec(one.what)?.[1] ?? ""}`, { at, key: "fails" });
+    if (traceEvent.kind === "complete")
+      addTransition(timelines, operations.get(traceEvent.op)!, { at, key: canonical(traceEvent.result) });
+    if (traceEvent.kind === "fail") addTransition(timelines, "handler", { at, key: "fails" });
+    if (traceEvent.kind === "violation")
+      addTransition(timelines, `property ${/^(.+?): /s.exec(traceEvent.what)?.[1] ?? ""}`, { at, key: "fails" });
   }
-  return turns;
+  return timelines;
 }
 
 /** The values that each field of each node takes. */
-function statesOf(run: Traced): Turns {
-  const turns: Turns = new Map();
+function statesOf(run: Traced): Timelines {
+  const timelines: Timelines = new Map();
   for (const { event, node, view } of changes(run)) {
     for (const [name, value] of Object.entries(view?.fields ?? {}))
-      add(turns, JSON.stringify([node, name]), { at: run.trace.events[event]!.at, key: canonical(value) });
+      addTransition(timelines, JSON.stringify([node, name]), {
+        at: run.trace.events[event]!.at,
+        key: canonical(value),
+      });
   }
-  return turns;
+  return timelines;
 }
 
-/** What arrives on each link. */
-function messagesOf({ trace: { events } }: Traced): Turns {
-  const turns: Turns = new Map();
-  for (const one of events) {
-    if (one.kind !== "deliver") continue;
-    const link = JSON.stringify([one.from, one.node]);
-    add(turns, link, { at: one.at, key: `${turns.get(link)?.length ?? 0} ${canonical(one.message)}` });
+/** The timeline of the messages delivered on each link. */
+function messagesOf({ trace: { events } }: Traced): Timelines {
+  const timelines: Timelines = new Map();
+  for (const traceEvent of events) {
+    if (traceEvent.kind !== "deliver") continue;
+    const link = JSON.stringify([traceEvent.from, traceEvent.node]);
+    addTransition(timelines, link, {
+      at: traceEvent.at,
+      key: `${timelines.get(link)?.length ?? 0} ${canonical(traceEvent.message)}`,
+    });
   }
-  return turns;
+  return timelines;
 }

@@ -8,11 +8,11 @@ import type { LabProblem } from "../scene";
 import { afterTheDeadline } from "./challenge";
 import type { Asked, Auditor, Cast, Challenge, Objection } from "./challenge";
 
-/** Feeds one run's history to an auditor as the history grows. */
-class Reading {
+/** Feeds one run's growing history to an auditor: the challenge's checker of replies. */
+class HistoryAudit {
   fault: Objection | undefined;
   private read = 0;
-  /** The history index of each client's latest operation, while it is open. */
+  /** The history index of each client's latest operation, until the operation is answered. */
   private readonly open = new Map<string, number>();
   private calmAtMs: Millis | undefined;
   private verdict: true | Objection | undefined;
@@ -24,10 +24,10 @@ class Reading {
       this.auditor.invoked(history[this.read]!);
       this.open.set(history[this.read]!.client, this.read);
     }
-    for (const [client, place] of this.open) {
-      if (history[place]!.returned === undefined) continue;
+    for (const [client, index] of this.open) {
+      if (history[index]!.returned === undefined) continue;
       this.open.delete(client);
-      this.fault ??= this.auditor.answered(history[place]!);
+      this.fault ??= this.auditor.answered(history[index]!);
       this.verdict = undefined;
     }
   }
@@ -38,34 +38,37 @@ class Reading {
   }
 }
 
-const problemOf = (rule: string, objection: Objection): LabProblem =>
-  typeof objection === "string" ? { rule, sentence: objection } : { rule, ...objection };
+const problemOf = (rule: string, violation: Objection): LabProblem =>
+  typeof violation === "string" ? { rule, sentence: violation } : { rule, ...violation };
 
 type Rule = (world: World) => LabProblem | undefined;
 
-/** @param calmAtMs when the faults end. Default: when `liveness` is first called. */
+/**
+ * Creates the safety and liveness rules for a challenge's runs.
+ * @param calmAtMs when the faults end. Default: when `liveness` is first called.
+ */
 export function challengeRules(
   challenge: Challenge,
-  cast: Cast,
+  nodes: Cast,
   calmAtMs?: Millis,
 ): { readonly safety: Rule; readonly liveness: Rule } {
-  const readings = new WeakMap<World, Reading>();
+  const audits = new WeakMap<World, HistoryAudit>();
   const historyOf = (world: World): readonly Asked<CallRequest>[] => world.history as readonly Asked<CallRequest>[];
-  const readingOf = (world: World): Reading => {
-    let reading = readings.get(world);
-    if (reading === undefined) readings.set(world, (reading = new Reading(challenge.auditor(cast))));
-    reading.catchUp(historyOf(world));
-    return reading;
+  const updatedAuditOf = (world: World): HistoryAudit => {
+    let audit = audits.get(world);
+    if (audit === undefined) audits.set(world, (audit = new HistoryAudit(challenge.auditor(nodes))));
+    audit.catchUp(historyOf(world));
+    return audit;
   };
   return {
     safety(world) {
-      const { fault } = readingOf(world);
-      return fault === undefined ? undefined : problemOf(challenge.rule, fault);
+      const { fault: violation } = updatedAuditOf(world);
+      return violation === undefined ? undefined : problemOf(challenge.rule, violation);
     },
     liveness(world) {
-      const missing = readingOf(world).isSettled(historyOf(world), calmAtMs);
-      if (missing === true) return undefined;
-      const problem = problemOf("the servers make progress within the deadline", missing);
+      const unmetGoal = updatedAuditOf(world).isSettled(historyOf(world), calmAtMs);
+      if (unmetGoal === true) return undefined;
+      const problem = problemOf("the servers make progress within the deadline", unmetGoal);
       return { ...problem, sentence: afterTheDeadline(problem.sentence) };
     },
   };

@@ -1,4 +1,4 @@
-/** Broadcast: a value that one server has accepted reaches all of them. */
+/** The broadcast challenge of chapter 25: a value that one server has accepted must reach all servers. */
 import { printed } from "../../options/errors";
 import type { NodeId, Operation } from "../../protocol";
 import { scored, serverOf } from "./challenge";
@@ -7,56 +7,56 @@ import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonly value: number };
 
-function auditor(cast: Cast): Auditor<Request> {
-  const sent = new Set<unknown>();
+function createAuditor(nodes: Cast): Auditor<Request> {
+  const broadcastValues = new Set<unknown>();
   const acknowledgedBy = new Map<number, NodeId>();
   /** By client: the values that its server has acknowledged or listed. */
-  const shown = new Map(cast.clients.map((client) => [client, new Set<unknown>()]));
+  const confirmedValues = new Map(nodes.clients.map((client) => [client, new Set<unknown>()]));
   return {
     invoked({ operation }) {
-      if (operation.kind === "broadcast") sent.add(operation.value);
+      if (operation.kind === "broadcast") broadcastValues.add(operation.value);
     },
     answered({ client, operation, result }) {
-      const [server, before] = [serverOf(cast, client), shown.get(client)!];
+      const [server, previousValues] = [serverOf(nodes, client), confirmedValues.get(client)!];
       if (operation.kind === "broadcast") {
         acknowledgedBy.set(operation.value, server);
-        return void before.add(operation.value);
+        return void previousValues.add(operation.value);
       }
       if (!Array.isArray(result))
         return `${server} answers a read with ${printed(result)}; it must be a list of values`;
-      const listed = new Set<unknown>(result);
-      shown.set(client, listed);
-      if (listed.size < result.length)
-        return `${server} lists ${printed(result.find((one, at) => result.indexOf(one) < at))} twice`;
-      for (const value of listed)
-        if (!sent.has(value)) return `${server} lists ${printed(value)}, which no client has broadcast`;
-      for (const value of before)
-        if (!listed.has(value))
+      const listedValues = new Set<unknown>(result);
+      confirmedValues.set(client, listedValues);
+      if (listedValues.size < result.length)
+        return `${server} lists ${printed(result.find((item, index) => result.indexOf(item) < index))} twice`;
+      for (const value of listedValues)
+        if (!broadcastValues.has(value)) return `${server} lists ${printed(value)}, which no client has broadcast`;
+      for (const value of previousValues)
+        if (!listedValues.has(value))
           return {
             sentence: `${server} does not list ${printed(value)}, which it has acknowledged or listed before`,
             about: { value: value as number, server },
           };
       return undefined;
     },
-    missing(recent) {
-      const reads = latestReads(recent);
-      for (const client of cast.clients) {
+    missing(recentOperations) {
+      const reads = latestReads(recentOperations);
+      for (const client of nodes.clients) {
         for (const [value, origin] of acknowledgedBy) {
-          if (!shown.get(client)!.has(value))
+          if (!confirmedValues.get(client)!.has(value))
             return {
-              sentence: `${serverOf(cast, client)} lacks the value ${value} that ${origin} acknowledged`,
-              about: { value, server: serverOf(cast, client) },
+              sentence: `${serverOf(nodes, client)} lacks the value ${value} that ${origin} acknowledged`,
+              about: { value, server: serverOf(nodes, client) },
             };
         }
       }
-      const silent = cast.clients.find((client) => !reads.has(client));
-      return silent && `${serverOf(cast, silent)} answers no read`;
+      const unansweredClient = nodes.clients.find((client) => !reads.has(client));
+      return unansweredClient && `${serverOf(nodes, unansweredClient)} answers no read`;
     },
   };
 }
 
 /** Each value's propagation time, from its request until the last read that lacks it has returned; shortest first. */
-function spreadingTimes(history: readonly Operation[]): readonly number[] {
+function propagationTimes(history: readonly Operation[]): readonly number[] {
   const operations = history as readonly Asked<Request>[];
   const reads = operations.flatMap(({ operation, returned, result }) =>
     operation.kind === "read" && returned !== undefined
@@ -67,14 +67,19 @@ function spreadingTimes(history: readonly Operation[]): readonly number[] {
     if (operation.kind !== "broadcast") return [];
     return [Math.max(0, (reads.findLast(({ values }) => !values.has(operation.value))?.returned ?? 0) - invoked)];
   });
-  return times.toSorted((one, other) => one - other);
+  return times.toSorted((a, b) => a - b);
 }
 
 /**
- * The setting, and the pars for messages and times, are those of the two efficiency parts of Gossip Glomers' broadcast
- * challenge.
+ * A scored scenario. Its setup, and its limits for messages and times, come from the two efficiency parts of Gossip
+ * Glomers' broadcast challenge.
  */
-const measured = (messages: number, medianMs: number, longestMs: number, characters?: number): Trial => ({
+const efficiencyTrial = (
+  maxMessages: number,
+  maxMedianMs: number,
+  maxLongestMs: number,
+  maxCharacters?: number,
+): Trial => ({
   title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
   servers: 25,
   runs: [1, 1],
@@ -83,19 +88,19 @@ const measured = (messages: number, medianMs: number, longestMs: number, charact
   calmAtMs: 20_000,
   latencyMs: 100,
   score(usage, history) {
-    const times = spreadingTimes(history);
+    const times = propagationTimes(history);
     return [
-      scored("messages per operation", usage.messages / usage.operations, "messages", messages),
-      scored("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", medianMs),
-      scored("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", longestMs),
-      ...(characters === undefined
+      scored("messages per operation", usage.messages / usage.operations, "messages", maxMessages),
+      scored("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", maxMedianMs),
+      scored("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", maxLongestMs),
+      ...(maxCharacters === undefined
         ? []
         : [
             scored(
               "characters per operation",
               Math.round(usage.characters / usage.operations),
               "characters",
-              characters,
+              maxCharacters,
             ),
           ]),
     ];
@@ -107,7 +112,7 @@ export const broadcast: Challenge<Request> = {
   answerWithinMs: 50,
   next: ({ isBusy, choose, unique }) =>
     isBusy && choose([false, true]) ? { kind: "broadcast", value: unique } : { kind: "read" },
-  auditor,
+  auditor: createAuditor,
   levels: [
     { title: "A sound network", claim: "every value reaches every server", trials: soundNetwork },
     {
@@ -118,12 +123,12 @@ export const broadcast: Challenge<Request> = {
     {
       title: "Few messages",
       claim: "25 servers need at most 20 messages per operation, and at most 2 s",
-      trials: [measured(20, 1000, 2000)],
+      trials: [efficiencyTrial(20, 1000, 2000)],
     },
     {
       title: "Fast too",
       claim: "with as few messages, a value is everywhere within 600 ms",
-      trials: [measured(20, 400, 600, 1500)],
+      trials: [efficiencyTrial(20, 400, 600, 1500)],
     },
   ],
 };

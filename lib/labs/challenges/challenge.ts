@@ -1,4 +1,4 @@
-/** The parts of a challenge: its clients' requests, the rules for the replies, and the runs of each stage. */
+/** The types that define a challenge of chapter 25: its clients' requests, the checks of replies, and its stages. */
 import type { AnyProtocol, Data, Millis, NodeId, Operation, Out } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LiveRun } from "../../sim";
@@ -19,18 +19,18 @@ export interface Cast {
   readonly services: readonly NodeId[];
 }
 
-/** An operation of the history: the request without its id. */
+/** An operation of the history, whose `operation` is the client's request without its id. */
 export type Asked<Request> = Operation & { readonly operation: Request };
 
 /** The context in which a client chooses its next request. */
 export interface Turn {
   /** A whole number from 1 that no other request of the run has. */
   readonly unique: number;
-  /** Whether this request may still be a write. */
+  /** Whether this request is part of the main workload. Other requests only probe that the servers make progress. */
   readonly isBusy: boolean;
-  /** The client's private state, which `Challenge.note` may change too. */
+  /** The client's private state, which `Challenge.next` and `Challenge.note` may change. */
   readonly notes: { [name: string]: Data };
-  /** The first option is the one that a shrunk run takes once its faults have ended. */
+  /** Picks an option at random. Once its faults have ended, a shrunk run always takes the first option. */
   readonly choose: Out<Data>["choose"];
 }
 
@@ -39,17 +39,18 @@ export type Objection = string | Pick<LabProblem, "sentence" | "about">;
 
 /** Checks the history of one run, operation by operation. */
 export interface Auditor<Request> {
-  invoked(asked: Asked<Request>): void;
-  /** @returns the violation, if the reply is wrong */
-  answered(asked: Asked<Request>): Objection | undefined;
+  /** Records a client's request. */
+  invoked(operation: Asked<Request>): void;
+  /** Checks a reply, and returns the violation if the reply is wrong. */
+  answered(operation: Asked<Request>): Objection | undefined;
   /** The liveness condition that is still unmet after the faults have ended; `recent` are the operations since then. */
   missing(recent: readonly Asked<Request>[]): Objection | undefined;
 }
 
-/** A metric of a run. Lower is better, and the stage is passed at par or below. */
+/** A metric of a run. Lower is better, and `par` is the highest value that passes. */
 export type ChallengeScore = LabScore;
 
-/** The costs of servers and services while the clients were busy. Messages to clients and to oneself do not count. */
+/** The costs of servers and services up to `Trial.calmAtMs`. Messages of clients and to oneself do not count. */
 export interface Usage {
   operations: number;
   messages: number;
@@ -63,23 +64,25 @@ export interface Trial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
   readonly servers: number;
-  /** How many seeds the quick and the thorough check give it. */
+  /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
-  /** How many requests of each client may write, and how long it pauses after an answer. */
+  /** The number of requests per client in the main workload. Later requests only probe for progress. */
   readonly requests: number;
+  /** How long a client pauses after a reply. */
   readonly pauseMs?: readonly [min: Millis, max: Millis];
-  /** Whether `pauseMs` holds only for the requests that may write. The servers may then take more events, too. */
+  /** Whether `pauseMs` applies only to the main workload. The run then also has a higher limit of events. */
   readonly isBurst?: boolean;
   /** When the faults end, and the clock for the challenge's deadline starts. */
   readonly calmAtMs: Millis;
   /** The latency between servers. Default 1 to 15 ms. */
   readonly latencyMs?: Millis;
-  readonly faults?: (run: LiveRun, cast: Cast, calmAtMs: Millis) => void;
+  readonly faults?: (run: LiveRun, nodes: Cast, calmAtMs: Millis) => void;
   /** Whether a request may go unanswered before the faults end. */
   readonly excusesSilence?: boolean;
   readonly score?: (usage: Usage, history: readonly Operation[]) => readonly ChallengeScore[];
 }
 
+/** One stage of a challenge. */
 export interface Level {
   readonly title: string;
   /** The behaviour that this stage checks, as a claim. */
@@ -93,22 +96,25 @@ export interface Challenge<Request extends CallRequest = CallRequest> {
   readonly rule: string;
   readonly answerWithinMs: Millis;
   readonly services?: { readonly [node: NodeId]: AnyProtocol };
-  next(turn: Turn): Request;
+  /** Chooses a client's next request. */
+  next(context: Turn): Request;
+  /** Updates a client's private state after a reply. */
   note?(notes: Turn["notes"], request: Request, result: Data): void;
-  auditor(cast: Cast): Auditor<Request>;
+  auditor(nodes: Cast): Auditor<Request>;
   readonly levels: readonly Level[];
 }
 
 /** The liveness deadline, counted from the end of the faults. */
 export const settleMs = 5000;
 
-export const afterTheDeadline = (missing: string): string => `${settleMs / 1000} s after the last fault, ${missing}`;
+export const afterTheDeadline = (unmetGoal: string): string =>
+  `${settleMs / 1000} s after the last fault, ${unmetGoal}`;
 
 export const serverOf = ({ servers, clients }: Cast, client: NodeId): NodeId => servers[clients.indexOf(client)]!;
 
 export const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** A score, rounded up to two decimals, so that what is shown is what is compared. */
+/** Creates a score with the limit `par`. The value is rounded up to two decimals, for both display and comparison. */
 export function scored(name: string, value: number, unit: string, par: number): ChallengeScore {
   return { name, value: Math.max(0, Math.ceil(value * 100 - 1e-6) / 100), unit, par };
 }

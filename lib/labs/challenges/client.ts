@@ -5,23 +5,27 @@ import type { AnyProtocol, Data, Millis, Protocol } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { Cast, Challenge, Trial, Turn } from "./challenge";
 
+/** `asked` counts the requests sent, `open` is the pending one, and `notes` is the challenge's own client state. */
 type ClientState = { asked: number; open: CallRequest | null; notes: Turn["notes"] };
 
-const usualPauseMs = [20, 95] as const;
+const defaultPauseMs = [20, 95] as const;
 
 /** How long a client waits for an answer. */
 export const patienceMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
 
-/** @param busy the requests that may write, by their unique numbers, where shrinking has left some out */
+/**
+ * Creates the client of the server at `serverIndex`.
+ * @param workloadIds the unique numbers of the workload's requests that remain after shrinking. Default: all.
+ */
 export function clientOf(
   challenge: Challenge,
   trial: Trial,
   { servers }: Cast,
-  place: number,
-  busy?: ReadonlySet<number>,
+  serverIndex: number,
+  workloadIds?: ReadonlySet<number>,
 ): AnyProtocol {
-  const { pauseMs = usualPauseMs, requests, isBurst = false } = trial;
-  const patience = patienceMs(challenge);
+  const { pauseMs = defaultPauseMs, requests, isBurst = false } = trial;
+  const timeoutMs = patienceMs(challenge);
   const client: Protocol<ClientState, Data, "next request"> = {
     name: "client",
     start(_self, _saved, out) {
@@ -29,18 +33,18 @@ export function clientOf(
       return { asked: 0, open: null, notes: {} };
     },
     onTimer(state, _timer, out) {
-      const unique = state.asked * servers.length + place + 1;
+      const unique = state.asked * servers.length + serverIndex + 1;
       const request = challenge.next({
         unique,
-        isBusy: busy?.has(unique) ?? state.asked < requests,
+        isBusy: workloadIds?.has(unique) ?? state.asked < requests,
         notes: state.notes,
         choose: (options) => out.choose(options),
       });
       state.asked += 1;
       state.open = request;
       out.invoke(request);
-      out.send(servers[place]!, { ...request, id: state.asked });
-      out.setTimer("next request", [patience, patience]);
+      out.send(servers[serverIndex]!, { ...request, id: state.asked });
+      out.setTimer("next request", [timeoutMs, timeoutMs]);
     },
     onMessage(state, message, _from, out) {
       const { kind, id, result = null } = (message ?? {}) as Partial<CallRequest>;
@@ -48,7 +52,7 @@ export function clientOf(
       challenge.note?.(state.notes, state.open, result);
       state.open = null;
       out.complete(result);
-      out.setTimer("next request", isBurst && state.asked >= requests ? usualPauseMs : pauseMs);
+      out.setTimer("next request", isBurst && state.asked >= requests ? defaultPauseMs : pauseMs);
     },
     view: () => ({ role: "client" }),
   };

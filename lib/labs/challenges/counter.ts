@@ -1,4 +1,4 @@
-/** A counter: every server accepts additions at once, and in the end all of them show the sum. */
+/** The counter challenge of chapter 25: every server accepts additions at once, and eventually shows their sum. */
 import { printed } from "../../options/errors";
 import type { Operation } from "../../protocol";
 import { isWhole, scored, serverOf } from "./challenge";
@@ -8,56 +8,60 @@ import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "add"; readonly amount: number };
 
-function auditor(cast: Cast): Auditor<Request> {
-  let [requested, acknowledged] = [0, 0];
+function createAuditor(nodes: Cast): Auditor<Request> {
+  let [requestedSum, acknowledgedSum] = [0, 0];
   /** By client: its server's last total, and what that server has acknowledged since. */
-  const known = new Map(cast.clients.map((client) => [client, { shown: 0, added: 0 }]));
+  const totalsByClient = new Map(nodes.clients.map((client) => [client, { shown: 0, added: 0 }]));
   return {
     invoked({ operation }) {
-      if (operation.kind === "add") requested += operation.amount;
+      if (operation.kind === "add") requestedSum += operation.amount;
     },
     answered({ client, operation, result }) {
-      const [server, { shown, added }] = [serverOf(cast, client), known.get(client)!];
+      const [server, { shown: lastTotal, added: addedSince }] = [serverOf(nodes, client), totalsByClient.get(client)!];
       if (operation.kind === "add") {
-        acknowledged += operation.amount;
-        return void known.set(client, { shown, added: added + operation.amount });
+        acknowledgedSum += operation.amount;
+        return void totalsByClient.set(client, { shown: lastTotal, added: addedSince + operation.amount });
       }
       if (!isWhole(result)) return `${server} answers a read with ${printed(result)}; it must be a whole number`;
-      if (result > requested) return `${server} shows ${result}, but all additions together are only ${requested}`;
-      known.set(client, { shown: result, added: 0 });
-      if (result >= shown + added) return undefined;
+      if (result > requestedSum)
+        return `${server} shows ${result}, but all additions together are only ${requestedSum}`;
+      totalsByClient.set(client, { shown: result, added: 0 });
+      if (result >= lastTotal + addedSince) return undefined;
       const reasons = [
-        ...(shown > 0 ? [`shown ${shown}`] : []),
-        ...(added > 0 ? [`acknowledged additions of ${added}`] : []),
+        ...(lastTotal > 0 ? [`shown ${lastTotal}`] : []),
+        ...(addedSince > 0 ? [`acknowledged additions of ${addedSince}`] : []),
       ];
       return `${server} shows ${result} after it has ${reasons.join(" and then ")}`;
     },
-    missing(recent) {
-      const reads = latestReads(recent);
-      const silent = cast.clients.find((client) => !reads.has(client));
-      if (silent) return `${serverOf(cast, silent)} answers no read`;
-      const totals = cast.clients.map((client) => reads.get(client)!.result as number);
-      const [least, most] = [Math.min(...totals), Math.max(...totals)];
-      const behind = `${cast.servers[totals.indexOf(least)]} shows ${least}`;
-      if (least < acknowledged) return `${behind}, although additions of ${acknowledged} were acknowledged`;
-      return least < most ? `${behind} while ${cast.servers[totals.indexOf(most)]} shows ${most}` : undefined;
+    missing(recentOperations) {
+      const reads = latestReads(recentOperations);
+      const unansweredClient = nodes.clients.find((client) => !reads.has(client));
+      if (unansweredClient) return `${serverOf(nodes, unansweredClient)} answers no read`;
+      const totals = nodes.clients.map((client) => reads.get(client)!.result as number);
+      const [minTotal, maxTotal] = [Math.min(...totals), Math.max(...totals)];
+      const lowestText = `${nodes.servers[totals.indexOf(minTotal)]} shows ${minTotal}`;
+      if (minTotal < acknowledgedSum)
+        return `${lowestText}, although additions of ${acknowledgedSum} were acknowledged`;
+      return minTotal < maxTotal
+        ? `${lowestText} while ${nodes.servers[totals.indexOf(maxTotal)]} shows ${maxTotal}`
+        : undefined;
     },
   };
 }
 
 /** The greatest staleness of a read: how long the sum of all additions had already exceeded its result. */
-function stalest(history: readonly Operation[]): number {
+function maxStalenessMs(history: readonly Operation[]): number {
   const operations = history as readonly Asked<Request>[];
-  const passedAt = operations.flatMap(({ operation, invoked }) =>
+  const exceededAtMs = operations.flatMap(({ operation, invoked }) =>
     operation.kind === "add" ? Array.from({ length: operation.amount }, () => invoked) : [],
   );
   const ages = operations.map(({ operation, returned, result }) =>
-    operation.kind === "read" && returned !== undefined ? returned - (passedAt[result as number] ?? returned) : 0,
+    operation.kind === "read" && returned !== undefined ? returned - (exceededAtMs[result as number] ?? returned) : 0,
   );
   return Math.max(0, ...ages);
 }
 
-const crashing = { servers: 3, runs: [1, 1], requests: 15, calmAtMs: 1500, excusesSilence: true } as const;
+const crashTrialDefaults = { servers: 3, runs: [1, 1], requests: 15, calmAtMs: 1500, excusesSilence: true } as const;
 
 export const counter: Challenge<Request> = {
   rule: "a read shows a possible total",
@@ -66,7 +70,7 @@ export const counter: Challenge<Request> = {
     const amount = isBusy ? choose([0, 1, 0, 2, 0, 5]) : 0;
     return amount === 0 ? { kind: "read" } : { kind: "add", amount };
   },
-  auditor,
+  auditor: createAuditor,
   levels: [
     { title: "A sound network", claim: "every server comes to show the sum", trials: soundNetwork },
     { title: "A bad network", claim: "each addition counts once, whatever the network does", trials: badNetwork(10) },
@@ -74,15 +78,24 @@ export const counter: Challenge<Request> = {
       title: "Crashes",
       claim: "a crash takes back nothing that a server has acknowledged or shown",
       trials: [
-        { ...crashing, title: "all servers crash and restart, twice", faults: crashAll(0.5, 0.9) },
+        { ...crashTrialDefaults, title: "all servers crash and restart, twice", faults: crashAll(0.5, 0.9) },
         {
-          ...crashing,
+          ...crashTrialDefaults,
           title: "all servers crash while none can reach another",
           faults: together(noNetwork, crashAll(0.4, 0.9)),
         },
-        { ...crashing, title: "a server crashes when it saves after answering", faults: crashBeforeLateSaves },
-        { ...crashing, title: "the servers crash again and again", runs: [2, 5], faults: crashEvery(7) },
-        { ...crashing, title: "servers and network fail at random", runs: [4, 20], faults: randomFaults("recovery") },
+        {
+          ...crashTrialDefaults,
+          title: "a server crashes when it saves after answering",
+          faults: crashBeforeLateSaves,
+        },
+        { ...crashTrialDefaults, title: "the servers crash again and again", runs: [2, 5], faults: crashEvery(7) },
+        {
+          ...crashTrialDefaults,
+          title: "servers and network fail at random",
+          runs: [4, 20],
+          faults: randomFaults("recovery"),
+        },
       ],
     },
     {
@@ -100,7 +113,7 @@ export const counter: Challenge<Request> = {
           score: (usage, history) => [
             scored("messages per operation", usage.messages / usage.operations, "messages", 0.7),
             scored("characters in the longest message", usage.longestMessage, "characters", 300),
-            scored("age of the oldest total", Math.round(stalest(history)), "ms", 1000),
+            scored("age of the oldest total", Math.round(maxStalenessMs(history)), "ms", 1000),
           ],
         },
       ],

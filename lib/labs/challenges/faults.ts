@@ -5,10 +5,10 @@ import { crash, cutLinks } from "../../sim";
 import type { LiveRun } from "../../sim";
 import type { Trial } from "./challenge";
 
-type Faults = NonNullable<Trial["faults"]>;
+type FaultInjector = NonNullable<Trial["faults"]>;
 
-/** The run as if it had only these nodes. */
-function among(run: LiveRun, nodes: readonly NodeId[]): LiveRun {
+/** A view of the run that has only these nodes, so that the adversary leaves the other nodes alone. */
+function restrictToNodes(run: LiveRun, nodes: readonly NodeId[]): LiveRun {
   return {
     seed: run.seed,
     untilMs: run.untilMs,
@@ -25,16 +25,16 @@ function among(run: LiveRun, nodes: readonly NodeId[]): LiveRun {
     view: (node) => run.view(node),
     inject: (fault) => run.inject(fault),
     end: (fault) => run.end(fault),
-    at: (atMs, ring) => run.at(atMs, ring),
+    at: (atMs, callback) => run.at(atMs, callback),
     afterStep: (listener) => run.afterStep((step) => (nodes.includes(step.node) ? listener(step) : undefined)),
     beforeEffect: (listener) =>
       run.beforeEffect((step, effect) => (nodes.includes(step.node) ? listener(step, effect) : undefined)),
   };
 }
 
-/** The library's adversary, with or without crashes and pauses. */
+/** Random network faults from `adversary`; with `"recovery"`, also crashes and pauses of servers. */
 export const randomFaults =
-  (failures: "none" | "recovery"): Faults =>
+  (failures: "none" | "recovery"): FaultInjector =>
   (run, { servers, services }, untilMs) => {
     const card = {
       time: "asynchronous",
@@ -42,11 +42,11 @@ export const randomFaults =
       links: { loss: true, duplication: true, reordering: true },
     } as const;
     const nodes = [...servers, ...services];
-    adversary({ untilMs, card, servers, spared: failures === "none" ? nodes : services })(among(run, nodes));
+    adversary({ untilMs, card, servers, spared: failures === "none" ? nodes : services })(restrictToNodes(run, nodes));
   };
 
 /** No message between two servers, or a server and a service, arrives until the faults end. */
-export const noNetwork: Faults = (run, { servers, services }, healAtMs) => {
+export const noNetwork: FaultInjector = (run, { servers, services }, healAtMs) => {
   const nodes = [...servers, ...services];
   for (const node of nodes) {
     const others = nodes.filter((other) => other !== node);
@@ -55,64 +55,66 @@ export const noNetwork: Faults = (run, { servers, services }, healAtMs) => {
 };
 
 /** A server that saves after it has answered crashes before that save. */
-export const crashBeforeLateSaves: Faults = (run, { servers, clients }, calmAtMs) => {
+export const crashBeforeLateSaves: FaultInjector = (run, { servers, clients }, faultsEndMs) => {
   run.beforeEffect(({ node, effects }, effect) => {
-    const hasAnswered = effects.some((done) => done.kind === "send" && clients.includes(done.to));
+    const hasAnswered = effects.some(
+      (earlierEffect) => earlierEffect.kind === "send" && clients.includes(earlierEffect.to),
+    );
     const isLate = effect.kind === "save" && hasAnswered && servers.includes(node);
-    return isLate && run.nowMs + 1 < calmAtMs ? { restartAfterMs: 1 } : undefined;
+    return isLate && run.nowMs + 1 < faultsEndMs ? { restartAfterMs: 1 } : undefined;
   });
 };
 
-/** Every server crashes at these fractions of `calmAtMs`, and restarts a moment later. */
+/** Every server crashes at these fractions of the period with faults, and restarts 1 ms later. */
 export const crashAll =
-  (...shares: readonly number[]): Faults =>
-  (run, { servers }, calmAtMs) => {
-    for (const atMs of shares.map((share) => Math.round(share * calmAtMs))) {
+  (...fractions: readonly number[]): FaultInjector =>
+  (run, { servers }, faultsEndMs) => {
+    for (const atMs of fractions.map((fraction) => Math.round(fraction * faultsEndMs))) {
       for (const server of servers) run.inject(crash(server, { atMs, restartAtMs: atMs + 1 }));
     }
   };
 
 /** Each server crashes after every `nth` of its steps, so that over a run each point of its work is hit. */
 export const crashEvery =
-  (nth: number): Faults =>
-  (run, { servers }, calmAtMs) => {
+  (nth: number): FaultInjector =>
+  (run, { servers }, faultsEndMs) => {
     const steps = new Map<NodeId, number>();
     run.afterStep(({ node }) => {
       steps.set(node, (steps.get(node) ?? servers.indexOf(node)) + 1);
-      if (!servers.includes(node) || steps.get(node)! % nth !== 0 || run.soonMs + 1 >= calmAtMs || !run.isUp(node))
+      if (!servers.includes(node) || steps.get(node)! % nth !== 0 || run.soonMs + 1 >= faultsEndMs || !run.isUp(node))
         return;
       run.inject(crash(node, { atMs: run.soonMs, restartAtMs: run.soonMs + 1 }));
     });
   };
 
-/** The server that `crashAroundSaves` watches first crashes after at most this many replies. */
-const watchedAnswers = 1100;
+/** `crashAroundSaves` observes the first server for at most this many replies before crashing it. */
+const maxObservedReplies = 1100;
 
 /**
- * The first server runs until it has saved twice between answers, and after each restart it crashes just before, at and
- * after these numbers of answers. From then on, and for the other servers from the start, crashes come after 1, 2, 3, …
- * answers.
+ * Targets servers that save only every so many replies. It observes after how many replies the first server makes two
+ * saves, and on later restarts crashes that server just before, at and just after these counts. After that, and for the
+ * other servers from the start, a crash comes after 1, 2, 3, … replies.
  */
-export const crashAroundSaves: Faults = (run, { servers, clients }, calmAtMs) => {
+export const crashAroundSaves: FaultInjector = (run, { servers, clients }, faultsEndMs) => {
   for (const server of servers) {
-    const planned: number[] = [];
-    let isWatched = server === servers[0];
-    let [answers, counted, life] = [0, 1, isWatched ? watchedAnswers : 1];
+    const plannedLimits: number[] = [];
+    let isObserving = server === servers[0];
+    let [replyCount, risingLimit, replyLimit] = [0, 1, isObserving ? maxObservedReplies : 1];
     run.afterStep(({ node, effects }) => {
-      if (node !== server || !run.isUp(node) || run.soonMs + 1 >= calmAtMs) return;
-      answers += effects.filter((effect) => effect.kind === "send" && clients.includes(effect.to)).length;
-      if (isWatched && answers > 1 && effects.some(({ kind }) => kind === "save"))
-        planned.push(answers - 1, answers, answers + 1);
-      if (answers < life && !(isWatched && planned.length >= 6)) return;
-      if (planned.length === 0) counted += 1;
-      [isWatched, answers, life] = [false, 0, planned.shift() ?? counted];
+      if (node !== server || !run.isUp(node) || run.soonMs + 1 >= faultsEndMs) return;
+      replyCount += effects.filter((effect) => effect.kind === "send" && clients.includes(effect.to)).length;
+      if (isObserving && replyCount > 1 && effects.some(({ kind }) => kind === "save"))
+        plannedLimits.push(replyCount - 1, replyCount, replyCount + 1);
+      if (replyCount < replyLimit && !(isObserving && plannedLimits.length >= 6)) return;
+      if (plannedLimits.length === 0) risingLimit += 1;
+      [isObserving, replyCount, replyLimit] = [false, 0, plannedLimits.shift() ?? risingLimit];
       run.inject(crash(node, { atMs: run.soonMs, restartAtMs: run.soonMs + 0.5 }));
     });
   }
 };
 
 export const together =
-  (...all: readonly Faults[]): Faults =>
-  (run, cast, calmAtMs) => {
-    for (const faults of all) faults(run, cast, calmAtMs);
+  (...injectors: readonly FaultInjector[]): FaultInjector =>
+  (run, nodes, faultsEndMs) => {
+    for (const faults of injectors) faults(run, nodes, faultsEndMs);
   };

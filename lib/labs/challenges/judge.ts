@@ -30,7 +30,7 @@ const challengeOptions = {
   stage: option.any<number>().optional(),
   /** Another name for `stage`. */
   level: option.any<number>().optional(),
-  /** Whether all runs are made, and not only the first few. Default true. */
+  /** Whether to run all seeds, and not only the first few. Default true. */
   thorough: stageOptions.thorough,
   /** Skips this many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
   seedFrom: stageOptions.seedFrom,
@@ -46,7 +46,7 @@ export interface ChallengeOptions extends OptionsOf<typeof challengeOptions> {}
 
 /** A run of a challenge that `spaceTime` and `player` draw. */
 export interface ChallengeRun extends LabRun {
-  /** Present only if the run was shrunk. */
+  /** A copy of `lines`, `size` and `wrongAt`, present only if the run was shrunk. */
   readonly shrunk?: Required<Pick<LabRun, "lines" | "size" | "wrongAt">>;
 }
 
@@ -56,8 +56,8 @@ export interface LevelReport extends LabVerdict {
   readonly level: number;
   readonly title: string;
   /**
-   * The kind of failure. `wrong`: a wrong reply, or a handler that failed. `stall`: something is still missing at the
-   * deadline.
+   * The kind of failure. `wrong`: a wrong reply, or a handler that failed. `late`: a reply took too long. `stall`: a
+   * goal is unmet at the deadline. `flood`: too many events. `over par`: a score exceeds its limit.
    */
   readonly kind?: "wrong" | "late" | "stall" | "flood" | "over par";
   readonly run?: ChallengeRun;
@@ -81,7 +81,7 @@ export class ChallengeReport {
     return this.levels.flatMap((report) => verdictLines(report.level, report.title, report)).join("\n");
   }
 
-  /** What `console.log` and a notebook's cell print. */
+  /** The text that `console.log` and a notebook's cell print. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }
@@ -101,21 +101,21 @@ export class ChallengeReport {
  */
 export function judgeChallenge(
   name: ChallengeName,
-  server: (config: ChallengeConfig) => { start(...given: never[]): unknown },
+  server: (config: ChallengeConfig) => { start(...args: never[]): unknown },
   options: ChallengeOptions = {},
 ): ChallengeReport {
   checkOneOf("name", name, Object.keys(challenges));
   if (typeof server !== "function") throw new OptionError("server", server, "a function that returns a protocol");
   const { stage, level = stage } = readOptions(challengeOptions, options);
-  const numbers = challenges[name].levels.map((_, place) => place + 1);
-  if (level !== undefined && !numbers.includes(level))
-    throw new OptionError(level === stage ? "stage" : "level", level, `from 1 to ${numbers.length}`);
+  const stageNumbers = challenges[name].levels.map((_, index) => index + 1);
+  if (level !== undefined && !stageNumbers.includes(level))
+    throw new OptionError(level === stage ? "stage" : "level", level, `from 1 to ${stageNumbers.length}`);
   const servers: Servers = (config) => {
     const protocol = server(config) as AnyProtocol;
     return { protocol, withStates: protocol };
   };
   const reports: LevelReport[] = [];
-  for (const number of level === undefined ? numbers : [level]) {
+  for (const number of level === undefined ? stageNumbers : [level]) {
     if (reports.every(({ passed }) => passed)) reports.push(judgeLevel(challenges[name], number, servers, options));
   }
   return new ChallengeReport(reports);
@@ -143,9 +143,9 @@ export function judgeLevel(
   servers: Servers,
   options: ChallengeOptions,
 ): LevelReport {
-  const own = challenge.levels[level - 1]!;
-  const plan = planOf(challenge, own);
-  // One seed is tried in every stage, so each last digit must name a trial.
+  const definition = challenge.levels[level - 1]!;
+  const plan = planOf(challenge, definition);
+  // A seed's last digit selects the trial. An explicit seed is run in every stage, so map all ten digits to trials.
   const trials =
     options.seed === undefined
       ? plan.trials
@@ -159,7 +159,7 @@ export function judgeLevel(
   return {
     ...verdict,
     level,
-    title: own.title,
+    title: definition.title,
     scores,
     ...(evidence && { kind: kindOfFailure(evidence) }),
     ...(run && { run: { ...run, ...(shrunk && { shrunk }) } }),

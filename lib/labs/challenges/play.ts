@@ -1,4 +1,4 @@
-/** Converts a challenge's trials into scenes for the lab judge. */
+/** Converts a challenge's test scenarios (trials) into what the labs' judge simulates: nodes, faults and rules. */
 import { nodeNames } from "../../protocol";
 import type { Operation } from "../../protocol";
 import type { LiveRun, Run } from "../../sim";
@@ -11,7 +11,7 @@ import type { Cast, Challenge, Level, Trial, Usage } from "./challenge";
 import { clientOf } from "./client";
 import { challengeStory } from "./story";
 
-const firstClients = ["ann", "bob", "cat", "dan", "eve"];
+const clientNames = ["ann", "bob", "cat", "dan", "eve"];
 
 export const lateRule = "every request is answered in time";
 
@@ -21,58 +21,69 @@ export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
   trials: trials.map((trial) => ({
     title: trial.title,
     runs: trial.runs,
-    scene: (draw) => sceneOf(challenge, trial, draw),
+    scene: (inputs) => sceneOf(challenge, trial, inputs),
   })),
 });
 
 export function castOf({ services = {} }: Challenge, trial: Trial): Cast {
   const servers = nodeNames(trial.servers);
-  const clients = servers.map((server, place) => firstClients[place] ?? `client ${server}`);
+  const clients = servers.map((server, index) => clientNames[index] ?? `client ${server}`);
   return { servers, clients, services: Object.keys(services) };
 }
 
 function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
   const { calmAtMs, score } = trial;
   const { services = {} } = challenge;
-  const cast = castOf(challenge, trial);
-  const { servers, clients } = cast;
-  const near = clients.flatMap((client, place) => [`${client}->${servers[place]}`, `${servers[place]}->${client}`]);
-  const busy = new Set(shrinkable(Array.from({ length: trial.requests * servers.length }, (_, place) => place + 1)));
+  const nodes = castOf(challenge, trial);
+  const { servers, clients } = nodes;
+  const clientLinks = clients.flatMap((client, index) => [
+    `${client}->${servers[index]}`,
+    `${servers[index]}->${client}`,
+  ]);
+  const workloadIds = new Set(
+    shrinkable(Array.from({ length: trial.requests * servers.length }, (_, index) => index + 1)),
+  );
   const usage: Usage = { operations: 0, messages: 0, characters: 0, longestMessage: 0, saves: 0 };
   return {
     config: { servers },
     services,
-    clients: Object.fromEntries(clients.map((name, place) => [name, clientOf(challenge, trial, cast, place, busy)])),
+    clients: Object.fromEntries(
+      clients.map((name, index) => [name, clientOf(challenge, trial, nodes, index, workloadIds)]),
+    ),
     network: {
       latencyMs: trial.latencyMs ?? [1, 15],
-      links: Object.fromEntries(near.map((link) => [link, { latencyMs: 1 }])),
+      links: Object.fromEntries(clientLinks.map((link) => [link, { latencyMs: 1 }])),
     },
     faults(run) {
-      trial.faults?.(run, cast, calmAtMs);
-      if (score) countUsage(run, cast, trial, usage);
+      trial.faults?.(run, nodes, calmAtMs);
+      if (score) countUsage(run, nodes, trial, usage);
     },
     calmAtMs,
     minMs: calmAtMs,
     deadlineMs: settleMs,
     limits: { perSecond: Infinity, ...(trial.isBurst === true && { events: 200_000 }) },
-    ...challengeRules(challenge, cast, calmAtMs),
-    ...(trial.excusesSilence !== true && { wholeRun: (run) => lateAnswer(run, challenge, cast) }),
+    ...challengeRules(challenge, nodes, calmAtMs),
+    ...(trial.excusesSilence !== true && { wholeRun: (run) => findLateReply(run, challenge, nodes) }),
     ...(score && { scores: ({ history }) => score(usage, history) }),
-    story: (problem, steps) => challengeStory(problem, steps, cast),
+    story: (problem, steps) => challengeStory(problem, steps, nodes),
   };
 }
 
-function lateAnswer({ history, endedAtMs }: Run, { answerWithinMs }: Challenge, cast: Cast): LabProblem | undefined {
+function findLateReply(
+  { history, endedAtMs }: Run,
+  { answerWithinMs }: Challenge,
+  nodes: Cast,
+): LabProblem | undefined {
   const isLate = ({ invoked, returned = endedAtMs }: Operation): boolean => returned - invoked > answerWithinMs;
-  const late = history.find(isLate);
-  if (late === undefined) return undefined;
-  const server = serverOf(cast, late.client);
-  const sentence = `${server} does not answer ${late.client}'s ${kindOf(late.operation)} within ${answerWithinMs} ms`;
-  return { rule: lateRule, sentence, about: { server }, atMs: late.invoked + answerWithinMs };
+  const lateOperation = history.find(isLate);
+  if (lateOperation === undefined) return undefined;
+  const server = serverOf(nodes, lateOperation.client);
+  const sentence = `${server} does not answer ${lateOperation.client}'s ${kindOf(lateOperation.operation)} within ${answerWithinMs} ms`;
+  return { rule: lateRule, sentence, about: { server }, atMs: lateOperation.invoked + answerWithinMs };
 }
 
-function countUsage(run: LiveRun, cast: Cast, trial: Trial, usage: Usage): void {
-  const clients = new Set(cast.clients);
+function countUsage(run: LiveRun, nodes: Cast, trial: Trial, usage: Usage): void {
+  const clients = new Set(nodes.clients);
   run.afterStep(({ node, effects }) => {
     if (run.nowMs > trial.calmAtMs) return;
     for (const effect of effects) {

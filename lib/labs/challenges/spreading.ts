@@ -1,6 +1,6 @@
 /**
- * Trials and helpers for broadcast and the counter. Both have writes that any server accepts at once, and that reach
- * all servers in the end.
+ * Test scenarios and helpers shared by the broadcast and counter challenges. In both, any server accepts a write at
+ * once, and the write must eventually reach all servers.
  */
 import type { Asked, Level, Trial } from "./challenge";
 import { noNetwork, randomFaults } from "./faults";
@@ -13,15 +13,16 @@ export function latestReads<Request extends { readonly kind: string }>(
   return new Map(reads.map((read) => [read.client, read]));
 }
 
+/** Scenarios without faults. */
 export const soundNetwork: readonly Trial[] = [
   { title: "two servers work without faults", servers: 2, runs: [2, 2], requests: 6, calmAtMs: 600 },
   { title: "five servers work without faults", servers: 5, runs: [1, 3], requests: 10, calmAtMs: 1000 },
 ];
 
 /**
- * In the first runs every message is lost while the clients write, so a system that does not retry cannot pass by luck,
- * and in the longest one neither can a system that soon gives up.
- * @param scoredServers the size of the run that is scored, which must survive faults too
+ * Scenarios with network faults. In the first, every message is lost while the clients write, so a solution without
+ * retries cannot pass by luck. The longest outage catches solutions that stop retrying too soon.
+ * @param scoredServers the cluster size of the challenge's scored stage, which must survive faults too
  */
 export const badNetwork = (scoredServers: number): Level["trials"] => [
   {

@@ -1,4 +1,4 @@
-/** Unique ids: every server hands out whole numbers, at once, and none is ever handed out twice. */
+/** The unique ids challenge of chapter 25: every server hands out whole numbers at once, and no number twice. */
 import { printed } from "../../options/errors";
 import type { NodeId } from "../../protocol";
 import { clock } from "../../sim";
@@ -8,31 +8,31 @@ import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaul
 
 type Request = { readonly kind: "generate" };
 
-function auditor(cast: Cast): Auditor<Request> {
-  const givenBy = new Map<number, NodeId>();
+function createAuditor(nodes: Cast): Auditor<Request> {
+  const issuerById = new Map<number, NodeId>();
   return {
     invoked() {},
     answered({ client, result }) {
-      const server = serverOf(cast, client);
+      const server = serverOf(nodes, client);
       if (!isWhole(result))
         return `${server} hands out ${printed(result)}; an id must be a whole number from 0 to 2^53 − 1`;
-      const earlier = givenBy.get(result);
-      givenBy.set(result, server);
-      if (earlier === undefined) return undefined;
-      const sentence = `${earlier === server ? `${server} hands` : `${earlier} and ${server} both hand`} out the id ${result}${earlier === server ? " twice" : ""}`;
+      const previousIssuer = issuerById.get(result);
+      issuerById.set(result, server);
+      if (previousIssuer === undefined) return undefined;
+      const sentence = `${previousIssuer === server ? `${server} hands` : `${previousIssuer} and ${server} both hand`} out the id ${result}${previousIssuer === server ? " twice" : ""}`;
       return { sentence, about: { value: result, server } };
     },
-    missing(recent) {
-      const waiting = cast.clients.find(
-        (name) => !recent.some(({ client, returned }) => client === name && returned !== undefined),
+    missing(recentOperations) {
+      const unansweredClient = nodes.clients.find(
+        (name) => !recentOperations.some(({ client, returned }) => client === name && returned !== undefined),
       );
-      return waiting && `${serverOf(cast, waiting)} hands out no id`;
+      return unansweredClient && `${serverOf(nodes, unansweredClient)} hands out no id`;
     },
   };
 }
 
 /** A request every 20 ms, at the same moments on all servers: that is the hard case for ids from a clock. */
-const steady = { servers: 3, runs: [1, 1], requests: 0, pauseMs: [18, 18], calmAtMs: 500 } as const;
+const trialDefaults = { servers: 3, runs: [1, 1], requests: 0, pauseMs: [18, 18], calmAtMs: 500 } as const;
 
 const clocksGoBack: Trial["faults"] = (run, { servers }) => {
   for (const server of servers) run.inject(clock(server, { atMs: 250, jumpMs: -200 }));
@@ -42,23 +42,23 @@ export const uniqueIds: Challenge<Request> = {
   rule: "no id is handed out twice",
   answerWithinMs: 50,
   next: () => ({ kind: "generate" }),
-  auditor,
+  auditor: createAuditor,
   levels: [
     {
       title: "Several servers",
       claim: "servers hand out ids, and no two are the same",
       trials: [
-        { ...steady, title: "three servers work without faults" },
-        { ...steady, title: "twelve servers work without faults", servers: 12, calmAtMs: 300 },
+        { ...trialDefaults, title: "three servers work without faults" },
+        { ...trialDefaults, title: "twelve servers work without faults", servers: 12, calmAtMs: 300 },
       ],
     },
     {
       title: "No network",
       claim: "a server that can reach no other still hands out unique ids at once",
       trials: [
-        { ...steady, title: "no server can reach another", faults: noNetwork },
+        { ...trialDefaults, title: "no server can reach another", faults: noNetwork },
         {
-          ...steady,
+          ...trialDefaults,
           title: "the network fails at random",
           runs: [3, 10],
           calmAtMs: 1000,
@@ -70,16 +70,21 @@ export const uniqueIds: Challenge<Request> = {
       title: "Crashes and clocks",
       claim: "no id is handed out again after a crash, or after a clock was set back",
       trials: [
-        { ...steady, title: "all servers crash and restart, twice", faults: crashAll(0.3, 0.6), excusesSilence: true },
-        { ...steady, title: "the clocks are set back", faults: clocksGoBack },
         {
-          ...steady,
+          ...trialDefaults,
+          title: "all servers crash and restart, twice",
+          faults: crashAll(0.3, 0.6),
+          excusesSilence: true,
+        },
+        { ...trialDefaults, title: "the clocks are set back", faults: clocksGoBack },
+        {
+          ...trialDefaults,
           title: "the clocks are set back during a crash",
           faults: together(crashAll(0.5), clocksGoBack),
           excusesSilence: true,
         },
         {
-          ...steady,
+          ...trialDefaults,
           title: "the servers hand out hundreds of ids, and crash when they save after answering",
           servers: 2,
           pauseMs: [0, 0],
@@ -88,7 +93,7 @@ export const uniqueIds: Challenge<Request> = {
           excusesSilence: true,
         },
         {
-          ...steady,
+          ...trialDefaults,
           title: "servers and network fail at random",
           runs: [5, 30],
           calmAtMs: 1000,
@@ -96,7 +101,7 @@ export const uniqueIds: Challenge<Request> = {
           excusesSilence: true,
         },
         {
-          ...steady,
+          ...trialDefaults,
           title: "the servers crash after 1, 2, 3 and more answers, and just before and after they would save",
           servers: 2,
           pauseMs: [0, 0],
@@ -111,7 +116,7 @@ export const uniqueIds: Challenge<Request> = {
       claim: "the servers seldom write to their disks, and leave few numbers unused",
       trials: [
         {
-          ...steady,
+          ...trialDefaults,
           title: "three servers hand out about 500 ids each, and crash twice",
           calmAtMs: 10_000,
           faults: crashAll(0.23, 0.57),

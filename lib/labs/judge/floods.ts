@@ -11,32 +11,33 @@ export function watchForFloods(
   perSecond: number,
   onFlood: (problem: LabProblem) => void,
 ): void {
-  const [messages, timers] = [new Map<unknown, number>(), new Map<unknown, number>()];
-  let [second, sent, fired] = [0, 0, 0];
-  const count = (counts: Map<unknown, number>, kind: unknown): void =>
+  const [messageCounts, timerCounts] = [new Map<unknown, number>(), new Map<unknown, number>()];
+  let [second, sentCount, firedCount] = [0, 0, 0];
+  const increment = (counts: Map<unknown, number>, kind: unknown): void =>
     void counts.set(kind, (counts.get(kind) ?? 0) + 1);
   run.afterStep(({ node, input, effects }) => {
     if (run.nowMs >= (second + 1) * 1000) {
-      [second, sent, fired] = [Math.floor(run.nowMs / 1000), 0, 0];
-      messages.clear();
-      timers.clear();
+      [second, sentCount, firedCount] = [Math.floor(run.nowMs / 1000), 0, 0];
+      messageCounts.clear();
+      timerCounts.clear();
     }
     if (!servers.includes(node)) return;
-    // Kinds are counted only in a second that is already busy.
-    if (input.kind === "timer" && ++fired > perSecond - 1000) count(timers, input.timer);
+    // Only the last 1,000 messages or timers before the limit are counted by kind, for the report.
+    if (input.kind === "timer" && ++firedCount > perSecond - 1000) increment(timerCounts, input.timer);
     for (const effect of effects) {
-      if (effect.kind === "send" && ++sent > perSecond - 1000)
-        count(messages, (effect.message as { kind?: unknown } | null)?.kind);
+      if (effect.kind === "send" && ++sentCount > perSecond - 1000)
+        increment(messageCounts, (effect.message as { kind?: unknown } | null)?.kind);
     }
-    if (sent <= perSecond && fired <= perSecond) return;
-    const [verb, what, counts] = sent > perSecond ? ["send", "messages", messages] : ["fire", "timers", timers];
-    const sentence = `the servers ${verb} more than ${perSecond} ${what} within one second; the last of them are ${tallyText(counts)}`;
+    if (sentCount <= perSecond && firedCount <= perSecond) return;
+    const [verb, noun, counts] =
+      sentCount > perSecond ? ["send", "messages", messageCounts] : ["fire", "timers", timerCounts];
+    const sentence = `the servers ${verb} more than ${perSecond} ${noun} within one second; the last of them are ${tallyText(counts)}`;
     onFlood({ rule: floodRule, sentence });
   });
 }
 
 /** Formats the three most frequent kinds, for example `310 Append, 308 Appended`. */
 export function tallyText(counts: ReadonlyMap<unknown, number>): string {
-  const frequent = [...counts].toSorted((one, other) => other[1] - one[1]).slice(0, 3);
-  return frequent.map(([kind, count]) => `${count} ${typeof kind === "string" ? kind : "without a kind"}`).join(", ");
+  const topKinds = [...counts].toSorted((a, b) => b[1] - a[1]).slice(0, 3);
+  return topKinds.map(([kind, count]) => `${count} ${typeof kind === "string" ? kind : "without a kind"}`).join(", ");
 }

@@ -21,7 +21,7 @@ export interface Setup {
   readonly omitted: readonly number[];
 }
 
-/** A setup with its scene. */
+/** A run that is ready to simulate: its inputs, its scene (nodes, faults and rules), and the learner's servers. */
 export interface Staged extends Setup {
   readonly scene: LabScene;
   readonly system: LabSystem;
@@ -29,18 +29,20 @@ export interface Staged extends Setup {
   readonly items: number;
 }
 
-/** A problem, and how it was noticed. */
+/** A broken rule, with the kind of failure. */
 export interface Finding extends LabProblem {
   readonly kind: LabEvidence["kind"];
-  /** The rule of the scene that shows it in any replay, whatever the times are. */
+  /** The scene's invariant that detected the problem. It detects the problem in any replay, whatever the times. */
   readonly shownBy?: "safety" | "costlySafety";
   readonly stall?: LabStall;
 }
 
+/** A finished run, with its setup, its scores and the problem found, if any. */
 export interface Played extends Staged {
   readonly run: Run;
   readonly finding: Finding | undefined;
   readonly scores: readonly LabScore[];
+  /** False if the scene's script never got the servers into the situation that it aims for. */
   readonly hasReached: boolean;
 }
 
@@ -69,18 +71,22 @@ const sceneFields = {
   goalOf: unchecked,
 } satisfies TableFor<LabScene>;
 
-/** @throws OptionError where the scene has an unknown field, which may be a rule that would go unchecked */
+/**
+ * Builds the scene and the learner's servers for a seed.
+ * @throws OptionError if the scene has an unknown field, which may be a rule that would go unchecked
+ */
 export function stage({ systems, trial, seed, omitted }: Setup): Staged {
-  let items = 0;
-  const gone = new Set(omitted);
-  const shrinkable = <Item>(all: readonly Item[]): readonly Item[] => all.filter(() => !gone.has(items++));
+  let itemCount = 0;
+  const omittedIndices = new Set(omitted);
+  const shrinkable = <Item>(workload: readonly Item[]): readonly Item[] =>
+    workload.filter(() => !omittedIndices.has(itemCount++));
   const scene = trial.scene({ seed, random: createRandom(seed, "cast"), shrinkable });
   readOptions(sceneFields, scene, "scene");
   checkList("scene.config.servers", scene.config?.servers);
-  return { systems, trial, seed, omitted, scene, items, system: systems(scene.config) };
+  return { systems, trial, seed, omitted, scene, items: itemCount, system: systems(scene.config) };
 }
 
-/** The simulation without its faults. */
+/** The options for simulating the scene, without its faults. */
 export function simulationOf({ scene, seed }: Staged, server: AnyProtocol): SimulateOptions {
   const { config, services, clients, network = { latencyMs: [1, 15] } } = scene;
   const nodes = { ...Object.fromEntries(config.servers.map((name) => [name, server])), ...services, ...clients };
@@ -88,59 +94,68 @@ export function simulationOf({ scene, seed }: Staged, server: AnyProtocol): Simu
 }
 
 /** Overrides with which shrinking reruns a setup. */
-interface Changes {
+interface RunOverrides {
   /** Replaces the scene's faults. The run then lasts until the deadline. */
   readonly faults?: readonly Fault[];
   readonly eventsMax?: number;
 }
 
-export function play(setup: Setup, changes: Changes = {}): Played {
-  const staged = stage(setup);
-  const { scene, system } = staged;
+/** Simulates the run that `setup` determines, and checks the scene's rules and scores. */
+export function play(setup: Setup, overrides: RunOverrides = {}): Played {
+  const preparedRun = stage(setup);
+  const { scene, system } = preparedRun;
   const { calmAtMs = 0, minMs = 1.5 * calmAtMs, limits = {}, config } = scene;
-  const seen: Seen = {};
+  const observations: Observations = {};
   const safety = always("the lab's rules", (world) => {
-    seen.world = world;
+    observations.world = world;
     const problem = scene.safety?.(world, system);
-    if (problem) seen.finding = { ...problem, kind: "violation", shownBy: "safety" };
+    if (problem) observations.finding = { ...problem, kind: "violation", shownBy: "safety" };
     return problem?.sentence ?? true;
   });
-  let live: LiveRun | undefined;
+  let liveRun: LiveRun | undefined;
   const faults = (run: LiveRun): void => {
-    live = run;
+    liveRun = run;
     scene.faults?.(run);
-    seen.script = scene.script?.(run, system);
+    observations.script = scene.script?.(run, system);
     watchForFloods(
       run,
       config.servers,
       limits.perSecond ?? 5000,
-      (flood) => (seen.finding ??= { ...flood, kind: "flood" }),
+      (flood) => (observations.finding ??= { ...flood, kind: "flood" }),
     );
-    seen.script?.advance();
+    observations.script?.advance();
   };
   const until = (world: World): boolean => {
-    if (seen.finding) return true;
-    seen.script?.advance();
-    if (seen.script) return seen.script.isDone;
-    return live !== undefined && live.nowMs > minMs && scene.liveness !== undefined && !scene.liveness(world, system);
+    if (observations.finding) return true;
+    observations.script?.advance();
+    if (observations.script) return observations.script.isDone;
+    return (
+      liveRun !== undefined && liveRun.nowMs > minMs && scene.liveness !== undefined && !scene.liveness(world, system)
+    );
   };
   const run = simulate({
-    ...simulationOf(staged, system.protocol),
+    ...simulationOf(preparedRun, system.protocol),
     // A script ends by itself, long before this time.
     untilMs: scene.script ? 1_000_000 : Math.max(minMs, calmAtMs + deadlineOf(scene)),
-    maxEvents: Math.min(eventsMaxOf(scene), changes.eventsMax ?? Infinity),
+    maxEvents: Math.min(eventsMaxOf(scene), overrides.eventsMax ?? Infinity),
     trace: false,
     properties: [safety],
-    faults: changes.faults ?? faults,
+    faults: overrides.faults ?? faults,
     until,
   });
-  const finding = findingIn(run, staged, seen);
+  const finding = findProblem(run, preparedRun, observations);
   const scores = (finding ? undefined : scene.scores?.(run)) ?? [];
-  return { ...staged, run, finding: finding ?? overPar(scores), scores, hasReached: seen.script?.hasReached ?? true };
+  return {
+    ...preparedRun,
+    run,
+    finding: finding ?? checkScores(scores),
+    scores,
+    hasReached: observations.script?.hasReached ?? true,
+  };
 }
 
 /** Observations collected during a run. */
-interface Seen {
+interface Observations {
   world?: World;
   finding?: Finding;
   script?: LabScript | undefined;
@@ -148,24 +163,29 @@ interface Seen {
 
 export const eventsMaxOf = ({ limits, config }: LabScene): number => limits?.events ?? 20_000 * config.servers.length;
 
-function findingIn(run: Run, { scene, system }: Staged, { world, finding, script }: Seen): Finding | undefined {
+function findProblem(
+  run: Run,
+  { scene, system }: Staged,
+  { world, finding, script }: Observations,
+): Finding | undefined {
   if (run.failure) return errorFinding(run.failure, scene);
   if (finding || world === undefined) return finding;
-  const costly = scene.costlySafety?.(world, system);
-  if (costly && costly.isUndecided !== true) return { ...costly, kind: "violation", shownBy: "costlySafety" };
+  const costlyProblem = scene.costlySafety?.(world, system);
+  if (costlyProblem && costlyProblem.isUndecided !== true)
+    return { ...costlyProblem, kind: "violation", shownBy: "costlySafety" };
   if (run.events >= eventsMaxOf(scene)) {
     const sentence = `the run reaches its limit of events: ${run.counts.sent} messages and ${run.counts.timers} timers in ${Math.round(run.endedAtMs)} ms`;
     return { kind: "flood", rule: floodRule, sentence };
   }
-  // Shrinking has cut the run short, so its end says nothing.
+  // Shrinking lowered the event limit and the run was cut short, so the end-of-run rules do not apply.
   if (run.events >= run.options.maxEvents!) return undefined;
   if (script?.complaint) return { ...script.complaint, kind: script.complaint.stall ? "stall" : "violation" };
-  const whole = scene.wholeRun?.(run);
-  if (whole && whole.isUndecided !== true) return { ...whole, kind: "violation" };
-  const missing = scene.liveness?.(world, system);
-  if (missing) return { ...missing, kind: "stall" };
-  const undecided = costly ?? whole;
-  return undecided && { ...undecided, kind: "undecided" };
+  const wholeRunProblem = scene.wholeRun?.(run);
+  if (wholeRunProblem && wholeRunProblem.isUndecided !== true) return { ...wholeRunProblem, kind: "violation" };
+  const unmetGoal = scene.liveness?.(world, system);
+  if (unmetGoal) return { ...unmetGoal, kind: "stall" };
+  const undecidedProblem = costlyProblem ?? wholeRunProblem;
+  return undecidedProblem && { ...undecidedProblem, kind: "undecided" };
 }
 
 /**
@@ -176,16 +196,20 @@ export function errorFinding({ node, input, message, reason, cause }: HandlerErr
   if (config.servers.includes(node) || input.kind !== "message" || !config.servers.includes(input.from)) {
     return { kind: "error", rule: errorRule, sentence: message.split("\n")[0]! };
   }
-  const why = (cause instanceof Error ? cause.message : reason).split("\n")[0]!.slice(0, 300);
-  const sentence = `${input.from} sends ${briefMessage(input.message, 100)} to ${node}, which refuses it: ${why}`;
+  const explanation = (cause instanceof Error ? cause.message : reason).split("\n")[0]!.slice(0, 300);
+  const sentence = `${input.from} sends ${briefMessage(input.message, 100)} to ${node}, which refuses it: ${explanation}`;
   return { kind: "error", rule: "messages have the form that their receiver expects", sentence };
 }
 
 export const scoreText = ({ name, value, unit, par }: LabScore): string =>
   `${name}: ${value}${unit === "ms" || unit === "%" ? ` ${unit}` : ""} (par ${par})`;
 
-function overPar(scores: readonly LabScore[]): Finding | undefined {
-  const over = scores.filter(({ value, par }) => !(value <= par));
-  if (over.length === 0) return undefined;
-  return { kind: "over par", rule: "every score is at par or below", sentence: over.map(scoreText).join("; ") };
+function checkScores(scores: readonly LabScore[]): Finding | undefined {
+  const failingScores = scores.filter(({ value, par }) => !(value <= par));
+  if (failingScores.length === 0) return undefined;
+  return {
+    kind: "over par",
+    rule: "every score is at par or below",
+    sentence: failingScores.map(scoreText).join("; "),
+  };
 }

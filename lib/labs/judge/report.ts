@@ -1,4 +1,4 @@
-/** The verdict on a stage of a lab, and how a run becomes its evidence. */
+/** The verdict on a stage of a lab, and the functions that build a verdict from a passing or failing run. */
 import type { AnyProtocol, NodeId } from "../../protocol";
 import type { KeptSchedule } from "../../seeds";
 import { ownFields } from "../../model/own-fields";
@@ -22,11 +22,11 @@ export interface LabRun {
   /** The trace, for `spaceTime` and `player`. */
   readonly traced: Traced;
   readonly sentence: string;
-  /** Its steps in words. */
+  /** The run's steps as lines of text. */
   readonly lines: readonly string[];
-  /** How many events it has. */
+  /** The number of events in the run. */
   readonly size: number;
-  /** The event of the trace at which the storyboard ends. */
+  /** The index of the trace event at which the storyboard ends. */
   readonly wrongAt?: number;
 }
 
@@ -46,10 +46,11 @@ export interface LabVerdict {
   /** A summary of the runs that passed, or of the failure. */
   readonly sentence: string;
   readonly evidence?: LabEvidence;
-  /** The kind of run that is reported, and its seed. */
+  /** The title of the test scenario that is reported. */
   readonly situation?: string;
   readonly seed?: number;
   readonly run?: LabRun;
+  /** The data with which the failure can be replayed. */
   readonly kept?: StoredFailure;
   readonly scores?: readonly LabScore[];
 }
@@ -61,13 +62,13 @@ export function verdictLines(stage: number, title: string, verdict: LabVerdict):
   return [`✗ Stage ${stage}. ${title}`, ...evidenceLines(evidence, sentence, seed)];
 }
 
-/** The protocol, drawn without the bookkeeping fields of `sequential`. */
+/** The protocol with a default `view` that hides the bookkeeping fields that `sequential` adds to a state. */
 export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
   view: (state) => viewOf(protocol, ownFields(state)),
   ...protocol,
 });
 
-/** A failure without its run. */
+/** A failing verdict without the run or a storyboard. */
 export function briefFailure(
   { trial: { title: situation }, seed }: Staged,
   { kind, rule, sentence }: Finding,
@@ -75,32 +76,38 @@ export function briefFailure(
   return { passed: false, sentence, situation, seed, evidence: { kind, rule, situation, isShrunk: false } };
 }
 
-/** A failure with its run and its storyboard. */
-export function shownFailure(staged: Staged, replayed: Replayed, isShrunk: boolean): LabVerdict {
-  const { scene } = staged;
-  const { steps, traced, clients } = read(staged, replayed.traced);
+/** A failing verdict with the run and its storyboard. */
+export function shownFailure(preparedRun: Staged, replay: Replayed, isShrunk: boolean): LabVerdict {
+  const { scene } = preparedRun;
+  const { steps, traced, clients } = readRun(preparedRun, replay.traced);
   const error = steps.at(-1)?.error;
-  const finding = error ? errorFinding(error, scene) : replayed.finding;
+  const finding = error ? errorFinding(error, scene) : replay.finding;
   const { kind, about, sentence } = finding;
-  const own = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
-  const story = own ?? {
+  const labStory = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
+  const story = labStory ?? {
     subject: about === undefined ? "" : `${typeof about === "number" ? "the value " : ""}${briefData(about, 60)}`,
   };
-  const frames = new Frames(traced.trace, steps, story, hasTrueTimes(replayed));
-  const cutsAt = cutsOf(traced.trace, clients, { afterStep: replayed.moves ?? 0, links: replayed.cut ?? [] });
-  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed: replayed.moves });
-  const size = replayed.size ?? storyboard.steps;
-  const run = { traced, sentence, lines: runLines(steps, frames), size, wrongAt: storyboard.frames.at(-1)?.event ?? 0 };
-  const brief = briefFailure(staged, finding);
-  return { ...brief, run, evidence: { ...brief.evidence!, isShrunk, storyboard } };
+  const frames = new Frames(traced.trace, steps, story, shouldShowTimes(replay));
+  const cutsAt = cutsOf(traced.trace, clients, { afterStep: replay.moves ?? 0, links: replay.cut ?? [] });
+  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed: replay.moves });
+  const size = replay.size ?? storyboard.steps;
+  const run = {
+    traced,
+    sentence,
+    lines: formatRun(steps, frames),
+    size,
+    wrongAt: storyboard.frames.at(-1)?.event ?? 0,
+  };
+  const briefVerdict = briefFailure(preparedRun, finding);
+  return { ...briefVerdict, run, evidence: { ...briefVerdict.evidence!, isShrunk, storyboard } };
 }
 
 /** A passing verdict with its run. */
-export function shownPass(staged: Staged, whole: Traced): LabVerdict {
-  const { steps, traced } = read(staged, whole);
-  const { seed, trial } = staged;
+export function shownPass(preparedRun: Staged, fullRun: Traced): LabVerdict {
+  const { steps, traced } = readRun(preparedRun, fullRun);
+  const { seed, trial } = preparedRun;
   const sentence = `no mistake found in the run with seed ${seed}`;
-  const lines = runLines(steps, new Frames(traced.trace, steps, { subject: "" }));
+  const lines = formatRun(steps, new Frames(traced.trace, steps, { subject: "" }));
   return {
     passed: true,
     sentence,
@@ -111,40 +118,42 @@ export function shownPass(staged: Staged, whole: Traced): LabVerdict {
 }
 
 /** The steps of a run, and the run without the clients that take no part in it. */
-function read(
+function readRun(
   { scene, system }: Staged,
-  whole: Traced,
+  fullRun: Traced,
 ): { readonly steps: readonly RunStep[]; readonly traced: Traced; readonly clients: ReadonlySet<NodeId> } {
-  const steps = readSteps(whole, scene.config.servers, system);
+  const steps = readSteps(fullRun, scene.config.servers, system);
   const clients = new Set(Object.keys(scene.clients ?? {}));
-  const idle = new Set(clients);
+  const idleClients = new Set(clients);
   for (const { number, node, from = node, sent } of steps) {
-    for (const busy of [...(number > 0 ? [node, from] : []), ...sent.map(({ to }) => to)]) idle.delete(busy);
+    for (const activeNode of [...(number > 0 ? [node, from] : []), ...sent.map(({ to }) => to)])
+      idleClients.delete(activeNode);
   }
-  for (const event of whole.trace.events) if ("links" in event) for (const end of event.links.flat()) idle.delete(end);
-  if (idle.size === 0) return { steps, traced: whole, clients };
-  const nodes = whole.trace.nodes.filter((node) => !idle.has(node));
-  const events = whole.trace.events.filter((event) => !("node" in event && idle.has(event.node ?? "")));
-  return { steps, traced: { protocols: whole.protocols, trace: { ...whole.trace, nodes, events } }, clients };
+  for (const event of fullRun.trace.events)
+    if ("links" in event) for (const end of event.links.flat()) idleClients.delete(end);
+  if (idleClients.size === 0) return { steps, traced: fullRun, clients };
+  const nodes = fullRun.trace.nodes.filter((node) => !idleClients.has(node));
+  const events = fullRun.trace.events.filter((event) => !("node" in event && idleClients.has(event.node ?? "")));
+  return { steps, traced: { protocols: fullRun.protocols, trace: { ...fullRun.trace, nodes, events } }, clients };
 }
 
-/** The most steps that are printed; the middle of a longer run is omitted. */
-const stepsMax = 1000;
+/** The middle of a run with more steps than this is not printed. */
+const maxPrintedSteps = 1000;
 
-function runLines(all: readonly RunStep[], frames: Frames): readonly string[] {
-  const steps = all.filter(({ number, error }) => number > 0 || error);
-  const linesOf = (some: readonly RunStep[]): readonly string[] =>
-    framesLines({ frames: some.map((step) => frames.of(step, [], "full")), columns: [] });
-  if (steps.length <= stepsMax) return linesOf(steps);
-  const gap = `      … ${steps.length - stepsMax} more steps …`;
-  return [...linesOf(steps.slice(0, stepsMax - 100)), gap, ...linesOf(steps.slice(-100))];
+function formatRun(allSteps: readonly RunStep[], frames: Frames): readonly string[] {
+  const steps = allSteps.filter(({ number, error }) => number > 0 || error);
+  const linesOf = (stepRange: readonly RunStep[]): readonly string[] =>
+    framesLines({ frames: stepRange.map((step) => frames.of(step, [], "full")), columns: [] });
+  if (steps.length <= maxPrintedSteps) return linesOf(steps);
+  const gap = `      … ${steps.length - maxPrintedSteps} more steps …`;
+  return [...linesOf(steps.slice(0, maxPrintedSteps - 100)), gap, ...linesOf(steps.slice(-100))];
 }
 
 /**
- * Except in a stall, shrinking gives the steps new times but keeps their clock readings. Side by side, the two would look
- * like a clock fault, so only the readings are shown.
+ * Whether the steps' times should be shown. Except in a stall, shrinking gives the steps new times but keeps the nodes'
+ * clock readings. Side by side, the two would look like a clock fault, so only the readings are shown.
  */
-function hasTrueTimes({ traced: { trace }, moves, finding }: Replayed): boolean {
+function shouldShowTimes({ traced: { trace }, moves, finding }: Replayed): boolean {
   const isRetimed = moves !== undefined && finding.kind !== "stall";
   return trace.time === "ms" && !(isRetimed && trace.events.some((event) => "clockMs" in event));
 }

@@ -1,6 +1,6 @@
 /**
- * Shrinks a lab's failing run. Fewer requests and fewer faults give another simulation, which the specification allows
- * as it allowed the first. Single steps are left out only where the broken rule does not depend on times.
+ * Shrinks a lab's failing run, and replays the result. Requests and faults are removed first, which gives another run
+ * that the specification allows. Single steps are removed only if the broken rule does not depend on times.
  */
 import { always } from "../../protocol";
 import type { AnyProtocol, Property, World } from "../../protocol";
@@ -15,40 +15,41 @@ import type { Links } from "../story/cuts";
 import { deadlineOf, errorRule, play, simulationOf } from "./play";
 import type { Finding, Played, Staged } from "./play";
 
-/** Scales a shrinking budget down: a step costs more in a run with a large backlog, which has many nodes. */
-const scaled = (work: number, { run }: Played): number => Math.round(work * Math.min(1, 12 / run.nodes.length));
+/** Scales a shrinking budget down for a run with more than twelve nodes, in which each step costs more. */
+const scaleBudget = (budget: number, { run }: Played): number =>
+  Math.round(budget * Math.min(1, 12 / run.nodes.length));
 
 /** A shrinking budget in simulated events, so that the result is the same on every machine. */
-class Effort {
+class EventBudget {
   constructor(private left: number) {}
 
   get isSpent(): boolean {
     return this.left <= 0;
   }
 
-  /** Whether the other run breaks the same rule in the same way. */
+  /** Whether `other` breaks the same rule in the same way as the first run. Charges its events to the budget. */
   failsAlike({ finding }: Played, other: Played | undefined): other is Played {
     this.left -= (other?.run.events ?? 0) + 50;
     return other?.finding?.kind === finding!.kind && other.finding.rule === finding!.rule;
   }
 }
 
-/** The failure, and a few like it among the next seeds of its trial: those with few servers and events first. */
-export function similarFailures(first: Played, seedStep: number): readonly Played[] {
-  const effort = new Effort(scaled(60_000, first));
-  const found = [first];
-  for (let later = 1; later <= Math.min(80, 4 * (first.trial.runs[1] - 1)); later++) {
-    if (effort.isSpent || found.length === 8) break;
-    const other = tryToPlay({ ...first, seed: first.seed + later * seedStep });
-    if (effort.failsAlike(first, other)) found.push(other);
+/** The failing run and a few later seeds of its scenario that fail in the same way, smallest run first. */
+export function similarFailures(original: Played, seedStep: number): readonly Played[] {
+  const budget = new EventBudget(scaleBudget(60_000, original));
+  const failures = [original];
+  for (let offset = 1; offset <= Math.min(80, 4 * (original.trial.runs[1] - 1)); offset++) {
+    if (budget.isSpent || failures.length === 8) break;
+    const other = tryToPlay({ ...original, seed: original.seed + offset * seedStep });
+    if (budget.failsAlike(original, other)) failures.push(other);
   }
   const size = ({ scene, run }: Played): number => scene.config.servers.length * 10_000 + run.events;
-  return found.toSorted((one, other) => size(one) - size(other));
+  return failures.toSorted((failure, other) => size(failure) - size(other));
 }
 
 /**
- * Undefined if the variant cannot be played: a scene may name a client that was left out, and a restart may have lost
- * its crash. The failure that was found still stands.
+ * Simulates a variant of a failing run. Returns undefined if the variant is invalid: for example, a fault names a
+ * client that was removed, or a restart remains without its crash.
  */
 function tryToPlay(...variant: Parameters<typeof play>): Played | undefined {
   try {
@@ -58,99 +59,111 @@ function tryToPlay(...variant: Parameters<typeof play>): Played | undefined {
   }
 }
 
-export function withLessWork(first: Played): Played {
-  const effort = new Effort(scaled(50_000, first));
-  const all = Array.from({ length: first.items }, (_, place) => place).toReversed();
-  let best = first;
-  const fails = (remaining: readonly number[]): boolean => {
-    const kept = new Set(remaining);
-    const omitted = all.filter((place) => !kept.has(place));
-    if (kept.size === 0) return false;
-    const other = tryToPlay({ ...first, omitted }, { eventsMax: Math.ceil(1.1 * first.run.events) + 20 });
-    if (effort.failsAlike(first, other)) best = other;
-    return best === other;
+/** Removes as many workload items as possible while the run still fails in the same way. */
+export function withLessWork(original: Played): Played {
+  const budget = new EventBudget(scaleBudget(50_000, original));
+  const itemIndices = Array.from({ length: original.items }, (_, index) => index).toReversed();
+  let best = original;
+  const stillFails = (remaining: readonly number[]): boolean => {
+    const remainingSet = new Set(remaining);
+    const omitted = itemIndices.filter((index) => !remainingSet.has(index));
+    if (remainingSet.size === 0) return false;
+    const candidate = tryToPlay({ ...original, omitted }, { eventsMax: Math.ceil(1.1 * original.run.events) + 20 });
+    if (budget.failsAlike(original, candidate)) best = candidate;
+    return best === candidate;
   };
-  fewest(all, fails, effort);
+  fewest(itemIndices, stillFails, budget);
   return best;
 }
 
-export function withFewerFaults(first: Played): Played {
-  if (first.scene.script || first.scene.needsAllFaults === true) return first;
-  const effort = new Effort(scaled(50_000, first));
-  let best = first;
+export function withFewerFaults(original: Played): Played {
+  if (original.scene.script || original.scene.needsAllFaults === true) return original;
+  const budget = new EventBudget(scaleBudget(50_000, original));
+  let best = original;
   // Remove the latest faults first, which leaves the earlier part of the run unchanged.
   fewest(
-    (first.run.options.faults ?? []).toReversed(),
+    (original.run.options.faults ?? []).toReversed(),
     (faults) => {
-      const other = tryToPlay(first, { faults: faults.toReversed(), eventsMax: 2 * first.run.events + 20 });
-      if (effort.failsAlike(first, other)) best = other;
-      return best === other;
+      const candidate = tryToPlay(original, { faults: faults.toReversed(), eventsMax: 2 * original.run.events + 20 });
+      if (budget.failsAlike(original, candidate)) best = candidate;
+      return best === candidate;
     },
-    effort,
+    budget,
   );
   return best;
 }
 
-/** The run with its faults as plain data, and without its script. */
-export function repeated(played: Played, server: AnyProtocol): SimulateOptions {
-  const { options, endedAtMs } = played.run;
-  const untilMs = (played.finding?.atMs ?? endedAtMs) + 0.001;
-  return { ...simulationOf(played, server), faults: options.faults ?? [], untilMs };
+/** The options that simulate a finished run again, with its recorded faults in place of its script. */
+export function repeated(judgedRun: Played, server: AnyProtocol): SimulateOptions {
+  const { options, endedAtMs } = judgedRun.run;
+  const untilMs = (judgedRun.finding?.atMs ?? endedAtMs) + 0.001;
+  return { ...simulationOf(judgedRun, server), faults: options.faults ?? [], untilMs };
 }
 
-/** A schedule with fewer steps. Undefined where the finding is about the whole run, or does not show in a replay. */
-export function withFewerSteps(played: Played): KeptSchedule | undefined {
-  const { scene, system, run } = played;
-  const { kind, shownBy, stall } = played.finding!;
+/** Shrinks the run step by step. Undefined if the problem is about the whole run, or a replay does not show it. */
+export function withFewerSteps(judgedRun: Played): KeptSchedule | undefined {
+  const { scene, system, run } = judgedRun;
+  const { kind, shownBy, stall } = judgedRun.finding!;
   if (kind !== "error" && (scene.needsAllFaults === true || (!shownBy && !stall))) return undefined;
   const untilMs = stall && Math.max(run.endedAtMs, stall.sinceMs + deadlineOf(scene));
-  const simulation = { ...repeated(played, system.protocol), ...(untilMs !== undefined && { untilMs }) };
+  const simulation = { ...repeated(judgedRun, system.protocol), ...(untilMs !== undefined && { untilMs }) };
   const isUntimed =
     scene.isAsynchronous === true &&
     !simulate({ ...simulation, maxEvents: run.events + 1 }).trace.events.some((event) => "clockMs" in event);
-  const how = {
-    movesMax: scaled(isUntimed ? 150_000 : 60_000, played),
+  const shrinkOptions = {
+    movesMax: scaleBudget(isUntimed ? 150_000 : 60_000, judgedRun),
     ...(isUntimed && { time: "asynchronous" as const }),
     ...(scene.isAsynchronous !== true && { time: "as simulated" as const }),
   };
-  const rules = new Rules(played, stall, played.finding);
-  const sign = stall && scene.goalOf?.(stall).sign;
-  const signed = sign && shrinkRun(simulation, { ...how, properties: rules.propertiesOf([scene.safety, sign]) });
-  if (signed) {
-    const fromMs = signed.schedule.moves.at(-1)?.atMs ?? 0;
-    const schedule = { ...signed.schedule, calm: { fromMs, overdueMs: 250, seed: 1, down: [], cut: [], idle: [] } };
+  const rules = new ShrinkRules(judgedRun, stall, judgedRun.finding);
+  const earlySign = stall && scene.goalOf?.(stall).sign;
+  const shrunkToSign =
+    earlySign && shrinkRun(simulation, { ...shrinkOptions, properties: rules.propertiesOf([scene.safety, earlySign]) });
+  if (shrunkToSign) {
+    const fromMs = shrunkToSign.schedule.moves.at(-1)?.atMs ?? 0;
+    const schedule = {
+      ...shrunkToSign.schedule,
+      calm: { fromMs, overdueMs: 250, seed: 1, down: [], cut: [], idle: [] },
+    };
     if (shrinkRun(simulation, { ...rules.options, schedule, movesMax: 0 })?.kind === "stall") return schedule;
   }
-  return shrinkRun(simulation, { ...rules.options, ...how })?.schedule;
+  return shrinkRun(simulation, { ...rules.options, ...shrinkOptions })?.schedule;
 }
 
-/** A failing run with the servers' real states. */
+/** A failing run, replayed with readable server states for display. */
 export interface Replayed {
   readonly traced: Traced;
   readonly finding: Finding;
-  /** The numbers of events and moves; for a stall, only those before the faults end. */
+  /** The number of events; for a stall, only those before the faults end. */
   readonly size?: number;
+  /** The number of moves in the shrunk schedule. */
   readonly moves?: number;
-  /** The links that stay cut after those moves. */
+  /** The links that stay cut after the schedule's last move. */
   readonly cut?: Links;
 }
 
 /** Replays a schedule. Undefined if it cannot be played, or no longer fails. */
 export function replaySchedule(
-  staged: Staged,
+  preparedRun: Staged,
   schedule: KeptSchedule,
   stall: LabStall | undefined,
 ): Replayed | undefined {
-  return replayOf(simulationOf(staged, staged.system.withStates), new Rules(staged, stall), { schedule });
+  return replayOf(simulationOf(preparedRun, preparedRun.system.withStates), new ShrinkRules(preparedRun, stall), {
+    schedule,
+  });
 }
 
 /** Replays a run that an exhaustive search has found. */
-export function replayCounterexample(staged: Staged, run: Traced): Replayed | undefined {
-  return replayOf(run, new Rules(staged, undefined), {});
+export function replayCounterexample(preparedRun: Staged, run: Traced): Replayed | undefined {
+  return replayOf(run, new ShrinkRules(preparedRun, undefined), {});
 }
 
-function replayOf(source: SimulateOptions | Traced, rules: Rules, more: ShrinkOptions): Replayed | undefined {
-  const failure = shrinkRun(source, { ...rules.options, ...more, movesMax: 0 });
+function replayOf(
+  source: SimulateOptions | Traced,
+  rules: ShrinkRules,
+  extraOptions: ShrinkOptions,
+): Replayed | undefined {
+  const failure = shrinkRun(source, { ...rules.options, ...extraOptions, movesMax: 0 });
   if (failure === undefined) return undefined;
   const { kind, run, size, sentence } = failure;
   const finding: Finding | undefined =
@@ -167,16 +180,16 @@ function replayOf(source: SimulateOptions | Traced, rules: Rules, more: ShrinkOp
 }
 
 /**
- * A scene's rules as `shrinkRun` takes them. It remembers the last problem, of which `shrinkRun` knows only the
- * sentence.
+ * Adapts a scene's rules to the options of `shrinkRun`. It stores the last problem found, because `shrinkRun` returns
+ * only the problem's sentence.
  */
-class Rules {
+class ShrinkRules {
   readonly options: ShrinkOptions;
   private broken: ReturnType<LabRule>;
   private missing: () => ReturnType<LabRule> = () => undefined;
   private world: World | undefined;
 
-  /** @param wanted the finding that a smaller run must show too */
+  /** @param originalFinding the failure that a smaller run must reproduce */
   constructor(
     private readonly staged: Staged,
     stall: LabStall | undefined,
@@ -198,7 +211,10 @@ class Rules {
     this.options = { properties, stall: progress };
   }
 
-  /** Shrinking keeps to the property that failed first, so the wanted rule has one of its own. */
+  /**
+   * Converts rules into two properties: one for the originally broken rule, and one for all others. Shrinking preserves
+   * the property that failed, so it cannot drift to another rule.
+   */
   propertiesOf(rules: readonly (LabRule | undefined)[]): readonly Property[] {
     let problem: ReturnType<LabRule>;
     const holds = (world: World): true | string => {
@@ -219,5 +235,6 @@ class Rules {
   }
 }
 
-/** How `shrinkRun` judges a replay of this scene. */
-export const rulesOf = (staged: Staged, stall: LabStall | undefined): ShrinkOptions => new Rules(staged, stall).options;
+/** The options with which `shrinkRun` checks the scene's rules in a replay. */
+export const rulesOf = (preparedRun: Staged, stall: LabStall | undefined): ShrinkOptions =>
+  new ShrinkRules(preparedRun, stall).options;

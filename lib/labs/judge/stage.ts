@@ -28,7 +28,7 @@ export const stageOptions = {
 /** How a stage is judged. */
 export interface StageOptions extends OptionsOf<typeof stageOptions> {}
 
-/** The runs of a stage. */
+/** The test scenarios (`trials`) of a stage, and how their seeds are numbered. */
 export interface StagePlan {
   readonly trials: readonly LabTrial[];
   /** A seed identifies its trial: the nth run of a trial has the seed n × `step` + `first` + the trial's index. */
@@ -37,7 +37,7 @@ export interface StagePlan {
   readonly search?: (systems: LabSystems, isThorough: boolean) => LabVerdict | string;
 }
 
-/** Seed 7403 is the seventh run of stage 4's trial 3. */
+/** The numbering of a stage's seeds. For example, seed 7403 is the seventh run of stage 4's trial 3. */
 export const stageSeeds = (stage: number): StagePlan["seeds"] => ({ step: 1000, first: 100 * stage });
 
 export const trialOf = ({ trials, seeds }: StagePlan, seed: number): LabTrial | undefined =>
@@ -48,49 +48,57 @@ export function plannedSeeds(
   { trials, seeds }: StagePlan,
   { thorough, seedFrom = 0 }: StageOptions,
 ): readonly number[] {
-  const between = (from: number, to: number, place: number): readonly number[] =>
-    Array.from({ length: to - from }, (_, run) => (seedFrom + from + run + 1) * seeds.step + seeds.first + place);
-  const quick = trials.flatMap(({ runs }, place) => between(0, runs[0], place));
-  return thorough === true ? [...quick, ...trials.flatMap(({ runs }, place) => between(...runs, place))] : quick;
+  const seedRange = (from: number, to: number, trialIndex: number): readonly number[] =>
+    Array.from({ length: to - from }, (_, run) => (seedFrom + from + run + 1) * seeds.step + seeds.first + trialIndex);
+  const quickSeeds = trials.flatMap(({ runs }, trialIndex) => seedRange(0, runs[0], trialIndex));
+  return thorough === true
+    ? [...quickSeeds, ...trials.flatMap(({ runs }, trialIndex) => seedRange(...runs, trialIndex))]
+    : quickSeeds;
 }
 
-/** Makes each configuration's servers once. */
-export function cached(make: LabSystems): LabSystems {
-  const made = new Map<string, LabSystem>();
+/** Memoises a factory of servers by configuration. */
+export function cached(createSystem: LabSystems): LabSystems {
+  const cache = new Map<string, LabSystem>();
   return (config) => {
     const key = JSON.stringify(config);
-    if (!made.has(key)) made.set(key, make(config));
-    return made.get(key)!;
+    if (!cache.has(key)) cache.set(key, createSystem(config));
+    return cache.get(key)!;
   };
 }
 
-/** @throws OptionError where `seed` does not belong to this stage */
-export function judgeStage(plan: StagePlan, given: LabSystems, options: StageOptions): LabVerdict {
-  const systems = cached(given);
+/**
+ * Runs the stage's exhaustive search, if any, and then its seeds up to the first failure.
+ * @throws OptionError if `options.seed` does not belong to this stage
+ */
+export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: StageOptions): LabVerdict {
+  const systems = cached(createSystem);
   if (options.seed !== undefined) return judgeSeed(plan, systems, options.seed, options.shrink !== false);
-  const searched = plan.search?.(systems, options.thorough === true) ?? "";
-  if (typeof searched !== "string") return searched;
+  const searchResult = plan.search?.(systems, options.thorough === true) ?? "";
+  if (typeof searchResult !== "string") return searchResult;
   const seeds = plannedSeeds(plan, options);
-  const reached = new Set<LabTrial>();
-  const decided: LabTrial[] = [];
-  const undecided = new Map<LabTrial, Played>();
+  const reachedTrials = new Set<LabTrial>();
+  const passedTrials: LabTrial[] = [];
+  const undecidedRuns = new Map<LabTrial, Played>();
   let scores: readonly LabScore[] = [];
   for (const [done, seed] of seeds.entries()) {
-    const played = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [] });
-    if (played.finding?.kind === "undecided") undecided.set(played.trial, played);
-    else if (played.finding) return failureOf(played, options.shrink !== false, plan.seeds.step);
-    else decided.push(played.trial);
-    if (played.hasReached) reached.add(played.trial);
-    if (played.scores.length > 0) ({ scores } = played);
+    const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [] });
+    if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(judgedRun.trial, judgedRun);
+    else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
+    else passedTrials.push(judgedRun.trial);
+    if (judgedRun.hasReached) reachedTrials.add(judgedRun.trial);
+    if (judgedRun.scores.length > 0) ({ scores } = judgedRun);
     options.onProgress?.(done + 1, seeds.length);
   }
-  for (const [trial, played] of undecided) if (!decided.includes(trial)) return failureOf(played, false);
-  const kinds = [...new Set(decided)];
-  const missed = kinds.filter((trial) => !reached.has(trial)).map(({ title }) => `"${title}"`);
+  for (const [trial, judgedRun] of undecidedRuns)
+    if (!passedTrials.includes(trial)) return reportFailure(judgedRun, false);
+  const distinctTrials = [...new Set(passedTrials)];
+  const missedTitles = distinctTrials.filter((trial) => !reachedTrials.has(trial)).map(({ title }) => `"${title}"`);
   const sentence = [
-    `no mistake found in ${counted(decided.length, "simulated run")} of ${counted(kinds.length, "kind")}${searched}`,
-    ...(undecided.size === 0 ? [] : [`${counted(seeds.length - decided.length, "more run")} could not be decided`]),
-    ...(missed.length === 0 ? [] : [`these servers never got into the situation ${missed.join(" or ")}`]),
+    `no mistake found in ${counted(passedTrials.length, "simulated run")} of ${counted(distinctTrials.length, "kind")}${searchResult}`,
+    ...(undecidedRuns.size === 0
+      ? []
+      : [`${counted(seeds.length - passedTrials.length, "more run")} could not be decided`]),
+    ...(missedTitles.length === 0 ? [] : [`these servers never got into the situation ${missedTitles.join(" or ")}`]),
     ...scores.map(scoreText),
   ].join("; ");
   return { passed: true, sentence, scores };
@@ -100,62 +108,67 @@ function judgeSeed(plan: StagePlan, systems: LabSystems, seed: number, shrink: b
   const trial = trialOf(plan, seed);
   if (!trial)
     throw new OptionError("seed", seed, `a seed of this stage, such as ${plan.seeds.step + plan.seeds.first}`);
-  const played = play({ systems, trial, seed, omitted: [] });
-  return played.finding
-    ? failureOf(played, shrink)
-    : { ...shownPass(played, withStates(played)), scores: played.scores };
+  const judgedRun = play({ systems, trial, seed, omitted: [] });
+  return judgedRun.finding
+    ? reportFailure(judgedRun, shrink)
+    : { ...shownPass(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores };
 }
 
-/** Plays the `kept` run of an earlier verdict. Undefined where it cannot be played any more, or no longer fails. */
-export function replayFailure(plan: StagePlan, given: LabSystems, kept: StoredFailure): LabVerdict | undefined {
-  const { seed, omitted = [], schedule, stall } = kept;
+/** Replays a failure stored in an earlier verdict. Undefined if it cannot be replayed, or no longer fails. */
+export function replayFailure(
+  plan: StagePlan,
+  createSystem: LabSystems,
+  storedFailure: StoredFailure,
+): LabVerdict | undefined {
+  const { seed, omitted = [], schedule, stall } = storedFailure;
   const trial = trialOf(plan, seed);
   if (trial === undefined) return undefined;
-  const setup = { systems: cached(given), trial, seed, omitted };
+  const setup = { systems: cached(createSystem), trial, seed, omitted };
   if (schedule === undefined) {
-    const played = play(setup);
-    return played.finding && failureOf(played, true);
+    const judgedRun = play(setup);
+    return judgedRun.finding && reportFailure(judgedRun, true);
   }
-  const scene = staged(setup);
-  const replayed = replaySchedule(scene, schedule, stall);
-  return replayed && { ...shownFailure(scene, replayed, true), kept };
+  const preparedRun = staged(setup);
+  const replay = replaySchedule(preparedRun, schedule, stall);
+  return replay && { ...shownFailure(preparedRun, replay, true), kept: storedFailure };
 }
 
-/** A schedule of at most this many moves is short enough, and no second failure is shrunk. */
-const shortMax = 20;
+/** If a shrunk schedule has more moves than this, a second failing run is shrunk, and the shorter one is shown. */
+const maxShortMoves = 20;
 
 /** @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead */
-function failureOf(first: Played, shrink: boolean, seedStep?: number): LabVerdict {
-  const { kind } = first.finding!;
+function reportFailure(firstFailure: Played, shrink: boolean, seedStep?: number): LabVerdict {
+  const { kind } = firstFailure.finding!;
   if (!shrink || kind === "over par" || kind === "undecided")
-    return { ...briefFailure(first, first.finding!), scores: first.scores };
-  const [one = first, other] = seedStep === undefined ? [] : similarFailures(first, seedStep);
-  let best = shrunk(one);
+    return { ...briefFailure(firstFailure, firstFailure.finding!), scores: firstFailure.scores };
+  const [smallestFailure = firstFailure, nextFailure] =
+    seedStep === undefined ? [] : similarFailures(firstFailure, seedStep);
+  let best = shrinkFailure(smallestFailure);
   const moves = best.schedule?.moves.length ?? 0;
-  const second = other && moves > shortMax ? shrunk(other) : undefined;
+  const second = nextFailure && moves > maxShortMoves ? shrinkFailure(nextFailure) : undefined;
   if (second?.schedule && second.schedule.moves.length < moves) best = second;
-  const { played, schedule, isReduced } = best;
-  const { seed, omitted } = played;
-  const { stall } = played.finding!;
-  const replayed = schedule && replaySchedule(played, schedule, stall);
-  if (replayed)
-    return { ...shownFailure(played, replayed, true), kept: { seed, omitted, schedule, ...(stall && { stall }) } };
+  const { played: judgedRun, schedule, isReduced } = best;
+  const { seed, omitted } = judgedRun;
+  const { stall } = judgedRun.finding!;
+  const replay = schedule && replaySchedule(judgedRun, schedule, stall);
+  if (replay)
+    return { ...shownFailure(judgedRun, replay, true), kept: { seed, omitted, schedule, ...(stall && { stall }) } };
   return {
-    ...shownFailure(played, { traced: withStates(played), finding: played.finding! }, isReduced),
+    ...shownFailure(judgedRun, { traced: replayWithStates(judgedRun), finding: judgedRun.finding! }, isReduced),
     kept: { seed },
   };
 }
 
-function shrunk(found: Played): { played: Played; schedule: StoredFailure["schedule"]; isReduced: boolean } {
-  const played = withFewerFaults(withLessWork(found));
-  return { played, schedule: withFewerSteps(played), isReduced: played !== found };
+function shrinkFailure(original: Played): { played: Played; schedule: StoredFailure["schedule"]; isReduced: boolean } {
+  const judgedRun = withFewerFaults(withLessWork(original));
+  return { played: judgedRun, schedule: withFewerSteps(judgedRun), isReduced: judgedRun !== original };
 }
 
 /** A run that reached its event limit is shown only up to this many events. */
-const floodEventsShown = 1000;
+const maxFloodEvents = 1000;
 
-function withStates(played: Played): Run {
-  const { run, scene, system } = played;
-  const maxEvents = run.events >= eventsMaxOf(scene) ? floodEventsShown : Math.max(1, run.events);
-  return simulate({ ...repeated(played, system.withStates), maxEvents });
+function replayWithStates(judgedRun: Played): Run {
+  const { run, scene, system } = judgedRun;
+  const maxEvents = run.events >= eventsMaxOf(scene) ? maxFloodEvents : Math.max(1, run.events);
+  return simulate({ ...repeated(judgedRun, system.withStates), maxEvents });
 }

@@ -1,19 +1,22 @@
 /**
- * Many clients with one write each, whose requests a script lets through at once, to create a long log or a long
- * backlog.
+ * The backlog of the store lab: many clients with one write each. A test script holds their requests back and releases
+ * them at once, to create a long log or many uncommitted entries.
  */
 import type { AnyProtocol, NodeId } from "../../protocol";
 import type { StoreCommand } from "./types";
 
 export const backlogNames = (count: number): readonly NodeId[] =>
-  Array.from({ length: count }, (_, place) => `u${place + 1}`);
+  Array.from({ length: count }, (_, index) => `u${index + 1}`);
 
-/** No client reads the key z, so these writes need not be in the history that is checked for linearizability. */
+/**
+ * A backlog client's only command; undefined for other clients. No client reads the key z, so these writes need not be
+ * in the history that is checked for linearizability.
+ */
 export function backlogCommand(client: NodeId): StoreCommand | undefined {
   return /^u\d+$/.test(client) ? { client, seq: 1, operation: { kind: "put", key: "z", value: client } } : undefined;
 }
 
-/** To a store, it is a client that has asked every server, and whose further retries are lost. */
+/** A client that sends its write to every server once. To a store, it looks as if all further retries were lost. */
 export function backlogClient(servers: readonly NodeId[]): AnyProtocol {
   return {
     name: "client",

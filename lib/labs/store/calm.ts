@@ -1,4 +1,7 @@
-/** How every run ends: the faults stop, and the store has until the deadline to do what its stage asks. */
+/**
+ * The liveness checks that end a run of the store lab: the faults stop, and within the deadline the store must elect a
+ * leader, answer its clients and bring all servers up to date.
+ */
 import type { Millis, NodeId, Operation } from "../../protocol";
 import type { Director, Steps } from "./director";
 import type { About } from "./dispute";
@@ -7,29 +10,29 @@ import { commandText } from "./system";
 import type { StoreOperation } from "./types";
 
 export const deadlineMs = 5000;
-const afterCalm = `${deadlineMs / 1000} s with a healthy network`;
+const deadlineText = `${deadlineMs / 1000} s with a healthy network`;
 
-/** Ends all faults, except that the servers in `away` stay cut off or down. */
-export function* calm(director: Director, away: readonly NodeId[] = []): Steps {
+/** Ends all faults, except that the servers in `excludedServers` stay cut off or down, and then checks liveness. */
+export function* calm(director: Director, excludedServers: readonly NodeId[] = []): Steps {
   const { run, servers, clients, scene } = director;
-  const near = director.others(...away);
-  director.connect(near, away);
+  const healedServers = director.others(...excludedServers);
+  director.connect(healedServers, excludedServers);
   director.heal(clients, servers);
   director.heal(servers, clients);
   director.release(run.nodes, run.nodes);
-  if (scene.restarts) director.restart(...near);
+  if (scene.restarts) director.restart(...healedServers);
   yield* director.wait(2);
-  const connected = near.filter((server) => run.isUp(server));
-  director.connect(connected, away);
-  if (clients.length === 0) return yield* elects(director, connected);
+  const connected = healedServers.filter((server) => run.isUp(server));
+  director.connect(connected, excludedServers);
+  if (clients.length === 0) return yield* expectLeader(director, connected);
   const sinceMs = director.nowMs;
-  yield* answers(director, connected, sinceMs);
-  if (servers.length > 1) yield* catchesUp(director, connected, sinceMs);
+  yield* expectReplies(director, connected, sinceMs);
+  if (servers.length > 1) yield* expectCatchUp(director, connected, sinceMs);
 }
 
-const stalled = (what: string, about: About): Breach => ({
+const stallViolation = (description: string, about: About): Breach => ({
   rule: "the store makes progress within the deadline",
-  sentence: `after ${afterCalm}, ${what}`,
+  sentence: `after ${deadlineText}, ${description}`,
   about,
 });
 
@@ -45,18 +48,22 @@ export function leaderGap(ledger: Ledger, connected: readonly NodeId[]): string 
     : `${leader} leads epoch ${epoch}, although epoch ${ledger.epoch} has had a leader`;
 }
 
+/** The liveness violation if the connected servers do not have exactly one current leader. */
 export function missingLeader(ledger: Ledger, connected: readonly NodeId[]): Breach | undefined {
-  const gap = leaderGap(ledger, connected);
-  return gap === undefined ? undefined : stalled(gap, { isElection: true, servers: connected, connected });
+  const problem = leaderGap(ledger, connected);
+  return problem === undefined
+    ? undefined
+    : stallViolation(problem, { isElection: true, servers: connected, connected });
 }
 
+/** The liveness violation if a connected server has not committed up to `position`. */
 export function missingCommit(ledger: Ledger, connected: readonly NodeId[], position: number): Breach | undefined {
-  const behind = connected.find((server) => ledger.topOf(server) < position);
-  if (behind === undefined) return undefined;
-  const top = ledger.topOf(behind);
-  return stalled(`${behind} has committed only ${top} of ${ledger.top} positions`, {
-    position: top + 1,
-    servers: [behind],
+  const laggingServer = connected.find((server) => ledger.topOf(server) < position);
+  if (laggingServer === undefined) return undefined;
+  const commitIndex = ledger.topOf(laggingServer);
+  return stallViolation(`${laggingServer} has committed only ${commitIndex} of ${ledger.top} positions`, {
+    position: commitIndex + 1,
+    servers: [laggingServer],
     connected,
   });
 }
@@ -67,40 +74,42 @@ export function missingAnswer(history: readonly Operation[], connected: readonly
   if (oldest === undefined) return undefined;
   const seq = history.filter(({ client }) => client === oldest.client).length;
   const command = { client: oldest.client, seq, operation: oldest.operation as StoreOperation };
-  return stalled(`${commandText(command)} has no reply`, { command, connected });
+  return stallViolation(`${commandText(command)} has no reply`, { command, connected });
 }
 
-function* elects(director: Director, connected: readonly NodeId[]): Steps {
+function* expectLeader(director: Director, connected: readonly NodeId[]): Steps {
   const sinceMs = director.nowMs;
-  const missing = (): Breach | undefined => missingLeader(director.ledger, connected);
-  if (yield* director.until(() => missing() === undefined, director.scene.deadlineMs)) return;
-  director.complain({ ...missing()!, stall: { goal: "leader", sinceMs, connected } });
+  const unmetGoal = (): Breach | undefined => missingLeader(director.ledger, connected);
+  if (yield* director.until(() => unmetGoal() === undefined, director.scene.deadlineMs)) return;
+  director.complain({ ...unmetGoal()!, stall: { goal: "leader", sinceMs, connected } });
 }
 
-/** Goes on until the open commands are answered, and after them a write and a read of x. */
-function* answers(director: Director, connected: readonly NodeId[], sinceMs: Millis): Steps {
-  const old = director.history.length;
-  const isOpen = ({ returned }: Operation): boolean => returned === undefined;
-  const hasReturned = (operation: Operation, wanted: (operation: StoreOperation) => boolean): boolean =>
-    !isOpen(operation) && wanted(operation.operation as StoreOperation);
-  yield* serving(director, connected, sinceMs, () => !director.history.slice(0, old).some(isOpen));
-  const recent = director.history.length;
+/** Waits until the pending commands are answered, and then a new write and a new read of the key x. */
+function* expectReplies(director: Director, connected: readonly NodeId[], sinceMs: Millis): Steps {
+  const initialCount = director.history.length;
+  const isPending = ({ returned }: Operation): boolean => returned === undefined;
+  const hasReturned = (operation: Operation, matches: (operation: StoreOperation) => boolean): boolean =>
+    !isPending(operation) && matches(operation.operation as StoreOperation);
+  yield* serving(director, connected, sinceMs, () => !director.history.slice(0, initialCount).some(isPending));
+  const firstNewIndex = director.history.length;
   yield* serving(director, connected, sinceMs, () => {
-    const later = director.history.slice(recent);
-    const hasWrite = later.some((each) => hasReturned(each, ({ kind }) => kind !== "get"));
-    const hasRead = later.some((each) => hasReturned(each, ({ kind, key }) => kind === "get" && key === "x"));
-    return (hasWrite && hasRead) || later.length > 100;
+    const newOperations = director.history.slice(firstNewIndex);
+    const hasWrite = newOperations.some((operation) => hasReturned(operation, ({ kind }) => kind !== "get"));
+    const hasRead = newOperations.some((operation) =>
+      hasReturned(operation, ({ kind, key }) => kind === "get" && key === "x"),
+    );
+    return (hasWrite && hasRead) || newOperations.length > 100;
   });
 }
 
-/** Waits until replies have made `isEnough` true, and reports a stall if a client waits past the deadline. */
+/** Waits until replies have made `isDone` true, and reports a stall if a client waits past the deadline. */
 export function* serving(
   director: Director,
   connected: readonly NodeId[],
   sinceMs: Millis,
-  isEnough: () => boolean,
+  isDone: () => boolean,
 ): Steps {
-  while (!isEnough()) {
+  while (!isDone()) {
     yield* director.wait(40);
     const { history, nowMs } = director;
     const oldest = history.find(({ returned }) => returned === undefined);
@@ -110,18 +119,18 @@ export function* serving(
   }
 }
 
-function* catchesUp(director: Director, connected: readonly NodeId[], sinceMs: Millis): Steps {
+function* expectCatchUp(director: Director, connected: readonly NodeId[], sinceMs: Millis): Steps {
   const { ledger } = director;
-  const { top } = ledger;
+  const { top: commitIndex } = ledger;
   const history = director.history.map((operation) => ({ ...operation }));
-  const missing = (): Breach | undefined => missingCommit(ledger, connected, top);
-  // The clients go on, so "within the deadline after a write" may end a little later than the deadline from now.
-  if (!(yield* director.until(() => missing() === undefined, director.scene.deadlineMs + 1000))) {
-    return director.complain({ ...missing()!, stall: { goal: "catching up", sinceMs, connected } });
+  const unmetGoal = (): Breach | undefined => missingCommit(ledger, connected, commitIndex);
+  // The deadline counts from a write, and the clients keep writing, so allow an extra second.
+  if (!(yield* director.until(() => unmetGoal() === undefined, director.scene.deadlineMs + 1000))) {
+    return director.complain({ ...unmetGoal()!, stall: { goal: "catching up", sinceMs, connected } });
   }
   if (ledger.explains(history) === undefined) return;
   const stall = { goal: "answers in the log", sinceMs: director.nowMs, connected } as const;
   yield* director.wait(director.scene.deadlineMs);
-  const breach = ledger.explains(history);
-  if (breach) director.complain({ ...breach, stall });
+  const violation = ledger.explains(history);
+  if (violation) director.complain({ ...violation, stall });
 }

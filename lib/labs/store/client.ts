@@ -22,7 +22,7 @@ const clientOptions = {
       "[min, max] with 0 <= min <= max",
     )
     .optional(),
-  /** Whether it sometimes begins with another server than the one that answered last. Default false. */
+  /** Whether a command sometimes goes to a random server first, not to the one that answered last. Default false. */
   wanders: option.any<boolean>().by(checkBoolean).optional(),
 };
 
@@ -32,7 +32,9 @@ export interface StoreClientOptions extends OptionsOf<typeof clientOptions> {}
 type State = {
   self: NodeId;
   seq: number;
+  /** The command that awaits its reply. */
   open: StoreCommand | null;
+  /** The server to which requests currently go. */
   asked: NodeId;
   /** The round-robin index in `servers`. Redirects do not change it, so they cannot lead the client in a circle. */
   turn: number;
@@ -54,10 +56,10 @@ export function storeClient(options: StoreClientOptions): Protocol<State, Messag
   const { servers, operations, thinkMs = [0, 100], wanders = false } = options;
   const choicesFor = (seq: number, self: NodeId): readonly StoreOperation[] =>
     typeof operations === "function" ? operations(seq, self) : operations.slice(seq - 1, seq);
-  const think = ({ seq, self }: State, out: Out<Message, Timer>): void => {
+  const scheduleNextCommand = ({ seq, self }: State, out: Out<Message, Timer>): void => {
     if (choicesFor(seq + 1, self).length > 0) out.setTimer("next", thinkMs);
   };
-  const begin = (state: State, out: Out<Message, Timer>): void => {
+  const beginCommand = (state: State, out: Out<Message, Timer>): void => {
     const choices = choicesFor(++state.seq, state.self);
     const operation = choices.length === 1 ? choices[0]! : out.choose(choices);
     state.open = { client: state.self, seq: state.seq, operation };
@@ -65,7 +67,7 @@ export function storeClient(options: StoreClientOptions): Protocol<State, Messag
     state.turn = servers.indexOf(state.asked);
     out.invoke(operation);
   };
-  const moveOn = (state: State): void => {
+  const pickNextServer = (state: State): void => {
     state.turn = (state.turn + 1) % servers.length;
     state.asked = servers[state.turn]!;
     state.wasRedirected = false;
@@ -74,12 +76,12 @@ export function storeClient(options: StoreClientOptions): Protocol<State, Messag
     name: "client",
     start(self, _saved, out) {
       const state = { self, seq: 0, open: null, asked: servers[0]!, turn: 0, wasRedirected: false };
-      think(state, out);
+      scheduleNextCommand(state, out);
       return state;
     },
     onTimer(state, timer, out) {
-      if (timer === "next") begin(state, out);
-      if (timer === "retry") moveOn(state);
+      if (timer === "next") beginCommand(state, out);
+      if (timer === "retry") pickNextServer(state);
       out.send(state.asked, { kind: "Request", command: state.open! });
       out.setTimer("retry", [180, 220]);
     },
@@ -90,11 +92,11 @@ export function storeClient(options: StoreClientOptions): Protocol<State, Messag
         out.cancelTimer("retry");
         out.cancelTimer("redirected");
         out.complete(message.value ?? null);
-        return think(state, out);
+        return scheduleNextCommand(state, out);
       }
       if (from !== state.asked) return;
       const { leader } = message;
-      if (leader === null || !servers.includes(leader) || state.wasRedirected) moveOn(state);
+      if (leader === null || !servers.includes(leader) || state.wasRedirected) pickNextServer(state);
       else Object.assign(state, { asked: leader, wasRedirected: true });
       out.cancelTimer("retry");
       out.setTimer("redirected", [20, 60]);
@@ -103,7 +105,7 @@ export function storeClient(options: StoreClientOptions): Protocol<State, Messag
   };
 }
 
-/** A server under test may send anything. */
+/** Accepts null too, because a server under test may send anything. */
 function isReply(message: Message | null): message is StoreReply {
   return message?.kind === "Reply" || message?.kind === "Redirect";
 }

@@ -1,6 +1,7 @@
 /**
- * Steers one simulated run. A script waits for something to show in the views, and then cuts links, holds messages or
- * crashes servers. It does nothing that a real network or machine could not do, so it is fair to every design.
+ * `Director` runs a test script of the store lab. A script waits for something to show in the servers' views, and then
+ * cuts links, holds messages or crashes servers. It does nothing that a real network or machine could not do, so it is
+ * fair to every design.
  */
 import type { Data, Millis, NodeId, Operation } from "../../protocol";
 import { clock, crash, cutLinks, holdLinks, linkFault } from "../../sim";
@@ -20,20 +21,22 @@ export interface Complaint extends Breach {
 export interface Scene {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** The clients whose one request waits for `letThrough`. */
+  /** Extra clients with one write each, which is held back until `letThrough` releases it. */
   readonly backlog: readonly NodeId[];
-  /** How much longer than usual this store takes to replace a leader. */
+  /** The factor by which this store is slower than usual to replace a leader. Waits are scaled by it. */
   readonly pace: number;
   readonly deadlineMs: Millis;
   /** Whether servers may restart in this stage. */
   readonly restarts: boolean;
   /** Whether the servers' clocks may drift. */
   readonly drifts: boolean;
+  /** The record of the leaders and commits that the servers have shown. */
   readonly ledger: Ledger;
   readonly random: Random;
   sizeOf(saved: Data): number;
 }
 
+/** The greatest clock drift that the specification allows, in parts per million. */
 export const driftPpm = 50_000;
 
 type Nodes = readonly NodeId[];
@@ -45,6 +48,7 @@ export class Director implements LabScript {
   readonly random: Random;
   /** The step that has just ended, while a condition is evaluated. */
   step: LiveStep | undefined;
+  /** The first violation that the script has reported. */
   complaint: Complaint | undefined;
   isDone = false;
   /** Whether the run reached the situation that the script aims for. */
@@ -52,7 +56,7 @@ export class Director implements LabScript {
   private readonly cuts = new Map<string, CutFault>();
   private readonly holds = new Map<string, HoldFault>();
   private readonly crashes = new Map<NodeId, CrashFault>();
-  /** The parts of the backlog, each with its held links to each server. */
+  /** The backlog's batches that are still held back. Each maps a server to the fault that holds its requests. */
   private readonly waves: ReadonlyMap<NodeId, HoldFault>[] = [];
   private readonly script: Steps;
   private condition = (): boolean => true;
@@ -92,20 +96,21 @@ export class Director implements LabScript {
     return this.run.history;
   }
 
-  others(...some: Nodes): Nodes {
-    return this.servers.filter((server) => !some.includes(server));
+  /** All servers except the given ones. */
+  others(...excludedServers: Nodes): Nodes {
+    return this.servers.filter((server) => !excludedServers.includes(server));
   }
 
   // Waiting
 
   /** Waits for a condition, and returns whether it became true in time. */
   *until(condition: () => boolean, withinMs: Millis): Steps<boolean> {
-    let [isMet, isLate] = [false, false];
+    let [isMet, hasTimedOut] = [false, false];
     this.run.at(this.nowMs + withinMs, () => {
-      isLate = true;
+      hasTimedOut = true;
       if (!isMet) this.advance();
     });
-    yield () => (isMet = condition()) || isLate;
+    yield () => (isMet = condition()) || hasTimedOut;
     return isMet;
   }
 
@@ -113,26 +118,27 @@ export class Director implements LabScript {
     yield* this.until(() => false, this.random.between(minMs, maxMs));
   }
 
-  /** Waits for something that depends on the store's timeouts. The times are those for timeouts of 150 to 300 ms. */
+  /** Like `wait`, but scaled to the store's timeouts. Give the times that suit timeouts of 150 to 300 ms. */
   *linger(minMs: Millis, maxMs = minMs): Steps {
     yield* this.wait(this.paced(minMs), this.paced(maxMs));
   }
 
+  /** Scales a duration to this store's timeouts. */
   paced(ms: Millis): Millis {
     return ms * this.scene.pace;
   }
 
-  /** The one of these servers that leads the highest epoch so far, if that is at least `from`. */
-  leader(among = this.servers, from = 0): NodeId | undefined {
+  /** The server of `candidates` that leads the highest epoch so far, if that epoch is at least `minEpoch`. */
+  leader(candidates = this.servers, minEpoch = 0): NodeId | undefined {
     const { ledger } = this;
-    return ledger.epoch < from ? undefined : among.find((server) => ledger.leads(server) === ledger.epoch);
+    return ledger.epoch < minEpoch ? undefined : candidates.find((server) => ledger.leads(server) === ledger.epoch);
   }
 
-  /** Returns in the very step in which one of these servers begins to lead a new epoch. */
-  *newLeader(among = this.servers): Steps<NodeId | undefined> {
-    const from = this.ledger.epoch + 1;
-    yield* this.until(() => this.leader(among, from) !== undefined, this.paced(2000));
-    return this.leader(among, from);
+  /** Waits until one of these servers begins to lead a new epoch, and returns it; undefined on a timeout. */
+  *newLeader(candidates = this.servers): Steps<NodeId | undefined> {
+    const minEpoch = this.ledger.epoch + 1;
+    yield* this.until(() => this.leader(candidates, minEpoch) !== undefined, this.paced(2000));
+    return this.leader(candidates, minEpoch);
   }
 
   /** Waits for a leader, lets it work for a moment, and returns the current leader. */
@@ -142,39 +148,41 @@ export class Director implements LabScript {
     return this.leader();
   }
 
-  /** Returns in the very step in which the server commits more. */
+  /** Waits until the server commits another position, and returns whether it did so in time. */
   *commitBy(server: NodeId, withinMs = 600): Steps<boolean> {
     const before = this.ledger.topOf(server);
     return yield* this.until(() => this.ledger.topOf(server) > before, this.paced(withinMs));
   }
 
-  /** Returns in the very step in which one of these servers takes or receives a snapshot. */
+  /** Waits until one of these servers takes or receives a snapshot, and returns whether one did so in time. */
   *snapshotBy(servers: Nodes, withinMs = 600): Steps<boolean> {
     const before = servers.map((server) => this.ledger.compactedOf(server));
     return yield* this.until(
-      () => servers.some((server, at) => this.ledger.compactedOf(server) > before[at]!),
+      () => servers.some((server, index) => this.ledger.compactedOf(server) > before[index]!),
       this.paced(withinMs),
     );
   }
 
-  /** Cuts off one leader after another, in the hope that this server succeeds it. */
+  /** Tries to make this server the leader, by cutting off up to four leaders in turn. Returns whether it leads. */
   *promote(server: NodeId): Steps<boolean> {
     for (let tries = 0; tries < 4 && this.leader() !== server; tries++) {
-      const rest = this.others(this.leader() ?? "");
-      this.connect(rest);
-      yield* this.newLeader(rest);
+      const followers = this.others(this.leader() ?? "");
+      this.connect(followers);
+      yield* this.newLeader(followers);
       this.connect(this.servers);
       yield* this.wait(100);
     }
     return this.leader() === server;
   }
 
-  /** Returns in the very step in which a server sends a `Reply` to a write. */
+  /** Waits until a server sends a `Reply` to a write, and returns that server; undefined on a timeout. */
   *acknowledgement(clients = this.clients): Steps<NodeId | undefined> {
     let server: NodeId | undefined;
-    const writes = (client: NodeId): boolean => {
-      const last = this.history.findLast((operation) => operation.client === client);
-      return last !== undefined && last.returned === undefined && kindOf(last.operation) !== "get";
+    const hasPendingWrite = (client: NodeId): boolean => {
+      const lastOperation = this.history.findLast((operation) => operation.client === client);
+      return (
+        lastOperation !== undefined && lastOperation.returned === undefined && kindOf(lastOperation.operation) !== "get"
+      );
     };
     yield* this.until(() => {
       const acknowledges = this.step?.effects.some(
@@ -182,7 +190,7 @@ export class Director implements LabScript {
           effect.kind === "send" &&
           kindOf(effect.message) === "Reply" &&
           clients.includes(effect.to) &&
-          writes(effect.to),
+          hasPendingWrite(effect.to),
       );
       if (acknowledges) server = this.step!.node;
       return server !== undefined;
@@ -192,16 +200,16 @@ export class Director implements LabScript {
 
   // The backlog
 
-  /** Holds the backlog's requests back, in this many waves. To be called before the run starts. */
-  holdBacklog(waves: number): void {
-    for (let wave = 0; wave < waves; wave++) {
-      const clients = this.scene.backlog.filter((_, place) => place % waves === wave);
+  /** Holds the backlog's requests back, split into this many batches. To be called before the run starts. */
+  holdBacklog(batchCount: number): void {
+    for (let batch = 0; batch < batchCount; batch++) {
+      const clients = this.scene.backlog.filter((_, index) => index % batchCount === batch);
       const hold = (server: NodeId): HoldFault => this.run.inject(holdLinks(clients, [server], { atMs: 0 }));
       if (clients.length > 0) this.waves.push(new Map(this.servers.map((server) => [server, hold(server)])));
     }
   }
 
-  /** Releases the next wave, if there is one, to this server. @returns how many writes it has */
+  /** Releases the backlog's next batch, if there is one, to this server. Returns the batch's number of writes. */
   *letThrough(server: NodeId): Steps<number> {
     const hold = this.waves.shift()?.get(server);
     if (hold === undefined) return 0;
@@ -215,9 +223,11 @@ export class Director implements LabScript {
   /** From now on, servers reach each other only if they share one of these groups. */
   connect(...groups: readonly Nodes[]): void {
     for (const from of this.servers) {
-      const near = this.others(from).filter((to) => groups.some((group) => group.includes(from) && group.includes(to)));
-      this.heal([from], near);
-      this.cut([from], this.others(from, ...near));
+      const reachablePeers = this.others(from).filter((to) =>
+        groups.some((group) => group.includes(from) && group.includes(to)),
+      );
+      this.heal([from], reachablePeers);
+      this.cut([from], this.others(from, ...reachablePeers));
     }
   }
 
@@ -229,7 +239,7 @@ export class Director implements LabScript {
     this.end(this.cuts, from, to);
   }
 
-  /** Messages wait until they are released. If the link is also cut, those that already wait are kept. */
+  /** Delays messages on these links until `release`. Cutting a link does not drop the messages already held. */
   hold(from: Nodes, to: Nodes): void {
     this.begin(this.holds, from, to, holdLinks);
   }
@@ -248,13 +258,13 @@ export class Director implements LabScript {
     faults: Map<string, Fault>,
     from: Nodes,
     to: Nodes,
-    make: (from: Nodes, to: Nodes, when: { atMs: Millis }) => Fault,
+    createFault: (from: Nodes, to: Nodes, when: { atMs: Millis }) => Fault,
   ): void {
     for (const sender of from) {
       for (const receiver of to) {
         const link = `${sender}->${receiver}`;
         if (sender === receiver || faults.has(link)) continue;
-        faults.set(link, this.run.inject(make([sender], [receiver], { atMs: this.run.soonMs })));
+        faults.set(link, this.run.inject(createFault([sender], [receiver], { atMs: this.run.soonMs })));
       }
     }
   }
@@ -270,7 +280,7 @@ export class Director implements LabScript {
   // Servers
 
   crash(...servers: Nodes): void {
-    for (const server of servers.filter((each) => this.run.isUp(each))) {
+    for (const server of servers.filter((node) => this.run.isUp(node))) {
       this.crashes.set(server, this.run.inject(crash(server, { atMs: this.run.soonMs })));
     }
   }

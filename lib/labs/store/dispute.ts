@@ -8,29 +8,32 @@ import type { LabStep } from "../story/story";
 import { faultOfView } from "./system";
 import type { StoreCommand, StoreRequest, StoreView } from "./types";
 
-/** The `about` field of the store's violations. */
+/** The subject of a violation, as the store's rules report it in `LabProblem.about`. */
 export type About = {
   readonly position?: number;
   readonly command?: StoreCommand;
-  /** The servers that the sentence names. */
+  /** The servers that the violation's message names. */
   readonly servers?: readonly NodeId[];
-  /** For a stall: the servers with a healthy network. */
+  /** The servers with a healthy network. Set only for a stall: a run that makes no progress. */
   readonly connected?: readonly NodeId[];
+  /** Whether the violation is that the run's last reply to a client is wrong. */
   readonly isLastAnswer?: boolean;
   readonly isElection?: boolean;
 };
 
+/** The log position, commands and servers that a failure's storyboard follows. */
 export interface Dispute {
   readonly position: number | undefined;
   readonly commands: readonly StoreCommand[];
   readonly servers: readonly NodeId[];
 }
 
-const blank: StoreView = { leads: null, compacted: 0, committed: [] };
-export const asView = (view: unknown): StoreView => (faultOfView(view) === undefined ? (view as StoreView) : blank);
+const emptyView: StoreView = { leads: null, compacted: 0, committed: [] };
+export const asView = (view: unknown): StoreView => (faultOfView(view) === undefined ? (view as StoreView) : emptyView);
+/** The highest committed log position in a view. */
 export const topOf = ({ compacted, committed }: StoreView): number => compacted + committed.length;
 
-/** A command's short name, for example `ann 2`. A view may hold anything in the place of a command. */
+/** A command's short name, for example `ann 2`, or `?` if the learner's view holds something that is no command. */
 export const nameOf = (command: unknown): string => {
   const { client, seq } = (command ?? {}) as Partial<StoreCommand>;
   return command === null ? "no-op" : typeof client === "string" && typeof seq === "number" ? `${client} ${seq}` : "?";
@@ -52,59 +55,67 @@ export function entryAt(
 export function disputeOf(about: About, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
   const requests = steps.flatMap(({ node, sent }) => (servers.includes(node) ? [] : sent));
   const sent = new Map(
-    requests.map(({ message }) => (message as StoreRequest).command).map((one) => [nameOf(one), one]),
+    requests.map(({ message }) => (message as StoreRequest).command).map((command) => [nameOf(command), command]),
   );
-  const answered = about.isLastAnswer === true ? wrongAnswer(steps, sent) : undefined;
-  const own = answered?.commands ?? (about.command ? [about.command] : []);
-  const lagging = about.connected && laggard(steps.at(-1)!, about.connected);
-  const position = about.position ?? lagging?.position ?? (own[0] && positionOf(own[0], steps));
-  const rivals = steps.flatMap(({ view }) => sent.get(entryAt(asView(view), position ?? 0)?.name ?? "") ?? []);
+  const wrongReply = about.isLastAnswer === true ? explainWrongReply(steps, sent) : undefined;
+  const reportedCommands = wrongReply?.commands ?? (about.command ? [about.command] : []);
+  const lag = about.connected && findLaggingServer(steps.at(-1)!, about.connected);
+  const position = about.position ?? lag?.position ?? (reportedCommands[0] && positionOf(reportedCommands[0], steps));
+  const competingCommands = steps.flatMap(
+    ({ view }) => sent.get(entryAt(asView(view), position ?? 0)?.name ?? "") ?? [],
+  );
   // In a stall, the progress of other commands says nothing about the one that waits.
-  const disputed = about.connected && own.length > 0 ? own : [...own, ...rivals];
-  const commands = [...new Map(disputed.map((one) => [nameOf(one), one])).values()];
-  return { position, commands, servers: about.servers ?? lagging?.servers ?? answered?.servers ?? [] };
-}
-
-/** The command that got the run's last answer, after the acknowledged writes that this answer lacks or has twice. */
-function wrongAnswer(
-  steps: readonly LabStep[],
-  sent: ReadonlyMap<string, StoreCommand>,
-): Omit<Dispute, "position"> | undefined {
-  const answers = steps.flatMap(({ kind, node, from = "", message }) => {
-    const { kind: what, seq, value } = fieldsOf(message);
-    const command = kind === "deliver" && what === "Reply" ? sent.get(nameOf({ client: node, seq })) : undefined;
-    return command ? { command, from, value: typeof value === "string" ? value : "" } : [];
-  });
-  const last = answers.at(-1);
-  if (last === undefined) return undefined;
-  const writes = [...sent.values()].flatMap((command) => {
-    const { operation } = command;
-    if (operation.kind === "get" || operation.key !== last.command.operation.key) return [];
-    const isKnown = answers.some((one) => one.command === command || one.value.includes(operation.value));
-    return isKnown ? { command, times: last.value.split(operation.value).length - 1 } : [];
-  });
-  const odd = [writes.filter(({ times }) => times > 1), writes.filter(({ times }) => times === 0), writes];
-  const disputed = (odd.find((some) => some.length > 0) ?? []).slice(-2).map(({ command }) => command);
-  return { commands: [...disputed, last.command], servers: [last.from] };
+  const disputedCommands =
+    about.connected && reportedCommands.length > 0 ? reportedCommands : [...reportedCommands, ...competingCommands];
+  const commands = [...new Map(disputedCommands.map((command) => [nameOf(command), command])).values()];
+  return { position, commands, servers: about.servers ?? lag?.servers ?? wrongReply?.servers ?? [] };
 }
 
 /**
- * The server that has committed least in the end, if another has committed more, and the first position that it lacks.
+ * The commands behind a wrong last reply: up to two writes, preferably ones that the reply's value repeats or lacks,
+ * followed by the command that was answered. Also returns the server that replied.
  */
-function laggard(last: LabStep, connected: readonly NodeId[]): Omit<Dispute, "commands"> | undefined {
-  const tops = connected.map((server) => topOf(asView(last.viewOf(server))));
-  const least = Math.min(...tops);
+function explainWrongReply(
+  steps: readonly LabStep[],
+  sentCommands: ReadonlyMap<string, StoreCommand>,
+): Omit<Dispute, "position"> | undefined {
+  const replies = steps.flatMap(({ kind, node, from = "", message }) => {
+    const { kind: messageKind, seq, value } = fieldsOf(message);
+    const command =
+      kind === "deliver" && messageKind === "Reply" ? sentCommands.get(nameOf({ client: node, seq })) : undefined;
+    return command ? { command, from, value: typeof value === "string" ? value : "" } : [];
+  });
+  const lastReply = replies.at(-1);
+  if (lastReply === undefined) return undefined;
+  const writes = [...sentCommands.values()].flatMap((command) => {
+    const { operation } = command;
+    if (operation.kind === "get" || operation.key !== lastReply.command.operation.key) return [];
+    const hasTakenEffect = replies.some((reply) => reply.command === command || reply.value.includes(operation.value));
+    return hasTakenEffect ? { command, times: lastReply.value.split(operation.value).length - 1 } : [];
+  });
+  const suspectGroups = [writes.filter(({ times }) => times > 1), writes.filter(({ times }) => times === 0), writes];
+  const disputedCommands = (suspectGroups.find((group) => group.length > 0) ?? [])
+    .slice(-2)
+    .map(({ command }) => command);
+  return { commands: [...disputedCommands, lastReply.command], servers: [lastReply.from] };
+}
+
+/** The server that ends furthest behind, and the first position that it has not committed; undefined if none lags. */
+function findLaggingServer(lastStep: LabStep, connected: readonly NodeId[]): Omit<Dispute, "commands"> | undefined {
+  const commitIndices = connected.map((server) => topOf(asView(lastStep.viewOf(server))));
+  const minCommitIndex = Math.min(...commitIndices);
   // Under load, a healthy follower is a few positions behind.
-  if (Math.max(...tops) - least < 5) return undefined;
-  return { position: least + 1, servers: [connected[tops.indexOf(least)]!] };
+  if (Math.max(...commitIndices) - minCommitIndex < 5) return undefined;
+  return { position: minCommitIndex + 1, servers: [connected[commitIndices.indexOf(minCommitIndex)]!] };
 }
 
 /** The log position at which a view first shows the command. */
 function positionOf(command: StoreCommand, steps: readonly LabStep[]): number | undefined {
   for (const step of steps.filter(({ view, viewBefore }) => view !== viewBefore)) {
     const view = asView(step.view);
-    const last = topOf(view) + (Array.isArray(view.uncommitted) ? view.uncommitted.length : 0);
-    for (let at = view.compacted + 1; at <= last; at++) if (entryAt(view, at)?.name === nameOf(command)) return at;
+    const lastPosition = topOf(view) + (Array.isArray(view.uncommitted) ? view.uncommitted.length : 0);
+    for (let position = view.compacted + 1; position <= lastPosition; position++)
+      if (entryAt(view, position)?.name === nameOf(command)) return position;
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** The store as a lab, and the verdict on one of its stages. */
+/** Defines the replicated store's lab for the shared judge, and judges or replays a single stage. */
 import { OptionError } from "../../options/errors";
 import { readOptions } from "../../options/table";
 import type { KeptSchedule } from "../../seeds";
@@ -19,16 +19,16 @@ export const storeLab: {
   readonly stages: readonly (StagePlan & { readonly title: string })[];
   readonly prepare: (systems: StoreSystems) => LabSystems;
 } = {
-  stages: stages.map(({ title, tiny, trials, ...conditions }, place) => ({
+  stages: stages.map(({ title, tiny, trials, ...conditions }, index) => ({
     title,
     trials: trials.map((trial) => labTrial(trial, conditions)),
-    seeds: stageSeeds(place + 1),
+    seeds: stageSeeds(index + 1),
     ...(tiny && { search: (systems: LabSystems, isThorough: boolean) => judgeTiny(systems, tiny, isThorough) }),
   })),
   prepare: (systems) => preparedSystems(systems) as LabSystems,
 };
 
-/** @throws OptionError */
+/** @throws OptionError if the store has no stage with this number */
 export function checkStage(stage: number): void {
   if (Number.isInteger(stage) && stages[stage - 1] !== undefined) return;
   throw new OptionError("stage", stage, `a whole number from 1 to ${stages.length}`);
@@ -46,7 +46,7 @@ export interface StageReport extends LabVerdict {
   readonly kept?: KeptFailure;
 }
 
-/** A shrunk run, and the seed that determines its nodes. */
+/** A stored failure for `replayStoreFailure`: a shrunk schedule, and the seed that determines its nodes. */
 export interface KeptFailure extends StoredFailure {
   readonly schedule: KeptSchedule;
 }
@@ -54,7 +54,7 @@ export interface KeptFailure extends StoredFailure {
 /** The number of the stage that a seed belongs to, or 0. */
 export const stageOfSeed = (seed: number): number => storeLab.stages.findIndex((plan) => trialOf(plan, seed)) + 1;
 
-/** The seeds of a check, in order. */
+/** The seeds with which a stage is run, in order. */
 export const seedsOf = (stage: number, options: StageOptions): readonly number[] =>
   plannedSeeds(storeLab.stages[stage - 1]!, options);
 
@@ -67,27 +67,28 @@ export const seedsOf = (stage: number, options: StageOptions): readonly number[]
 export function judgeStoreStage(systems: StoreSystems, stage: number, options: StageOptions = {}): StageReport {
   checkStage(stage);
   readOptions(stageOptions, options);
-  const other = options.seed === undefined ? 0 : stageOfSeed(options.seed);
-  if (other !== 0 && other !== stage) {
-    const sentence = `skipped, because seed ${options.seed} is a run of stage ${other}`;
+  const seedStage = options.seed === undefined ? 0 : stageOfSeed(options.seed);
+  if (seedStage !== 0 && seedStage !== stage) {
+    const sentence = `skipped, because seed ${options.seed} is a run of stage ${seedStage}`;
     return { ...reportOf(stage, { passed: true, sentence }), isSkipped: true };
   }
   return reportOf(stage, judgeStage(storeLab.stages[stage - 1]!, storeLab.prepare(systems), options));
 }
 
-/** Plays the `kept` run of an earlier report. Undefined where it cannot be played any more, or no longer fails. */
-export function replayStoreFailure(systems: StoreSystems, kept: KeptFailure): StageReport | undefined {
-  const stage = stageOfSeed(kept.seed);
-  const verdict = stage === 0 ? undefined : replayFailure(storeLab.stages[stage - 1]!, storeLab.prepare(systems), kept);
+/** Replays the failure in an earlier report's `kept`. Undefined if it cannot be replayed, or no longer fails. */
+export function replayStoreFailure(systems: StoreSystems, storedFailure: KeptFailure): StageReport | undefined {
+  const stage = stageOfSeed(storedFailure.seed);
+  const verdict =
+    stage === 0 ? undefined : replayFailure(storeLab.stages[stage - 1]!, storeLab.prepare(systems), storedFailure);
   return verdict && reportOf(stage, verdict);
 }
 
-function reportOf(stage: number, { kept, ...verdict }: LabVerdict): StageReport {
+function reportOf(stage: number, { kept: storedFailure, ...verdict }: LabVerdict): StageReport {
   return {
     stage,
     title: stages[stage - 1]!.title,
     ...verdict,
     ...(verdict.evidence && { rule: verdict.evidence.rule }),
-    ...(kept?.schedule && { kept: { ...kept, schedule: kept.schedule } }),
+    ...(storedFailure?.schedule && { kept: { ...storedFailure, schedule: storedFailure.schedule } }),
   };
 }

@@ -16,7 +16,7 @@ export interface JudgeStoreOptions extends StageOptions {
   readonly stage?: number;
 }
 
-/** `judgeStore` checks the seed and the stage against each other. */
+/** `seed` and `stage` are unchecked here, because `judgeStore` checks them against each other. */
 const judgeOptions = { ...stageOptions, seed: unchecked, stage: unchecked } satisfies TableFor<JudgeStoreOptions>;
 
 /** The verdicts, up to the first stage that fails. `console.log` prints them as text. */
@@ -34,16 +34,16 @@ export class StoreReport {
   }
 
   toString(): string {
-    return this.stages.flatMap(linesOf).join("\n");
+    return this.stages.flatMap(formatReport).join("\n");
   }
 
-  /** What `console.log` and a notebook's cell print. */
+  /** The text that `console.log` and a notebook's cell print. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }
 }
 
-function linesOf(report: StageReport): readonly string[] {
+function formatReport(report: StageReport): readonly string[] {
   const { stage, title, sentence, isSkipped = false } = report;
   return isSkipped ? [`– Stage ${stage}. ${title}: ${sentence}`] : verdictLines(stage, title, report);
 }
@@ -60,21 +60,21 @@ function linesOf(report: StageReport): readonly string[] {
  */
 export function judgeStore(store: Store, options: JudgeStoreOptions = {}): StoreReport {
   readOptions(judgeOptions, options);
-  const { stage: last = allStages.length, ...others } = options;
+  const { stage: lastStage = allStages.length, ...otherOptions } = options;
   for (const name of ["server", "view"] as const) {
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
   }
-  checkStage(last);
-  if (others.seed !== undefined && (stageOfSeed(others.seed) || Infinity) > last) {
+  checkStage(lastStage);
+  if (otherOptions.seed !== undefined && (stageOfSeed(otherOptions.seed) || Infinity) > lastStage) {
     throw new OptionError(
       "seed",
-      others.seed,
-      `the seed of a report up to stage ${last}, such as ${1000 + 100 * last}`,
+      otherOptions.seed,
+      `the seed of a report up to stage ${lastStage}, such as ${1000 + 100 * lastStage}`,
     );
   }
   const reports: StageReport[] = [];
-  for (let stage = 1; stage <= last && reports.every(({ passed }) => passed); stage++) {
-    reports.push(judgeStoreStage((config) => systemOf(store, config), stage, others));
+  for (let stage = 1; stage <= lastStage && reports.every(({ passed }) => passed); stage++) {
+    reports.push(judgeStoreStage((config) => systemOf(store, config), stage, otherOptions));
   }
   return new StoreReport(reports);
 }

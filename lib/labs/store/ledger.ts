@@ -14,14 +14,14 @@ export const rules = {
   acknowledged: "every acknowledged write is committed",
 } as const;
 
-/** A rule that the views have broken. */
+/** A violation of one of the store's rules. */
 export interface Breach {
   readonly rule: string;
   readonly sentence: string;
   readonly about?: About;
 }
 
-const positionsMax = 5000;
+const maxPositions = 5000;
 /** The value of `snapshotEvery` in runs that are to have no snapshots. */
 export const noSnapshots = 1000;
 
@@ -51,11 +51,12 @@ export class Ledger {
     return this.views.get(server)?.leads ?? null;
   }
 
-  /** Up to which position the server shows the log as committed now. */
+  /** The highest log position that the server now shows as committed. */
   topOf(server: NodeId): number {
     return this.views.get(server)?.top ?? 0;
   }
 
+  /** The number of log positions that the server has replaced by a snapshot. */
   compactedOf(server: NodeId): number {
     return this.views.get(server)?.compacted ?? 0;
   }
@@ -70,92 +71,104 @@ export class Ledger {
       }
       const view = this.system.viewOf(state);
       if (view === this.views.get(server)?.view) continue;
-      const fault = faultOfView(view);
-      if (fault !== undefined) return { rule: rules.view, sentence: `${server}'s view ${fault}` };
-      const breach = this.take(server, view as StoreView, world.history);
-      if (breach) return breach;
+      const problem = faultOfView(view);
+      if (problem !== undefined) return { rule: rules.view, sentence: `${server}'s view ${problem}` };
+      const violation = this.take(server, view as StoreView, world.history);
+      if (violation) return violation;
     }
     return undefined;
   }
 
   private take(server: NodeId, view: StoreView, history: readonly Operation[]): Breach | undefined {
     const { leads, compacted, committed } = view;
-    const [before, top] = [this.topOf(server), compacted + committed.length];
-    this.views.set(server, { view, leads, compacted, top });
+    const [previousCommitIndex, commitIndex] = [this.topOf(server), compacted + committed.length];
+    this.views.set(server, { view, leads, compacted, top: commitIndex });
     if (leads !== null) {
-      const first = this.leaders.get(leads) ?? server;
-      if (first !== server)
+      const firstLeader = this.leaders.get(leads) ?? server;
+      if (firstLeader !== server)
         return {
           rule: rules.epoch,
-          sentence: `${first} and ${server} both led epoch ${leads}`,
-          about: { isElection: true, servers: [first, server] },
+          sentence: `${firstLeader} and ${server} both led epoch ${leads}`,
+          about: { isElection: true, servers: [firstLeader, server] },
         };
       this.leaders.set(leads, server);
       this.epoch = Math.max(this.epoch, leads);
     }
-    if (top < before) {
-      const sentence = `${server} had committed up to position ${before}, and now shows only ${top}, without a crash`;
-      return { rule: rules.stays, sentence, about: { position: top + 1, servers: [server] } };
+    if (commitIndex < previousCommitIndex) {
+      const sentence = `${server} had committed up to position ${previousCommitIndex}, and now shows only ${commitIndex}, without a crash`;
+      return { rule: rules.stays, sentence, about: { position: commitIndex + 1, servers: [server] } };
     }
-    if (top > positionsMax) {
-      const sentence = `${server} shows ${top} positions for ${history.length} commands: its log grows without end`;
+    if (commitIndex > maxPositions) {
+      const sentence = `${server} shows ${commitIndex} positions for ${history.length} commands: its log grows without end`;
       return { rule: rules.view, sentence };
     }
-    if (compacted > 0 && this.config.snapshotEvery === noSnapshots && top < noSnapshots / 2) {
+    if (compacted > 0 && this.config.snapshotEvery === noSnapshots && commitIndex < noSnapshots / 2) {
       const sentence = `${server} shows compacted: ${compacted}, but no snapshot is due: snapshotEvery is ${noSnapshots}`;
       return { rule: rules.view, sentence };
     }
-    this.top = Math.max(this.top, top);
+    this.top = Math.max(this.top, commitIndex);
     for (let offset = 0; offset < committed.length; offset++) {
-      const [command, known] = [committed[offset], this.log[compacted + offset]];
-      if (known !== undefined && (known.command === command || isSame(known.command, command))) continue;
-      const breach = this.enter(server, compacted + offset + 1, command, history);
-      if (breach) return breach;
+      const [command, recordedEntry] = [committed[offset], this.log[compacted + offset]];
+      if (
+        recordedEntry !== undefined &&
+        (recordedEntry.command === command || isSameCommand(recordedEntry.command, command))
+      )
+        continue;
+      const violation = this.enter(server, compacted + offset + 1, command, history);
+      if (violation) return violation;
     }
     return undefined;
   }
 
-  private enter(server: NodeId, position: number, given: unknown, history: readonly Operation[]): Breach | undefined {
-    const command = given === null ? null : this.sentAs(given as Partial<StoreCommand> | undefined, history);
+  private enter(
+    server: NodeId,
+    position: number,
+    candidate: unknown,
+    history: readonly Operation[],
+  ): Breach | undefined {
+    const command = candidate === null ? null : this.sentAs(candidate as Partial<StoreCommand> | undefined, history);
     if (command === undefined) {
-      const sentence = `${server} shows ${shown(given)} at position ${position}, which is neither null nor a command that a client sent`;
+      const sentence = `${server} shows ${shown(candidate)} at position ${position}, which is neither null nor a command that a client sent`;
       return { rule: rules.view, sentence };
     }
-    const known = this.log[position - 1];
+    const recordedEntry = this.log[position - 1];
     this.log[position - 1] ??= { command, server };
-    if (known === undefined) return undefined;
-    const sentence = `${known.server} committed ${commandText(known.command)} at position ${position}, but ${server} now shows ${commandText(command)} there`;
-    return { rule: rules.position, sentence, about: { position, servers: [known.server, server] } };
+    if (recordedEntry === undefined) return undefined;
+    const sentence = `${recordedEntry.server} committed ${commandText(recordedEntry.command)} at position ${position}, but ${server} now shows ${commandText(command)} there`;
+    return { rule: rules.position, sentence, about: { position, servers: [recordedEntry.server, server] } };
   }
 
-  /** The command, if a client has sent it. */
-  private sentAs(given: Partial<StoreCommand> | undefined, history: readonly Operation[]): StoreCommand | undefined {
+  /** Returns an entry of a view as a command if a client has really sent it, and otherwise undefined. */
+  private sentAs(
+    candidate: Partial<StoreCommand> | undefined,
+    history: readonly Operation[],
+  ): StoreCommand | undefined {
     for (; this.operationsRead < history.length; this.operationsRead++) {
       const { client, operation } = history[this.operationsRead]!;
       if (!this.sent.has(client)) this.sent.set(client, []);
       this.sent.get(client)!.push(operation as StoreOperation);
     }
-    const { client = "", seq = 0 } = given ?? {};
+    const { client = "", seq = 0 } = candidate ?? {};
     if (typeof client !== "string" || typeof seq !== "number") return undefined;
     const operation = (this.sent.get(client) ?? [backlogCommand(client)?.operation])[seq - 1];
-    if (operation === undefined || !isSame({ client, seq, operation }, given)) return undefined;
-    return Object.isFrozen(given) ? (given as StoreCommand) : { client, seq, operation };
+    if (operation === undefined || !isSameCommand({ client, seq, operation }, candidate)) return undefined;
+    return Object.isFrozen(candidate) ? (candidate as StoreCommand) : { client, seq, operation };
   }
 
-  /** Checks that the committed log explains the clients' results. Skipped if the log has gaps. */
+  /** Returns a violation if a client's result does not follow from the committed log. Skipped if the log has gaps. */
   explains(history: readonly Operation[]): Breach | undefined {
     if (this.log.length < this.top || this.log.includes(undefined)) return undefined;
-    const latest = new Map<NodeId, number>();
+    const lastSeqs = new Map<NodeId, number>();
     const data = new Map<string, string>();
-    const seen = new Set<string>();
+    const writesAndValues = new Set<string>();
     for (const { command } of this.log.filter((entry) => entry !== undefined)) {
       if (command === null || command.operation.kind === "get") continue;
       const { client, seq, operation } = command;
-      if (seq <= (latest.get(client) ?? 0)) continue;
-      latest.set(client, seq);
-      const start = operation.kind === "append" ? (data.get(operation.key) ?? "") : "";
-      data.set(operation.key, start + operation.value);
-      seen.add(`${client} ${seq}`).add(`${operation.key}=${start}${operation.value}`);
+      if (seq <= (lastSeqs.get(client) ?? 0)) continue;
+      lastSeqs.set(client, seq);
+      const prefix = operation.kind === "append" ? (data.get(operation.key) ?? "") : "";
+      data.set(operation.key, prefix + operation.value);
+      writesAndValues.add(`${client} ${seq}`).add(`${operation.key}=${prefix}${operation.value}`);
     }
     const counts = new Map<NodeId, number>();
     for (const { client, operation, result } of history) {
@@ -163,7 +176,8 @@ export class Ledger {
       counts.set(client, command.seq);
       const isRead = command.operation.kind === "get";
       if (result === undefined || (isRead && result === null)) continue;
-      if (seen.has(isRead ? `${command.operation.key}=${result as string}` : `${client} ${command.seq}`)) continue;
+      if (writesAndValues.has(isRead ? `${command.operation.key}=${result as string}` : `${client} ${command.seq}`))
+        continue;
       const sentence = isRead
         ? `${commandText(command)} returned ${shown(result)}, but the writes in the view never give that value`
         : `${commandText(command)} was acknowledged, but no server shows it as committed`;
@@ -173,10 +187,10 @@ export class Ledger {
   }
 }
 
-function isSame(known: StoreCommand | null, given: unknown): boolean {
-  if (known === null || typeof given !== "object" || given === null) return false;
-  const { client, seq, operation } = given as Partial<StoreCommand>;
-  if (client !== known.client || seq !== known.seq) return false;
-  if (operation?.kind !== known.operation.kind || operation.key !== known.operation.key) return false;
-  return operation.kind === "get" || operation.value === (known.operation as typeof operation).value;
+function isSameCommand(expected: StoreCommand | null, candidate: unknown): boolean {
+  if (expected === null || typeof candidate !== "object" || candidate === null) return false;
+  const { client, seq, operation } = candidate as Partial<StoreCommand>;
+  if (client !== expected.client || seq !== expected.seq) return false;
+  if (operation?.kind !== expected.operation.kind || operation.key !== expected.operation.key) return false;
+  return operation.kind === "get" || operation.value === (expected.operation as typeof operation).value;
 }

@@ -1,4 +1,4 @@
-/** Measures how long a store takes to replace a leader, so that scripts wait for its timeouts and not for ours. */
+/** Measures how long a learner's store takes to replace a leader, so that test scripts can scale their waits. */
 import type { World } from "../../protocol";
 import { crash, simulate } from "../../sim";
 import type { LiveRun } from "../../sim";
@@ -6,35 +6,35 @@ import type { StoreSystem } from "./system";
 import type { StoreConfig, StoreView } from "./types";
 
 /** The failover time with timeouts of 150 to 300 ms, for which the scripts' times are written. */
-const usualMs = 220;
-const paceMax = 8;
-const paces = new WeakMap<StoreSystem, number>();
+const typicalFailoverMs = 220;
+const maxSlowdown = 8;
+const slowdownCache = new WeakMap<StoreSystem, number>();
 
 /** The factor for a script's waits: 1 for a store that is about as quick as usual, or quicker. */
 export function paceOf(system: StoreSystem, config: StoreConfig): number {
   if (config.servers.length === 1) return 1;
-  if (!paces.has(system)) {
-    const times = [1, 2, 3, 4, 5].map((seed) => failoverMs(system, config, seed)).toSorted((one, other) => one - other);
-    const pace = times[2]! / usualMs;
-    paces.set(system, pace < 1.4 ? 1 : Math.min(paceMax, pace));
+  if (!slowdownCache.has(system)) {
+    const times = [1, 2, 3, 4, 5].map((seed) => measureFailoverMs(system, config, seed)).toSorted((a, b) => a - b);
+    const slowdown = times[2]! / typicalFailoverMs;
+    slowdownCache.set(system, slowdown < 1.4 ? 1 : Math.min(maxSlowdown, slowdown));
   }
-  return paces.get(system)!;
+  return slowdownCache.get(system)!;
 }
 
 /** Measures the time from a leader's crash to the next leader; 0 if there is no second leader. */
-function failoverMs(system: StoreSystem, { servers }: StoreConfig, seed: number): number {
-  let live!: LiveRun;
+function measureFailoverMs(system: StoreSystem, { servers }: StoreConfig, seed: number): number {
+  let liveRun!: LiveRun;
   let crashMs: number | undefined;
-  let tookMs = 0;
+  let elapsedMs = 0;
   const until = (world: World): boolean => {
     const leader = servers.find((server) => {
       const state = world.state(server);
       return state !== null && typeof (system.viewOf(state) as StoreView | undefined)?.leads === "number";
     });
     if (leader === undefined) return false;
-    crashMs ??= live.inject(crash(leader, { atMs: live.nowMs + 30 })).atMs!;
-    tookMs = Math.max(0, live.nowMs - crashMs);
-    return tookMs > 0;
+    crashMs ??= liveRun.inject(crash(leader, { atMs: liveRun.nowMs + 30 })).atMs!;
+    elapsedMs = Math.max(0, liveRun.nowMs - crashMs);
+    return elapsedMs > 0;
   };
   simulate({
     protocol: Object.fromEntries(servers.map((name) => [name, system.protocol])),
@@ -44,8 +44,8 @@ function failoverMs(system: StoreSystem, { servers }: StoreConfig, seed: number)
     maxEvents: 3000,
     trace: false,
     onFailure: "report",
-    faults: (run) => void (live = run),
+    faults: (run) => void (liveRun = run),
     until,
   });
-  return tookMs;
+  return elapsedMs;
 }

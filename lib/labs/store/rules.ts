@@ -1,4 +1,4 @@
-/** The store's rules as the judge takes them: the ledger after every step, linearizability, and the goals of stalls. */
+/** The store's rules for the labs' judge: the invariants of the servers' views, linearizability, and liveness goals. */
 import type { Operation, World } from "../../protocol";
 import { checkLinearizable, models } from "../../verify/history";
 import type { LabGoal, LabRule, LabScene, LabStall } from "../scene";
@@ -10,14 +10,14 @@ import type { StoreConfig } from "./types";
 
 export const model = models.keyValue();
 
-/** Each run has its own world, and so its own ledger. */
+/** One `Ledger` (a record of leaders and commits) per run. A run is identified by its `world` object. */
 export class Ledgers {
   private readonly byWorld = new WeakMap<World, Ledger>();
   private next: Ledger | undefined;
 
   constructor(private readonly config: StoreConfig) {}
 
-  /** The ledger of the run that is about to start. */
+  /** Creates the ledger for a run that has no world yet. The next call of `of` attaches it to the new world. */
   ofNextRun(system: StoreSystem): Ledger {
     return (this.next = new Ledger(system, this.config));
   }
@@ -33,12 +33,12 @@ export class Ledgers {
 export function storeRules(
   config: StoreConfig,
   ledgers: Ledgers,
-  looksAtView: boolean,
+  checksViews: boolean,
 ): Pick<LabScene, "config" | "safety" | "costlySafety" | "goalOf" | "story" | "isAsynchronous"> {
   return {
     config,
-    ...(looksAtView && { safety: (world, system) => ledgers.of(world, system).observe(world) }),
-    costlySafety: afterAnswers(linearizability),
+    ...(checksViews && { safety: (world, system) => ledgers.of(world, system).observe(world) }),
+    costlySafety: onlyAfterReplies(linearizability),
     goalOf: (stall) => goalOf(stall, ledgers),
     story: (problem, steps) => storeStory(problem, steps, config.servers),
     isAsynchronous: true,
@@ -49,8 +49,8 @@ const linearizability: LabRule = ({ history }) => {
   const { verdict, why } = checkLinearizable(history, model);
   if (verdict !== "violation" && verdict !== "unknown") return undefined;
   // A shrunk run has no times, so the sentence names none.
-  const untimed = verdict === "violation" ? checkLinearizable(history, model, { time: "order" }) : undefined;
-  const sentence = untimed?.verdict === verdict ? untimed.why : why;
+  const untimedResult = verdict === "violation" ? checkLinearizable(history, model, { time: "order" }) : undefined;
+  const sentence = untimedResult?.verdict === verdict ? untimedResult.why : why;
   return {
     rule: "the answers are linearizable",
     sentence,
@@ -60,28 +60,35 @@ const linearizability: LabRule = ({ history }) => {
 };
 
 /** Wraps a rule so that it is checked only after a new reply. */
-function afterAnswers(rule: LabRule): LabRule {
-  const counts = new WeakMap<World, number>();
+function onlyAfterReplies(rule: LabRule): LabRule {
+  const replyCounts = new WeakMap<World, number>();
   return (world, system) => {
     let count = 0;
     for (const { returned } of world.history) if (returned !== undefined) count += 1;
-    if (count === (counts.get(world) ?? 0)) return undefined;
-    counts.set(world, count);
+    if (count === (replyCounts.get(world) ?? 0)) return undefined;
+    replyCounts.set(world, count);
     return rule(world, system);
   };
 }
 
-/** A goal is first evaluated when the faults end, and is about what had happened by then. */
+/**
+ * The liveness goal that a stalled run missed. The goal is first evaluated when the faults end, and covers the commits
+ * and operations up to that moment.
+ */
 function goalOf({ goal, connected }: LabStall, ledgers: Ledgers): LabGoal {
   if (goal === "answers") return { isAnswers: true, missing: ({ history }) => missingAnswer(history, connected) };
-  const atCalm = new WeakMap<World, { readonly top: number; readonly history: readonly Operation[] }>();
-  const missing: LabRule = (world, system) => {
+  const stateAtFaultsEnd = new WeakMap<World, { readonly top: number; readonly history: readonly Operation[] }>();
+  const unmetGoal: LabRule = (world, system) => {
     const ledger = ledgers.of(world, system);
     if (goal === "leader") return missingLeader(ledger, connected);
-    if (!atCalm.has(world)) atCalm.set(world, { top: ledger.top, history: world.history.map((one) => ({ ...one })) });
-    const { top, history } = atCalm.get(world)!;
+    if (!stateAtFaultsEnd.has(world))
+      stateAtFaultsEnd.set(world, { top: ledger.top, history: world.history.map((operation) => ({ ...operation })) });
+    const { top, history } = stateAtFaultsEnd.get(world)!;
     return goal === "catching up" ? missingCommit(ledger, connected, top) : ledger.explains(history);
   };
-  if (goal !== "answers in the log") return { missing };
-  return { missing, sign: afterAnswers((world, system) => ledgers.of(world, system).explains(world.history)) };
+  if (goal !== "answers in the log") return { missing: unmetGoal };
+  return {
+    missing: unmetGoal,
+    sign: onlyAfterReplies((world, system) => ledgers.of(world, system).explains(world.history)),
+  };
 }

@@ -1,4 +1,4 @@
-/** The six stages: what may happen in each, and which runs judge it. A stage adds to the stages before it. */
+/** The store lab's six stages, each with its allowed faults and test scenarios. A stage adds to those before it. */
 import { adversary } from "../../adversary";
 import { calm } from "./calm";
 import type { Director, Steps } from "./director";
@@ -28,8 +28,9 @@ import type { Workload } from "./workloads";
 
 export interface Stage extends Conditions {
   readonly title: string;
+  /** The bounds for model checking a tiny cluster before the simulated runs. */
   readonly tiny?: TinyCluster;
-  /** A seed names its trial by its index here, so new ones go at the end. */
+  /** The test scenarios. A seed encodes its scenario's index in this list, so add new ones at the end. */
   readonly trials: readonly Trial[];
 }
 
@@ -88,23 +89,29 @@ const scripts = {
 
 function trial(
   title: keyof typeof scripts,
-  sizes: number[],
-  some: readonly Workload[],
-  quick: number,
-  thorough: number,
+  clusterSizes: number[],
+  trialWorkloads: readonly Workload[],
+  quickRuns: number,
+  thoroughRuns: number,
 ): Trial {
-  return { title, script: scripts[title], sizes, workloads: some, runs: [quick, thorough] };
+  return {
+    title,
+    script: scripts[title],
+    sizes: clusterSizes,
+    workloads: trialWorkloads,
+    runs: [quickRuns, thoroughRuns],
+  };
 }
 
 const { none, usual, single, slow, reading, crowd, busy, writesThenReads, readerAndWriter } = workloads;
-const mostlyThree = [3, 3, 3, 5];
+const mostlyThreeServers = [3, 3, 3, 5];
 const append = { kind: "append", key: "x", value: "a1;" } as const;
 const get = { kind: "get", key: "x" } as const;
-const basic = { looksAtView: true, restarts: false, drifts: false, snapshotEvery: [noSnapshots] };
+const defaultConditions = { looksAtView: true, restarts: false, drifts: false, snapshotEvery: [noSnapshots] };
 
 export const stages: readonly Stage[] = [
   {
-    ...basic,
+    ...defaultConditions,
     title: "One server",
     looksAtView: false,
     restarts: true,
@@ -126,7 +133,7 @@ export const stages: readonly Stage[] = [
     ],
   },
   {
-    ...basic,
+    ...defaultConditions,
     title: "Electing a leader",
     tiny: { size: 3, operations: [], firings: 3, faults: {}, states: [1000, 30_000] },
     trials: [
@@ -140,7 +147,7 @@ export const stages: readonly Stage[] = [
     ],
   },
   {
-    ...basic,
+    ...defaultConditions,
     title: "Replication",
     tiny: { size: 3, operations: [append], firings: 2, faults: {}, states: [500, 20_000] },
     trials: [
@@ -153,8 +160,8 @@ export const stages: readonly Stage[] = [
       trial("a leader returns with old entries (figure 8)", [3], [usual, crowd], 12, 120),
       trial("acknowledgements arrive an epoch too late", [5], [usual], 5, 40),
       trial("a server misses 300 commands", [3], [busy], 1, 3),
-      trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 15, 350),
-      trial("random faults", mostlyThree, [usual, slow], 8, 150),
+      trial("one leader after another is cut off", mostlyThreeServers, [usual, slow, slow, crowd], 15, 350),
+      trial("random faults", mostlyThreeServers, [usual, slow], 8, 150),
       {
         ...trial("a leader returns with a backlog of old entries (figure 8)", [3], [slow], 3, 12),
         backlogs: [20, 40, 70],
@@ -168,20 +175,20 @@ export const stages: readonly Stage[] = [
     ],
   },
   {
-    ...basic,
+    ...defaultConditions,
     title: "Crashes and restarts",
     restarts: true,
     trials: [
-      trial("all servers crash right after an answer", mostlyThree, [usual, slow], 12, 120),
+      trial("all servers crash right after an answer", mostlyThreeServers, [usual, slow], 12, 120),
       trial("a voter restarts between two candidates", [3], [none, none, slow], 20, 150),
       trial("servers crash in the middle of a step", [3], [slow], 12, 120),
       trial("a reply is lost, and the client retries late", [3], [slow], 4, 40),
       trial("a leader returns with old entries (figure 8)", [3], [usual, crowd], 4, 80),
-      trial("a server is disturbed while it catches up", mostlyThree, [usual, crowd], 12, 150),
-      trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 30, 600),
-      trial("random faults", mostlyThree, [usual, slow], 12, 300),
+      trial("a server is disturbed while it catches up", mostlyThreeServers, [usual, crowd], 12, 150),
+      trial("one leader after another is cut off", mostlyThreeServers, [usual, slow, slow, crowd], 30, 600),
+      trial("random faults", mostlyThreeServers, [usual, slow], 12, 300),
       {
-        ...trial("one leader after another is cut off with a backlog", mostlyThree, [slow], 3, 50),
+        ...trial("one leader after another is cut off with a backlog", mostlyThreeServers, [slow], 3, 50),
         backlogs: [6, 6, 20, 20, 60],
       },
       { ...trial("long logs diverge", [3], [slow], 0, 6), backlogs: [70, 150] },
@@ -190,20 +197,20 @@ export const stages: readonly Stage[] = [
     ],
   },
   {
-    ...basic,
+    ...defaultConditions,
     title: "A disk of limited size",
     restarts: true,
     snapshotEvery: [2, 3, 5, 10],
     trials: [
       { ...trial("1,000 commands on a small disk", [3], [busy], 1, 3), snapshotEvery: [10] },
-      trial("a server misses 20 commands", mostlyThree, [usual], 4, 40),
+      trial("a server misses 20 commands", mostlyThreeServers, [usual], 4, 40),
       trial("a reply is lost, and the client retries late", [1, 3, 3, 3], [usual], 15, 150),
       trial("all servers crash right after an answer", [1, 3, 3, 5], [usual], 8, 100),
       trial("servers crash in the middle of a step", [1, 3, 3], [usual], 5, 80),
-      trial("messages arrive twice, and late", mostlyThree, [usual], 5, 80),
-      trial("a server is disturbed while it catches up", mostlyThree, [usual, usual, crowd], 12, 250),
-      trial("one leader after another is cut off", mostlyThree, [usual, usual, slow, crowd], 20, 500),
-      trial("random faults", mostlyThree, [usual], 10, 300),
+      trial("messages arrive twice, and late", mostlyThreeServers, [usual], 5, 80),
+      trial("a server is disturbed while it catches up", mostlyThreeServers, [usual, usual, crowd], 12, 250),
+      trial("one leader after another is cut off", mostlyThreeServers, [usual, usual, slow, crowd], 20, 500),
+      trial("random faults", mostlyThreeServers, [usual], 10, 300),
       {
         ...trial("a server returns with a long tail of other entries", [3], [usual], 3, 40),
         backlogs: [10, 40, 100],
@@ -218,7 +225,7 @@ export const stages: readonly Stage[] = [
     ],
   },
   {
-    ...basic,
+    ...defaultConditions,
     title: "Reads that write nothing",
     restarts: true,
     drifts: true,
@@ -226,11 +233,11 @@ export const stages: readonly Stage[] = [
     trials: [
       trial("the clients only read", [3], [writesThenReads], 1, 3),
       trial("messages are counted", [3], [usual], 1, 3),
-      trial("a deposed leader is asked to read", mostlyThree, [readerAndWriter], 25, 400),
-      trial("a new leader is asked to read at once", mostlyThree, [reading], 15, 150),
+      trial("a deposed leader is asked to read", mostlyThreeServers, [readerAndWriter], 25, 400),
+      trial("a new leader is asked to read at once", mostlyThreeServers, [reading], 15, 150),
       trial("all servers crash right after an answer", [1, 3, 3], [reading], 5, 60),
-      trial("one leader after another is cut off", mostlyThree, [reading], 10, 200),
-      trial("random faults", mostlyThree, [reading], 5, 150),
+      trial("one leader after another is cut off", mostlyThreeServers, [reading], 10, 200),
+      trial("random faults", mostlyThreeServers, [reading], 5, 150),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 3, 40),
       trial("a read is retried at a deposed leader", [3], [readerAndWriter], 4, 20),
     ],

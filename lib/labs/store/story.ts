@@ -1,4 +1,7 @@
-/** The store's storyboard: what each step does to the disputed position and commands, and the logs as boxes. */
+/**
+ * Annotates the storyboard of a store's failure: notes on what each step does to the log position and the commands that
+ * the failure is about, and the servers' logs as boxes.
+ */
 import type { Data, NodeId } from "../../protocol";
 import { briefData } from "../../trace/brief";
 import type { StoryBox, StoryCell } from "../evidence";
@@ -12,19 +15,21 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
   const about = (problem.about ?? {}) as About;
   const dispute = disputeOf(about, steps, servers);
   const { position, commands } = dispute;
-  const parts = [
+  const subjectParts = [
     ...(position === undefined ? [] : [`position ${position}`]),
     ...(commands.length === 0 ? [] : [`command${commands.length > 1 ? "s" : ""} ${commands.map(nameOf).join(", ")}`]),
   ];
-  const named = dispute.servers.length > 0 ? dispute.servers : servers;
-  const latest = steps.filter(({ node, before, after }) => named.includes(node) && before !== after).slice(-8);
-  // A stall has less room, so only its last two elections come first.
+  const relevantServers = dispute.servers.length > 0 ? dispute.servers : servers;
+  const lastChanges = steps
+    .filter(({ node, before, after }) => relevantServers.includes(node) && before !== after)
+    .slice(-8);
+  // The storyboard of a stalled run has less room, so only its last two elections get priority.
   const epochs = [...new Set(steps.flatMap(({ view }) => asView(view).leads ?? []))];
   const recentEpoch = about.connected ? (epochs.at(-2) ?? 0) : 0;
   const positions =
     position === undefined ? [] : position > 1 && servers.length <= 3 ? [position - 1, position] : [position];
   return {
-    subject: about.isElection === true ? "the elections" : parts.join(" and ") || "the end of the run",
+    subject: about.isElection === true ? "the elections" : subjectParts.join(" and ") || "the end of the run",
     nodes: dispute.servers.length > 0 && about.connected ? dispute.servers : servers,
     notes: (step) =>
       servers.includes(step.node) && step.number > 0
@@ -37,7 +42,7 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
           ]
         : [],
     abbreviate,
-    involves: (step) => (parts.length === 0 && latest.includes(step)) || cutsList(step),
+    involves: (step) => (subjectParts.length === 0 && lastChanges.includes(step)) || truncatesList(step),
     columns: (position === undefined ? [] : servers).map((node) => ({
       title: `${node}'s log`,
       node,
@@ -57,17 +62,19 @@ function abbreviate(command: Data): string | undefined {
 }
 
 /** Whether a list of objects loses or replaces items on a server that is no leader afterwards, without a snapshot. */
-function cutsList({ before, after, view, viewBefore }: LabStep): boolean {
+function truncatesList({ before, after, view, viewBefore }: LabStep): boolean {
   if (asView(view).leads !== null || asView(view).compacted !== asView(viewBefore).compacted) return false;
-  return Object.entries(fieldsOf(before)).some(([field, old]) => {
-    const now = fieldsOf(after)[field];
+  return Object.entries(fieldsOf(before)).some(([field, oldValue]) => {
+    const newValue = fieldsOf(after)[field];
     return (
-      Array.isArray(old) && Array.isArray(now) && old.some((item, at) => typeof item === "object" && item !== now[at])
+      Array.isArray(oldValue) &&
+      Array.isArray(newValue) &&
+      oldValue.some((item, index) => typeof item === "object" && item !== newValue[index])
     );
   });
 }
 
-/** A leader changes its state for another server's message that is older than its own election. */
+/** A note if a leader changes its state on a message that another server sent before the leader's election. */
 function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly LabNote[] {
   const { sentIn, node, before, after } = step;
   const { leads } = asView(step.view);
@@ -77,35 +84,41 @@ function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly La
 }
 
 function leaderNotes({ view, viewBefore, kind }: LabStep, recentEpoch: number): readonly LabNote[] {
-  const [old, now] = [asView(viewBefore).leads, asView(view).leads];
-  if (old === now || (now === null && kind === "start")) return [];
+  const [oldEpoch, newEpoch] = [asView(viewBefore).leads, asView(view).leads];
+  if (oldEpoch === newEpoch || (newEpoch === null && kind === "start")) return [];
   return [
     {
-      text: now === null ? "stops leading" : `leads epoch ${now}`,
+      text: newEpoch === null ? "stops leading" : `leads epoch ${newEpoch}`,
       field: "view.leads",
-      isMinor: now === null || now < recentEpoch,
+      isMinor: newEpoch === null || newEpoch < recentEpoch,
     },
   ];
 }
 
 function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[] {
   if (position === undefined) return [];
-  const [old, now] = [asView(step.viewBefore), asView(step.view)];
-  const [was, is] = [entryAt(old, position), entryAt(now, position)];
-  const [wasCommitted, isCommitted] = [topOf(old) >= position, topOf(now) >= position];
+  const [oldView, newView] = [asView(step.viewBefore), asView(step.view)];
+  const [oldEntry, newEntry] = [entryAt(oldView, position), entryAt(newView, position)];
+  const [wasCommitted, isCommitted] = [topOf(oldView) >= position, topOf(newView) >= position];
   const notes: LabNote[] = [];
-  const isCompacted = now.compacted >= position;
-  const isOther = was?.name !== is?.name || (was?.epoch ?? is?.epoch) !== (is?.epoch ?? was?.epoch);
+  const isCompacted = newView.compacted >= position;
+  const hasEntryChanged =
+    oldEntry?.name !== newEntry?.name || (oldEntry?.epoch ?? newEntry?.epoch) !== (newEntry?.epoch ?? oldEntry?.epoch);
   // A view without its uncommitted log says nothing about an entry that is not committed.
-  if (isOther && !isCompacted && (now.uncommitted !== undefined || (was && is))) {
-    const text = was && is ? `replaces ${was.name} by ${is.name}` : is ? `adds ${is.name}` : `loses ${was!.name}`;
+  if (hasEntryChanged && !isCompacted && (newView.uncommitted !== undefined || (oldEntry && newEntry))) {
+    const text =
+      oldEntry && newEntry
+        ? `replaces ${oldEntry.name} by ${newEntry.name}`
+        : newEntry
+          ? `adds ${newEntry.name}`
+          : `loses ${oldEntry!.name}`;
     notes.push({
       text: `${text} at ${position}`,
-      field: `view.${wasCommitted ? "committed" : "uncommitted"}${is ? "+" : "-"}`,
+      field: `view.${wasCommitted ? "committed" : "uncommitted"}${newEntry ? "+" : "-"}`,
     });
   }
   if (isCommitted && !wasCommitted && !isCompacted)
-    notes.push({ text: `commits ${is!.name} at ${position}`, field: "view.committed+" });
+    notes.push({ text: `commits ${newEntry!.name} at ${position}`, field: "view.committed+" });
   if (wasCommitted && !isCommitted && step.kind !== "start")
     notes.push({ text: `no longer shows ${position} as committed`, field: "view.committed" });
   return notes;
@@ -114,33 +127,39 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
 function snapshotNotes(
   { node, view, viewBefore }: LabStep,
   { position = 0 }: Dispute,
-  last: LabStep,
+  lastStep: LabStep,
 ): readonly LabNote[] {
-  const [old, now] = [asView(viewBefore).compacted, asView(view).compacted];
-  if (old === now) return [];
-  const isFinal = position === 0 && now === asView(last.viewOf(node)).compacted;
-  const isMinor = !isFinal && now > old && (position <= old || position > now);
-  return [{ text: now === 0 ? "has no snapshot" : `has a snapshot up to ${now}`, field: "view.compacted", isMinor }];
+  const [oldCompacted, newCompacted] = [asView(viewBefore).compacted, asView(view).compacted];
+  if (oldCompacted === newCompacted) return [];
+  const isFinal = position === 0 && newCompacted === asView(lastStep.viewOf(node)).compacted;
+  const isMinor = !isFinal && newCompacted > oldCompacted && (position <= oldCompacted || position > newCompacted);
+  return [
+    {
+      text: newCompacted === 0 ? "has no snapshot" : `has a snapshot up to ${newCompacted}`,
+      field: "view.compacted",
+      isMinor,
+    },
+  ];
 }
 
 function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): readonly LabNote[] {
-  const [old, now] = [asView(step.viewBefore), asView(step.view)];
+  const [oldView, newView] = [asView(step.viewBefore), asView(step.view)];
   return commands.flatMap((command) => {
     const name = nameOf(command);
     const notes: LabNote[] = [];
-    const isBoxed =
-      now.uncommitted !== undefined &&
-      (entryAt(old, position)?.name === name) !== (entryAt(now, position)?.name === name);
+    const isShownInLog =
+      newView.uncommitted !== undefined &&
+      (entryAt(oldView, position)?.name === name) !== (entryAt(newView, position)?.name === name);
     const isRead = command.operation.kind === "get";
-    for (const [field, gain] of isBoxed ? [] : gainsOf(step, command)) {
+    for (const [field, gain] of isShownInLog ? [] : gainsOf(step, command)) {
       if (gain < 0 && isRead) continue;
       notes.push({
         text: gain > 0 ? `adds ${name} to ${field}` : `drops ${name} from ${field}`,
         field: `state.${field}${gain > 0 ? "+" : ""}`,
       });
     }
-    for (let at = Math.max(topOf(old), now.compacted) + 1; at <= topOf(now); at++) {
-      if (at !== position && entryAt(now, at)?.name === name)
+    for (let index = Math.max(topOf(oldView), newView.compacted) + 1; index <= topOf(newView); index++) {
+      if (index !== position && entryAt(newView, index)?.name === name)
         notes.push({ text: `commits ${name}`, field: "view.committed+" });
     }
     for (const sent of step.sent) {
@@ -151,13 +170,13 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
         sent,
       });
     }
-    return notes.filter(({ text }, at) => notes.findIndex((other) => other.text === text) === at);
+    return notes.filter(({ text }, index) => notes.findIndex((other) => other.text === text) === index);
   });
 }
 
-function cellOf(shown: unknown, positions: readonly number[]): StoryCell {
-  if (shown === null) return { boxes: [], caption: "down" };
-  const view = asView(shown);
+function cellOf(rawView: unknown, positions: readonly number[]): StoryCell {
+  if (rawView === null) return { boxes: [], caption: "down" };
+  const view = asView(rawView);
   const boxes = positions.map((position): StoryBox | null => {
     const entry = position <= view.compacted ? { name: "snapshot" } : entryAt(view, position);
     if (entry === undefined) return null;

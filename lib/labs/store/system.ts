@@ -1,4 +1,7 @@
-/** A store's servers as the judge runs them. An exercise hands in the same shape, with the states kept in its realm. */
+/**
+ * Adapts a store's `server` and `view` to the interface that the labs' judge runs, and validates views. The grader
+ * implements the same interface for code that runs in a sandbox.
+ */
 import type { AnyProtocol, Data, NodeView } from "../../protocol";
 import { cached } from "../judge/stage";
 import type { LabSystem } from "../scene";
@@ -10,23 +13,26 @@ export type StoreSystem = LabSystem;
 /** Makes the servers of each configuration that the judge asks for. */
 export type StoreSystems = (config: StoreConfig) => StoreSystem;
 
-/** Computes the view once per step, inside the step: a view that throws is then reported like a handler that throws. */
+/**
+ * Creates a store's servers. The view is computed inside each step, so that a view that throws is reported like a
+ * handler that throws.
+ */
 export function systemOf(store: Store, config: StoreConfig): StoreSystem {
-  const inner = store.server(config);
+  const server = store.server(config);
   const views = new WeakMap<object, StoreView>();
-  const viewed = (state: Data): Data => {
+  const cacheView = (state: Data): Data => {
     if (typeof state === "object" && state !== null) views.set(state, store.view(state as never));
     return state;
   };
-  const after = (state: Data, returned: void): void => {
-    viewed(state);
-    return returned;
+  const afterHandler = (state: Data, result: void): void => {
+    cacheView(state);
+    return result;
   };
   const protocol: AnyProtocol = {
-    ...inner,
-    start: (self, saved, out) => viewed(inner.start(self, saved, out)),
-    onMessage: (state, message, from, out) => after(state, inner.onMessage(state, message, from, out)),
-    ...(inner.onTimer && { onTimer: (state, timer, out) => after(state, inner.onTimer!(state, timer, out)) }),
+    ...server,
+    start: (self, saved, out) => cacheView(server.start(self, saved, out)),
+    onMessage: (state, message, from, out) => afterHandler(state, server.onMessage(state, message, from, out)),
+    ...(server.onTimer && { onTimer: (state, timer, out) => afterHandler(state, server.onTimer!(state, timer, out)) }),
   };
   return {
     protocol,
@@ -36,21 +42,21 @@ export function systemOf(store: Store, config: StoreConfig): StoreSystem {
   };
 }
 
-/** The same servers, drawn with the store's view. */
-export function preparedSystems(make: StoreSystems): StoreSystems {
+/** Caches the servers by configuration, and makes diagrams show each server's role and commits from its view. */
+export function preparedSystems(createSystem: StoreSystems): StoreSystems {
   const prepare = (system: StoreSystem): StoreSystem => {
-    const drawn = (protocol: AnyProtocol): AnyProtocol => ({
+    const withNodeView = (protocol: AnyProtocol): AnyProtocol => ({
       ...protocol,
       view: (state) => nodeView(system.viewOf(state)),
     });
     return {
-      protocol: drawn(system.protocol),
-      withStates: drawn(system.withStates),
+      protocol: withNodeView(system.protocol),
+      withStates: withNodeView(system.withStates),
       viewOf: (state) => system.viewOf(state),
       sizeOf: (saved) => system.sizeOf(saved),
     };
   };
-  return cached((config) => prepare(make(config as StoreConfig)));
+  return cached((config) => prepare(createSystem(config as StoreConfig)));
 }
 
 function nodeView(view: unknown): NodeView {
@@ -71,6 +77,7 @@ export function faultOfView(view: unknown): string | undefined {
   return Array.isArray(committed) ? undefined : `has committed: ${shown(committed)}; it must be a list`;
 }
 
+/** Formats a value as JSON, truncated to 120 characters. */
 export function shown(value: unknown): string {
   const text = JSON.stringify(value) ?? "undefined";
   return text.length > 120 ? `${text.slice(0, 120)}…` : text;
@@ -80,9 +87,9 @@ export function shown(value: unknown): string {
 export function commandText(command: StoreCommand | null): string {
   if (command === null) return "a no-op";
   const { client, seq, operation } = command;
-  const what =
+  const operationText =
     operation.kind === "get"
       ? `get ${operation.key}`
       : `${operation.kind} "${operation.value}" ${operation.kind === "put" ? "into" : "to"} ${operation.key}`;
-  return `${client}'s command ${seq} (${what})`;
+  return `${client}'s command ${seq} (${operationText})`;
 }

@@ -23,69 +23,70 @@ export interface TinyCluster {
   readonly size: number;
   /** The operations of the only client. */
   readonly operations: readonly StoreOperation[];
+  /** The bound on timer firings, as in `explore`. */
   readonly firings: number;
   readonly faults: FaultBounds;
   /** How many states the quick and the thorough check visit at most. */
   readonly states: readonly [quick: number, thorough: number];
 }
 
-const situation = "every run of a tiny cluster";
+const scenarioTitle = "every run of a tiny cluster";
 
-/** A search's result, its properties and its scene. */
+/** The model checker's result, with the properties that it checked and the setup that it ran. */
 export interface Searched {
   readonly exploration: Exploration;
   readonly properties: readonly Property[];
   readonly staged: Staged;
 }
 
-/** Runs the search. Undefined for a store that reads its clock, since the search has no time. */
-export function searchTiny(given: StoreSystems, tiny: TinyCluster, states: number): Searched | undefined {
-  const { size, operations, firings, faults } = tiny;
-  const systems = given as LabSystems;
+/** Runs the model checker. Undefined for a store that reads its clock, since the checker does not model time. */
+export function searchTiny(storeSystems: StoreSystems, bounds: TinyCluster, maxStates: number): Searched | undefined {
+  const { size, operations, firings, faults } = bounds;
+  const systems = storeSystems as LabSystems;
   const config = { servers: nodeNames(size), snapshotEvery: noSnapshots };
   const clients = operations.length > 0 ? { ann: storeClient({ servers: config.servers, operations }) } : {};
   const scene = { ...storeRules(config, new Ledgers(config), size > 1), clients };
-  const staged = stage({
+  const preparedRun = stage({
     systems,
     seed: 0,
     omitted: [],
-    trial: { title: situation, runs: [1, 1], scene: () => scene },
+    trial: { title: scenarioTitle, runs: [1, 1], scene: () => scene },
   });
-  // The worlds of a search do not follow one another, so each gets a new ledger.
-  const views = always(
+  // A ledger accumulates one run's leaders and commits. The search jumps between runs, so each state gets a new one.
+  const viewsAgree = always(
     "the views agree",
-    (world) => new Ledger(staged.system, config).observe(world)?.sentence ?? true,
+    (world) => new Ledger(preparedRun.system, config).observe(world)?.sentence ?? true,
   );
-  const properties = [...(size > 1 ? [views] : []), ...(operations.length > 0 ? [linearizable(model)] : [])];
+  const properties = [...(size > 1 ? [viewsAgree] : []), ...(operations.length > 0 ? [linearizable(model)] : [])];
   const exploration = explore({
-    protocol: simulationOf(staged, staged.system.withStates).protocol,
+    protocol: simulationOf(preparedRun, preparedRun.system.withStates).protocol,
     properties,
     time: "asynchronous",
     firings,
     faults,
-    limits: { states },
+    limits: { states: maxStates },
     onFailure: "report",
     onProgress: () => undefined,
   });
   return exploration.failure?.error.message.includes("read its clock")
     ? undefined
-    : { exploration, properties, staged };
+    : { exploration, properties, staged: preparedRun };
 }
 
 /** Returns a failure, or a text that describes the search's coverage. */
-export function judgeTiny(systems: StoreSystems, tiny: TinyCluster, isThorough: boolean): LabVerdict | string {
-  const searched = searchTiny(systems, tiny, tiny.states[isThorough ? 1 : 0]);
-  if (searched === undefined) return "; the exhaustive search was skipped, because this store reads its clock";
-  const { staged, exploration } = searched;
+export function judgeTiny(systems: StoreSystems, bounds: TinyCluster, isThorough: boolean): LabVerdict | string {
+  const searchResult = searchTiny(systems, bounds, bounds.states[isThorough ? 1 : 0]);
+  if (searchResult === undefined) return "; the exhaustive search was skipped, because this store reads its clock";
+  const { staged: preparedRun, exploration } = searchResult;
   const { counterexample, failure, complete, depth, distinct } = exploration;
   const run = counterexample ?? failure?.run;
   const sentence = failure?.error.message ?? run?.sentence;
   if (sentence === undefined) {
     return `, or in every run${complete ? "" : ` of up to ${depth} steps`} of a tiny cluster (${grouped(distinct)} states)`;
   }
-  const replayed = run && replayCounterexample(staged, run);
-  const { seed: _none, ...verdict } = replayed
-    ? shownFailure(staged, replayed, false)
-    : briefFailure(staged, { kind: failure ? "error" : "violation", rule: run?.property ?? errorRule, sentence });
+  const replay = run && replayCounterexample(preparedRun, run);
+  const { seed: _none, ...verdict } = replay
+    ? shownFailure(preparedRun, replay, false)
+    : briefFailure(preparedRun, { kind: failure ? "error" : "violation", rule: run?.property ?? errorRule, sentence });
   return verdict;
 }

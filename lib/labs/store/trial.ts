@@ -1,4 +1,4 @@
-/** Converts a trial of the store into a lab's scene: its nodes, and the script that steers it. */
+/** Converts a test scenario of the store into a `LabTrial`, which builds the nodes, rules and script for each seed. */
 import { nodeNames } from "../../protocol";
 import type { NodeId } from "../../protocol";
 import { clock, createRandom } from "../../sim";
@@ -21,7 +21,7 @@ export interface Conditions {
   readonly snapshotEvery: readonly number[];
 }
 
-/** A test scenario. Each seed draws one item from each list. */
+/** A test scenario. Each seed picks a cluster size, a workload, a backlog and a snapshot interval from the lists. */
 export interface Trial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
@@ -32,44 +32,52 @@ export interface Trial {
   readonly backlogs?: readonly number[];
   /** Overrides the stage's `snapshotEvery`. */
   readonly snapshotEvery?: readonly number[];
-  /** How many seeds the quick and the thorough check give it. */
+  /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
 }
 
 export const labTrial = (trial: Trial, conditions: Conditions): LabTrial => ({
   title: trial.title,
   runs: trial.runs,
-  scene: (draw) => sceneOf(trial, conditions, draw),
+  scene: (inputs) => sceneOf(trial, conditions, inputs),
 });
 
-/** Each write of a backlog adds this to the deadline, and to the limit of messages per second. */
-const allowance = { ms: 100, messages: 500 };
+/** Each held-back write (see `Trial.backlogs`) adds this to the deadline, and to the limit of messages per second. */
+const allowancePerWrite = { ms: 100, messages: 500 };
 
 function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkable }: LabDraw): LabScene {
   const servers = nodeNames(random.pick(trial.sizes));
   const config = { servers, snapshotEvery: random.pick(trial.snapshotEvery ?? conditions.snapshotEvery) };
   const workload = random.pick(trial.workloads);
   const clients = Object.keys(workload);
-  const busy = shrinkable(clients);
+  const activeClients = shrinkable(clients);
   const backlog = shrinkable(backlogNames(random.pick(trial.backlogs ?? [0])));
   const ledgers = new Ledgers(config);
-  const deadline = { deadlineMs: deadlineMs + allowance.ms * backlog.length };
+  const deadline = { deadlineMs: deadlineMs + allowancePerWrite.ms * backlog.length };
   return {
     ...storeRules(config, ledgers, conditions.looksAtView),
     ...deadline,
     clients: Object.fromEntries([
       ...clients.map((name) => [
         name,
-        storeClient({ servers, ...(busy.includes(name) ? workload[name]! : { operations: [] }) }),
+        storeClient({ servers, ...(activeClients.includes(name) ? workload[name]! : { operations: [] }) }),
       ]),
       ...backlog.map((name) => [name, backlogClient(servers)]),
     ]),
-    limits: { perSecond: 5000 + allowance.messages * backlog.length, events: 1_000_000 },
+    limits: { perSecond: 5000 + allowancePerWrite.messages * backlog.length, events: 1_000_000 },
     script(run, system) {
-      const own = { ledger: ledgers.ofNextRun(system), random: createRandom(seed, "director"), sizeOf: system.sizeOf };
-      if (conditions.drifts) setClocks(run, servers, own.random);
+      const runContext = {
+        ledger: ledgers.ofNextRun(system),
+        random: createRandom(seed, "director"),
+        sizeOf: system.sizeOf,
+      };
+      if (conditions.drifts) setClocks(run, servers, runContext.random);
       const pace = paceOf(system, config);
-      return new Director(run, { ...conditions, ...deadline, ...own, servers, clients, backlog, pace }, trial.script);
+      return new Director(
+        run,
+        { ...conditions, ...deadline, ...runContext, servers, clients, backlog, pace },
+        trial.script,
+      );
     },
   };
 }

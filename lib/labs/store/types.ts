@@ -17,12 +17,10 @@ export type StoreOperation =
 /** A client numbers its commands 1, 2, 3 and so on. A retry has the same number. */
 export type StoreCommand = { readonly client: NodeId; readonly seq: number; readonly operation: StoreOperation };
 
-/** From a client to a server. */
+/** A client's request to a server. */
 export type StoreRequest = { readonly kind: "Request"; readonly command: StoreCommand };
 
-/**
- * From a server to a client: the result (null except for a `get` of a key that has a value), or "ask another server".
- */
+/** A server's reply to a client: the result (null except for a `get` of a key that has a value), or a redirect. */
 export type StoreReply =
   | { readonly kind: "Reply"; readonly seq: number; readonly value: string | null }
   | { readonly kind: "Redirect"; readonly seq: number; readonly leader: NodeId | null };
@@ -42,7 +40,7 @@ export type StoreView = {
   readonly uncommitted?: readonly ({ readonly epoch: number; readonly command: StoreCommand | null } | null)[];
 };
 
-/** A store as the judge takes it. A module with these two exports is one. */
+/** The implementation that `judgeStore` tests: an object or a module with these two functions. */
 export interface Store {
   server(config: StoreConfig): AnyProtocol;
   view(state: never): StoreView;

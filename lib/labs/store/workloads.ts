@@ -9,48 +9,61 @@ import type { StoreOperation } from "./types";
 /** The clients of a run, by name. */
 export type Workload = { readonly [client: NodeId]: Omit<StoreClientOptions, "servers"> };
 
-type Menu = readonly `${StoreOperation["kind"]} ${string}`[];
+type OperationMix = readonly `${StoreOperation["kind"]} ${string}`[];
 
-/** The simplest operation comes first, because shrinking prefers it. */
-function choosing(menu: Menu): (seq: number, self: NodeId) => readonly StoreOperation[] {
-  const items = menu.map((item) => item.split(" ") as [StoreOperation["kind"], string]);
+/** Builds a client's `operations` option. List the simplest operation first, because shrinking prefers the first. */
+function operationsFrom(mix: OperationMix): (seq: number, self: NodeId) => readonly StoreOperation[] {
+  const items = mix.map((item) => item.split(" ") as [StoreOperation["kind"], string]);
   return (seq, self) => {
     const value = `${self[0]}${seq};`;
     return items.map(([kind, key]) => (kind === "get" ? { kind, key } : { kind, key, value }));
   };
 }
 
-/** Nothing is ever put into x, so a write that is lost or repeated there stays visible. */
-const mixed = choosing(["append x", "get x", "append x", "get x", "append x", "put y", "append y", "get y"]);
-const mostlyReads = choosing(["append x", "get x", "get x", "get x", "put y", "get y"]);
-const shortValues = choosing(["put x", "append x", "get x", "put y", "append y", "get y"]);
-const reads = choosing(["get x"]);
+/** The key x is never overwritten, so an append that is lost or repeated there stays visible. */
+const readsAndWrites = operationsFrom([
+  "append x",
+  "get x",
+  "append x",
+  "get x",
+  "append x",
+  "put y",
+  "append y",
+  "get y",
+]);
+const mostlyReads = operationsFrom(["append x", "get x", "get x", "get x", "put y", "get y"]);
+const shortValues = operationsFrom(["put x", "append x", "get x", "put y", "append y", "get y"]);
+const reads = operationsFrom(["get x"]);
 
-function three(client: Workload[NodeId]): Workload {
+function threeClients(client: Workload[NodeId]): Workload {
   return { ann: client, bob: client, cy: client };
 }
 
-const usual = { operations: mixed, thinkMs: [0, 120], wanders: true } as const;
+const defaultClient = { operations: readsAndWrites, thinkMs: [0, 120], wanders: true } as const;
 
-/** A client that keeps to a key of its own adds to the log, and little to the work of checking the history. */
-const bystander = {
-  operations: (seq: number, self: NodeId) => choosing([`put ${self}`])(seq, self),
+/** A client that writes only its own key. It lengthens the log, but hardly slows the linearizability check. */
+const ownKeyWriter = {
+  operations: (seq: number, self: NodeId) => operationsFrom([`put ${self}`])(seq, self),
   thinkMs: [0, 200],
 } as const;
-const bystanders = ["dan", "eve", "fay", "gus", "hal", "ivy", "jo", "kim", "lee"];
+const ownKeyWriterNames = ["dan", "eve", "fay", "gus", "hal", "ivy", "jo", "kim", "lee"];
 
 export const workloads = {
   none: {},
-  usual: three(usual),
-  single: { ann: { operations: mixed, thinkMs: [0, 10] } },
-  slow: { ann: { ...usual, thinkMs: [0, 300] }, bob: { ...usual, thinkMs: [0, 300] } },
-  reading: three({ ...usual, operations: mostlyReads, thinkMs: [0, 80] }),
-  crowd: { ann: usual, bob: usual, ...Object.fromEntries(bystanders.map((name) => [name, bystander])) },
-  busy: three({ operations: shortValues, thinkMs: [0, 10] }),
-  writesThenReads: three({ operations: (seq, self) => (seq <= 5 ? mixed : reads)(seq, self) }),
+  usual: threeClients(defaultClient),
+  single: { ann: { operations: readsAndWrites, thinkMs: [0, 10] } },
+  slow: { ann: { ...defaultClient, thinkMs: [0, 300] }, bob: { ...defaultClient, thinkMs: [0, 300] } },
+  reading: threeClients({ ...defaultClient, operations: mostlyReads, thinkMs: [0, 80] }),
+  crowd: {
+    ann: defaultClient,
+    bob: defaultClient,
+    ...Object.fromEntries(ownKeyWriterNames.map((name) => [name, ownKeyWriter])),
+  },
+  busy: threeClients({ operations: shortValues, thinkMs: [0, 10] }),
+  writesThenReads: threeClients({ operations: (seq, self) => (seq <= 5 ? readsAndWrites : reads)(seq, self) }),
   readerAndWriter: {
     ann: { operations: reads, thinkMs: [1, 3] },
-    bob: { operations: choosing(["append x"]), thinkMs: [0, 100] },
+    bob: { operations: operationsFrom(["append x"]), thinkMs: [0, 100] },
     cy: { operations: reads, thinkMs: [0, 100] },
   },
 } satisfies Record<string, Workload>;
@@ -63,4 +76,6 @@ export const unusualMixes: readonly Workload[] = (
     ["put x", "get x", "get x", "get x", "get x", "get x", "get x", "get x"],
     ["append x", "append x", "append x", "append x", "append x", "append x", "append x", "get x"],
   ] as const
-).flatMap((menu) => [10, 100, 600].map((ms) => three({ operations: choosing(menu), thinkMs: [0, ms], wanders: true })));
+).flatMap((mix) =>
+  [10, 100, 600].map((ms) => threeClients({ operations: operationsFrom(mix), thinkMs: [0, ms], wanders: true })),
+);

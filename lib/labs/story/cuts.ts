@@ -1,4 +1,4 @@
-/** Which links are cut at a step, in words. The links of clients are left out. */
+/** Describes which links are cut at each frame of a lab's storyboard. The links of clients are left out. */
 import type { NodeId } from "../../protocol";
 import type { CutEvent, Trace } from "../../trace/trace";
 import type { StoryFrame } from "../evidence";
@@ -8,46 +8,56 @@ export type Links = CutEvent["links"];
 /** Describes the links that are cut at a frame. Empty if there are none. */
 export type CutsAt = (frame: StoryFrame) => string;
 
-/** @param lasting the cuts of a shrunk stall, whose trace has no events for them */
+/**
+ * Returns a function that describes the links that are cut at a frame.
+ * @param permanentCuts links that stay cut after a shrunk schedule ends; the trace has no events for these cuts
+ */
 export function cutsOf(
   trace: Trace,
   clients: ReadonlySet<NodeId>,
-  lasting: { readonly afterStep: number; readonly links: Links },
+  permanentCuts: { readonly afterStep: number; readonly links: Links },
 ): CutsAt {
   const nodes = trace.nodes.filter((node) => !clients.has(node));
-  const changes = trace.events.flatMap((change, place) => ("links" in change ? { ...change, place } : []));
+  const changes = trace.events.flatMap((change, index) => ("links" in change ? { ...change, place: index } : []));
   return ({ step, event }) => {
-    const open = new Map<number, Links>();
-    for (const { kind, id, links, place } of changes) if (place < event) open.set(id, kind === "cut" ? links : []);
-    return linksText([...open.values(), step > lasting.afterStep ? lasting.links : []].flat(), nodes);
+    const activeCuts = new Map<number, Links>();
+    for (const { kind, id, links, place: index } of changes)
+      if (index < event) activeCuts.set(id, kind === "cut" ? links : []);
+    return formatLinks(
+      [...activeCuts.values(), step > permanentCuts.afterStep ? permanentCuts.links : []].flat(),
+      nodes,
+    );
   };
 }
 
 /** For example `A, D ↔ B, C and E → A`. */
-function linksText(links: Links, nodes: readonly NodeId[]): string {
+function formatLinks(links: Links, nodes: readonly NodeId[]): string {
   const isCut = (from: NodeId, to: NodeId): boolean => links.some((link) => link[0] === from && link[1] === to);
-  const bothWays = (from: NodeId): readonly NodeId[] => nodes.filter((to) => isCut(from, to) && isCut(to, from));
-  const named = new Set<NodeId>();
+  const disconnectedPeersOf = (from: NodeId): readonly NodeId[] =>
+    nodes.filter((to) => isCut(from, to) && isCut(to, from));
+  const listedNodes = new Set<NodeId>();
   const parts: string[] = [];
-  for (const node of nodes.toSorted((one, other) => bothWays(other).length - bothWays(one).length)) {
-    const far = bothWays(node).filter((other) => !named.has(other));
-    if (far.length > 0 && !named.has(node)) {
-      const near = nodes.filter((other) => bothWays(other).join() === bothWays(node).join());
-      for (const other of near) named.add(other);
-      parts.push(`${near.join(", ")} ↔ ${far.join(", ")}`);
+  for (const node of nodes.toSorted(
+    (candidate, other) => disconnectedPeersOf(other).length - disconnectedPeersOf(candidate).length,
+  )) {
+    const otherSide = disconnectedPeersOf(node).filter((other) => !listedNodes.has(other));
+    if (otherSide.length > 0 && !listedNodes.has(node)) {
+      const sameSide = nodes.filter((other) => disconnectedPeersOf(other).join() === disconnectedPeersOf(node).join());
+      for (const other of sameSide) listedNodes.add(other);
+      parts.push(`${sameSide.join(", ")} ↔ ${otherSide.join(", ")}`);
     }
-    const oneWay = nodes.filter((to) => isCut(node, to) && !isCut(to, node));
-    if (oneWay.length > 0) parts.push(`${node} → ${oneWay.join(", ")}`);
+    const oneWayTargets = nodes.filter((to) => isCut(node, to) && !isCut(to, node));
+    if (oneWayTargets.length > 0) parts.push(`${node} → ${oneWayTargets.join(", ")}`);
   }
   return parts.join(" and ");
 }
 
-/** A frame names the cut links if they differ from those of the frame before it. */
-export function withCuts(frames: readonly StoryFrame[], cutsAt: CutsAt, before = ""): readonly StoryFrame[] {
+/** Adds the cut links to the `when` text of each frame at which they differ from the previous frame's. */
+export function withCuts(frames: readonly StoryFrame[], cutsAt: CutsAt, previousText = ""): readonly StoryFrame[] {
   const texts = frames.map(cutsAt);
-  return frames.map((frame, place) => {
-    if (texts[place] === (texts[place - 1] ?? before)) return frame;
-    const text = texts[place] === "" ? "links healed" : `links cut: ${texts[place]}`;
+  return frames.map((frame, index) => {
+    if (texts[index] === (texts[index - 1] ?? previousText)) return frame;
+    const text = texts[index] === "" ? "links healed" : `links cut: ${texts[index]}`;
     return { ...frame, when: frame.when === undefined ? text : `${frame.when}, ${text}` };
   });
 }

@@ -1,4 +1,7 @@
-/** The end of a run that stalls or floods: which steps repeat, and the servers' final states. It names no cause. */
+/**
+ * Summarises, for a lab's storyboard, the end of a run that makes no progress or floods the network: which steps
+ * repeat, and the servers' final states.
+ */
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { briefData } from "../../trace/brief";
@@ -7,13 +10,13 @@ import type { Frames } from "./frames";
 import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
 
-const repeatsMax = 5;
-const statesMax = 3;
+const maxRepeats = 5;
+const maxStates = 3;
 /** A step counts as repeating from this many occurrences on. */
-const timesMin = 3;
+const minOccurrences = 3;
 
-/** Steps of one shape at one node. */
-interface Repeat {
+/** A group of steps in which one node receives and sends the same kinds of messages. */
+interface RepeatedStep {
   readonly first: RunStep;
   readonly last: RunStep;
   readonly times: number;
@@ -21,34 +24,38 @@ interface Repeat {
 
 const isServerStep = ({ isAtServer, kind }: RunStep): boolean => isAtServer && kind !== "lose" && kind !== "duplicate";
 
-/** Finds the steps that repeat after the last progress. @param nodes the nodes to prefer */
+/**
+ * Finds the steps that keep repeating after step number `lastProgress`.
+ * @param nodes the nodes whose steps are listed first
+ */
 export function repeatsOf(
   steps: readonly RunStep[],
   lastProgress: number | undefined,
   nodes: readonly NodeId[],
-): readonly Repeat[] {
-  const atServers = steps.filter(isServerStep);
-  const groups = new Map<string, Repeat>();
-  for (const last of atServers.filter(({ number }) => number > (lastProgress ?? 0))) {
-    const key = `${last.node} ${last.sentIn?.isAtServer === true ? last.from : ""} ${shapeOf(last)}`;
+): readonly RepeatedStep[] {
+  const serverSteps = steps.filter(isServerStep);
+  const groups = new Map<string, RepeatedStep>();
+  for (const last of serverSteps.filter(({ number }) => number > (lastProgress ?? 0))) {
+    const key = `${last.node} ${last.sentIn?.isAtServer === true ? last.from : ""} ${signatureOf(last)}`;
     groups.set(key, { first: groups.get(key)?.first ?? last, last, times: (groups.get(key)?.times ?? 0) + 1 });
   }
-  const matters = ({ node, from = "" }: RunStep): number => Number(nodes.includes(node)) + Number(nodes.includes(from));
+  const relevanceOf = ({ node, from = "" }: RunStep): number =>
+    Number(nodes.includes(node)) + Number(nodes.includes(from));
   const halfway = ((lastProgress ?? 0) + (steps.at(-1)?.number ?? 0)) / 2;
   return [...groups.values()]
-    .filter(({ times, last }) => times >= timesMin && last.number > halfway)
-    .toSorted((one, other) => matters(other.last) - matters(one.last) || other.times - one.times)
-    .filter(({ last }, place, all) => all.findIndex((other) => shapeOf(other.last) === shapeOf(last)) === place)
-    .slice(0, repeatsMax);
+    .filter(({ times, last }) => times >= minOccurrences && last.number > halfway)
+    .toSorted((repeat, other) => relevanceOf(other.last) - relevanceOf(repeat.last) || other.times - repeat.times)
+    .filter(({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index)
+    .slice(0, maxRepeats);
 }
 
 /**
- * The steps in which the two main repeats begin, and in which a node last changed its per-peer state for a repeat's
- * sender.
+ * Finds the steps that may explain why a run loops: the first occurrences of the two main repeating steps, and the last
+ * change to a per-peer value (such as `nextIndex[B]`) that then stays stuck for the second half of the run.
  */
-export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Repeat[]): ReadonlySet<RunStep> {
+export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly RepeatedStep[]): ReadonlySet<RunStep> {
   const halfway = steps.at(-1)!.number / 2;
-  const frozen = repeats.flatMap(({ last: { node, from = "", after } }) =>
+  const lastPeerChanges = repeats.flatMap(({ last: { node, from = "", after } }) =>
     Object.keys(fieldsOf(after)).flatMap((field) => {
       const valueIn = (state: Data): Data | undefined => fieldsOf(fieldsOf(state)[field] ?? null)[from];
       if (valueIn(after) === undefined) return [];
@@ -57,42 +64,44 @@ export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Re
   );
   return new Set([
     ...repeats.slice(0, 2).map(({ first }) => first),
-    ...frozen.filter(({ number }) => number > 0 && number < halfway),
+    ...lastPeerChanges.filter(({ number }) => number > 0 && number < halfway),
   ]);
 }
 
 export function endingOf(
   steps: readonly RunStep[],
-  found: readonly Repeat[],
+  repeatedSteps: readonly RepeatedStep[],
   nodes: readonly NodeId[],
   frames: Frames,
 ): StoryEnding {
-  const atServers = steps.filter(isServerStep);
-  const repeats = found
-    .toSorted((one, other) => one.last.number - other.last.number)
+  const serverSteps = steps.filter(isServerStep);
+  const repeats = repeatedSteps
+    .toSorted((repeat, other) => repeat.last.number - other.last.number)
     .map(({ last, times }) => ({ ...frames.of(last, [], "repeating"), times }));
   const states = [
-    ...new Set([...nodes, ...found.map(({ last }) => last.node), ...atServers.map(({ node }) => node)]),
+    ...new Set([...nodes, ...repeatedSteps.map(({ last }) => last.node), ...serverSteps.map(({ node }) => node)]),
   ].flatMap((node) => {
-    const own = atServers.filter((step) => step.node === node);
-    return own.length === 0 ? [] : { node, text: stateText(own) };
+    const nodeSteps = serverSteps.filter((step) => step.node === node);
+    return nodeSteps.length === 0 ? [] : { node, text: describeFinalState(nodeSteps) };
   });
-  return { repeats, states: states.slice(0, statesMax) };
+  return { repeats, states: states.slice(0, maxStates) };
 }
 
 /**
- * Steps of one shape take and send the same kinds of messages. Flags count, so a refusal differs from an acceptance.
+ * A key that is equal for steps that receive and send the same kinds of messages. It includes boolean fields, so a
+ * refusal differs from an acceptance.
  */
-function shapeOf({ first, message, sent }: RunStep): string {
-  const shape = (data: Data): string =>
+function signatureOf({ first, message, sent }: RunStep): string {
+  const messageSignature = (data: Data): string =>
     `${kindOf(data)} ${Object.values(fieldsOf(data))
       .filter((value) => typeof value === "boolean")
       .join()}`;
-  const input = first.kind === "timer" ? first.timer.replaceAll(/\d+/g, "") : `${first.kind} ${shape(message)}`;
-  return [input, ...new Set(sent.map((one) => shape(one.message)))].join();
+  const input =
+    first.kind === "timer" ? first.timer.replaceAll(/\d+/g, "") : `${first.kind} ${messageSignature(message)}`;
+  return [input, ...new Set(sent.map((send) => messageSignature(send.message)))].join();
 }
 
-function stateText(steps: readonly RunStep[]): string {
+function describeFinalState(steps: readonly RunStep[]): string {
   const last = steps.at(-1)!;
   if (last.kind === "crash" || last.effectsKept !== undefined) return "is down";
   const timers = new Set<string>();
@@ -104,6 +113,6 @@ function stateText(steps: readonly RunStep[]): string {
       if (effect.kind === "cancelTimer") timers.delete(effect.timer);
     }
   }
-  const set = timers.size === 0 ? "no timer" : `the timers ${briefData([...timers], 80)}`;
-  return `has ${set} and the state ${briefData(last.after, 300)}`;
+  const timersText = timers.size === 0 ? "no timer" : `the timers ${briefData([...timers], 80)}`;
+  return `has ${timersText} and the state ${briefData(last.after, 300)}`;
 }

@@ -1,4 +1,4 @@
-/** One step as a frame: what arrived, and what the node changed, saved and sent. */
+/** Builds the frames of a lab's storyboard. A frame shows a step's input, and what its node changed, saved and sent. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../protocol";
 import { kindOf } from "../../step";
@@ -13,14 +13,15 @@ import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
 import type { LabNote, LabStory } from "./story";
 
-/** How many characters a frame spends on the message, on changes of the state, and on each message that it sends. */
+/** For each level of detail: the maximum characters for the received message, state changes, and each sent message. */
 const widths = {
   brief: { message: 72, changes: 64, sent: 0 },
   repeating: { message: 72, changes: 64, sent: 60 },
   full: { message: 180, changes: 400, sent: 100 },
 };
-const effectsMax = 5;
+const maxEffects = 5;
 
+/** Converts the steps of one run into storyboard frames. */
 export class Frames {
   private readonly abbreviations = new WeakMap<object, Data>();
   private readonly places: ReadonlyMap<TraceEvent, number>;
@@ -31,7 +32,7 @@ export class Frames {
     private readonly story: LabStory,
     private readonly showsTimes = trace.time === "ms",
   ) {
-    this.places = new Map(trace.events.map((event, place) => [event, place]));
+    this.places = new Map(trace.events.map((event, index) => [event, index]));
   }
 
   /** The index of the step's first event in the trace. */
@@ -39,6 +40,7 @@ export class Frames {
     return this.places.get(step.first) ?? 0;
   }
 
+  /** Builds the frame for a step. */
   of(step: RunStep, notes: readonly LabNote[], detail: keyof typeof widths): StoryFrame {
     const { number, node, first, error, isAtServer } = step;
     const [event, width] = [this.eventOf(step), widths[detail]];
@@ -47,19 +49,19 @@ export class Frames {
       .trim();
     const clock = "clockMs" in first && isAtServer ? [this.clockText(step)] : [];
     const when = [...(this.showsTimes && first.at > 0 ? [`${Math.round(first.at)} ms`] : []), ...clock].join(", ");
-    // At a restart, what the node has lost is the evidence.
-    const room = step.kind === "start" ? 2 * width.changes : width.changes;
+    // A restart gets twice the width, because the state that the node has lost often explains the failure.
+    const changesWidth = step.kind === "start" ? 2 * width.changes : width.changes;
     const isExplained = notes.length > 0 && !isAtServer;
-    const own = [
+    const actions = [
       ...(isExplained
         ? []
-        : changesOf(
+        : changeActionsOf(
             { ...step, before: this.abbreviated(step.before), after: this.abbreviated(step.after) },
             event,
-            room,
+            changesWidth,
             notes,
           )),
-      ...effectsOf(step, event, isAtServer ? width.sent : 60, notes),
+      ...effectActionsOf(step, event, isAtServer ? width.sent : 60, notes),
       ...(error ? [{ kind: "error", text: "fails", origin: [event, "error"] } as const] : []),
     ];
     return {
@@ -69,7 +71,7 @@ export class Frames {
       title: titleOf(step),
       ...(step.message !== null && message !== "" && { message }),
       ...(when !== "" && { when }),
-      actions: this.withOrigins(step, notes, own),
+      actions: this.withOrigins(step, notes, actions),
       cells: detail === "brief" ? (this.story.columns ?? []).map(({ cell }) => cell(step)) : [],
     };
   }
@@ -80,8 +82,8 @@ export class Frames {
     if (abbreviate === undefined || typeof data !== "object" || data === null) return data;
     if (!this.abbreviations.has(data)) {
       const parts = Object.entries(data).map(([field, part]) => [field, this.abbreviated(part)] as const);
-      const whole = Array.isArray(data) ? parts.map(([, part]) => part) : Object.fromEntries(parts);
-      this.abbreviations.set(data, abbreviate(data) ?? whole);
+      const copy = Array.isArray(data) ? parts.map(([, part]) => part) : Object.fromEntries(parts);
+      this.abbreviations.set(data, abbreviate(data) ?? copy);
     }
     return this.abbreviations.get(data)!;
   }
@@ -89,40 +91,48 @@ export class Frames {
   /** Formats a step's clock reading, with the earlier reading if the clock was set back. */
   private clockText(step: RunStep): string {
     const clockOf = ({ first }: RunStep): number => ("clockMs" in first ? first.clockMs! : -Infinity);
-    const earlier = this.steps.findLast(
-      (one) => one.node === step.node && one.first.at < step.first.at && clockOf(one) > -Infinity,
+    const previousStep = this.steps.findLast(
+      (candidate) =>
+        candidate.node === step.node && candidate.first.at < step.first.at && clockOf(candidate) > -Infinity,
     );
     const text = `its clock shows ${Math.round(clockOf(step))}`;
-    if (earlier === undefined || clockOf(earlier) < clockOf(step)) return text;
-    return `${text}; it already showed ${Math.round(clockOf(earlier))} in step ${earlier.number}`;
+    if (previousStep === undefined || clockOf(previousStep) < clockOf(step)) return text;
+    return `${text}; it already showed ${Math.round(clockOf(previousStep))} in step ${previousStep.number}`;
   }
 
-  private withOrigins(step: RunStep, notes: readonly LabNote[], own: readonly StoryAction[]): readonly StoryAction[] {
-    const noted = notes.map(({ text, sent, field }): StoryAction => {
-      const what = sent ? `effect ${step.effects.indexOf(sent as Effect)}` : field;
-      return { kind: "note", text, ...(what !== undefined && { origin: [this.eventOf(step), what] }) };
+  /** Puts the notes before the other actions, with the `origin` keys by which source lines are looked up. */
+  private withOrigins(
+    step: RunStep,
+    notes: readonly LabNote[],
+    actions: readonly StoryAction[],
+  ): readonly StoryAction[] {
+    const noteActions = notes.map(({ text, sent, field }): StoryAction => {
+      const originKey = sent ? `effect ${step.effects.indexOf(sent as Effect)}` : field;
+      return { kind: "note", text, ...(originKey !== undefined && { origin: [this.eventOf(step), originKey] }) };
     });
-    if (step.isAtServer) return [...noted, ...own];
+    if (step.isAtServer) return [...noteActions, ...actions];
     const origin = this.requestOf(step);
-    return [...noted, ...own].map(({ kind, text }, place) => ({
+    return [...noteActions, ...actions].map(({ kind, text }, index) => ({
       kind,
       text,
-      ...(place === 0 && origin && { origin }),
+      ...(index === 0 && origin && { origin }),
     }));
   }
 
   /**
-   * The server's effect that sent the step's message. Sequential code retries a call without running the learner's line
-   * again.
+   * Locates the server's effect that sent the step's message. For a retry it locates the first send, because a
+   * `sequential` node retries a call without running the learner's line again.
    */
   private requestOf({ sentIn, node, message }: RunStep): StoryAction["origin"] {
     if (!sentIn?.isAtServer) return undefined;
-    const isIt = (effect: Effect): boolean =>
+    const isMatchingSend = (effect: Effect): boolean =>
       effect.kind === "send" && effect.to === node && sameData(effect.message, message);
     const mayBeRetry = sentIn.kind === "timer" && "id" in fieldsOf(message);
     const sender =
-      (mayBeRetry && this.steps.find((one) => one.node === sentIn.node && one.effects.some(isIt))) || sentIn;
-    return [this.eventOf(sender), `effect ${sender.effects.findIndex(isIt)}`];
+      (mayBeRetry &&
+        this.steps.find((candidate) => candidate.node === sentIn.node && candidate.effects.some(isMatchingSend))) ||
+      sentIn;
+    return [this.eventOf(sender), `effect ${sender.effects.findIndex(isMatchingSend)}`];
   }
 }
 
@@ -130,10 +140,11 @@ function titleOf({ first, node, from, message, sentIn, number, arrival }: RunSte
   if (first.kind === "start") return `${node} ${number === 0 ? "starts" : "restarts after a crash"}`;
   if (first.kind === "timer") return `${node}'s timer ${first.timer} fires`;
   if (first.kind === "crash") return `${node} crashes`;
-  const what = `${kindOf(message).slice(0, 40)} from ${from}`;
-  if (first.kind !== "deliver") return `${what} to ${node} is ${first.kind === "lose" ? "lost" : "duplicated"}`;
-  const isOld = sentIn !== undefined && (arrival !== undefined || (sentIn.isAtServer && sentIn.number < number - 1));
-  return `${node} gets ${what}${arrival === "again" ? " again" : ""}${isOld ? `, sent in step ${sentIn.number}` : ""}`;
+  const description = `${kindOf(message).slice(0, 40)} from ${from}`;
+  if (first.kind !== "deliver") return `${description} to ${node} is ${first.kind === "lose" ? "lost" : "duplicated"}`;
+  const showsSendStep =
+    sentIn !== undefined && (arrival !== undefined || (sentIn.isAtServer && sentIn.number < number - 1));
+  return `${node} gets ${description}${arrival === "again" ? " again" : ""}${showsSendStep ? `, sent in step ${sentIn.number}` : ""}`;
 }
 
 /** Whether a number falls, a list loses items, or a value is removed. */
@@ -149,59 +160,77 @@ export function goesBack(before: Data | undefined, after: Data | undefined): boo
  * A step's state changes: first saved fields that a restart changes, then values that decrease, then short ones. A
  * field that a note covers is left out.
  */
-function changesOf(step: RunStep, event: number, width: number, notes: readonly LabNote[]): readonly StoryAction[] {
+function changeActionsOf(
+  step: RunStep,
+  event: number,
+  width: number,
+  notes: readonly LabNote[],
+): readonly StoryAction[] {
   if (step.number === 0) return [];
-  const [old, now] = [fieldsOf(step.before), fieldsOf(step.after)];
+  const [oldFields, newFields] = [fieldsOf(step.before), fieldsOf(step.after)];
   const saved = fieldsOf(step.first.kind === "start" ? step.first.saved : null);
-  const changes = Object.keys({ ...old, ...now })
+  const changes = Object.keys({ ...oldFields, ...newFields })
     .filter(
       (field) =>
-        old[field] !== now[field] && !notes.some((note) => note.field?.replace(/[+-]$/, "") === `state.${field}`),
+        oldFields[field] !== newFields[field] &&
+        !notes.some((note) => note.field?.replace(/[+-]$/, "") === `state.${field}`),
     )
     .map((field) => {
-      const text = changeText(field, old[field], now[field], Math.max(48, width / 2));
+      const text = changeText(field, oldFields[field], newFields[field], Math.max(48, width / 2));
       return {
         field,
         text,
-        rank: text.length - (goesBack(old[field], now[field]) ? 100 : 0) - (field in saved ? 300 : 0),
+        rank: text.length - (goesBack(oldFields[field], newFields[field]) ? 100 : 0) - (field in saved ? 300 : 0),
       };
     })
-    .toSorted((one, other) => one.rank - other.rank);
-  let left = width;
-  const shown = changes.filter(({ text }, place) => (left -= text.length + 4) >= 0 || place === 0);
-  const rest = changes.length - shown.length;
+    .toSorted((a, b) => a.rank - b.rank);
+  let remainingWidth = width;
+  const visibleChanges = changes.filter(({ text }, index) => (remainingWidth -= text.length + 4) >= 0 || index === 0);
+  const hiddenCount = changes.length - visibleChanges.length;
   return [
-    ...shown.map(({ field, text }): StoryAction => ({ kind: "change", text, origin: [event, `state.${field}`] })),
-    ...(rest > 0 ? [{ kind: "change", text: counted(rest, "more change") } as const] : []),
+    ...visibleChanges.map(({ field, text }): StoryAction => ({
+      kind: "change",
+      text,
+      origin: [event, `state.${field}`],
+    })),
+    ...(hiddenCount > 0 ? [{ kind: "change", text: counted(hiddenCount, "more change") } as const] : []),
   ];
 }
 
 function changeText(field: string, before: Data | undefined, after: Data | undefined, width: number): string {
-  const all = differences(before, after, field);
-  if (all.join(", ").length <= width) return all.join(", ");
+  const changeTexts = differences(before, after, field);
+  if (changeTexts.join(", ").length <= width) return changeTexts.join(", ");
   if (Array.isArray(before) && Array.isArray(after) && before.length !== after.length) {
     return `${field}.length ${before.length} → ${after.length}`;
   }
   return `${field} = ${briefData(after ?? null, width)}`;
 }
 
-/** @param width of a message; with 0, only its kind is given, and timers are left out */
-function effectsOf(step: RunStep, event: number, width: number, notes: readonly LabNote[]): readonly StoryAction[] {
+/**
+ * Describes a step's sends, saves and timers, and a crash that interrupts them.
+ * @param width the maximum characters per message; with 0, only the message's kind is given, and timers are left out
+ */
+function effectActionsOf(
+  step: RunStep,
+  event: number,
+  width: number,
+  notes: readonly LabNote[],
+): readonly StoryAction[] {
   const { effects, effectsKept = Infinity } = step;
   const actions: StoryAction[] = [];
   const receivers = new Map<string, number>();
   let lastSent: string | undefined;
-  for (const [place, effect] of effects.slice(0, effectsKept).entries()) {
-    const origin = [event, `effect ${place}`] as const;
+  for (const [index, effect] of effects.slice(0, effectsKept).entries()) {
+    const origin = [event, `effect ${index}`] as const;
     if (effect.kind === "send" && !notes.some(({ sent }) => sent === effect)) {
-      const what = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
-      const same = what === lastSent && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
-      if (!same) receivers.clear();
+      const description = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
+      const previousSend = description === lastSent && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
+      if (!previousSend) receivers.clear();
       receivers.set(effect.to, (receivers.get(effect.to) ?? 0) + 1);
       const names = [...receivers].map(([to, times]) => (times === 1 ? to : `${to} ${times} times`));
-      const text = `sends ${what} to ${names.join(", ")}`;
-      actions.push({ kind: "send", origin, ...same, text: truncate(text, width + 60) });
-      lastSent = what;
+      const text = `sends ${description} to ${names.join(", ")}`;
+      actions.push({ kind: "send", origin, ...previousSend, text: truncate(text, width + 60) });
+      lastSent = description;
     } else if (effect.kind === "save" && step.isAtServer) {
       if (actions.at(-1)?.kind === "save") actions.pop();
       const isShort = JSON.stringify(effect.saved).length <= 24;
@@ -211,21 +240,23 @@ function effectsOf(step: RunStep, event: number, width: number, notes: readonly 
       actions.push({ kind: "timer", text, origin });
     }
   }
-  if (actions.length > effectsMax + 1)
-    actions.push({ kind: "send", text: `${actions.splice(effectsMax).length} more effects` });
-  return effectsKept === Infinity ? actions : [...actions, crashOf(effects, effectsKept, event)];
+  if (actions.length > maxEffects + 1)
+    actions.push({ kind: "send", text: `${actions.splice(maxEffects).length} more effects` });
+  return effectsKept === Infinity ? actions : [...actions, crashActionOf(effects, effectsKept, event)];
 }
 
-/** A message's kind. Every reply of sequential code has the kind `ok`, so its result is added. */
+/** A message's kind. Every reply of a `sequential` node has the kind `ok`, so the reply's result is added. */
 function labelOf(message: Data): string {
   const { kind, result } = fieldsOf(message);
   return kind === "ok" && result !== undefined ? `ok result=${briefData(result, 32)}` : kindOf(message).slice(0, 40);
 }
 
-function crashOf(effects: readonly Effect[], kept: number, event: number): StoryAction {
-  const place = effects.findIndex(({ kind }, at) => at >= kept && (kind === "save" || kind === "send"));
-  const lost = effects[place];
-  if (lost === undefined) return { kind: "crash", text: "crashes" };
-  const what = lost.kind === "send" ? `sends ${labelOf(lost.message)} to ${lost.to}` : "saves";
-  return { kind: "crash", text: `crashes before it ${what}`, origin: [event, `effect ${place}`] };
+function crashActionOf(effects: readonly Effect[], effectsKept: number, event: number): StoryAction {
+  const index = effects.findIndex(
+    ({ kind }, effectIndex) => effectIndex >= effectsKept && (kind === "save" || kind === "send"),
+  );
+  const lostEffect = effects[index];
+  if (lostEffect === undefined) return { kind: "crash", text: "crashes" };
+  const description = lostEffect.kind === "send" ? `sends ${labelOf(lostEffect.message)} to ${lostEffect.to}` : "saves";
+  return { kind: "crash", text: `crashes before it ${description}`, origin: [event, `effect ${index}`] };
 }

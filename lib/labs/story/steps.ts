@@ -1,4 +1,4 @@
-/** Reads a trace as steps, each with its node's state before and after, by running the handlers again. */
+/** Converts a trace into steps for a lab's storyboard. It reruns the handlers to get the state after each step. */
 import type { Data, NodeId } from "../../protocol";
 import { ownFields } from "../../model/own-fields";
 import { HandlerError } from "../../step";
@@ -9,23 +9,24 @@ import type { TraceEvent } from "../../trace/trace";
 import type { LabSystem } from "../scene";
 import type { LabStep } from "./story";
 
-/** A step with all that its frame is made from. */
+/** A step, with the further details that a storyboard's frame shows. */
 export interface RunStep extends LabStep {
+  /** The trace event that begins the step. */
   readonly first: TraceEvent;
   readonly sentIn?: RunStep;
   readonly isAtServer: boolean;
   /** All of the handler's effects. If the node crashed in the step, only `effectsKept` of them took place. */
   readonly effects: readonly Effect[];
   readonly effectsKept?: number | undefined;
-  /** Whether the message has arrived before, or after a later one on the same link. */
+  /** `again`: the message is a duplicate. `late`: a later message on the same link has overtaken it. */
   readonly arrival?: "again" | "late" | undefined;
   readonly error?: HandlerError;
 }
 
 type Snapshot = { readonly state: Data; readonly view: unknown };
-type Handled = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
+type HandlerEvent = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
 
-const nothing: Snapshot = { state: null, view: null };
+const emptySnapshot: Snapshot = { state: null, view: null };
 
 export function readSteps(run: Traced, servers: readonly NodeId[], system: LabSystem): readonly RunStep[] {
   const reader = new StepReader(run, servers, system);
@@ -36,7 +37,7 @@ export function readSteps(run: Traced, servers: readonly NodeId[], system: LabSy
 class StepReader {
   readonly steps: RunStep[] = [];
   private count = 0;
-  /** The states that the handlers continue from. */
+  /** Each node's current state, which is passed to its next handler. */
   private readonly states = new Map<NodeId, Data>();
   /** Each node's steps, with their indices in `steps`. */
   private readonly byNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
@@ -79,27 +80,27 @@ class StepReader {
     return undefined;
   }
 
-  private handle(event: Handled): Partial<RunStep> {
+  private handle(event: HandlerEvent): Partial<RunStep> {
     const { node, effectsKept } = event;
-    const last = this.lastOf(node);
+    const previousStep = this.lastOf(node);
     try {
       const { state, effects } = stepAgain(this.run, this.states.get(node) ?? null, event);
       this.states.set(node, state);
-      const view = this.servers.includes(node) ? shared(last?.view, this.system.viewOf(state)) : null;
+      const view = this.servers.includes(node) ? shareStructure(previousStep?.view, this.system.viewOf(state)) : null;
       const sent = effects.slice(0, effectsKept).filter((effect) => effect.kind === "send");
-      return { after: shared(last?.after, ownFields(state)) as Data, view, effects, effectsKept, sent };
+      return { after: shareStructure(previousStep?.after, ownFields(state)) as Data, view, effects, effectsKept, sent };
     } catch (error) {
       if (error instanceof HandlerError) return { error };
       throw error;
     }
   }
 
-  private add(first: TraceEvent, node: NodeId, own: Partial<RunStep>): void {
-    const last = this.lastOf(node);
-    const { after = null, view = null } = last ?? {};
-    const place = this.steps.length;
+  private add(first: TraceEvent, node: NodeId, details: Partial<RunStep>): void {
+    const previousStep = this.lastOf(node);
+    const { after = null, view = null } = previousStep ?? {};
+    const index = this.steps.length;
     const step: RunStep = {
-      number: first.kind === "start" && last === undefined && this.count === 0 ? 0 : ++this.count,
+      number: first.kind === "start" && previousStep === undefined && this.count === 0 ? 0 : ++this.count,
       kind: first.kind as LabStep["kind"],
       first,
       node,
@@ -111,30 +112,46 @@ class StepReader {
       view,
       effects: [],
       sent: [],
-      state: (other) => this.snapshot(other, place).state,
-      viewOf: (other) => this.snapshot(other, place).view,
-      ...own,
+      state: (other) => this.snapshot(other, index).state,
+      viewOf: (other) => this.snapshot(other, index).view,
+      ...details,
     };
     this.steps.push(step);
     if (step.kind === "lose" || step.kind === "duplicate") return;
-    if (last === undefined) this.byNode.set(node, []);
-    this.byNode.get(node)!.push([place, step]);
+    if (previousStep === undefined) this.byNode.set(node, []);
+    this.byNode.get(node)!.push([index, step]);
   }
 
-  /** All first starts count as one moment. A step with a crash in it still shows what its node had in memory. */
-  private snapshot(node: NodeId, place: number): Snapshot {
-    const [own, step] = this.byNode.get(node)?.findLast(([at, { number }]) => at <= place || number === 0) ?? [];
-    const isDown = step === undefined || step.kind === "crash" || (step.effectsKept !== undefined && own !== place);
-    return isDown ? nothing : { state: step.after, view: step.view };
+  /**
+   * A node's state and view after the step at an index; both are null while the node is down. Initial starts count as
+   * simultaneous. A step that a crash interrupts still shows the state that its node had in memory.
+   */
+  private snapshot(node: NodeId, index: number): Snapshot {
+    const [lastIndex, step] =
+      this.byNode.get(node)?.findLast(([stepIndex, { number }]) => stepIndex <= index || number === 0) ?? [];
+    const isDown =
+      step === undefined || step.kind === "crash" || (step.effectsKept !== undefined && lastIndex !== index);
+    return isDown ? emptySnapshot : { state: step.after, view: step.view };
   }
 }
 
-/** `now`, with the objects of `old` wherever the two are equal. A long run then needs memory only for its changes. */
-function shared(old: unknown, now: unknown): unknown {
-  if (old === now || typeof old !== "object" || typeof now !== "object" || old === null || now === null) return now;
-  if (Array.isArray(old) !== Array.isArray(now)) return now;
-  const fields = old as { readonly [field: string]: unknown };
-  const parts = Object.entries(now).map(([field, part]) => [field, shared(fields[field], part)] as const);
-  if (parts.length === Object.keys(old).length && parts.every(([field, part]) => part === fields[field])) return old;
-  return Array.isArray(now) ? parts.map(([, part]) => part) : Object.fromEntries(parts);
+/**
+ * Structural sharing: returns a value equal to `current` that reuses the equal parts of `previous`. A long run then
+ * needs memory only for its changes.
+ */
+function shareStructure(previous: unknown, current: unknown): unknown {
+  if (
+    previous === current ||
+    typeof previous !== "object" ||
+    typeof current !== "object" ||
+    previous === null ||
+    current === null
+  )
+    return current;
+  if (Array.isArray(previous) !== Array.isArray(current)) return current;
+  const fields = previous as { readonly [field: string]: unknown };
+  const parts = Object.entries(current).map(([field, part]) => [field, shareStructure(fields[field], part)] as const);
+  if (parts.length === Object.keys(previous).length && parts.every(([field, part]) => part === fields[field]))
+    return previous;
+  return Array.isArray(current) ? parts.map(([, part]) => part) : Object.fromEntries(parts);
 }

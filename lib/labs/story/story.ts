@@ -1,6 +1,6 @@
 /**
- * The types with which a lab annotates the steps of a failing run, so that the storyboard can follow the disputed
- * value.
+ * The types and helpers with which a lab annotates the steps of a failing run, so that the storyboard can follow the
+ * value that the failure is about.
  */
 import { sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
@@ -8,13 +8,13 @@ import type { StoryCell, StoryColumn } from "../evidence";
 
 /** One step of the run that is shown. */
 export interface LabStep {
-  /** From 1. The first start of a node is step 0. */
+  /** The step's number, from 1. The first start of a node is step 0. */
   readonly number: number;
   readonly kind: "start" | "deliver" | "timer" | "crash" | "lose" | "duplicate";
   /** The node that takes the step; for a lost or duplicated message, its receiver. */
   readonly node: NodeId;
   readonly from?: NodeId;
-  /** Null in a step without a message. */
+  /** The message that is delivered, lost or duplicated; null in other steps. */
   readonly message: Data;
   /** The step that sent the message. */
   readonly sentIn?: LabStep;
@@ -36,19 +36,22 @@ export interface LabNote {
   readonly text: string;
   /** Links the note to the line that sent this item of `step.sent`. */
   readonly sent?: LabStep["sent"][number];
-  /** Links the note to the line that changed this field, for example `view.leads` or `state.log`; `state.log+` added to the list. */
+  /**
+   * Links the note to the line that changed this field, for example `view.leads` or `state.log`. With a trailing `+`,
+   * as in `state.log+`, it is the line that added to the list.
+   */
   readonly field?: string;
   /** Whether the step may be left out if there is little room. */
   readonly isMinor?: boolean;
 }
 
-/** How a storyboard follows one subject. */
+/** A lab's settings for a storyboard: which steps to show, and how to annotate them. */
 export interface LabStory {
-  /** For example `Ann's order`. */
+  /** The item that the failure is about, for example `Ann's order`. */
   readonly subject: string;
-  /** What a step changes about the subject: `charges Ann 40`. Steps with notes are shown first. */
+  /** Describes a step's effect on the subject: `charges Ann 40`. Steps with notes are chosen first. */
   readonly notes?: (step: LabStep) => readonly (string | LabNote)[];
-  /** Other steps that concern the subject. Default: those whose messages or changes contain `problem.about`. */
+  /** Whether a step concerns the subject. Default: whether its messages or changes contain `problem.about`. */
   readonly involves?: (step: LabStep) => boolean;
   /** The nodes whose restarts, repeating steps and final states matter most. */
   readonly nodes?: readonly NodeId[];
@@ -74,9 +77,9 @@ export function fieldsOf(state: Data): { readonly [field: string]: Data } {
 
 /** The fields of the node's state that gain (positive) or lose (negative) copies of the value in this step. */
 export function gainsOf({ before, after }: LabStep, value: Data): readonly (readonly [field: string, gain: number])[] {
-  const [old, now] = [fieldsOf(before), fieldsOf(after)];
-  return Object.keys({ ...old, ...now })
-    .filter((field) => old[field] !== now[field])
-    .map((field) => [field, occurrences(now[field], value) - occurrences(old[field], value)] as const)
+  const [oldFields, newFields] = [fieldsOf(before), fieldsOf(after)];
+  return Object.keys({ ...oldFields, ...newFields })
+    .filter((field) => oldFields[field] !== newFields[field])
+    .map((field) => [field, occurrences(newFields[field], value) - occurrences(oldFields[field], value)] as const)
     .filter(([, gain]) => gain !== 0);
 }

@@ -1,5 +1,6 @@
 /**
- * Chooses the steps of a storyboard: those that change the subject, then what led to them, as far as a screen has room.
+ * Chooses the steps of a failing run that a lab's storyboard shows. Steps that change the subject (the item that the
+ * failure is about) have priority, then the steps that led to them, until a screen is full.
  */
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
@@ -27,16 +28,16 @@ const weights = {
   other: 5,
 };
 /** The extra weight of a step whose message is duplicated or reordered, or in whose state a value decreases. */
-const unusual = 12;
-/** The share of a step's weight that the sender of its message gets. */
-const inherited = 0.5;
-/** Lines of text for all frames, and for those before an ending. */
-const room = { frames: 34, beforeEnding: { min: 12, max: 24 } };
-const framesMax = 16;
+const unusualBonus = 12;
+/** The fraction of a step's weight that passes to the step that sent its message. */
+const inheritedShare = 0.5;
+/** How many lines of text the frames may take: normally, and if a summary of repeating steps follows them. */
+const lineBudget = { frames: 34, beforeEnding: { min: 12, max: 24 } };
+const maxFrames = 16;
 /** In a run with more steps than this, only steps related to the subject are shown. */
-const shortRun = 80;
+const maxShortRunSteps = 80;
 
-/** A failing run, read for its storyboard. */
+/** The inputs of a storyboard: a failing run's steps, the kind of failure, and the lab's annotations. */
 export interface StorySource {
   readonly steps: readonly RunStep[];
   readonly story: LabStory;
@@ -44,90 +45,104 @@ export interface StorySource {
   readonly cutsAt: CutsAt;
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];
+  /** The value that the failure is about, such as an order's id. */
   readonly about: Data | undefined;
   /** The number of steps in the shrunk schedule, if there is one. In a stall, a healthy network follows them. */
   readonly needed: number | undefined;
 }
 
 export function storyboardOf(source: StorySource): Storyboard {
-  const { steps, story, frames, cutsAt, kind, needed } = source;
+  const { steps, story, frames, cutsAt, kind, needed: scheduleLength } = source;
   const notes = new Map(steps.map((step) => [step, notesOf(story, step)]));
   const lastProgress = lastProgressOf(source, notes);
   const hasEnding = kind === "stall" || kind === "flood";
   const repeats = hasEnding ? repeatsOf(steps, lastProgress, story.nodes ?? []) : [];
-  const total = steps.at(-1)!.number;
-  const isInShortPart = ({ number }: RunStep): boolean => (needed ?? total) <= shortRun && number <= (needed ?? total);
-  const least = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
-  const weighed = new Map(weigh(source, notes, originsOfRepeats(steps, repeats)));
-  const cited = hasEnding && steps.findLast(({ number }) => number > 0 && number === lastProgress);
-  if (cited) weighed.set(cited, weights.progress);
-  const candidates = [...weighed]
+  const stepCount = steps.at(-1)!.number;
+  const isInShortPart = ({ number }: RunStep): boolean =>
+    (scheduleLength ?? stepCount) <= maxShortRunSteps && number <= (scheduleLength ?? stepCount);
+  const minWeight = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
+  const stepWeights = new Map(weighSteps(source, notes, originsOfRepeats(steps, repeats)));
+  const progressStep = hasEnding && steps.findLast(({ number }) => number > 0 && number === lastProgress);
+  if (progressStep) stepWeights.set(progressStep, weights.progress);
+  const candidates = [...stepWeights]
     .filter(
       ([step, weight]) =>
         weight >=
-        (isInShortPart(step) ? 1 : hasEnding && step.number > (lastProgress ?? total) ? weights.involved : least),
+        (isInShortPart(step)
+          ? 1
+          : hasEnding && step.number > (lastProgress ?? stepCount)
+            ? weights.involved
+            : minWeight),
     )
-    .toSorted(([one, its], [other, others]) => others - its || (other.number - one.number) * (hasEnding ? -1 : 1))
-    .slice(0, framesMax)
+    .toSorted(([a, weightA], [b, weightB]) => weightB - weightA || (b.number - a.number) * (hasEnding ? -1 : 1))
+    .slice(0, maxFrames)
     .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
-  const exchanges = repeats.filter(({ last }) => last.sentIn?.isAtServer === true).length;
-  const chosen = fitted(candidates, columns, cutsAt, end ? roomBefore(end.repeats, exchanges) : room.frames);
+  const serverMessageCount = repeats.filter(({ last }) => last.sentIn?.isAtServer === true).length;
+  const chosenFrames = fitFrames(
+    candidates,
+    columns,
+    cutsAt,
+    end ? linesBeforeEnding(end.repeats, serverMessageCount) : lineBudget.frames,
+  );
   const ending = end && {
     ...end,
-    repeats: withCuts(end.repeats, cutsAt, chosen.map(cutsAt).at(-1)),
+    repeats: withCuts(end.repeats, cutsAt, chosenFrames.map(cutsAt).at(-1)),
     ...(lastProgress !== undefined && { lastProgress }),
-    ...(needed !== undefined && needed > 0 && { lastFaulty: needed }),
+    ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
-  return { subject: story.subject, steps: total, columns, frames: chosen, ...(ending && { ending }) };
+  return { subject: story.subject, steps: stepCount, columns, frames: chosenFrames, ...(ending && { ending }) };
 }
 
-/**
- * Every candidate first gets a short frame, and then those of highest weight get a full one, within the limit of lines.
- */
-function fitted(
+/** Fits the frames into a number of lines. Short frames are added first, then expanded in order of weight. */
+function fitFrames(
   candidates: readonly { readonly frame: StoryFrame; readonly weight: number }[],
   columns: Storyboard["columns"],
   cutsAt: CutsAt,
-  lines: number,
+  maxLines: number,
 ): readonly StoryFrame[] {
-  let chosen: readonly StoryFrame[] = [];
-  const offer = (frame: StoryFrame): void => {
-    const more = [...chosen.filter(({ event }) => event !== frame.event), frame].toSorted(
-      (one, other) => one.event - other.event,
+  let chosenFrames: readonly StoryFrame[] = [];
+  const addIfFits = (frame: StoryFrame): void => {
+    const extendedFrames = [...chosenFrames.filter(({ event }) => event !== frame.event), frame].toSorted(
+      (a, b) => a.event - b.event,
     );
-    if (lineCount(withCuts(more, cutsAt), columns) <= lines) chosen = more;
+    if (lineCount(withCuts(extendedFrames, cutsAt), columns) <= maxLines) chosenFrames = extendedFrames;
   };
-  for (const { frame, weight } of candidates) offer(weight >= weights.last ? frame : shortened(frame));
-  for (const { frame } of candidates) offer(frame);
-  return withCuts(chosen, cutsAt);
+  for (const { frame, weight } of candidates) addIfFits(weight >= weights.last ? frame : shortenFrame(frame));
+  for (const { frame } of candidates) addIfFits(frame);
+  return withCuts(chosenFrames, cutsAt);
 }
 
 const lineCount = (frames: readonly StoryFrame[], columns: Storyboard["columns"]): number =>
-  framesLines({ frames: frames.map(withAnyLines), columns, file: "store.ts" }).length;
+  framesLines({ frames: frames.map(withDummyLineNumbers), columns, file: "store.ts" }).length;
 
 /** A frame without the message's fields, and with only the first two actions and the notes. */
-function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
-  const main = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
-  return { ...frame, actions: actions.filter((action, place) => place < 2 || main.includes(action)), isShort: true };
+function shortenFrame({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
+  const mainActions = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
+  return {
+    ...frame,
+    actions: actions.filter((action, index) => index < 2 || mainActions.includes(action)),
+    isShort: true,
+  };
 }
 
 /**
- * Repeating steps that are mostly messages between servers belong on the first screen, with the two lines that introduce
- * them. Timers and polling say less than the steps before them.
+ * The number of lines for the frames that precede the repeating steps. If most repeating steps are messages between
+ * servers, room is left on the first screen for them and their two-line introduction. Repeating timers and polling
+ * explain less, so no room is reserved for them.
  */
-function roomBefore(repeats: readonly StoryFrame[], exchanges: number): number {
-  const { min, max } = room.beforeEnding;
-  if (2 * exchanges <= repeats.length) return max;
-  return Math.max(min, Math.min(max, room.frames - 2 - lineCount(repeats, [])));
+function linesBeforeEnding(repeats: readonly StoryFrame[], serverMessageCount: number): number {
+  const { min, max } = lineBudget.beforeEnding;
+  if (2 * serverMessageCount <= repeats.length) return max;
+  return Math.max(min, Math.min(max, lineBudget.frames - 2 - lineCount(repeats, [])));
 }
 
 const notesOf = (story: LabStory, step: RunStep): readonly LabNote[] =>
   (story.notes?.(step) ?? []).map((note) => (typeof note === "string" ? { text: note } : note));
 
-/** The line numbers are found later, but need room too. */
-const withAnyLines = (frame: StoryFrame): StoryFrame => ({
+/** Adds dummy line numbers for measuring a frame, since the grader adds the real ones later. */
+const withDummyLineNumbers = (frame: StoryFrame): StoryFrame => ({
   ...frame,
   actions: frame.actions.map((action) =>
     action.origin ? { ...action, line: 100, ...(action.kind !== "note" && { calledFrom: 100 }) } : action,
@@ -137,71 +152,83 @@ const withAnyLines = (frame: StoryFrame): StoryFrame => ({
 type Notes = ReadonlyMap<RunStep, readonly LabNote[]>;
 
 /**
- * The last step with a note that its node has not had before; without notes, the last change that involves the subject.
+ * The number of the last step that made progress: one with a note that is new for its node. If the lab has no notes, it
+ * is the last state change that involves the subject.
  */
 function lastProgressOf(source: StorySource, notes: Notes): number | undefined {
-  const seen = new Set<string>();
+  const seenNotes = new Set<string>();
   const isProgress = (step: RunStep): boolean => {
-    if (!source.story.notes) return step.before !== step.after && plainWeight(source, step) === weights.involved;
-    const { size } = seen;
-    for (const { text, isMinor = false } of notes.get(step)!) if (!isMinor) seen.add(`${step.node} ${text}`);
-    return seen.size > size;
+    if (!source.story.notes) return step.before !== step.after && weightWithoutNotes(source, step) === weights.involved;
+    const { size } = seenNotes;
+    for (const { text, isMinor = false } of notes.get(step)!) if (!isMinor) seenNotes.add(`${step.node} ${text}`);
+    return seenNotes.size > size;
   };
   return source.steps
     .map((step) => (isProgress(step) ? step.number : undefined))
     .findLast((number) => number !== undefined);
 }
 
-/** Computes each step's weight. @param clues the steps that set up the repeats at the run's end */
-function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): ReadonlyMap<RunStep, number> {
+/**
+ * Computes each step's weight.
+ * @param clues the steps that may explain why other steps repeat at the run's end
+ */
+function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): ReadonlyMap<RunStep, number> {
   const { steps, clients, kind } = source;
-  const weighed = new Map<RunStep, number>();
+  const stepWeights = new Map<RunStep, number>();
   const counts = new Map<string, number>();
   for (const step of steps) {
-    const own = notes.get(step)!;
-    const isNoted = own.some(({ isMinor }) => isMinor !== true);
-    const base = Math.max(isNoted ? weights.note : own.length > 0 ? weights.minor : 0, plainWeight(source, step));
+    const stepNotes = notes.get(step)!;
+    const hasMajorNote = stepNotes.some(({ isMinor }) => isMinor !== true);
+    const base = Math.max(
+      hasMajorNote ? weights.note : stepNotes.length > 0 ? weights.minor : 0,
+      weightWithoutNotes(source, step),
+    );
     const isUnusual = base > weights.other && (step.arrival !== undefined || goesBack(step.before, step.after));
     // A step that only repeats an earlier one gets less weight each time.
     const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
-    const isNotedCopy = isNoted && step.arrival === "again";
+    const isNotedDuplicate = hasMajorNote && step.arrival === "again";
     const key = JSON.stringify([
       step.kind,
       base,
       isUnusual,
-      isNotedCopy,
-      isNoted ? own.map(({ text }) => text) : input,
+      isNotedDuplicate,
+      hasMajorNote ? stepNotes.map(({ text }) => text) : input,
     ]);
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
-    const fading = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.2 / count;
-    weighed.set(step, Math.max((base + (isUnusual ? unusual : 0)) * fading, clues.has(step) ? weights.restart : 0));
+    const decay = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.2 / count;
+    stepWeights.set(
+      step,
+      Math.max((base + (isUnusual ? unusualBonus : 0)) * decay, clues.has(step) ? weights.restart : 0),
+    );
   }
   const last = steps.findLast((step) => step.kind !== "lose" && step.kind !== "duplicate")!;
-  const final = clients.has(last.node) && !last.error ? last.sentIn : last;
-  if (final && (kind === "violation" || kind === "error")) weighed.set(final, weights.last);
-  // A step depends on the step that sent its message, and on the last change of its node.
-  const owed = new Map<NodeId, number>();
+  const failingStep = clients.has(last.node) && !last.error ? last.sentIn : last;
+  if (failingStep && (kind === "violation" || kind === "error")) stepWeights.set(failingStep, weights.last);
+  // Pass weight back to each step's causes: the step that sent its message, and its node's previous state change.
+  const pendingWeights = new Map<NodeId, number>();
   for (const step of steps.toReversed()) {
     const { sentIn, node } = step;
     const isChange = step.isAtServer && step.number > 0 && step.before !== step.after;
-    if (isChange) weighed.set(step, Math.max(weighed.get(step)!, owed.get(node) ?? 0));
-    const share = weighed.get(step)! * inherited;
-    if (step.kind !== "lose") owed.set(node, Math.max(share * 0.8, isChange ? 0 : (owed.get(node) ?? 0)));
-    if (sentIn && !clients.has(sentIn.node)) weighed.set(sentIn, Math.max(weighed.get(sentIn)!, share));
+    if (isChange) stepWeights.set(step, Math.max(stepWeights.get(step)!, pendingWeights.get(node) ?? 0));
+    const share = stepWeights.get(step)! * inheritedShare;
+    if (step.kind !== "lose")
+      pendingWeights.set(node, Math.max(share * 0.8, isChange ? 0 : (pendingWeights.get(node) ?? 0)));
+    if (sentIn && !clients.has(sentIn.node)) stepWeights.set(sentIn, Math.max(stepWeights.get(sentIn)!, share));
   }
-  return weighed;
+  return stepWeights;
 }
 
-function plainWeight({ story, clients, about, steps }: StorySource, step: RunStep): number {
+function weightWithoutNotes({ story, clients, about, steps }: StorySource, step: RunStep): number {
   if (clients.has(step.node) || step.number === 0 || step.kind === "duplicate") return 0;
-  const matters = story.nodes?.includes(step.node) ?? true;
-  if (step.kind === "start" || step.effectsKept !== undefined) return matters ? weights.restart : weights.minor;
-  if (story.involves ? story.involves(step) : about !== undefined && contains(step, about)) return weights.involved;
+  const isRelevantNode = story.nodes?.includes(step.node) ?? true;
+  if (step.kind === "start" || step.effectsKept !== undefined) return isRelevantNode ? weights.restart : weights.minor;
+  if (story.involves ? story.involves(step) : about !== undefined && mentionsValue(step, about))
+    return weights.involved;
   // A crash needs no frame if the node restarts, since the restart has one.
   if (step.kind === "crash") return steps.at(-1)!.state(step.node) === null ? weights.minor : 0;
   return step.before === step.after ? weights.other : weights.change;
 }
 
-const contains = (step: RunStep, value: Data): boolean =>
+const mentionsValue = (step: RunStep, value: Data): boolean =>
   [step, ...step.sent].some(({ message }) => occurrences(message, value) > 0) || gainsOf(step, value).length > 0;

@@ -1,4 +1,7 @@
-/** Identifies a run's clients and compares their results. A client without a history is compared by its messages. */
+/**
+ * Identifies a run's clients, and compares their results in the original (`before`) and the changed run (`after`). A
+ * client that records no operations in the history is compared by its messages.
+ */
 import { canonical } from "../../model/data";
 import { valuesLabel } from "../../draw/space/values";
 import { list } from "../../draw/words";
@@ -10,76 +13,88 @@ import { callsIn, historyIn, operationFindings } from "./operations";
 
 /** The clients, grouped by where their results are found. */
 export interface Clients {
+  /** Clients whose operations are in the run's history. */
   readonly withHistory: readonly NodeId[];
-  /** Sequential code that calls others, and that nobody calls. */
+  /** Clients written with `sequential`, which are compared by their calls. */
   readonly calling: readonly NodeId[];
+  /** The remaining clients, which are compared by their messages. */
   readonly sending: readonly NodeId[];
   readonly all: readonly NodeId[];
 }
 
-interface Sent {
+interface TracedMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Data;
   readonly event: number;
 }
 
-function messagesIn({ events }: Side, kind: "send" | "deliver"): readonly Sent[] {
-  return events.flatMap((one, event) => {
-    if (one.kind === "send" && kind === "send") return { from: one.node, to: one.to, message: one.message, event };
-    return one.kind === "deliver" && kind === "deliver"
-      ? { from: one.from, to: one.node, message: one.message, event }
+function messagesIn({ events }: Side, kind: "send" | "deliver"): readonly TracedMessage[] {
+  return events.flatMap((traceEvent, event) => {
+    if (traceEvent.kind === "send" && kind === "send")
+      return { from: traceEvent.node, to: traceEvent.to, message: traceEvent.message, event };
+    return traceEvent.kind === "deliver" && kind === "deliver"
+      ? { from: traceEvent.from, to: traceEvent.node, message: traceEvent.message, event }
       : [];
   });
 }
 
 export function clientsOf(before: Side, after: Side): Clients {
   const { trace, protocols } = before.run;
-  const invoking = new Set(
-    [...before.events, ...after.events].flatMap((one) => (one.kind === "invoke" ? one.node : [])),
+  const historyClients = new Set(
+    [...before.events, ...after.events].flatMap((event) => (event.kind === "invoke" ? event.node : [])),
   );
-  const sent = messagesIn(before, "send");
-  const openers = groupsOf(sent, ({ from, to }) => canonical([from, to].toSorted())).map(([first]) => first!);
+  const sentMessages = messagesIn(before, "send");
+  const firstMessages = groupsOf(sentMessages, ({ from, to }) => canonical([from, to].toSorted())).map(
+    ([first]) => first!,
+  );
   const isClient = (node: NodeId): boolean => {
     const { role = "" } = before.views.get(node) ?? {};
     if (protocols[node]?.workTimer !== undefined || role === "client" || /^client/i.test(node)) return true;
     // A client starts all its conversations, with other kinds of node, and receives no more messages than it sends.
-    const own = openers.filter(({ from, to }) => from === node || to === node);
-    const isUnlike = (other: NodeId): boolean => protocols[other]?.name !== protocols[node]?.name || isCalling(node);
-    const asks = sent.filter(({ from }) => from === node).length >= sent.filter(({ to }) => to === node).length;
-    return invoking.size === 0 && own.length > 0 && asks && own.every(({ from, to }) => from === node && isUnlike(to));
+    const nodeFirstMessages = firstMessages.filter(({ from, to }) => from === node || to === node);
+    const isOtherKindOfNode = (other: NodeId): boolean =>
+      protocols[other]?.name !== protocols[node]?.name || isSequential(node);
+    const mostlySends =
+      sentMessages.filter(({ from }) => from === node).length >= sentMessages.filter(({ to }) => to === node).length;
+    return (
+      historyClients.size === 0 &&
+      nodeFirstMessages.length > 0 &&
+      mostlySends &&
+      nodeFirstMessages.every(({ from, to }) => from === node && isOtherKindOfNode(to))
+    );
   };
-  const isCalling = (node: NodeId): boolean => before.views.get(node)?.fields?.["waits for"] !== undefined;
-  const others = trace.nodes.filter((node) => !invoking.has(node) && isClient(node));
+  const isSequential = (node: NodeId): boolean => before.views.get(node)?.fields?.["waits for"] !== undefined;
+  const others = trace.nodes.filter((node) => !historyClients.has(node) && isClient(node));
   return {
-    withHistory: [...invoking],
-    calling: others.filter(isCalling),
-    sending: others.filter((node) => !isCalling(node)),
-    all: [...invoking, ...others],
+    withHistory: [...historyClients],
+    calling: others.filter(isSequential),
+    sending: others.filter((node) => !isSequential(node)),
+    all: [...historyClients, ...others],
   };
 }
 
 /**
- * Compares the clients' results. Missing replies to a stopped client are expected, and so only a detail. Its history
- * operations are still reported, after the others, since they are users' requests.
+ * Compares the clients' results. Missing replies to a crashed or paused client are expected, and so only a detail. That
+ * client's operations in the history are still reported, after the others, since they are users' requests.
  */
 export function clientFindings(
   before: Side,
   after: Side,
   { withHistory, calling, sending }: Clients,
 ): readonly Finding[] {
-  const stopped = stoppedIn(before, after);
-  const ofThose = (haveStopped: boolean, nodes: readonly NodeId[]): readonly NodeId[] =>
-    nodes.filter((node) => stopped.includes(node) === haveStopped);
-  const operations = (nodes: readonly NodeId[]): readonly Finding[] =>
+  const stoppedNodes = stoppedIn(before, after);
+  const filterByStopped = (haveStopped: boolean, nodes: readonly NodeId[]): readonly NodeId[] =>
+    nodes.filter((node) => stoppedNodes.includes(node) === haveStopped);
+  const compareOperations = (nodes: readonly NodeId[]): readonly Finding[] =>
     operationFindings(historyIn(before, nodes), historyIn(after, nodes), after, "operation");
-  const calls = (haveStopped: boolean): readonly Finding[] =>
-    callFindings(before, after, ofThose(haveStopped, calling), ofThose(haveStopped, sending));
+  const compareCalls = (haveStopped: boolean): readonly Finding[] =>
+    callFindings(before, after, filterByStopped(haveStopped, calling), filterByStopped(haveStopped, sending));
   return [
-    ...operations(ofThose(false, withHistory)),
-    ...calls(false),
-    ...operations(ofThose(true, withHistory)),
-    ...calls(true).map((one): Finding => ({ ...one, subject: "detail" })),
+    ...compareOperations(filterByStopped(false, withHistory)),
+    ...compareCalls(false),
+    ...compareOperations(filterByStopped(true, withHistory)),
+    ...compareCalls(true).map((finding): Finding => ({ ...finding, subject: "detail" })),
   ];
 }
 
@@ -89,75 +104,82 @@ function callFindings(
   calling: readonly NodeId[],
   sending: readonly NodeId[],
 ): readonly Finding[] {
-  const [then, now] = [exchangesOf(before, sending), exchangesOf(after, sending)];
+  const [oldExchanges, newExchanges] = [exchangesOf(before, sending), exchangesOf(after, sending)];
   return [
     ...operationFindings(callsIn(before, calling), callsIn(after, calling), after, "call"),
-    ...[...new Set([...then.keys(), ...now.keys()])].flatMap((key) => {
-      const nothing = { ...(then.get(key) ?? now.get(key)!), requests: [], replies: [] };
-      return new Comparison(then.get(key) ?? nothing, now.get(key) ?? nothing, after).findings();
+    ...[...new Set([...oldExchanges.keys(), ...newExchanges.keys()])].flatMap((key) => {
+      const emptyExchange = { ...(oldExchanges.get(key) ?? newExchanges.get(key)!), requests: [], replies: [] };
+      return new ExchangeComparison(
+        oldExchanges.get(key) ?? emptyExchange,
+        newExchanges.get(key) ?? emptyExchange,
+        after,
+      ).findings();
     }),
   ];
 }
 
-/** A message; its text has all its values. */
-type Told = Fact & { readonly kind: string };
+/** The sending or delivery of a message. Its `text` lists all of the message's values. */
+type MessageFact = Fact & { readonly kind: string };
 
 /** What a client has sent to one node, and received from it. */
 interface Exchange {
   readonly client: NodeId;
   readonly server: NodeId;
-  readonly requests: Told[];
-  readonly replies: Told[];
+  readonly requests: MessageFact[];
+  readonly replies: MessageFact[];
 }
 
-/** A reply from a node that the client has never asked belongs to its first request. */
+/** Groups messages by client and server. A reply from a node that was never asked joins the client's first group. */
 function exchangesOf(side: Side, clients: readonly NodeId[]): ReadonlyMap<string, Exchange> {
   const exchanges = new Map<string, Exchange>();
-  const told = ({ message, event }: Sent): Told => ({
+  const factOf = ({ message, event }: TracedMessage): MessageFact => ({
     ...side.fact(event, valuesLabel(message)),
     kind: kindOf(message),
   });
-  for (const one of messagesIn(side, "send").filter(({ from }) => clients.includes(from))) {
-    const key = canonical([one.from, one.to]);
-    if (!exchanges.has(key)) exchanges.set(key, { client: one.from, server: one.to, requests: [], replies: [] });
-    exchanges.get(key)!.requests.push(told(one));
+  for (const envelope of messagesIn(side, "send").filter(({ from }) => clients.includes(from))) {
+    const key = canonical([envelope.from, envelope.to]);
+    if (!exchanges.has(key))
+      exchanges.set(key, { client: envelope.from, server: envelope.to, requests: [], replies: [] });
+    exchanges.get(key)!.requests.push(factOf(envelope));
   }
-  for (const one of messagesIn(side, "deliver").filter(({ to }) => clients.includes(to))) {
-    const first = [...exchanges.values()].find(({ client }) => client === one.to);
-    (exchanges.get(canonical([one.to, one.from])) ?? first)?.replies.push(told(one));
+  for (const envelope of messagesIn(side, "deliver").filter(({ to }) => clients.includes(to))) {
+    const first = [...exchanges.values()].find(({ client }) => client === envelope.to);
+    (exchanges.get(canonical([envelope.to, envelope.from])) ?? first)?.replies.push(factOf(envelope));
   }
   return exchanges;
 }
 
-const countOf = (messages: readonly Told[], field: "kind" | "text", value: string): number =>
-  messages.filter((one) => one[field] === value).length;
+const countOf = (messages: readonly MessageFact[], field: "kind" | "text", value: string): number =>
+  messages.filter((message) => message[field] === value).length;
 
-/** The first of some messages that the others do not have, or not as often. */
-function firstBeyond(messages: readonly Told[], others: readonly Told[]): Told | undefined {
-  const left = new Map(groupsOf(others, ({ text }) => text).map((group) => [group[0]!.text, group.length]));
-  return messages.find(({ text }) => left.set(text, (left.get(text) ?? 0) - 1).get(text)! < 0);
+/** The first of `messages` that `others` lacks, or has less often. */
+function firstUnmatched(messages: readonly MessageFact[], others: readonly MessageFact[]): MessageFact | undefined {
+  const remainingCounts = new Map(groupsOf(others, ({ text }) => text).map((group) => [group[0]!.text, group.length]));
+  return messages.find(({ text }) => remainingCounts.set(text, (remainingCounts.get(text) ?? 0) - 1).get(text)! < 0);
 }
 
-class Comparison {
-  /** The first reply that only one of the runs has. */
-  private readonly missing: Told | undefined;
-  private readonly added: Told | undefined;
+class ExchangeComparison {
+  /** The first reply that only the original run has. */
+  private readonly missing: MessageFact | undefined;
+  /** The first reply that only the changed run has. */
+  private readonly added: MessageFact | undefined;
 
   constructor(
     private readonly was: Exchange,
     private readonly is: Exchange,
     private readonly after: Side,
   ) {
-    this.missing = firstBeyond(was.replies, is.replies);
-    this.added = firstBeyond(is.replies, was.replies);
+    this.missing = firstUnmatched(was.replies, is.replies);
+    this.added = firstUnmatched(is.replies, was.replies);
   }
 
   findings(): readonly Finding[] {
-    const { was, is, missing, added } = this;
+    const { was: original, is: changed, missing: missingReply, added: addedReply } = this;
     const clause = this.begun() ?? this.repeated() ?? this.unanswered() ?? this.counted() ?? this.replaced();
     if (clause === undefined) return this.delayed();
-    const [then, now] = missing || added ? [missing, added] : [was.requests.at(-1), is.requests.at(-1)];
-    return [{ subject: "answer", clause, was: then, is: now }];
+    const [oldFact, newFact] =
+      missingReply || addedReply ? [missingReply, addedReply] : [original.requests.at(-1), changed.requests.at(-1)];
+    return [{ subject: "answer", clause, was: oldFact, is: newFact }];
   }
 
   private begun(): string | undefined {
@@ -166,58 +188,62 @@ class Comparison {
   }
 
   private repeated(): string | undefined {
-    const { was, is, added } = this;
-    if (!added || countOf(was.replies, "text", added.text) !== 1 || added.text === added.kind) return undefined;
-    return `“${added.text}” reaches ${is.client} ${times(countOf(is.replies, "text", added.text))} instead of once`;
+    const { was: original, is: changed, added: addedReply } = this;
+    if (!addedReply || countOf(original.replies, "text", addedReply.text) !== 1 || addedReply.text === addedReply.kind)
+      return undefined;
+    return `“${addedReply.text}” reaches ${changed.client} ${times(countOf(changed.replies, "text", addedReply.text))} instead of once`;
   }
 
-  /** Reports unanswered requests, but only if most requests originally had a reply. Rarer replies may be refusals. */
+  /** Reports unanswered requests, if most originally had a reply. Otherwise the server may reply only to refuse. */
   private unanswered(): string | undefined {
-    const { was } = this;
-    // A kind of message that is new may need no answer.
-    const is = {
+    const { was: original } = this;
+    // Ignore kinds of request that the original run lacks, since they may need no reply.
+    const changed = {
       ...this.is,
-      requests: this.is.requests.filter(({ kind }) => was.requests.some((one) => one.kind === kind)),
+      requests: this.is.requests.filter(({ kind }) => original.requests.some((request) => request.kind === kind)),
     };
-    const [before, now] = [was, is].map(({ requests, replies }) => requests.length - replies.length) as [
-      number,
-      number,
-    ];
-    if (before < 0 || now < 0 || before > was.requests.length / 3) return undefined;
-    const kinds = [...new Set([...was.requests, ...is.requests].map(({ kind }) => `“${kind}”`))];
-    const what = (many: boolean): string =>
-      `${kinds.length === 1 ? `${list(kinds)} ` : ""}${many ? "requests" : "request"} from ${is.client}`;
-    const [asked, answered] = [is.requests.length, is.replies.length];
-    if (now > before) {
-      const earlier = before === 0 ? "" : ` (before: ${before} of ${was.requests.length})`;
-      if (asked === 1) return `the ${what(false)} gets no answer`;
-      return `${now} of ${asked} ${what(true)} ${now === 1 ? "gets" : "get"} no answer${earlier}`;
+    const [oldUnanswered, newUnanswered] = [original, changed].map(
+      ({ requests, replies }) => requests.length - replies.length,
+    ) as [number, number];
+    if (oldUnanswered < 0 || newUnanswered < 0 || oldUnanswered > original.requests.length / 3) return undefined;
+    const kinds = [...new Set([...original.requests, ...changed.requests].map(({ kind }) => `“${kind}”`))];
+    const requestsText = (isPlural: boolean): string =>
+      `${kinds.length === 1 ? `${list(kinds)} ` : ""}${isPlural ? "requests" : "request"} from ${changed.client}`;
+    const [requestCount, replyCount] = [changed.requests.length, changed.replies.length];
+    if (newUnanswered > oldUnanswered) {
+      const originalText = oldUnanswered === 0 ? "" : ` (before: ${oldUnanswered} of ${original.requests.length})`;
+      if (requestCount === 1) return `the ${requestsText(false)} gets no answer`;
+      return `${newUnanswered} of ${requestCount} ${requestsText(true)} ${newUnanswered === 1 ? "gets" : "get"} no answer${originalText}`;
     }
-    if (answered === was.replies.length) return undefined;
-    if (asked === 0) return `${is.client} no longer asks ${is.server}`;
-    const verb = answered === 1 ? "is" : "are";
-    return `${answered} ${what(answered !== 1)} ${verb} sent and answered instead of ${was.replies.length}`;
+    if (replyCount === original.replies.length) return undefined;
+    if (requestCount === 0) return `${changed.client} no longer asks ${changed.server}`;
+    const verb = replyCount === 1 ? "is" : "are";
+    return `${replyCount} ${requestsText(replyCount !== 1)} ${verb} sent and answered instead of ${original.replies.length}`;
   }
 
   private counted(): string | undefined {
-    const { was, is } = this;
-    if (was.replies.length === is.replies.length) return undefined;
-    const kind = [...is.replies, ...was.replies]
-      .map((one) => one.kind)
-      .find((one) => countOf(was.replies, "kind", one) !== countOf(is.replies, "kind", one))!;
-    const [before, now] = [countOf(was.replies, "kind", kind), countOf(is.replies, "kind", kind)];
-    if (now === 0) return `“${kind}” no longer reaches ${is.client}`;
-    return `“${kind}” reaches ${is.client} ${times(now)}${before === 0 ? "" : ` instead of ${times(before)}`}`;
+    const { was: original, is: changed } = this;
+    if (original.replies.length === changed.replies.length) return undefined;
+    const kind = [...changed.replies, ...original.replies]
+      .map((item) => item.kind)
+      .find((item) => countOf(original.replies, "kind", item) !== countOf(changed.replies, "kind", item))!;
+    const [oldCount, newCount] = [countOf(original.replies, "kind", kind), countOf(changed.replies, "kind", kind)];
+    if (newCount === 0) return `“${kind}” no longer reaches ${changed.client}`;
+    return `“${kind}” reaches ${changed.client} ${times(newCount)}${oldCount === 0 ? "" : ` instead of ${times(oldCount)}`}`;
   }
 
   private replaced(): string | undefined {
-    const { missing, added, is } = this;
-    return missing && added && `the answer to ${is.client} is “${added.text}” instead of “${missing.text}”`;
+    const { missing: missingReply, added: addedReply, is: changed } = this;
+    return (
+      missingReply &&
+      addedReply &&
+      `the answer to ${changed.client} is “${addedReply.text}” instead of “${missingReply.text}”`
+    );
   }
 
   private delayed(): readonly Finding[] {
     const { after } = this;
-    const pairs = this.was.replies.map((was, place) => ({ was, is: this.is.replies[place]! }));
+    const pairs = this.was.replies.map((was, index) => ({ was, is: this.is.replies[index]! }));
     const { was, is } = pairs.findLast((pair) => isNoticeable(pair.was.at, pair.is.at)) ?? {};
     if (!was || !is) return [];
     const clause = `“${is.kind}” reaches ${this.is.client} at ${after.time(is.at)} instead of ${after.time(was.at)}`;

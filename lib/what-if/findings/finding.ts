@@ -1,4 +1,4 @@
-/** Findings, each a clause about one difference between two runs, and the comparable part of each run. */
+/** The types and helpers for comparing a changed run with its original. A finding describes one difference. */
 import { changes } from "../../draw/space/changes";
 import type { Change } from "../../draw/space/changes";
 import { list, timeText } from "../../draw/words";
@@ -15,7 +15,7 @@ export interface Fact {
   readonly text: string;
 }
 
-/** What findings are about, the most important first. A `detail` is never part of the first sentence. */
+/** The categories of findings, the most important first. A `detail` is never part of the summary sentence. */
 export const subjects = ["property", "answer", "protocol", "state", "delay", "detail"] as const;
 
 /** One difference between the runs. At least one of `was` and `is` is set. */
@@ -23,7 +23,9 @@ export interface Finding {
   readonly subject: (typeof subjects)[number];
   /** The description, without a capital or full stop, so that it can be joined with others. */
   readonly clause: string;
+  /** The relevant event in the original run. */
   readonly was?: Fact | undefined;
+  /** The relevant event in the changed run. */
   readonly is?: Fact | undefined;
   /** Set if the finding reports an answer that the original run was still waiting for. */
   readonly isGain?: true;
@@ -38,7 +40,7 @@ export class Side {
   /** Each node's last view, even if the node has crashed since. */
   readonly views = new Map<NodeId, NodeView>();
 
-  /** @param until where one of the runs was stopped by a failure, when that was; otherwise Infinity */
+  /** @param until the time at which a failure stopped either run; otherwise Infinity */
   constructor(
     readonly run: Traced,
     readonly until: number,
@@ -58,7 +60,7 @@ export class Side {
     return timeText(this.run.trace.time, Math.round(at * 10) / 10);
   }
 
-  /** `in the end`, or `at 150 ms`. */
+  /** The end of the comparison as a phrase: `in the end`, or `at 150 ms`. */
   get end(): string {
     return this.until === Infinity ? "in the end" : `at ${this.time(this.until)}`;
   }
@@ -69,12 +71,14 @@ export const stoppedIn = (before: Side, after: Side): readonly NodeId[] =>
   [...after.absent].filter((node) => !before.absent.has(node));
 
 /** Whether two times differ by more than 20%. A smaller difference is attributed to random latencies. */
-export const isNoticeable = (was: number, is: number): boolean => Math.abs(is - was) > 0.2 * Math.min(was, is);
+export const isNoticeable = (originalTime: number, changedTime: number): boolean =>
+  Math.abs(changedTime - originalTime) > 0.2 * Math.min(originalTime, changedTime);
 
-/** `A, B and C`; of many, `A, B and 5 others`. */
+/** Lists nodes as `A, B and C`, or more than five as `A, B and 5 others`. */
 export const named = (nodes: readonly NodeId[]): string =>
   list(nodes.length <= 5 ? nodes : [...nodes.slice(0, 2), `${nodes.length - 2} others`]);
 
+/** Formats a count as `never`, `once`, `twice` or `3 times`. */
 export const times = (count: number): string => ["never", "once", "twice"][count] ?? `${count} times`;
 
 /** Groups items by key, in order of first occurrence. */

@@ -1,4 +1,4 @@
-/** Compares the operations of clients: those of the history, and the calls of sequential code. */
+/** Compares clients' operations in an original and a changed run: those in the history, and `sequential` calls. */
 import { canonical } from "../../model/data";
 import { count, data, list, operation as called, phrase } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
@@ -7,10 +7,10 @@ import type { Fact, Finding, Side } from "./finding";
 
 interface Operation {
   readonly client: NodeId;
-  /** `“get seat”`. */
+  /** The operation's label in quotes, such as `“get seat”`. */
   readonly name: string;
   readonly begun: Fact;
-  /** Its text is `returns Ben`, or `is acknowledged`. */
+  /** The reply, if there was one. Its `text` is, for example, `returns Ben` or `is acknowledged`. */
   answer?: Fact & { readonly result: Data };
 }
 
@@ -18,128 +18,155 @@ interface Operation {
 export class Operations extends Map<string, Operation> {
   private readonly asked = new Map<string, number>();
 
-  begin(side: Side, event: number, client: NodeId, what: Data, words: string): Operation {
-    const key = canonical([client, what]);
+  begin(run: Side, event: number, client: NodeId, request: Data, label: string): Operation {
+    const key = canonical([client, request]);
     const nth = (this.asked.get(key) ?? 0) + 1;
-    const name = `“${words}”`;
-    const operation = { client, name, begun: side.fact(event, `${client} begins ${name}`) };
+    const name = `“${label}”`;
+    const operation = { client, name, begun: run.fact(event, `${client} begins ${name}`) };
     this.asked.set(key, nth);
     this.set(`${nth} ${key}`, operation);
     return operation;
   }
 }
 
-function answer(side: Side, event: number, operation: Operation, result: Data): void {
+function recordAnswer(run: Side, event: number, operation: Operation, result: Data): void {
   const isWrite = result === null && !/^“(?:\S+\.)?(?:get|read|load)\b/.test(operation.name);
-  operation.answer ??= { ...side.fact(event, isWrite ? "is acknowledged" : `returns ${valueOf(result)}`), result };
+  operation.answer ??= { ...run.fact(event, isWrite ? "is acknowledged" : `returns ${formatResult(result)}`), result };
 }
 
-const valueOf = (result: Data): string => (result === null ? "nothing" : phrase(result, 40));
+const formatResult = (result: Data): string => (result === null ? "nothing" : phrase(result, 40));
 
-export function historyIn(side: Side, clients: readonly NodeId[]): Operations {
+export function historyIn(run: Side, clients: readonly NodeId[]): Operations {
   const operations = new Operations();
   const byNumber = new Map<number, Operation>();
-  for (const [event, one] of side.events.entries()) {
-    if ((one.kind !== "invoke" && one.kind !== "complete") || !clients.includes(one.node)) continue;
-    if (one.kind === "complete") answer(side, event, byNumber.get(one.op)!, one.result);
-    if (one.kind !== "invoke") continue;
-    const words = called(one.operation, 30).replace(/^\{(.*)\}$/, "$1");
-    byNumber.set(one.op, operations.begin(side, event, one.node, one.operation, words));
+  for (const [event, traceEvent] of run.events.entries()) {
+    if ((traceEvent.kind !== "invoke" && traceEvent.kind !== "complete") || !clients.includes(traceEvent.node))
+      continue;
+    if (traceEvent.kind === "complete") recordAnswer(run, event, byNumber.get(traceEvent.op)!, traceEvent.result);
+    if (traceEvent.kind !== "invoke") continue;
+    const label = called(traceEvent.operation, 30).replace(/^\{(.*)\}$/, "$1");
+    byNumber.set(traceEvent.op, operations.begin(run, event, traceEvent.node, traceEvent.operation, label));
   }
   return operations;
 }
 
 type Fields = { readonly [field: string]: Data };
 
-/** A call that is sent again keeps its `id`, and its reply has the same. */
-export function callsIn(side: Side, callers: readonly NodeId[]): Operations {
+/** The calls that these `sequential` nodes make. Retries and replies are matched to a call by their `id`. */
+export function callsIn(run: Side, callers: readonly NodeId[]): Operations {
   const operations = new Operations();
   const byId = new Map<string, Operation>();
-  for (const [event, one] of side.events.entries()) {
-    if ((one.kind !== "send" && one.kind !== "deliver") || !callers.includes(one.node)) continue;
-    const { id, ...message } = one.message as Fields;
+  for (const [event, traceEvent] of run.events.entries()) {
+    if ((traceEvent.kind !== "send" && traceEvent.kind !== "deliver") || !callers.includes(traceEvent.node)) continue;
+    const { id, ...message } = traceEvent.message as Fields;
     if (id === undefined) continue;
-    const key = canonical([one.node, id]);
-    const known = byId.get(key);
-    if (one.kind === "deliver") {
-      if (known) answer(side, event, known, message["result"] ?? null);
-    } else if (!known) {
-      const words = `${one.to}.${data(message["kind"])}`;
-      byId.set(key, operations.begin(side, event, one.node, [one.to, message], words));
+    const key = canonical([traceEvent.node, id]);
+    const existingCall = byId.get(key);
+    if (traceEvent.kind === "deliver") {
+      if (existingCall) recordAnswer(run, event, existingCall, message["result"] ?? null);
+    } else if (!existingCall) {
+      const label = `${traceEvent.to}.${data(message["kind"])}`;
+      byId.set(key, operations.begin(run, event, traceEvent.node, [traceEvent.to, message], label));
     }
   }
   return operations;
 }
 
-interface Pair {
+interface OperationPair {
   readonly was: Operation | undefined;
   readonly is: Operation | undefined;
-  /** Either of the two. */
+  /** The operation from whichever run has it, for its client and name. */
   readonly any: Operation;
 }
 
-const whose = ({ client, name }: Operation): string => `${client}'s ${name}`;
+const labelWithClient = ({ client, name }: Operation): string => `${client}'s ${name}`;
 
 const factOf = (operation: Operation | undefined): Fact | undefined =>
-  operation?.answer ? { ...operation.answer, text: `${whose(operation)} ${operation.answer.text}` } : operation?.begun;
+  operation?.answer
+    ? { ...operation.answer, text: `${labelWithClient(operation)} ${operation.answer.text}` }
+    : operation?.begun;
 
-function finding(clause: string, { was, is }: Pair, subject: Finding["subject"] = "answer"): Finding {
-  return { subject, clause, was: factOf(was), is: factOf(is) };
+function createFinding(
+  clause: string,
+  { was: original, is: changed }: OperationPair,
+  subject: Finding["subject"] = "answer",
+): Finding {
+  return { subject, clause, was: factOf(original), is: factOf(changed) };
 }
 
-/** `Ann's “write x” and Ben's “read”`; of more, how many they are. */
-function together(pairs: readonly Pair[], noun: string): string {
-  const names = pairs.map(({ any }) => whose(any));
+/** Names up to two operations, as in `Ann's “write x” and Ben's “read”`, and otherwise gives their number. */
+function describeOperations(pairs: readonly OperationPair[], noun: string): string {
+  const names = pairs.map(({ any: either }) => labelWithClient(either));
   if (pairs.length <= 2 && names[0] !== names[1]) return list(names);
-  return `${count(pairs.length, noun)} of ${named([...new Set(pairs.map(({ any }) => any.client))])}`;
+  return `${count(pairs.length, noun)} of ${named([...new Set(pairs.map(({ any: either }) => either.client))])}`;
 }
 
-/** @param noun the word for one operation in the text */
-export function operationFindings(then: Operations, now: Operations, after: Side, noun: string): readonly Finding[] {
-  const pairs = [...new Set([...now.keys(), ...then.keys()])].map((key): Pair => {
-    const [was, is] = [then.get(key), now.get(key)];
-    return { was, is, any: (is ?? was)! };
+/**
+ * Reports operations that are unanswered, new or missing, or whose result or duration has changed.
+ * @param noun the word for one operation in the text
+ */
+export function operationFindings(
+  oldOperations: Operations,
+  newOperations: Operations,
+  after: Side,
+  noun: string,
+): readonly Finding[] {
+  const pairs = [...new Set([...newOperations.keys(), ...oldOperations.keys()])].map((key): OperationPair => {
+    const [original, changed] = [oldOperations.get(key), newOperations.get(key)];
+    return { was: original, is: changed, any: (changed ?? original)! };
   });
-  const said = (chosen: readonly Pair[], one: string, many: string): readonly Finding[] =>
-    chosen.length === 0 ? [] : [finding(`${together(chosen, noun)} ${chosen.length === 1 ? one : many}`, chosen[0]!)];
-  const soFar = after.until === Infinity ? "" : ` by ${after.time(after.until)}`;
-  const unanswered = pairs.filter(({ was, is }) => is && !is.answer && (!was || was.answer));
-  const gained = pairs.filter(({ was, is }) => is?.answer && was && !was.answer);
-  const added = pairs.filter(({ was, is }) => is?.answer && !was);
-  const omitted = pairs.filter(({ was, is }) => was && !is);
-  const both = pairs.filter(({ was, is }) => was?.answer && is?.answer);
-  const others = both.filter(({ was, is }) => canonical(was!.answer!.result) !== canonical(is!.answer!.result));
+  const report = (group: readonly OperationPair[], singular: string, plural: string): readonly Finding[] =>
+    group.length === 0
+      ? []
+      : [createFinding(`${describeOperations(group, noun)} ${group.length === 1 ? singular : plural}`, group[0]!)];
+  const deadlineText = after.until === Infinity ? "" : ` by ${after.time(after.until)}`;
+  const unanswered = pairs.filter(
+    ({ was: original, is: changed }) => changed && !changed.answer && (!original || original.answer),
+  );
+  const newlyAnswered = pairs.filter(
+    ({ was: original, is: changed }) => changed?.answer && original && !original.answer,
+  );
+  const added = pairs.filter(({ was: original, is: changed }) => changed?.answer && !original);
+  const omitted = pairs.filter(({ was: original, is: changed }) => original && !changed);
+  const answeredInBoth = pairs.filter(({ was: original, is: changed }) => original?.answer && changed?.answer);
+  const withChangedResult = answeredInBoth.filter(
+    ({ was: original, is: changed }) => canonical(original!.answer!.result) !== canonical(changed!.answer!.result),
+  );
   return [
-    ...said(unanswered, `gets no answer${soFar}`, `get no answer${soFar}`),
-    ...said(gained, gained[0]?.is!.answer!.text.replace(/^(is )?/, "$1now ") ?? "", "are now answered").map(
-      (one): Finding => ({ ...one, isGain: true }),
-    ),
-    ...otherResults(others, noun),
-    ...said(omitted, `is not even sent${soFar}`, `are not even sent${soFar}`),
-    ...said(added, "is new, and is answered", "are new, and are answered"),
-    ...slowest(both, after),
+    ...report(unanswered, `gets no answer${deadlineText}`, `get no answer${deadlineText}`),
+    ...report(
+      newlyAnswered,
+      newlyAnswered[0]?.is!.answer!.text.replace(/^(is )?/, "$1now ") ?? "",
+      "are now answered",
+    ).map((gain): Finding => ({ ...gain, isGain: true })),
+    ...resultFindings(withChangedResult, noun),
+    ...report(omitted, `is not even sent${deadlineText}`, `are not even sent${deadlineText}`),
+    ...report(added, "is new, and is answered", "are new, and are answered"),
+    ...durationFindings(answeredInBoth, after),
   ];
 }
 
-function otherResults(pairs: readonly Pair[], noun: string): readonly Finding[] {
-  return groupsOf(pairs, ({ any }) => any.client).map(([first, ...more]) => {
-    const [was, is] = [first!.was!, first!.is!].map(({ answer: given }) => valueOf(given!.result));
-    const rest = more.length === 0 ? "" : ` (${count(more.length, `later ${noun}`)} also with another result)`;
-    return finding(`${whose(first!.any)} returns ${is} instead of ${was}${rest}`, first!);
+function resultFindings(pairs: readonly OperationPair[], noun: string): readonly Finding[] {
+  return groupsOf(pairs, ({ any: either }) => either.client).map(([first, ...laterPairs]) => {
+    const [original, changed] = [first!.was!, first!.is!].map(({ answer: reply }) => formatResult(reply!.result));
+    const suffix =
+      laterPairs.length === 0 ? "" : ` (${count(laterPairs.length, `later ${noun}`)} also with another result)`;
+    return createFinding(`${labelWithClient(first!.any)} returns ${changed} instead of ${original}${suffix}`, first!);
   });
 }
 
 const durationOf = (operation: Operation | undefined): number => operation!.answer!.at - operation!.begun.at;
 
-/** The operation whose duration has changed most. */
-function slowest(pairs: readonly Pair[], after: Side): readonly Finding[] {
-  const change = ({ was, is }: Pair): number => Math.abs(durationOf(is) - durationOf(was));
+/** Reports the operation whose duration has changed most. */
+function durationFindings(pairs: readonly OperationPair[], after: Side): readonly Finding[] {
+  const durationChange = ({ was: original, is: changed }: OperationPair): number =>
+    Math.abs(durationOf(changed) - durationOf(original));
   return pairs
-    .filter(({ was, is }) => isNoticeable(durationOf(was), durationOf(is)))
-    .toSorted((one, other) => change(other) - change(one))
+    .filter(({ was: original, is: changed }) => isNoticeable(durationOf(original), durationOf(changed)))
+    .toSorted((a, b) => durationChange(b) - durationChange(a))
     .slice(0, 1)
     .map((pair) => {
-      const [was, is] = [pair.was, pair.is].map((operation) => after.time(durationOf(operation)));
-      return finding(`${whose(pair.any)} takes ${is} instead of ${was}`, pair, "delay");
+      const [original, changed] = [pair.was, pair.is].map((operation) => after.time(durationOf(operation)));
+      return createFinding(`${labelWithClient(pair.any)} takes ${changed} instead of ${original}`, pair, "delay");
     });
 }

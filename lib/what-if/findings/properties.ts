@@ -1,5 +1,6 @@
 /**
- * Finds properties that fail differently in two runs. The contract's invariants count even if a run did not check them.
+ * Finds properties that fail differently in an original and a changed run. The invariants that the protocol's contract
+ * promises are included even if a run did not check them.
  */
 import { safetyOf } from "../../seeds/options";
 import { simulate } from "../../sim";
@@ -8,47 +9,68 @@ import type { Traced } from "../../trace/replay";
 import { isSimulation } from "../changes";
 import type { Fact, Finding, Side } from "./finding";
 
-/** `text` is what fails: `the property “one leader”`. */
+/** A failed property or handler. `text` names it, as in `the property “one leader”`, and `why` gives the reason. */
 type Failure = Fact & { readonly why: string };
 
 export function propertyFindings(before: Side, after: Side): readonly Finding[] {
-  const [then, now] = [failuresOf(before.run), failuresOf(after.run)];
-  const isIn = (failures: readonly Failure[], { text }: Failure): boolean => failures.some((one) => one.text === text);
-  const fact = (failure: Failure): Fact => ({ ...failure, text: `${failure.text} fails` });
-  const broken = now.filter((failure) => !isIn(then, failure));
-  // A run that has stopped says nothing about what failed later in the other.
-  const kept = then.filter((failure) => !isIn(now, failure) && failure.at <= after.until);
+  const [originalFailures, changedFailures] = [failuresOf(before.run), failuresOf(after.run)];
+  const includesFailure = (failures: readonly Failure[], { text }: Failure): boolean =>
+    failures.some((other) => other.text === text);
+  const factOf = (failure: Failure): Fact => ({ ...failure, text: `${failure.text} fails` });
+  const newFailures = changedFailures.filter((failure) => !includesFailure(originalFailures, failure));
+  // A failure counts as fixed only if the changed run lasted long enough to show it.
+  const fixedFailures = originalFailures.filter(
+    (failure) => !includesFailure(changedFailures, failure) && failure.at <= after.until,
+  );
   return [
-    ...broken.map((is): Finding => {
-      const clause = `${is.text} now fails at ${after.time(is.at)}${reason(is)}`;
-      return { subject: "property", clause, is: fact(is) };
+    ...newFailures.map((changed): Finding => {
+      const clause = `${changed.text} now fails at ${after.time(changed.at)}${formatReason(changed)}`;
+      return { subject: "property", clause, is: factOf(changed) };
     }),
-    ...kept.map((was): Finding => {
-      const clause = `${was.text} no longer fails${reason(was, "before, ")}`;
-      return { subject: "property", clause, was: fact(was) };
+    ...fixedFailures.map((original): Finding => {
+      const clause = `${original.text} no longer fails${formatReason(original, "before, ")}`;
+      return { subject: "property", clause, was: factOf(original) };
     }),
-    ...now.flatMap((is): readonly Finding[] => {
-      const was = then.find(({ text }) => text === is.text);
-      // In a run that counts steps, nothing else says that the failure is still there.
-      if (was && after.run.trace.time === "steps")
-        return [{ subject: "property", clause: `${is.text} still fails${reason(is)}`, was: fact(was), is: fact(is) }];
-      if (!was || (was.at === is.at && was.why === is.why)) return [];
-      const clause = `${is.text} still fails, at ${after.time(is.at)}${reason(is)}`;
-      return [{ subject: was.why === is.why ? "delay" : "property", clause, was: fact(was), is: fact(is) }];
+    ...changedFailures.flatMap((changed): readonly Finding[] => {
+      const original = originalFailures.find(({ text }) => text === changed.text);
+      // In a run played step by step, report an unchanged failure too, since the reader would not otherwise see it.
+      if (original && after.run.trace.time === "steps")
+        return [
+          {
+            subject: "property",
+            clause: `${changed.text} still fails${formatReason(changed)}`,
+            was: factOf(original),
+            is: factOf(changed),
+          },
+        ];
+      if (!original || (original.at === changed.at && original.why === changed.why)) return [];
+      const clause = `${changed.text} still fails, at ${after.time(changed.at)}${formatReason(changed)}`;
+      return [
+        {
+          subject: original.why === changed.why ? "delay" : "property",
+          clause,
+          was: factOf(original),
+          is: factOf(changed),
+        },
+      ];
     }),
   ];
 }
 
-/** A property that only returns false gives no reason. */
-const reason = ({ why }: Failure, when = ""): string => (why === "it does not hold" ? "" : ` (${when}${why})`);
+/** The failure's reason in brackets; empty for a property that only returned false. */
+const formatReason = ({ why }: Failure, prefix = ""): string =>
+  why === "it does not hold" ? "" : ` (${prefix}${why})`;
 
 /** A cache, since the original run is compared with many changed runs. */
-const known = new WeakMap<Traced, readonly Failure[]>();
+const failureCache = new WeakMap<Traced, readonly Failure[]>();
 
 /** A run's failures, earliest first. */
 function failuresOf(run: Traced): readonly Failure[] {
-  const failures = known.get(run) ?? [...(isSimulation(run) ? unwatchedIn(run) : []), ...recordedIn(run)];
-  known.set(run, failures);
+  const failures = failureCache.get(run) ?? [
+    ...(isSimulation(run) ? uncheckedFailuresOf(run) : []),
+    ...recordedFailuresOf(run),
+  ];
+  failureCache.set(run, failures);
   return failures;
 }
 
@@ -56,19 +78,22 @@ function failureAt(event: number, at: number, text: string, why: string): Failur
   return { event, at, text, why: why.replace(/\.$/, "") };
 }
 
-function recordedIn({ trace: { events } }: Traced): readonly Failure[] {
-  return events.flatMap((one, event) => {
-    if (one.kind === "fail") return failureAt(event, one.at, "a handler", one.what);
-    if (one.kind !== "violation") return [];
-    const [, name, why = one.what] = /^(.+?): (.*)$/s.exec(one.what) ?? [];
-    return failureAt(event, one.at, name ? `the property “${name}”` : "a property", why);
+function recordedFailuresOf({ trace: { events } }: Traced): readonly Failure[] {
+  return events.flatMap((traceEvent, event) => {
+    if (traceEvent.kind === "fail") return failureAt(event, traceEvent.at, "a handler", traceEvent.what);
+    if (traceEvent.kind !== "violation") return [];
+    const [, name, why = traceEvent.what] = /^(.+?): (.*)$/s.exec(traceEvent.what) ?? [];
+    return failureAt(event, traceEvent.at, name ? `the property “${name}”` : "a property", why);
   });
 }
 
-/** A simulation ends at the first property that fails, so it is repeated for the others. */
-function unwatchedIn({ options, endedAtMs, trace }: Run): readonly Failure[] {
-  const watched = new Set(options.properties?.map(({ name }) => name));
-  let properties = safetyOf(options).filter(({ kind, name }) => kind === "always" && !watched.has(name));
+/**
+ * Finds violations of the contract's invariants that the run did not check. A simulation ends at its first violation,
+ * so it is repeated for the remaining invariants.
+ */
+function uncheckedFailuresOf({ options, endedAtMs, trace }: Run): readonly Failure[] {
+  const checkedNames = new Set(options.properties?.map(({ name }) => name));
+  let properties = safetyOf(options).filter(({ kind, name }) => kind === "always" && !checkedNames.has(name));
   properties = [...new Map(properties.map((property) => [property.name, property])).values()];
   const failures: Failure[] = [];
   while (properties.length > 0) {
@@ -82,7 +107,7 @@ function unwatchedIn({ options, endedAtMs, trace }: Run): readonly Failure[] {
   return failures;
 }
 
-/** A contract's property may throw on nodes of other protocols, for which it was not written: then it is not judged. */
+/** Simulates, and returns the violation. Undefined if a property throws, as it may on another protocol's nodes. */
 function violationOf(options: Run["options"]): Run["violation"] {
   try {
     return simulate(options).violation;

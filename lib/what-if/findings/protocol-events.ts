@@ -1,61 +1,75 @@
-/** Compares the protocol's own events in two runs: changes of leader, and each node's decision. */
+/**
+ * Compares changes of leader and the nodes' decisions in two runs. `before` and `was` refer to the original run, and
+ * `after` and `is` to the changed run.
+ */
 import { decisionText, withS } from "../../draw/words";
 import type { NodeId } from "../../protocol";
 import { groupsOf, isNoticeable, named } from "./finding";
 import type { Fact, Finding, Side } from "./finding";
 
-const leading = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
+const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
 type Takeover = Fact & { readonly node: NodeId; readonly role: string };
 
 function takeoversIn(side: Side): readonly Takeover[] {
   const roles = new Map<NodeId, string>();
   return side.changes.flatMap(({ event, node, view }) => {
-    const [before, role = ""] = [roles.get(node), view?.role];
+    const [previousRole, role = ""] = [roles.get(node), view?.role];
     roles.set(node, role);
-    return role !== before && leading.has(role) ? { ...side.fact(event, `${node} becomes ${role}`), node, role } : [];
+    return role !== previousRole && leaderRoles.has(role)
+      ? { ...side.fact(event, `${node} becomes ${role}`), node, role }
+      : [];
   });
 }
 
-/** The last takeover of each node that is running in the end, and leads. */
+/** The nodes that are running and leading at the end, each with the event in which it last became leader. */
 function leadersOf(side: Side, takeovers: readonly Takeover[]): readonly Takeover[] {
-  const leads = ({ node, role }: Takeover): boolean => !side.absent.has(node) && side.views.get(node)?.role === role;
-  return [...new Map(takeovers.filter(leads).map((one) => [one.node, one])).values()];
+  const stillLeads = ({ node, role }: Takeover): boolean =>
+    !side.absent.has(node) && side.views.get(node)?.role === role;
+  return [...new Map(takeovers.filter(stillLeads).map((takeover) => [takeover.node, takeover])).values()];
 }
 
 export function leaderFindings(before: Side, after: Side): readonly Finding[] {
-  const [then, now] = [takeoversIn(before), takeoversIn(after)];
-  const [led, leads] = [leadersOf(before, then), leadersOf(after, now)];
-  const without = (some: readonly Takeover[], others: readonly Takeover[]): readonly Takeover[] =>
-    some.filter(({ node }) => !others.some((other) => other.node === node));
-  const [[was], [is]] = [without(led, leads), without(leads, led)];
-  const nodes = (some: readonly Takeover[]): string => named(some.map(({ node }) => node));
-  const found = (clause: string, subject: Finding["subject"] = "protocol"): Finding[] => [{ subject, clause, was, is }];
-  if (is && leads.length > led.length && leads.length > 1)
-    return found(`${nodes(leads)} each act as ${is.role} ${after.end}`);
+  const [oldTakeovers, newTakeovers] = [takeoversIn(before), takeoversIn(after)];
+  const [oldLeaders, newLeaders] = [leadersOf(before, oldTakeovers), leadersOf(after, newTakeovers)];
+  const excludeNodes = (takeovers: readonly Takeover[], others: readonly Takeover[]): readonly Takeover[] =>
+    takeovers.filter(({ node }) => !others.some((other) => other.node === node));
+  const [[was], [is]] = [excludeNodes(oldLeaders, newLeaders), excludeNodes(newLeaders, oldLeaders)];
+  const formatNodes = (takeovers: readonly Takeover[]): string => named(takeovers.map(({ node }) => node));
+  const report = (clause: string, subject: Finding["subject"] = "protocol"): Finding[] => [
+    { subject, clause, was, is },
+  ];
+  if (is && newLeaders.length > oldLeaders.length && newLeaders.length > 1)
+    return report(`${formatNodes(newLeaders)} each act as ${is.role} ${after.end}`);
   if (is) {
-    const began = is.at === 0 || before.events[is.event]?.at === is.at ? undefined : after.time(is.at);
-    const verb = began ? `becomes ${is.role} at ${began}` : `is ${is.role} ${after.end}`;
-    return found(
+    const startTime = is.at === 0 || before.events[is.event]?.at === is.at ? undefined : after.time(is.at);
+    const verb = startTime ? `becomes ${is.role} at ${startTime}` : `is ${is.role} ${after.end}`;
+    return report(
       was ? `${is.node} ${verb}, in place of ${was.node}` : `${is.node} now ${verb}`.replace("now is", "is now"),
     );
   }
   // A fixed leader, which was never elected, is expected to have no successor: that finding has lower priority.
-  if (was && leads.length === 0)
-    return found(
-      `no running node is ${was.role} ${after.end} (before: ${nodes(led)})`,
+  if (was && newLeaders.length === 0)
+    return report(
+      `no running node is ${was.role} ${after.end} (before: ${formatNodes(oldLeaders)})`,
       was.at > 0 ? "protocol" : "state",
     );
-  const [first, last] = [then.at(-1), now.at(-1)];
-  if (!first || !last || first.node !== last.node || !isNoticeable(first.at, last.at)) return [];
-  const clause = `${last.text} at ${after.time(last.at)} instead of ${after.time(first.at)}`;
-  return [{ subject: "delay", clause, was: first, is: last }];
+  const [oldLastTakeover, newLastTakeover] = [oldTakeovers.at(-1), newTakeovers.at(-1)];
+  if (
+    !oldLastTakeover ||
+    !newLastTakeover ||
+    oldLastTakeover.node !== newLastTakeover.node ||
+    !isNoticeable(oldLastTakeover.at, newLastTakeover.at)
+  )
+    return [];
+  const clause = `${newLastTakeover.text} at ${after.time(newLastTakeover.at)} instead of ${after.time(oldLastTakeover.at)}`;
+  return [{ subject: "delay", clause, was: oldLastTakeover, is: newLastTakeover }];
 }
 
-/** `words` begin with a verb: `decide commit`. */
+/** A node's decision. `words` describes it, beginning with a verb: `decide commit`. */
 type Decision = Fact & { readonly words: string };
 
-/** Each node's last decision. A crash takes none back. */
+/** Each node's last decision, even if the node has crashed since. */
 function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
   const decisions = new Map<NodeId, Decision>();
   const values = new Map<NodeId, unknown>();
@@ -72,35 +86,41 @@ function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
 
 /** Compares decisions. Nodes with the same outcome share a finding; stopped nodes have lower priority. */
 export function decisionFindings(before: Side, after: Side, clients: readonly NodeId[]): readonly Finding[] {
-  const [then, now] = [decisionsIn(before), decisionsIn(after)];
-  const all = after.run.trace.nodes.map((node) => {
+  const [oldDecisions, newDecisions] = [decisionsIn(before), decisionsIn(after)];
+  const entries = after.run.trace.nodes.map((node) => {
     const isStopped = after.absent.has(node) && !before.absent.has(node);
     const subject: Finding["subject"] = clients.includes(node) ? "answer" : isStopped ? "state" : "protocol";
-    return { node, subject, was: then.get(node), is: now.get(node) };
+    return { node, subject, was: oldDecisions.get(node), is: newDecisions.get(node) };
   });
-  const groups = groupsOf(all, ({ subject, was, is }) => JSON.stringify([subject, was?.words, is?.words]));
+  const groups = groupsOf(entries, ({ subject, was, is }) => JSON.stringify([subject, was?.words, is?.words]));
   return groups.flatMap((group): readonly Finding[] => {
     const { subject, was, is } = group[0]!;
-    const isLate = (one: (typeof all)[number]): boolean => !!one.was && isNoticeable(one.was.at, one.is!.at);
-    const chosen = was?.words === is?.words ? group.filter(isLate) : group;
-    if (chosen.length === 0) return [];
-    const who = named(chosen.map(({ node }) => node));
-    const verb = ({ words }: Decision): string => (chosen.length === 1 ? withS(words) : words);
+    const hasTimeChanged = (entry: (typeof entries)[number]): boolean =>
+      !!entry.was && isNoticeable(entry.was.at, entry.is!.at);
+    const reportedEntries = was?.words === is?.words ? group.filter(hasTimeChanged) : group;
+    if (reportedEntries.length === 0) return [];
+    const nodeNames = named(reportedEntries.map(({ node }) => node));
+    const verb = ({ words }: Decision): string => (reportedEntries.length === 1 ? withS(words) : words);
     if (was && is && was.words === is.words) {
-      const last = chosen.toSorted((one, other) => other.is!.at - one.is!.at)[0]!;
-      const clause = `${who} ${verb(is)} at ${after.time(last.is!.at)} instead of ${after.time(last.was!.at)}`;
+      const last = reportedEntries.toSorted((entry, other) => other.is!.at - entry.is!.at)[0]!;
+      const clause = `${nodeNames} ${verb(is)} at ${after.time(last.is!.at)} instead of ${after.time(last.was!.at)}`;
       return [{ subject: "delay", clause, was: last.was, is: last.is }];
     }
-    const stays = all.filter((one) => was && one.was?.words === was.words && one.is?.words === was.words);
-    const others =
-      stays.length === 0 || is
+    const unchangedEntries = entries.filter(
+      (entry) => was && entry.was?.words === was.words && entry.is?.words === was.words,
+    );
+    const unchangedText =
+      unchangedEntries.length === 0 || is
         ? ""
-        : ` (${named(stays.map(({ node }) => node))} still ${stays.length === 1 ? "does" : "do"})`;
+        : ` (${named(unchangedEntries.map(({ node }) => node))} still ${unchangedEntries.length === 1 ? "does" : "do"})`;
     if (!was || !is)
-      return [{ subject, clause: `${who} ${is ? "now" : "no longer"} ${verb((is ?? was)!)}${others}`, was, is }];
-    const [old, fresh] = [was.words.split(" "), is.words.split(" ")];
-    const common = old.findIndex((word, place) => word !== fresh[place]);
-    const instead = common > 0 ? `instead of ${old.slice(common).join(" ")}` : `and no longer ${verb(was)}`;
-    return [{ subject, clause: `${who} ${verb(is)} ${instead}`, was, is }];
+      return [
+        { subject, clause: `${nodeNames} ${is ? "now" : "no longer"} ${verb((is ?? was)!)}${unchangedText}`, was, is },
+      ];
+    const [oldWords, newWords] = [was.words.split(" "), is.words.split(" ")];
+    const commonLength = oldWords.findIndex((word, index) => word !== newWords[index]);
+    const contrastText =
+      commonLength > 0 ? `instead of ${oldWords.slice(commonLength).join(" ")}` : `and no longer ${verb(was)}`;
+    return [{ subject, clause: `${nodeNames} ${verb(is)} ${contrastText}`, was, is }];
   });
 }

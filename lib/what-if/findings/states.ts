@@ -1,4 +1,7 @@
-/** Compares the nodes' final states and the peak lengths of their lists; if these are equal, single messages. */
+/**
+ * Compares two runs by the nodes' final states and the peak lengths of their lists, or by single messages. `before` and
+ * `was` refer to the original run, and `after` and `is` to the changed run.
+ */
 import { canonical, ownField, sameData } from "../../model/data";
 import { brief, count, data, spaced } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
@@ -7,11 +10,16 @@ import { groupsOf, isNoticeable, named } from "./finding";
 import type { Fact, Finding, Side } from "./finding";
 import type { Clients } from "./clients";
 
-/** The last value of a field, since when it has it, and the most items that it ever had. */
-type Held = Fact & { readonly node: NodeId; readonly field: string; readonly value: Data; readonly longest: number };
+/** A field's final value, the event that set it, and the greatest length that the field had as a list. */
+type FinalField = Fact & {
+  readonly node: NodeId;
+  readonly field: string;
+  readonly value: Data;
+  readonly longest: number;
+};
 
-function fieldsIn(side: Side): ReadonlyMap<string, Held> {
-  const fields = new Map<string, Held>();
+function finalFieldsOf(side: Side): ReadonlyMap<string, FinalField> {
+  const fields = new Map<string, FinalField>();
   for (const { event, node, view } of side.changes) {
     for (const [field, value] of Object.entries(view?.fields ?? {})) {
       const key = `${node}\n${field}`;
@@ -25,7 +33,7 @@ function fieldsIn(side: Side): ReadonlyMap<string, Held> {
 }
 
 /** Internal bookkeeping fields of protocols, which say little about the result. */
-const bookkeeping =
+const bookkeepingPattern =
   /^(?:term|epoch|ballot|view|round|token|version|tag|next|promised|accepted|voted|votes|heard|probing|attempts|operation|waits for)$/;
 
 type Fields = { readonly [field: string]: Data };
@@ -33,43 +41,59 @@ type Fields = { readonly [field: string]: Data };
 const isRecord = (value: Data | undefined): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-const widthMost = 48;
+const maxValueWidth = 48;
 
-const valueOf = (value: Data | undefined): string =>
-  value === undefined || value === null || value === "" ? "none" : data(value, widthMost);
+const formatValue = (value: Data | undefined): string =>
+  value === undefined || value === null || value === "" ? "none" : data(value, maxValueWidth);
 
 /**
- * `count = 8 instead of 12`. For a record or a list only the part that differs is named, or else a long list's length.
+ * Describes a changed value: `count = 8 instead of 12`. For a record or a list, only the part that differs is named, or
+ * else a long list's length.
  */
-function instead(name: string, was: Data | undefined, is: Data | undefined): string {
-  if (isRecord(was) && isRecord(is)) {
-    const differs = (field: string): boolean => !sameData(ownField(was, field) ?? null, ownField(is, field) ?? null);
-    const field = [...Object.keys(is), ...Object.keys(was)].find(differs);
-    if (field !== undefined) return instead(`${name} ${field}`, ownField(was, field), ownField(is, field));
+function describeChange(name: string, oldValue: Data | undefined, newValue: Data | undefined): string {
+  if (isRecord(oldValue) && isRecord(newValue)) {
+    const differs = (field: string): boolean =>
+      !sameData(ownField(oldValue, field) ?? null, ownField(newValue, field) ?? null);
+    const field = [...Object.keys(newValue), ...Object.keys(oldValue)].find(differs);
+    if (field !== undefined)
+      return describeChange(`${name} ${field}`, ownField(oldValue, field), ownField(newValue, field));
   }
-  const isLong = [was, is].some((value) => valueOf(value).endsWith("…"));
-  const only = Array.isArray(was) && Array.isArray(is) ? onlyItem(name, was, is) : undefined;
-  if (only !== undefined) return only;
-  if (isLong && Array.isArray(was) && Array.isArray(is)) {
-    if (was.length !== is.length) return `${count(is.length, "item")} in “${name}” instead of ${was.length}`;
-    const place = was.findIndex((item: Data, at) => !sameData(item, is[at] as Data));
-    return instead(`item ${place + 1} of ${name}`, was[place] as Data, is[place] as Data);
+  const isLong = [oldValue, newValue].some((value) => formatValue(value).endsWith("…"));
+  const singleItemText =
+    Array.isArray(oldValue) && Array.isArray(newValue) ? describeSingleItemChange(name, oldValue, newValue) : undefined;
+  if (singleItemText !== undefined) return singleItemText;
+  if (isLong && Array.isArray(oldValue) && Array.isArray(newValue)) {
+    if (oldValue.length !== newValue.length)
+      return `${count(newValue.length, "item")} in “${name}” instead of ${oldValue.length}`;
+    const index = oldValue.findIndex((item: Data, position) => !sameData(item, newValue[position] as Data));
+    return describeChange(`item ${index + 1} of ${name}`, oldValue[index] as Data, newValue[index] as Data);
   }
-  return `${name} = ${valueOf(is)} instead of ${valueOf(was)}`;
+  return `${name} = ${formatValue(newValue)} instead of ${formatValue(oldValue)}`;
 }
 
 /** Describes two lists that differ in one item, if they are too long to compare at a glance. */
-function onlyItem(name: string, was: readonly Data[], is: readonly Data[]): string | undefined {
-  const [short, long] = was.length < is.length ? [was, is] : [is, was];
-  const more = long.length - short.length;
-  const place = long.findIndex((item, at) => at === short.length || !sameData(item, short[at] as Data));
-  if (long.length < 4 || more > 1 || place < 0 || !sameData(long.slice(place + 1), short.slice(place + 1 - more)))
+function describeSingleItemChange(
+  name: string,
+  oldList: readonly Data[],
+  newList: readonly Data[],
+): string | undefined {
+  const [shorterList, longerList] = oldList.length < newList.length ? [oldList, newList] : [newList, oldList];
+  const lengthDifference = longerList.length - shorterList.length;
+  const index = longerList.findIndex(
+    (item, position) => position === shorterList.length || !sameData(item, shorterList[position] as Data),
+  );
+  if (
+    longerList.length < 4 ||
+    lengthDifference > 1 ||
+    index < 0 ||
+    !sameData(longerList.slice(index + 1), shorterList.slice(index + 1 - lengthDifference))
+  )
     return undefined;
-  if (more === 0) return instead(`item ${place + 1} of ${name}`, was[place], is[place]);
-  return `${valueOf(long[place])} ${long === is ? "added to" : "missing from"} “${name}”`;
+  if (lengthDifference === 0) return describeChange(`item ${index + 1} of ${name}`, oldList[index], newList[index]);
+  return `${formatValue(longerList[index])} ${longerList === newList ? "added to" : "missing from"} “${name}”`;
 }
 
-/** The servers that run a node's protocol and show a field, as its replicas do. */
+/** A node's replicas, including itself: the servers that run the same protocol and show the same field. */
 function replicasOf(node: NodeId, field: string, { run, views }: Side, clients: Clients): readonly NodeId[] {
   const protocol = run.protocols[node]!;
   if (isService(protocol) || clients.all.includes(node)) return [];
@@ -81,24 +105,25 @@ function replicasOf(node: NodeId, field: string, { run, views }: Side, clients: 
   );
 }
 
-/** `A and B no longer agree on “seat”: `, where that is so. */
-function agreement(replicas: readonly NodeId[], field: string, before: Side, after: Side): string {
+/** A prefix such as `A and B no longer agree on “seat”: `; empty if the replicas' agreement has not changed. */
+function agreementPrefix(replicas: readonly NodeId[], field: string, before: Side, after: Side): string {
   const [agreed, agree] = [before, after].map(
     (side) => new Set(replicas.map((node) => canonical(side.views.get(node)?.fields?.[field] ?? null))).size === 1,
   );
   return agreed === agree ? "" : `${named(replicas)} ${agree ? "now" : "no longer"} agree on “${spaced(field)}”: `;
 }
 
-/** A service's data comes first, and a client's own fields last: its answers have been compared already. */
+/** Compares final states. A service's data ranks first, and a client's last, since its results are compared apart. */
 export function stateFindings(before: Side, after: Side, clients: Clients): readonly Finding[] {
-  const [then, now] = [fieldsIn(before), fieldsIn(after)];
+  const [oldFields, newFields] = [finalFieldsOf(before), finalFieldsOf(after)];
   const isRunning = (node: NodeId): boolean => !after.absent.has(node) && !before.absent.has(node);
-  const isChanged = (key: string): boolean => !sameData(then.get(key)?.value ?? null, now.get(key)?.value ?? null);
-  const pairs = [...new Set([...now.keys(), ...then.keys()])].map((key) => {
-    const [was, is] = [then.get(key), now.get(key)];
+  const isChanged = (key: string): boolean =>
+    !sameData(oldFields.get(key)?.value ?? null, newFields.get(key)?.value ?? null);
+  const pairs = [...new Set([...newFields.keys(), ...oldFields.keys()])].map((key) => {
+    const [was, is] = [oldFields.get(key), newFields.get(key)];
     const { node, field } = (is ?? was)!;
-    const isData = isService(after.run.protocols[node]!);
-    const isGone = !isData && !isRunning(node);
+    const isServiceData = isService(after.run.protocols[node]!);
+    const isStopped = !isServiceData && !isRunning(node);
     const isDecision = [before.views.get(node)?.decided, after.views.get(node)?.decided].some(
       (decided, side) => decided !== undefined && decided === [was, is][side]?.value,
     );
@@ -106,85 +131,86 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
     const isInternal =
       clients.withHistory.length > 0 &&
       replicasOf(node, field, after, clients).some((other) => isRunning(other) && !isChanged(`${other}\n${field}`));
-    const isMinor = isInternal || bookkeeping.test(field) || isGone || isDecision || clients.withHistory.includes(node);
-    const subject: Finding["subject"] = isMinor ? "detail" : isData ? "protocol" : "state";
+    const isMinor =
+      isInternal || bookkeepingPattern.test(field) || isStopped || isDecision || clients.withHistory.includes(node);
+    const subject: Finding["subject"] = isMinor ? "detail" : isServiceData ? "protocol" : "state";
     return { node, field, subject, was, is, hasGrown: !!was && !!is && is.longest >= 2 * was.longest + 2 };
   });
-  const differing = pairs
+  const changedPairs = pairs
     .filter(({ was, is, hasGrown }) => hasGrown || !sameData(was?.value ?? null, is?.value ?? null))
-    .toSorted((one, other) => Number(clients.all.includes(one.node)) - Number(clients.all.includes(other.node)));
-  const groups = groupsOf(differing, ({ field, subject, was, is }) =>
+    .toSorted((entry, other) => Number(clients.all.includes(entry.node)) - Number(clients.all.includes(other.node)));
+  const groups = groupsOf(changedPairs, ({ field, subject, was, is }) =>
     canonical([field, subject, was?.value ?? null, is?.value ?? null]),
   );
   const findings = groups.map((group): Finding => {
     const { node, field, subject, was, is, hasGrown } = group[0]!;
-    const [who, isOne] = [named(group.map((one) => one.node)), group.length === 1];
-    const values = instead(spaced(field), was?.value, is?.value);
-    const held =
+    const [nodeNames, isSingleNode] = [named(group.map((entry) => entry.node)), group.length === 1];
+    const values = describeChange(spaced(field), was?.value, is?.value);
+    const finalStateText =
       after.until === Infinity
-        ? `${who} ${isOne ? "ends" : "end"} with ${values}`
-        : `${who} ${isOne ? "has" : "have"} ${values} ${after.end}`;
+        ? `${nodeNames} ${isSingleNode ? "ends" : "end"} with ${values}`
+        : `${nodeNames} ${isSingleNode ? "has" : "have"} ${values} ${after.end}`;
     const replicas = subject === "state" ? replicasOf(node, field, after, clients).filter(isRunning) : [];
     const clause = hasGrown
       ? `${node}'s “${spaced(field)}” grows to ${is!.longest} items instead of ${was!.longest}`
-      : agreement(replicas, field, before, after) + held;
-    // Where a field only keeps an older value, the difference is seen where the original run changes it.
-    const isKept = was && is && is.event < was.event && before.events[is.event]?.at === is.at;
-    return { subject, clause, was, is: isKept ? undefined : is };
+      : agreementPrefix(replicas, field, before, after) + finalStateText;
+    // If the changed run merely keeps an older value, point to the event in which the original run updates it.
+    const keepsOlderValue = was && is && is.event < was.event && before.events[is.event]?.at === is.at;
+    return { subject, clause, was, is: keepsOlderValue ? undefined : is };
   });
-  const late = pairs
+  const delayFindings = pairs
     .filter(({ subject, was, is }) => subject !== "detail" && was && is && isNoticeable(was.at, is.at))
-    .filter((pair) => !differing.includes(pair))
-    .toSorted((one, other) => other.is!.at - one.is!.at)
+    .filter((pair) => !changedPairs.includes(pair))
+    .toSorted((entry, other) => other.is!.at - entry.is!.at)
     .slice(0, 1)
     .map(({ node, field, was, is }): Finding => {
       const when = `at ${after.time(is!.at)} instead of ${after.time(was!.at)}`;
-      const value = valueOf(is!.value);
-      const what = value.endsWith("…") ? `its last “${spaced(field)}”` : `${spaced(field)} = ${value}`;
+      const value = formatValue(is!.value);
+      const valueText = value.endsWith("…") ? `its last “${spaced(field)}”` : `${spaced(field)} = ${value}`;
       return {
         subject: clients.all.length > 0 ? "detail" : "delay",
-        clause: `${node} reaches ${what} ${when}`,
+        clause: `${node} reaches ${valueText} ${when}`,
         was,
         is,
       };
     });
-  return [...findings, ...late];
+  return [...findings, ...delayFindings];
 }
 
 /** For each link, the difference in the number of deliveries, or else the first message that differs. */
 export function messageFindings(before: Side, after: Side): readonly Finding[] {
-  const arrivals = (side: Side): ReadonlyMap<string, readonly Arrival[]> => {
-    const all = side.events.flatMap((one, event): Arrival | readonly [] => {
-      if (one.kind !== "deliver") return [];
-      const { from, node: to, message } = one;
+  const arrivalsByLink = (side: Side): ReadonlyMap<string, readonly Arrival[]> => {
+    const deliveries = side.events.flatMap((traceEvent, event): Arrival | readonly [] => {
+      if (traceEvent.kind !== "deliver") return [];
+      const { from, node: to, message } = traceEvent;
       return { ...side.fact(event, `${to} receives “${brief(message)}” from ${from}`), from, to, message };
     });
-    return new Map(groupsOf(all, linkOf).map((group) => [linkOf(group[0]!), group]));
+    return new Map(groupsOf(deliveries, linkOf).map((group) => [linkOf(group[0]!), group]));
   };
-  const [then, now] = [arrivals(before), arrivals(after)];
-  const findings = [...new Set([...now.keys(), ...then.keys()])].flatMap((link): readonly Finding[] => {
-    const [one = [], other = []] = [then.get(link), now.get(link)];
-    const more = other.length - one.length;
-    const differs = (_: Arrival, at: number): boolean =>
-      !one[at] ||
-      !other[at] ||
-      !sameData(one[at].message, other[at].message) ||
-      (more !== 0 && one[at].at !== other[at].at);
-    const place = (more < 0 ? one : other).findIndex(differs);
-    if (place < 0) return [];
-    const [was, is] = [more > 0 ? undefined : one[place], more < 0 ? undefined : other[place]];
+  const [oldArrivals, newArrivals] = [arrivalsByLink(before), arrivalsByLink(after)];
+  const findings = [...new Set([...newArrivals.keys(), ...oldArrivals.keys()])].flatMap((link): readonly Finding[] => {
+    const [left = [], right = []] = [oldArrivals.get(link), newArrivals.get(link)];
+    const lengthDifference = right.length - left.length;
+    const differs = (_: Arrival, position: number): boolean =>
+      !left[position] ||
+      !right[position] ||
+      !sameData(left[position].message, right[position].message) ||
+      (lengthDifference !== 0 && left[position].at !== right[position].at);
+    const index = (lengthDifference < 0 ? left : right).findIndex(differs);
+    if (index < 0) return [];
+    const [was, is] = [lengthDifference > 0 ? undefined : left[index], lengthDifference < 0 ? undefined : right[index]];
     const { from, to, text, at } = (is ?? was)!;
-    const counted = `${to} receives ${count(Math.abs(more), "message")} ${more > 0 ? "more" : "fewer"} from ${from}`;
+    const countText = `${to} receives ${count(Math.abs(lengthDifference), "message")} ${lengthDifference > 0 ? "more" : "fewer"} from ${from}`;
     return [
       {
         subject: "detail",
-        clause: more === 0 ? `${text} at ${after.time(at)}, in place of another message` : counted,
+        clause: lengthDifference === 0 ? `${text} at ${after.time(at)}, in place of another message` : countText,
         was,
         is,
       },
     ];
   });
-  return findings.toSorted((one, other) => (one.is ?? one.was)!.at - (other.is ?? other.was)!.at);
+  return findings.toSorted((left, right) => (left.is ?? left.was)!.at - (right.is ?? right.was)!.at);
 }
 
 type Arrival = Fact & { readonly from: NodeId; readonly to: NodeId; readonly message: Data };

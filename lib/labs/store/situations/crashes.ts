@@ -1,4 +1,4 @@
-/** Situations that show what a server has failed to save. */
+/** Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. */
 import type { NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import { kindOf } from "../director";
@@ -8,10 +8,10 @@ import type { Director, Steps } from "../director";
 export function* blackout(director: Director): Steps {
   const { random, servers } = director;
   yield* director.establishedLeader();
-  let away: readonly NodeId[] = [];
+  let excludedServers: readonly NodeId[] = [];
   for (let times = 1 + random.index(2); times > 0; times--) {
     const leader = director.leader();
-    // A bare majority has the write.
+    // Let the write reach only the smallest possible majority.
     if (leader !== undefined && random.chance(0.5)) {
       director.connect([leader, ...random.shuffled(director.others(leader)).slice(0, servers.length >> 1)]);
     }
@@ -20,10 +20,10 @@ export function* blackout(director: Director): Steps {
     director.hasReached ||= server !== undefined;
     director.connect();
     yield* director.reboot(...servers);
-    away = server !== undefined && servers.length > 1 && random.chance(0.6) ? [server] : [];
-    director.connect(director.others(...away));
+    excludedServers = server !== undefined && servers.length > 1 && random.chance(0.6) ? [server] : [];
+    director.connect(director.others(...excludedServers));
   }
-  yield* calm(director, away);
+  yield* calm(director, excludedServers);
 }
 
 /**
@@ -34,7 +34,7 @@ export function* lostReply(director: Director): Steps {
   const client = [clients[0]!];
   const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
   const follower = random.pick(director.others(leader ?? ""));
-  // A server that is away now may get the client's command only as a part of a snapshot.
+  // A follower that is cut off now may later get the client's command only as a part of a snapshot.
   if (leader !== undefined && random.chance(0.6)) director.connect(director.others(follower));
   if ((yield* director.acknowledgement(client)) === undefined) return yield* calm(director);
   director.hasReached = true;
@@ -53,29 +53,33 @@ export function* lostReply(director: Director): Steps {
  * something. That is harmless only if nothing depended on the save.
  */
 export function tearSteps(director: Director, chance: number): () => void {
-  // A server may do the same again when it starts, and must not be kept in that loop.
-  let left = 10;
+  // Limit the crashes: a server may also send and then save when it starts, and would otherwise crash for ever.
+  let remainingCrashes = 10;
   director.run.beforeEffect(({ effects }, effect) => {
-    if (left === 0 || effect.kind !== "save") return undefined;
+    if (remainingCrashes === 0 || effect.kind !== "save") return undefined;
     const hasActed = effects.some(
-      (each) => each.kind === "save" || (each.kind === "send" && kindOf(each.message) !== "Redirect"),
+      (earlierEffect) =>
+        earlierEffect.kind === "save" ||
+        (earlierEffect.kind === "send" && kindOf(earlierEffect.message) !== "Redirect"),
     );
     if (!hasActed || !director.random.chance(chance)) return undefined;
-    left -= 1;
+    remainingCrashes -= 1;
     return { restartAfterMs: 0.1 };
   });
-  return () => void (left = 0);
+  return () => void (remainingCrashes = 0);
 }
 
-/** Servers crash in the middle of their steps, while a bare majority works. Then the leader is lost. */
+/**
+ * Servers crash in the middle of their steps, while the leader reaches only one follower. Then the leader is cut off.
+ */
 export function* tornSteps(director: Director): Steps {
   const { random, servers } = director;
   const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
   if (leader !== undefined) director.connect([leader, random.pick(director.others(leader))]);
   yield* director.linger(20, 400);
-  const stop = tearSteps(director, random.pick([0.3, 1]));
+  const stopCrashing = tearSteps(director, random.pick([0.3, 1]));
   yield* director.wait(20, 100);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
-  stop();
+  stopCrashing();
   yield* calm(director, leader === undefined ? [] : [leader]);
 }

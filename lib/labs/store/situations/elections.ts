@@ -1,26 +1,32 @@
-/** Scenarios that expose subtle bugs in leader election. */
+/**
+ * Test scripts of the store lab that expose subtle bugs in leader election. A script sets `hasReached` once it has
+ * brought about the situation that it tests. `linger` and `paced` scale a duration to the store's timeouts.
+ */
 import type { NodeId } from "../../../protocol";
 import { calm, deadlineMs } from "../calm";
 import type { Director, Steps } from "../director";
 
-/** Elects a leader; after the deadline, it must stay. */
-export function* steadyLeader(director: Director, away: readonly NodeId[] = []): Steps {
+/** Checks that a leader is elected by the deadline, and then stays the leader while nothing fails. */
+export function* steadyLeader(director: Director, excludedServers: readonly NodeId[] = []): Steps {
   const { ledger } = director;
   const sinceMs = director.nowMs;
-  yield* calm(director, away);
+  yield* calm(director, excludedServers);
   yield* director.wait(Math.max(0, sinceMs + deadlineMs + 10 - director.nowMs));
   director.hasReached = true;
-  const near = director.others(...away);
-  const leaders = (): string =>
-    near
+  const connectedServers = director.others(...excludedServers);
+  const describeLeaders = (): string =>
+    connectedServers
       .flatMap((server) => (ledger.leads(server) === null ? [] : `${server} leads epoch ${ledger.leads(server)}`))
       .join(" and ") || "no server leads";
-  const before = leaders();
-  const count = near.filter((server) => ledger.leads(server) !== null).length;
-  if (count === 1 && !(yield* director.until(() => leaders() !== before, 2000))) return;
-  const since = `${((director.nowMs - sinceMs) / 1000).toFixed(1)} s`;
-  const what = count === 1 ? `the leader changes without a fault: first ${before}, then ${leaders()}` : before;
-  const sentence = `after ${since} with a healthy network, ${what}`;
+  const initialLeaders = describeLeaders();
+  const leaderCount = connectedServers.filter((server) => ledger.leads(server) !== null).length;
+  if (leaderCount === 1 && !(yield* director.until(() => describeLeaders() !== initialLeaders, 2000))) return;
+  const elapsedText = `${((director.nowMs - sinceMs) / 1000).toFixed(1)} s`;
+  const description =
+    leaderCount === 1
+      ? `the leader changes without a fault: first ${initialLeaders}, then ${describeLeaders()}`
+      : initialLeaders;
+  const sentence = `after ${elapsedText} with a healthy network, ${description}`;
   director.complain({ rule: "a leader stays while there is no fault", sentence, about: { isElection: true } });
 }
 
@@ -29,47 +35,50 @@ export function* lostLeader(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const away = [leader, ...random.shuffled(director.others(leader))].slice(0, servers.length >> 1);
-  if (random.chance(0.5)) director.crash(...away);
+  const excludedServers = [leader, ...random.shuffled(director.others(leader))].slice(0, servers.length >> 1);
+  if (random.chance(0.5)) director.crash(...excludedServers);
   director.hasReached = true;
-  if (director.clients.length === 0 && random.chance(0.3)) yield* steadyLeader(director, away);
-  else yield* calm(director, away);
+  if (director.clients.length === 0 && random.chance(0.3)) yield* steadyLeader(director, excludedServers);
+  else yield* calm(director, excludedServers);
   yield* calm(director);
 }
 
-/** A minority is on its own, and each of its messages arrives twice. */
+/** Checks that an isolated minority elects no leader, even if each of its messages arrives twice. */
 export function* loneMinority(director: Director): Steps {
   const { random, servers, ledger } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const few = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
-  director.connect(few, director.others(...few));
-  director.alter(few, few, director.paced(1600), { duplication: 1 });
+  const minority = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
+  director.connect(minority, director.others(...minority));
+  director.alter(minority, minority, director.paced(1600), { duplication: 1 });
   // An election that was under way may still end.
   yield* director.wait(100);
   director.hasReached = true;
-  const before = few.map((server) => ledger.leads(server));
-  const usurper = (): NodeId | undefined =>
-    few.find((server, place) => ledger.leads(server) !== null && ledger.leads(server) !== before[place]);
-  if (yield* director.until(() => usurper() !== undefined, director.paced(1500))) {
-    const reach =
-      few.length === 1 ? "no other server" : `only ${few.filter((other) => other !== usurper()).join(", ")}`;
-    const sentence = `${usurper()} leads epoch ${ledger.leads(usurper()!)}, although of ${servers.length} servers it reaches ${reach}`;
+  const initialEpochs = minority.map((server) => ledger.leads(server));
+  const minorityLeader = (): NodeId | undefined =>
+    minority.find((server, index) => ledger.leads(server) !== null && ledger.leads(server) !== initialEpochs[index]);
+  if (yield* director.until(() => minorityLeader() !== undefined, director.paced(1500))) {
+    const reachableText =
+      minority.length === 1
+        ? "no other server"
+        : `only ${minority.filter((other) => other !== minorityLeader()).join(", ")}`;
+    const sentence = `${minorityLeader()} leads epoch ${ledger.leads(minorityLeader()!)}, although of ${servers.length} servers it reaches ${reachableText}`;
     return director.complain({
       rule: "only a majority elects a leader",
       sentence,
-      about: { isElection: true, servers: few },
+      about: { isElection: true, servers: minority },
     });
   }
   yield* calm(director);
 }
 
-/** Returns when the server sends something to another server. */
-function* speaks(director: Director, server: NodeId): Steps<boolean> {
+/** Waits until the server sends a message to another server, and returns whether it did so in time. */
+function* waitForPeerMessage(director: Director, server: NodeId): Steps<boolean> {
   const isToPeer = (to: NodeId): boolean => to !== server && director.servers.includes(to);
   return yield* director.until(
     () =>
-      director.step?.node === server && director.step.effects.some((each) => each.kind === "send" && isToPeer(each.to)),
+      director.step?.node === server &&
+      director.step.effects.some((effect) => effect.kind === "send" && isToPeer(effect.to)),
     director.paced(1000),
   );
 }
@@ -80,9 +89,9 @@ export function* lateVotes(director: Director): Steps {
   const candidate = random.pick(servers);
   const voters = director.others(candidate);
   director.hold(voters, [candidate]);
-  // Until the candidate has asked, the voters cannot elect one of their own.
+  // Keep the voters apart until the candidate has requested their votes, so that they cannot elect each other.
   director.connect(...voters.map((voter) => [candidate, voter]));
-  yield* speaks(director, candidate);
+  yield* waitForPeerMessage(director, candidate);
   yield* director.wait(32);
   director.connect(voters);
   director.hasReached = (yield* director.newLeader(voters)) !== undefined;
@@ -96,68 +105,68 @@ export function* lateVotes(director: Director): Steps {
 /** Two candidates ask the same voter. If the stage allows it, the voter restarts between their requests. */
 export function* twoCandidates(director: Director): Steps {
   const { random, servers, scene } = director;
-  const [voter, first, second] = random.shuffled(servers) as [NodeId, NodeId, NodeId];
+  const [voter, winner, rival] = random.shuffled(servers) as [NodeId, NodeId, NodeId];
   if (scene.restarts) director.crash(voter);
-  director.connect([first, voter], [second, voter]);
-  director.hold([first, second], [voter]);
+  director.connect([winner, voter], [rival, voter]);
+  director.hold([winner, rival], [voter]);
   yield* director.linger(180, 320);
   director.restart(voter);
   yield* director.wait(1);
   // In some runs the voter crashes earlier: between its answer and a save that comes too late.
-  let tears = scene.restarts && random.chance(0.5);
+  let shouldCrashVoter = scene.restarts && random.chance(0.5);
   director.run.beforeEffect(({ node, effects }, effect) => {
-    if (!tears || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send"))
+    if (!shouldCrashVoter || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send"))
       return undefined;
-    tears = false;
+    shouldCrashVoter = false;
     return { restartAfterMs: 0.1 };
   });
-  director.release([first], [voter]);
-  director.hasReached = (yield* director.newLeader([first, voter])) === first;
-  tears = false;
+  director.release([winner], [voter]);
+  director.hasReached = (yield* director.newLeader([winner, voter])) === winner;
+  shouldCrashVoter = false;
   if (!scene.restarts) yield* director.wait(0, 40);
-  director.connect([second, voter]);
+  director.connect([rival, voter]);
   if (scene.restarts) yield* director.reboot(voter);
-  director.release([second], [voter]);
+  director.release([rival], [voter]);
   yield* director.wait(100);
   yield* calm(director);
 }
 
 /**
- * Two candidates of one epoch, in a cluster that has a log. The loser's request arrives after the voter, whose log is
- * short, has heard from the winner, or after one of the two has restarted.
+ * Two candidates compete in one epoch, and the only other voter has a shorter log. The loser's vote request arrives
+ * after the voter has heard from the winner, or after the voter or the winner has restarted.
  */
 export function* lateRival(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
   const voter = random.pick(director.others(leader));
-  const [first, second] = random.shuffled(director.others(voter)) as [NodeId, NodeId];
+  const [winner, rival] = random.shuffled(director.others(voter)) as [NodeId, NodeId];
   director.crash(voter);
   yield* director.commitBy(leader);
   director.cut(director.clients, servers);
   yield* director.linger(100);
-  director.crash(first, second);
+  director.crash(winner, rival);
   yield* director.wait(16);
-  director.cut([first], [second]);
-  director.hold([first, second], [first, voter]);
-  director.restart(first, second);
-  const silent = new Set([first, second]);
+  director.cut([winner], [rival]);
+  director.hold([winner, rival], [winner, voter]);
+  director.restart(winner, rival);
+  const silentCandidates = new Set([winner, rival]);
   yield* director.until(() => {
     const { step } = director;
-    if (step?.effects.some(({ kind }) => kind === "send") === true) silent.delete(step.node);
-    return silent.size === 0;
+    if (step?.effects.some(({ kind }) => kind === "send") === true) silentCandidates.delete(step.node);
+    return silentCandidates.size === 0;
   }, director.paced(1000));
   director.restart(voter);
   yield* director.wait(0.1);
-  director.release([first], [voter]);
-  director.hasReached = (yield* director.newLeader([first, voter])) === first;
+  director.release([winner], [voter]);
+  director.hasReached = (yield* director.newLeader([winner, voter])) === winner;
   yield* director.until(() => director.step?.node === voter, random.pick([0.1, 16, 16]));
-  director.connect([second, first], [second, voter]);
-  director.cut([first], [second]);
-  yield* director.reboot(...random.pick([[], [], [voter], [first]]));
+  director.connect([rival, winner], [rival, voter]);
+  director.cut([winner], [rival]);
+  yield* director.reboot(...random.pick([[], [], [voter], [winner]]));
   yield* director.wait(16);
-  if (director.ledger.leads(first) === null) director.heal([first], [second]);
-  director.release([second], servers);
+  if (director.ledger.leads(winner) === null) director.heal([winner], [rival]);
+  director.release([rival], servers);
   yield* director.wait(50);
   yield* calm(director);
 }

@@ -1,12 +1,12 @@
-/** Scenarios that expose stale reads. */
+/** Test scripts of the store lab that expose stale reads. */
 import type { NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 
 /**
- * A leader is cut off with a client that only reads, while its successor acknowledges a write as early as it can. The
- * clients are those of the workload `readerAndWriter`.
+ * A leader is cut off with a client that only reads, while its successor acknowledges a write as early as it can. Needs
+ * the workload `readerAndWriter`, in which ann and cy read and bob writes.
  */
 export function* deposedLeader(director: Director): Steps {
   const { random, servers, scene, run } = director;
@@ -14,12 +14,12 @@ export function* deposedLeader(director: Director): Steps {
   director.hold(["ann", "bob"], servers);
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const rest = random.shuffled(director.others(leader));
+  const followers = random.shuffled(director.others(leader));
   // A follower that has not heard from the leader is ready for an election while a lease still runs.
-  const isReady = random.chance(0.4);
-  if (isReady) {
-    director.cut(servers, [rest[0]!]);
-    director.hold([rest[0]!], servers);
+  const hasEagerCandidate = random.chance(0.4);
+  if (hasEagerCandidate) {
+    director.cut(servers, [followers[0]!]);
+    director.hold([followers[0]!], servers);
   }
   if (scene.drifts) director.setDrift((server) => (server === leader ? "slow" : "fast"));
   yield* director.linger(350, 450);
@@ -27,35 +27,35 @@ export function* deposedLeader(director: Director): Steps {
   yield* director.linger(60, 110);
   const hasLateAnswers = random.chance(0.3);
   if (hasLateAnswers) {
-    director.hold(rest, [leader]);
+    director.hold(followers, [leader]);
     yield* director.linger(60);
   }
-  director.connect(rest);
+  director.connect(followers);
   director.cut(["cy"], [leader]);
-  if (scene.restarts && isReady && random.chance(0.6)) yield* director.reboot(...rest.slice(1));
-  director.release(rest, rest);
-  const successor = yield* director.newLeader(rest);
+  if (scene.restarts && hasEagerCandidate && random.chance(0.6)) yield* director.reboot(...followers.slice(1));
+  director.release(followers, followers);
+  const successor = yield* director.newLeader(followers);
   if (successor === undefined) return yield* calm(director);
   director.release(["bob"], [successor]);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
-  yield* readAtOnce(director, leader);
-  if (hasLateAnswers) yield* lateConfirmation(director, leader);
+  yield* releaseReads(director, leader);
+  if (hasLateAnswers) yield* deliverStaleReplies(director, leader);
   yield* calm(director);
 }
 
-/** Lets the reader through to the server, until it has had a few answers. */
-function* readAtOnce(director: Director, server: NodeId): Steps {
-  const enough = director.history.length + 4;
+/** Releases ann's held reads to the server, and waits briefly for a few more operations. */
+function* releaseReads(director: Director, server: NodeId): Steps {
+  const targetCount = director.history.length + 4;
   director.release(["ann"], [server]);
-  yield* director.until(() => director.history.length >= enough, 60);
+  yield* director.until(() => director.history.length >= targetCount, 60);
 }
 
-/** A new read reaches the old leader, and then the answers that its followers sent before they elected another. */
-function* lateConfirmation(director: Director, leader: NodeId, readers: readonly NodeId[] = ["cy"]): Steps {
-  const rest = director.others(leader);
-  const old = director.history.length;
-  yield* director.until(() => director.history.slice(old).some(({ client }) => client === "cy"), 800);
-  director.cut(["cy"], rest);
+/** Delivers a new read to the deposed leader, and then its followers' replies from before the new election. */
+function* deliverStaleReplies(director: Director, leader: NodeId, readers: readonly NodeId[] = ["cy"]): Steps {
+  const followers = director.others(leader);
+  const initialCount = director.history.length;
+  yield* director.until(() => director.history.slice(initialCount).some(({ client }) => client === "cy"), 800);
+  director.cut(["cy"], followers);
   for (const reader of readers) {
     director.heal([reader], [leader]);
     yield* director.until(() => {
@@ -65,8 +65,8 @@ function* lateConfirmation(director: Director, leader: NodeId, readers: readonly
       );
     }, 800);
   }
-  director.heal(rest, [leader]);
-  director.release(rest, [leader]);
+  director.heal(followers, [leader]);
+  director.release(followers, [leader]);
   yield* director.wait(30);
 }
 
@@ -75,37 +75,37 @@ export function* freshLeader(director: Director): Steps {
   const { random, servers, clients, scene } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const rest = director.others(leader);
-  if (random.chance(0.7)) director.connect([leader, random.pick(rest)]);
+  const followers = director.others(leader);
+  if (random.chance(0.7)) director.connect([leader, random.pick(followers)]);
   yield* director.wait(50, 300);
   yield* director.acknowledgement();
   director.connect();
   director.hold(clients, servers);
-  if (scene.restarts && random.chance(0.3)) yield* director.reboot(...rest);
+  if (scene.restarts && random.chance(0.3)) yield* director.reboot(...followers);
   yield* director.wait(500);
-  director.connect(rest);
-  director.hasReached = (yield* director.newLeader(rest)) !== undefined;
+  director.connect(followers);
+  director.hasReached = (yield* director.newLeader(followers)) !== undefined;
   yield* calm(director, [leader]);
 }
 
 /**
- * The reply to ann's read is lost, and one follower's answers from that time are late. They reach the leader when it has
- * been deposed, after a new read and ann's retry. The clients are those of the workload `readerAndWriter`.
+ * The reply to ann's read is lost, and one follower's replies from that time are delayed. These reach the leader after
+ * it has been deposed and has received a new read and ann's retry. Needs the workload `readerAndWriter`.
  */
 export function* retriedRead(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const rest = director.others(leader);
-  director.hold([random.pick(rest)], [leader]);
+  const followers = director.others(leader);
+  director.hold([random.pick(followers)], [leader]);
   yield* director.wait(100);
   director.cut(servers, ["ann"]);
   yield* director.wait(60);
   director.cut(["ann"], servers);
   director.cut(["bob", "cy"], [leader]);
-  director.connect(rest);
-  if ((yield* director.newLeader(rest)) === undefined) return yield* calm(director);
+  director.connect(followers);
+  if ((yield* director.newLeader(followers)) === undefined) return yield* calm(director);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
-  yield* lateConfirmation(director, leader, ["cy", "ann"]);
+  yield* deliverStaleReplies(director, leader, ["cy", "ann"]);
   yield* calm(director);
 }

@@ -1,4 +1,8 @@
-/** Scenarios that expose subtle bugs in log replication. */
+/**
+ * Test scripts of the store lab that expose subtle bugs in log replication. The "backlog" is a set of client writes
+ * that is held back until a script releases a batch of it with `letThrough`. A script sets `hasReached` once it has
+ * brought about the situation that it tests.
+ */
 import type { NodeId } from "../../../protocol";
 import { calm, serving } from "../calm";
 import type { Director, Steps } from "../director";
@@ -12,8 +16,8 @@ export function* noFaults(director: Director): Steps {
 /** Messages arrive twice, and some of them long after later ones. */
 export function* lateCopies(director: Director): Steps {
   const { random, run } = director;
-  const late = { reordering: random.pick([0.2, 0.5]), reorderingMs: random.pick([60, 300, 1000]) };
-  director.alter(run.nodes, run.nodes, 1200, { duplication: 0.3, ...late });
+  const reorderingOptions = { reordering: random.pick([0.2, 0.5]), reorderingMs: random.pick([60, 300, 1000]) };
+  director.alter(run.nodes, run.nodes, 1200, { duplication: 0.3, ...reorderingOptions });
   director.hasReached = true;
   yield* director.wait(1200);
   yield* calm(director);
@@ -25,48 +29,50 @@ export function* lateCopies(director: Director): Steps {
  */
 export function* figure8(director: Director): Steps {
   const { random } = director;
-  const first = yield* director.establishedLeader();
-  if (first === undefined) return yield* calm(director);
+  const firstLeader = yield* director.establishedLeader();
+  if (firstLeader === undefined) return yield* calm(director);
   director.connect();
-  const backlog = yield* director.letThrough(first);
+  const backlogSize = yield* director.letThrough(firstLeader);
   yield* director.wait(0, random.pick([100, 800]));
-  director.connect(director.others(first));
-  const second = yield* director.newLeader(director.others(first));
-  if (second === undefined) return yield* calm(director);
+  director.connect(director.others(firstLeader));
+  const secondLeader = yield* director.newLeader(director.others(firstLeader));
+  if (secondLeader === undefined) return yield* calm(director);
   director.connect();
   yield* director.linger(20, 400);
-  director.connect(director.others(second));
-  const third = yield* director.newLeader(director.others(second));
-  if (third === undefined) return yield* calm(director);
+  director.connect(director.others(secondLeader));
+  const thirdLeader = yield* director.newLeader(director.others(secondLeader));
+  if (thirdLeader === undefined) return yield* calm(director);
   // A leader with no new commands can commit only old ones.
-  if (random.chance(0.5)) director.cut(director.clients, [third]);
-  director.hasReached = (yield* director.commitBy(third, 600 + 20 * backlog)) && third === first;
+  if (random.chance(0.5)) director.cut(director.clients, [thirdLeader]);
+  director.hasReached = (yield* director.commitBy(thirdLeader, 600 + 20 * backlogSize)) && thirdLeader === firstLeader;
   director.connect();
-  if (director.scene.restarts) yield* director.reboot(...director.others(third));
-  if (backlog === 0) return yield* calm(director, [third]);
-  // The next commit decides, and every further step with so long a log is slow.
-  director.connect(director.others(third));
-  const fourth = yield* director.newLeader(director.others(third));
-  if (fourth !== undefined) yield* director.commitBy(fourth);
+  if (director.scene.restarts) yield* director.reboot(...director.others(thirdLeader));
+  if (backlogSize === 0) return yield* calm(director, [thirdLeader]);
+  // Stop after the next commit, which would expose the bug. Liveness checks are too slow with so long a log.
+  director.connect(director.others(thirdLeader));
+  const fourthLeader = yield* director.newLeader(director.others(thirdLeader));
+  if (fourthLeader !== undefined) yield* director.commitBy(fourthLeader);
   yield* director.wait(50);
 }
 
-/** Of five servers, a leader keeps one follower, whose acknowledgements arrive only when it leads a later epoch. */
+/**
+ * Of five servers, a leader reaches one follower, whose acknowledgements are delayed until the leader is re-elected.
+ */
 export function* lateAcknowledgements(director: Director): Steps {
   const { random, clients } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const [follower, ...rest] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
+  const [follower, ...otherServers] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
   director.connect([leader, follower]);
   director.hold([follower], [leader]);
   yield* director.letThrough(leader);
   yield* director.linger(300, 900);
   director.cut(clients, director.servers);
-  director.connect([leader, ...rest]);
-  const successor = yield* director.newLeader([leader, ...rest]);
+  director.connect([leader, ...otherServers]);
+  const successor = yield* director.newLeader([leader, ...otherServers]);
   yield* director.linger(150);
-  // Only the centre of a star can gather a majority.
-  const voters = rest.filter((server) => server !== successor).slice(0, 2);
+  // The voters reach only the old leader and not each other, so no other server can win the election.
+  const voters = otherServers.filter((server) => server !== successor).slice(0, 2);
   director.connect(...voters.map((voter) => [leader, voter]));
   if ((yield* director.newLeader([leader])) === undefined) return yield* calm(director);
   director.hasReached = true;
@@ -85,132 +91,140 @@ export function serverAway(commands: number): (director: Director) => Steps {
     const { random, scene } = director;
     const leader = yield* director.establishedLeader();
     if (leader === undefined) return yield* calm(director);
-    const away = random.pick(director.others(leader));
-    if (scene.restarts && random.chance(0.5)) director.crash(away);
-    director.connect(director.others(away));
-    const enough = director.history.length + commands;
-    yield* serving(director, director.others(away), director.nowMs, () => director.history.length >= enough);
+    const laggingServer = random.pick(director.others(leader));
+    if (scene.restarts && random.chance(0.5)) director.crash(laggingServer);
+    director.connect(director.others(laggingServer));
+    const targetCount = director.history.length + commands;
+    yield* serving(
+      director,
+      director.others(laggingServer),
+      director.nowMs,
+      () => director.history.length >= targetCount,
+    );
     director.hasReached = true;
     yield* calm(director);
-    yield* director.promote(away);
+    yield* director.promote(laggingServer);
     yield* calm(director);
   };
 }
 
 /**
- * A server returns with a log that is too short, or that ends in entries of a lost epoch. It is disturbed in the moment
- * in which it catches up, and then the cluster depends on it.
+ * A server rejoins with a log that is too short, or that ends in uncommitted entries of an old epoch. It is cut off or
+ * restarted just as it catches up, and is then needed for a majority.
  */
 export function* troubledReturn(director: Director): Steps {
   const { random, servers, scene } = director;
-  const first = yield* director.establishedLeader();
-  if (first === undefined) return yield* calm(director);
-  const away = random.chance(0.6) ? first : random.pick(director.others(first));
-  const rest = director.others(away);
-  director.connect(rest);
-  yield* director.letThrough(first);
+  const firstLeader = yield* director.establishedLeader();
+  if (firstLeader === undefined) return yield* calm(director);
+  const laggingServer = random.chance(0.6) ? firstLeader : random.pick(director.others(firstLeader));
+  const otherServers = director.others(laggingServer);
+  director.connect(otherServers);
+  yield* director.letThrough(firstLeader);
   yield* director.linger(200, 900);
-  const leader = director.leader(rest) ?? (yield* director.newLeader(rest));
+  const leader = director.leader(otherServers) ?? (yield* director.newLeader(otherServers));
   if (leader === undefined) return yield* calm(director);
   yield* director.letThrough(leader);
-  if (scene.restarts && random.chance(0.5)) yield* director.reboot(away);
+  if (scene.restarts && random.chance(0.5)) yield* director.reboot(laggingServer);
   if (random.chance(0.4))
     director.alter(servers, servers, 400, { duplication: 0.5, reordering: 0.5, reorderingMs: 300 });
   // Without the other servers, whatever is committed from now on depends on the one that returns.
-  const voters = random.shuffled(director.others(leader, away)).slice(0, (servers.length >> 1) - 1);
-  director.connect(random.chance(0.6) ? [leader, away, ...voters] : servers);
+  const voters = random.shuffled(director.others(leader, laggingServer)).slice(0, (servers.length >> 1) - 1);
+  director.connect(random.chance(0.6) ? [leader, laggingServer, ...voters] : servers);
   const hasSnapshots = director.ledger.compactedOf(leader) > 0 && random.chance(0.7);
-  director.hasReached = yield* hasSnapshots ? director.snapshotBy([away], 1500) : director.commitBy(away, 1500);
+  director.hasReached = yield* hasSnapshots
+    ? director.snapshotBy([laggingServer], 1500)
+    : director.commitBy(laggingServer, 1500);
   if (random.chance(0.4)) yield* director.commitBy(leader, 100);
-  director.cut([leader], [away]);
+  director.cut([leader], [laggingServer]);
   yield* director.wait(16);
-  director.cut([away], [leader]);
-  if (scene.restarts && random.chance(0.7)) yield* director.reboot(away);
+  director.cut([laggingServer], [leader]);
+  if (scene.restarts && random.chance(0.7)) yield* director.reboot(laggingServer);
   yield* calm(director, random.chance(0.6) ? [leader] : []);
 }
 
 /**
- * A leader's backlog reaches its followers, but their answers are lost. It adds more entries alone, and returns when
- * the others have committed different ones there. The repair of its log may then begin far before the first conflict.
+ * A leader's backlog reaches its followers, but their replies are lost. The leader appends more entries while cut off,
+ * and rejoins when the others have committed different entries at those positions. The repair of its log may then begin
+ * far before the first conflict.
  */
 export function* sharedBacklog(director: Director): Steps {
   const { servers, clients, random, ledger } = director;
-  const first = yield* director.establishedLeader();
-  if (first === undefined) return yield* calm(director);
-  const rest = director.others(first);
-  director.cut(rest, [first]);
-  yield* director.letThrough(first);
+  const firstLeader = yield* director.establishedLeader();
+  if (firstLeader === undefined) return yield* calm(director);
+  const otherServers = director.others(firstLeader);
+  director.cut(otherServers, [firstLeader]);
+  yield* director.letThrough(firstLeader);
   yield* director.linger(60);
-  director.connect(rest);
-  yield* director.letThrough(first);
-  const second = yield* director.newLeader(rest);
-  if (second === undefined) return yield* calm(director);
-  yield* director.commitBy(second);
+  director.connect(otherServers);
+  yield* director.letThrough(firstLeader);
+  const secondLeader = yield* director.newLeader(otherServers);
+  if (secondLeader === undefined) return yield* calm(director);
+  yield* director.commitBy(secondLeader);
   yield* director.linger(50, 200);
-  // A further leader begins its search for the conflict at the end of a longer log.
+  // Force another election, so that the new leader searches for the conflict from the end of a longer log.
   director.connect();
-  if (director.scene.restarts) yield* director.reboot(second, ...(random.chance(0.5) ? [first] : []));
-  director.connect(rest);
-  const third = yield* director.newLeader(rest);
-  if (third !== undefined) yield* director.commitBy(third);
-  director.hasReached = ledger.top > ledger.topOf(first);
+  if (director.scene.restarts) yield* director.reboot(secondLeader, ...(random.chance(0.5) ? [firstLeader] : []));
+  director.connect(otherServers);
+  const thirdLeader = yield* director.newLeader(otherServers);
+  if (thirdLeader !== undefined) yield* director.commitBy(thirdLeader);
+  director.hasReached = ledger.top > ledger.topOf(firstLeader);
   if (random.chance(0.5)) director.cut(clients, servers);
   director.connect(servers);
-  yield* director.commitBy(first);
+  yield* director.commitBy(firstLeader);
   yield* calm(director);
 }
 
 /**
- * A server gets a snapshot because it was down, and restarts right after that step; or because its answers are late, so
- * that it already has later entries. Then the leader depends on it.
+ * A follower receives a snapshot, and is then needed for the leader's majority. Either its replies were delayed, so
+ * that it already has later entries, or it was down, and restarts right after installing the snapshot.
  */
 export function* installedSnapshot(director: Director): Steps {
   const { random, ledger } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const away = random.pick(director.others(leader));
-  const rest = director.others(leader, away);
+  const laggingServer = random.pick(director.others(leader));
+  const otherServers = director.others(leader, laggingServer);
   if (random.chance(0.7)) {
     yield* director.wait(0, 400);
-    director.hold([away], [leader]);
+    director.hold([laggingServer], [leader]);
     yield* director.snapshotBy([leader], 1500);
-    director.connect([leader, away]);
-    director.hasReached = yield* director.snapshotBy([away]);
+    director.connect([leader, laggingServer]);
+    director.hasReached = yield* director.snapshotBy([laggingServer]);
     yield* director.linger(0, 60);
-    return yield* calm(director, rest);
+    return yield* calm(director, otherServers);
   }
-  director.crash(away);
-  const { top } = ledger;
-  yield* director.until(() => ledger.compactedOf(leader) > top + 3, 2000);
-  director.connect([leader, away]);
-  // No second copy of the snapshot is to be on its way.
+  director.crash(laggingServer);
+  const { top: commitIndex } = ledger;
+  yield* director.until(() => ledger.compactedOf(leader) > commitIndex + 3, 2000);
+  director.connect([leader, laggingServer]);
+  // Stop client requests, which could make the leader send the snapshot a second time.
   director.cut(director.clients, director.servers);
   yield* director.wait(16);
-  director.restart(away);
+  director.restart(laggingServer);
   yield* director.wait(0.1);
-  director.hasReached = yield* director.snapshotBy([away]);
-  yield* director.reboot(away);
-  yield* calm(director, rest);
+  director.hasReached = yield* director.snapshotBy([laggingServer]);
+  yield* director.reboot(laggingServer);
+  yield* calm(director, otherServers);
 }
 
 type Script = (director: Director) => Steps;
 
-/** Holds the backlog in this many waves, which the script releases. */
-export const withBacklog = (script: Script, waves: number): Script =>
+/** Wraps a script so that the backlog is held back in batches, which the script releases. */
+export const withBacklog = (script: Script, batchCount: number): Script =>
   function* (director) {
-    director.holdBacklog(waves);
+    director.holdBacklog(batchCount);
     yield* script(director);
   };
 
-/** One of the scripts begins when the backlog has been committed. */
+/** A script that commits the whole backlog to make the log long, and then runs one of `scripts` at random. */
 export const afterLongLog = (...scripts: readonly Script[]): Script =>
   function* (director) {
     const { ledger, random, scene } = director;
-    const waves = Math.ceil(scene.backlog.length / 10);
-    director.holdBacklog(waves);
+    const batchCount = Math.ceil(scene.backlog.length / 10);
+    director.holdBacklog(batchCount);
     const leader = yield* director.establishedLeader();
     if (leader === undefined) return yield* calm(director);
-    for (let wave = 0; wave < waves; wave++) yield* director.letThrough(leader);
+    for (let batch = 0; batch < batchCount; batch++) yield* director.letThrough(leader);
     yield* director.until(() => ledger.top >= scene.backlog.length, director.paced(2000));
     yield* random.pick(scripts)(director);
   };

@@ -1,4 +1,7 @@
-/** Situations around the moment of a snapshot. They wait until a view shows it, however late the store compacts. */
+/**
+ * Test scripts of the store lab that expose bugs around snapshots. Each waits until a server's view shows a snapshot,
+ * however late the store compacts its log.
+ */
 import type { Millis, NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import type { Director, Steps } from "../director";
@@ -11,31 +14,31 @@ export function* voteAfterSnapshot(director: Director): Steps {
   const { random, ledger, servers, clients } = director;
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const behind = random.pick(director.others(leader));
-  const voter = random.pick(director.others(behind));
-  director.connect(director.others(behind));
-  const missed = ledger.top + 2;
-  director.hasReached = yield* director.until(() => ledger.compactedOf(leader) > missed, director.paced(5000));
+  const laggingServer = random.pick(director.others(leader));
+  const voter = random.pick(director.others(laggingServer));
+  director.connect(director.others(laggingServer));
+  const missedPosition = ledger.top + 2;
+  director.hasReached = yield* director.until(() => ledger.compactedOf(leader) > missedPosition, director.paced(5000));
   director.cut(clients, servers);
   yield* director.linger(150);
   director.connect();
   yield* director.reboot(voter);
-  yield* calm(director, director.others(voter, behind));
+  yield* calm(director, director.others(voter, laggingServer));
 }
 
 /** The first leader's first messages reach a follower only when the log has been compacted, and nothing added since. */
 export function* messagesBeforeSnapshot(director: Director): Steps {
   const { random, servers, clients } = director;
   const follower = random.pick(servers);
-  const rest = director.others(follower);
+  const otherServers = director.others(follower);
   const arrivalMs = director.paced(2500);
-  director.cut([follower], rest);
-  yield* delay(director, rest, follower, arrivalMs, () => director.leader() !== undefined);
-  director.heal([follower], rest);
-  const hasSnapshot = (): boolean => rest.some((server) => director.ledger.compactedOf(server) > 0);
+  director.cut([follower], otherServers);
+  yield* delayMessages(director, otherServers, follower, arrivalMs, () => director.leader() !== undefined);
+  director.heal([follower], otherServers);
+  const hasSnapshot = (): boolean => otherServers.some((server) => director.ledger.compactedOf(server) > 0);
   director.hasReached = yield* director.until(hasSnapshot, arrivalMs - director.nowMs);
   director.cut(clients, servers);
-  yield* waitUntil(director, arrivalMs + 2 * sliceMs);
+  yield* waitUntil(director, arrivalMs + 2 * faultDurationMs);
   yield* calm(director);
 }
 
@@ -53,7 +56,7 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   director.cut(clients, servers);
   director.heal([leader], [follower]);
   const [answeredMs, arrivalMs] = [director.nowMs + director.paced(80), director.nowMs + director.paced(600)];
-  yield* delay(director, [follower], leader, arrivalMs, () => director.nowMs >= answeredMs);
+  yield* delayMessages(director, [follower], leader, arrivalMs, () => director.nowMs >= answeredMs);
   yield* waitUntil(director, arrivalMs - 50);
   // The follower gets the backlog in order, and does not learn that it is committed.
   director.connect([leader, follower]);
@@ -69,21 +72,21 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   yield* calm(director, [leader]);
 }
 
-/** A link fault cannot be ended early, so `delay` injects one short fault after another. */
-const sliceMs = 10;
+/** A link fault cannot be ended early, so `delayMessages` injects one short fault after another. */
+const faultDurationMs = 10;
 
-/** Until `isOver`, messages on these links are delayed to about `arrivalMs`. Unlike held ones, later ones overtake them. */
-function* delay(
+/** Until `isOver()`, delays messages on these links to about `arrivalMs`. Later messages can overtake them. */
+function* delayMessages(
   director: Director,
   from: readonly NodeId[],
   to: NodeId,
   arrivalMs: Millis,
   isOver: () => boolean,
 ): Steps {
-  while (!isOver() && director.nowMs + sliceMs < arrivalMs) {
+  while (!isOver() && director.nowMs + faultDurationMs < arrivalMs) {
     const ms = arrivalMs - director.nowMs;
-    director.alter(from, [to], sliceMs, { latencyMs: [ms, ms] });
-    yield* director.wait(sliceMs);
+    director.alter(from, [to], faultDurationMs, { latencyMs: [ms, ms] });
+    yield* director.wait(faultDurationMs);
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * The steps of a check: compile the answer, judge it, add up the points. It uses no Node API, so the page of a site
- * takes the same steps as the terminal. The compiler and the judge are passed in.
+ * Checks one answer: compiles it, has the judge (a separate process or worker) run the exercise's checks, and adds up
+ * the points. The compiler and the judge are passed in and no Node API is used, so this file also runs in a browser.
  */
 import type { CodeFile } from "../lines/model";
 import type { Bundled } from "./compiler/compile";
@@ -23,7 +23,7 @@ export interface BundleOptions {
   readonly root: string;
   /** The names that the exercise requires. A top-level declaration of one counts as exported. Default: none. */
   readonly exports?: readonly string[];
-  /** The values that may be imported from `distlab`. Types may always be. Default: none. */
+  /** The values that may be imported from `distlab`. Types can always be imported. Default: none. */
   readonly imports?: readonly string[];
   /** Whether to also build an instrumented script that records which lines run. Default false. */
   readonly lines?: boolean;
@@ -48,7 +48,7 @@ export interface TypeFault {
   readonly message: string;
 }
 
-/** The compiler and the judge of a check: with Node a thread and a process (parts.ts), in a browser two workers. */
+/** The platform's compiler and judge: in Node a thread and a process (parts.ts), in a browser two workers. */
 export interface CheckParts {
   /** Compiles an answer into a script that counts its own steps. */
   compile(answer: BundleOptions): Promise<Bundled>;
@@ -69,7 +69,7 @@ export interface AnswerToCheck {
   readonly checks: ChecksModule;
 }
 
-/** How an answer is checked. */
+/** Options of `checkAnswer`. */
 export interface HowToCheck extends StagedHow, Watching {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
@@ -78,63 +78,64 @@ export interface HowToCheck extends StagedHow, Watching {
   /** The name of the only check to run; the others get no result. Default: all of them. */
   readonly only?: string;
   /**
-   * The name of a check of which only the verdict is wanted. No failure is explained, and the checks end as soon as
-   * this one has failed and another has passed. Default: all are run and explained.
+   * The name of a check for which only pass or fail is needed. No failure is explained, and checking ends as soon as
+   * this check has failed and another has passed. Default: all checks are run and explained.
    */
   readonly verdictOf?: string;
   /** Milliseconds for all checks together, after which the answer counts as not judged. Default: `timeLimitMs`. */
   readonly timeMsMax?: number | undefined;
   /** The memory limit in megabytes. Default 512. */
   readonly memoryMbMax?: number;
-  /** Whether TypeScript's errors are looked for too. Default true. */
+  /** Whether to also type-check the answer. Default true. */
   readonly types?: boolean;
-  /**
-   * Whether failing cases come with the answer's lines that ran in each step, for a person to look at. Default false.
-   */
+  /** Whether each step of a failing case lists the answer's lines that ran. Default false. */
   readonly lines?: boolean;
 }
 
 export const defaultLimits: JudgeLimits = { timeMsMax: 120_000, memoryMbMax: 512 };
 
 /**
- * An exercise's time limit. It is only the last resort, for work that no counted step shows, such as a regular
- * expression that backtracks. A right answer takes a second without stages, and with them a minute or two.
+ * An exercise's wall-clock limit. Answers are normally stopped by counting their loop iterations and calls; this limit
+ * catches uncounted work, such as a regular expression that backtracks. A right answer takes about a second, or a
+ * minute or two in an exercise with stages.
  */
 export const timeLimitMs = ({ stages }: Pick<Outline, "stages">): number =>
   stages === undefined ? defaultLimits.timeMsMax : 1_800_000;
 
 /** Formats the type errors, except those that a failure already reports for the same line. */
-function otherTypeErrors(faults: readonly TypeFault[], failures: readonly string[]): readonly string[] {
+function formatNewTypeErrors(diagnostics: readonly TypeFault[], failures: readonly string[]): readonly string[] {
   const isRepeated = ({ line, message }: TypeFault): boolean =>
     failures.some((failure) => failure.includes(message) && new RegExp(`:${line}\\b`).test(failure));
-  return faults.filter((fault) => !isRepeated(fault)).map(({ line, message }) => `line ${line}: ${message}`);
+  return diagnostics
+    .filter((diagnostic) => !isRepeated(diagnostic))
+    .map(({ line, message }) => `line ${line}: ${message}`);
 }
 
 /** Compiles, judges and scores an answer. The answer's errors are reported in the result, never thrown. */
 export async function checkAnswer(
   parts: CheckParts,
   answer: AnswerToCheck,
-  how: HowToCheck = {},
+  options: HowToCheck = {},
 ): Promise<ExerciseResult> {
-  const begin = performance.now();
+  const startMs = performance.now();
   const { root, path, source, checks } = answer;
-  const { isQuick, stage, seed, kept, onProgress, signal } = how;
+  const { isQuick, stage, seed, kept, onProgress, signal } = options;
   const exercise = upToStage(answer.exercise, stage);
-  const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = how;
-  const { timeMsMax = timeLimitMs(exercise), memoryMbMax = defaultLimits.memoryMbMax } = how;
-  const wanted = {
+  const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = options;
+  const { timeMsMax = timeLimitMs(exercise), memoryMbMax = defaultLimits.memoryMbMax } = options;
+  const compileOptions = {
     imports: exercise.imports ?? [],
     exports: exercise.exports,
     lines: lines || (exercise.stages !== undefined && verdictOf === undefined),
   };
-  const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
-  const faults = types
+  const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...compileOptions });
+  const diagnostics = types
     ? parts.typeFaults({ root, path, content: typeof source === "string" ? source : undefined })
     : [];
   const compiled = await compiling;
-  const counted = compiled.kind === "bundled" ? compiled.counted : undefined;
+  const instrumented = compiled.kind === "bundled" ? compiled.counted : undefined;
   const judgement = {
-    ...(counted === undefined ? {} : { counted: counted.script, onlyStoryboards: !lines }),
+    ...(instrumented === undefined ? {} : { counted: instrumented.script, onlyStoryboards: !lines }),
     seedOffset,
     drawings,
     ...(exercise.stages && { isQuick, stage, seed, kept }),
@@ -142,7 +143,7 @@ export async function checkAnswer(
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const found: Found =
+  const report: Found =
     compiled.kind === "refused"
       ? { ...nothingYet(), problems: [...compiled.problems] }
       : await parts.judge(
@@ -151,28 +152,35 @@ export async function checkAnswer(
           root,
           { onProgress, signal },
         );
-  const { problems, unfinished } = found.judged ?? found;
-  const results = found.results.map(({ stepped: _unread, ...result }): CheckResult =>
-    counted ? withCode(result, found.cases?.get(result.name), counted.file) : result,
+  const { problems, unfinished } = report.judged ?? report;
+  const results = report.results.map(({ stepped: _unvalidated, ...result }): CheckResult =>
+    instrumented ? withSourceLines(result, report.cases?.get(result.name), instrumented.file) : result,
   );
   if (unfinished.length > 0) {
-    const known = new Set(results.map(({ name }) => name));
-    const during = exercise.checks.find(({ name }) => !known.has(name) && (only ?? name) === name);
-    problems.push(notJudged(unfinished, during?.name));
+    const reportedNames = new Set(results.map(({ name }) => name));
+    const interruptedCheck = exercise.checks.find(({ name }) => !reportedNames.has(name) && (only ?? name) === name);
+    problems.push(notJudged(unfinished, interruptedCheck?.name));
   }
-  const typeErrors = otherTypeErrors(await faults, [...problems, ...results.map(({ message }) => message)]);
-  const milliseconds = Math.round(performance.now() - begin);
-  const open =
+  const typeErrors = formatNewTypeErrors(await diagnostics, [...problems, ...results.map(({ message }) => message)]);
+  const milliseconds = Math.round(performance.now() - startMs);
+  const unjudgedFlag =
     compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
-  const circumstances = { ...open, problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
-  return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);
+  const details = {
+    ...unjudgedFlag,
+    problems,
+    printed: report.printed,
+    typeErrors,
+    milliseconds,
+    ...startedFrom(source),
+  };
+  return exerciseResult(exercise, results, isQuick === true ? { ...details, isQuick } : details);
 }
 
-/** A result with the answer's lines: in the steps of its case, and in its storyboard. */
-function withCode(result: CheckResult, reported: unknown, file: CodeFile): CheckResult {
+/** Adds the answer's source lines to a result's failing case and storyboard (the key steps of a failing run). */
+function withSourceLines(result: CheckResult, reportedCase: unknown, file: CodeFile): CheckResult {
   const { evidence } = result;
-  const stepped = steppedCase(reported, file);
-  const { origins } = (reported ?? {}) as { readonly origins?: unknown };
+  const stepped = steppedCase(reportedCase, file);
+  const { origins } = (reportedCase ?? {}) as { readonly origins?: unknown };
   const storyboard = evidence?.storyboard && withLines(evidence.storyboard, origins, file);
   return { ...result, ...(stepped && { stepped }), ...(storyboard && { evidence: { ...evidence, storyboard } }) };
 }

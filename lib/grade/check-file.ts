@@ -1,4 +1,4 @@
-/** Checks the answer in a file of the course, and looks for type errors in one. */
+/** `checkFile` grades the answer in a file, and `diagnose` type-checks it. Both are part of the `grading` API. */
 import { readFileSync } from "node:fs";
 import { checkAnswer, defaultLimits } from "./check-answer";
 import type { HowToCheck, TypeFault } from "./check-answer";
@@ -9,7 +9,7 @@ import type { ExerciseResult } from "./result";
 /** Options of `checkFile`. */
 export interface CheckFileOptions extends HowToCheck {
   readonly root: string;
-  /** `NN-slug/name`. */
+  /** The exercise's id: `NN-slug/name`. */
   readonly id: string;
   /** The file with the answer. Default: the learner's. */
   readonly path?: string;
@@ -32,8 +32,7 @@ export async function checkFile(options: CheckFileOptions): Promise<ExerciseResu
 }
 
 /**
- * The type errors in a text that would be the file at `path`, such as one that is being typed. Without the library's
- * declarations none are reported.
+ * Type-checks a file, or unsaved text in its place. Reports no errors if the library's declarations are missing.
  * @param path absolute; the file need not exist
  * @param content default: the file's contents
  */

@@ -1,4 +1,4 @@
-/** `check` and `hint`: what a chapter's cells call. */
+/** `check` and `hint`, which notebook cells call to check an exercise and to show its hints. */
 import { textual } from "../draw/drawing";
 import { show } from "../draw/show";
 import type { AnswerTo, ExerciseId } from "../exercise-types";
@@ -12,7 +12,7 @@ import { resultBundles } from "./feedback/shown-result";
  * Checks an exercise and shows the result: the answer in your file, or one that was written in a cell.
  * @param id `NN-slug/name`
  * @param implementation what the answer's file would export, to try it without a file
- * @param options `thorough`: an exercise with stages is checked thoroughly, and not quickly
+ * @param options `thorough`: for an exercise with stages, run the full check instead of the quick one
  * @throws Error where there is no such exercise
  */
 export async function check<Id extends ExerciseId>(
@@ -21,30 +21,34 @@ export async function check<Id extends ExerciseId>(
   options: { readonly thorough?: boolean } = {},
 ): Promise<void> {
   const root = courseRoot();
-  const how = { isQuick: options.thorough !== true };
+  const checkOptions = { isQuick: options.thorough !== true };
   const exercise = loadExercise(root, id);
-  if (implementation !== undefined) return present(judgeImplementation(exercise, implementation, how));
+  if (implementation !== undefined) return showResult(judgeImplementation(exercise, implementation, checkOptions));
   const path = learnersAnswer(root, id);
-  const recorded = Reflect.get(globalThis, Symbol.for("distlab.recordedCheck")) as RecordedCheck | undefined;
-  present((await recorded?.(root, id, path, how.isQuick)) ?? (await checkFile({ root, id, path, ...how })));
+  const checkAndRecord = Reflect.get(globalThis, Symbol.for("distlab.recordedCheck")) as RecordedCheck | undefined;
+  showResult(
+    (await checkAndRecord?.(root, id, path, checkOptions.isQuick)) ??
+      (await checkFile({ root, id, path, ...checkOptions })),
+  );
 }
 
 /**
- * The course's kernel has a check that also records the learner's points. It returns null if there is nothing to
- * record.
+ * A global hook of the course's kernel that checks an answer and also records the learner's points. It returns null if
+ * there is nothing to record.
  */
 type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) => Promise<ExerciseResult | null>;
 
-function present(result: ExerciseResult): void {
-  const [words, ...pictures] = resultBundles(result);
-  if (words !== undefined) show({ toMimeBundle: () => words, toString: () => String(words["text/plain"]) });
+function showResult(result: ExerciseResult): void {
+  const [textBundle, ...pictures] = resultBundles(result);
+  if (textBundle !== undefined)
+    show({ toMimeBundle: () => textBundle, toString: () => String(textBundle["text/plain"]) });
   // Pictures need no text fallback: the text above covers them.
   for (const picture of pictures) show({ toMimeBundle: () => picture, toString: () => "" });
 }
 
 /**
  * Shows the first hints of an exercise.
- * @param count how many, from 1. Default 1; each says a little more
+ * @param count how many hints to show, from 1. Default 1; each reveals a little more
  * @throws Error where there is no such exercise
  */
 export function hint<Id extends ExerciseId>(id: Id, count = 1): void {

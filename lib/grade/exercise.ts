@@ -15,13 +15,13 @@ export type ExerciseKind = "write" | "break" | "predict" | "measure";
 
 /** An exercise and how it is judged. */
 export interface Exercise {
-  /** `NN-slug/name`. */
+  /** The exercise's id: `NN-slug/name`. */
   readonly id: string;
   readonly title: string;
   readonly kind: ExerciseKind;
   /** The names that an answer must export. */
   readonly exports: readonly string[];
-  /** The values that an answer may import from `distlab`; types it may always import. Default: none. */
+  /** The values that an answer may import from `distlab`. Types can always be imported. Default: none. */
   readonly imports?: readonly string[];
   /** The exported functions that must not mutate their arguments, as the stub says. Default: none. */
   readonly pure?: readonly string[];
@@ -32,16 +32,13 @@ export interface Exercise {
   readonly stateless?: boolean;
   /** Hints in order: each reveals a little more, and the last nearly gives the solution. */
   readonly hints: readonly string[];
-  /** What the reference solution does that a right answer need not do, and why. Shown after a pass. */
+  /** A note shown after a pass: how the reference solution differs from other right answers, and why. */
   readonly difference: string;
   /** For a prediction: the possible answers, and the right one. */
   readonly choices?: readonly string[];
   readonly right?: string;
   readonly checks: readonly Check[];
-  /**
-   * The stages, if the answer is built step by step. They are checked in order, as far as they pass, either quickly or
-   * thoroughly.
-   */
+  /** The stages, if the answer is built step by step. Stages are checked in order, up to the first that fails. */
   readonly stages?: readonly Stage[];
 }
 
@@ -51,9 +48,9 @@ export interface Setting {
   readonly seedOffset: number;
   /** The names that an answer to this exercise must export. */
   readonly exports: readonly string[];
-  /** Whether only the verdict is wanted: a check may then stop at its first failure, and not look for a small one. */
+  /** Whether only pass or fail is needed: a check may then stop at its first failure, without shrinking it. */
   readonly isBrief?: boolean;
-  /** Whether a first verdict is wanted, from fewer runs. Only in an exercise with stages. */
+  /** Whether this is a quick check, with fewer runs. Applies only to an exercise with stages. */
   readonly isQuick?: boolean;
   /** The only seed to run, without `seedOffset`. The outcome then has the run, even if it passes. */
   readonly seed?: number;
@@ -61,31 +58,31 @@ export interface Setting {
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** One claim about an answer. */
+/** One test of an answer, with the points that it awards. */
 export interface Check {
   readonly name: string;
   readonly kind: CheckKind;
-  /** At least 1. */
+  /** The points for passing; at least 1. */
   readonly points: number;
   /** Shown when the check fails: where to look. */
   readonly hint?: string;
-  /** If the answer is a schedule: the system that it must break, so that the reader can play it by hand. */
+  /** For an answer that is a schedule: the faulty system to break, which the page lets the reader play by hand. */
   readonly schedule?: { readonly wrong: SimulateOptions };
-  /** A small case that is shown instead of a total or a long run, if the answer fails there too. */
+  /** A small test that runs after the check has failed. If it fails too, its simpler feedback is shown instead. */
   readonly smallCase?: SmallCase;
-  /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
+  /** A test with many requests or keys, or a long time span, to catch fixed-size limits. Runs after the rest passes. */
   readonly largeCase?: (answer: Answer) => void;
   /** Judges the answer. Any exception, including AnswerError and Wrong, fails the check. */
   run(answer: Answer, setting: Setting): Outcome;
-  /** Replays the `keep` of an earlier failure. Undefined if it can no longer be replayed. */
+  /** Replays an earlier failure from its stored `Outcome.keep`. Returns undefined if that is no longer possible. */
   again?(answer: Answer, kept: Data): Outcome | undefined;
   /** The check's stage, from 1. */
   readonly stage?: number;
 }
 
-/** Calls that can be followed by hand. They are tried only after their check has failed, and decide no points. */
+/** A test that is small enough to follow by hand. It runs only after its check has failed, and affects no points. */
 export interface SmallCase {
-  /** Where to look when it fails. Default: the check's own hint. */
+  /** The hint shown when this case fails. Default: the check's own hint. */
   readonly hint?: string;
   /** Tests the answer, and throws if it is wrong. */
   readonly run: (answer: Answer) => void;
@@ -97,21 +94,24 @@ export interface Outcome {
   /** The verdict in one sentence. */
   readonly message: string;
   readonly expected?: string;
+  /** The actual result, shown beside `expected`. */
   readonly happened?: string;
+  /** How much was tested: "997 of 1000 seeds passed". */
   readonly coverage?: string;
   readonly run?: FailingRun;
+  /** For a failed stage of a lab: the broken rule, and the steps that led to it. */
   readonly evidence?: LabEvidence;
   /** The calls that lead to the failure, as lines. Default: those that the check has made. */
   readonly calls?: readonly string[];
   /** A further explanation of the case. */
   readonly note?: string;
-  /** Where to look, if the check's own hint is about something else. */
+  /** A hint that replaces the check's own hint for this failure. */
   readonly hint?: string;
-  /** Points earned, where a check gives some without being passed in full. Default: all or none. */
+  /** Partial credit for a check that has not passed. Default: all points or none. */
   readonly points?: number;
   /** The seed of the run that fails. */
   readonly seed?: number;
-  /** The data that `again` needs to replay the failing run at the next check. */
+  /** Data to store, from which `Check.again` replays the failing run at the next check. */
   readonly keep?: Data;
   readonly measures?: readonly Measure[];
 }
@@ -119,16 +119,19 @@ export interface Outcome {
 /** A run that shows what is wrong. */
 export interface FailingRun {
   readonly traced: Traced;
+  /** The failure in one sentence. */
   readonly sentence: string;
+  /** The run as text, one line per step. */
   readonly lines: readonly string[];
+  /** The number of events. */
   readonly size: number;
-  /** Whether the lines are a report with its own numbers, as those of `shrinkRun`, and not one line for each step. */
+  /** Whether `lines` is a preformatted, numbered report, such as `shrinkRun` prints, instead of one line per step. */
   readonly isLaidOut?: boolean;
-  /** The event of the trace at which things first go wrong. Default: the last step of the answer. */
+  /** The index of the trace event at which the run first goes wrong. Default: the answer's last step. */
   readonly wrongAt?: number;
 }
 
-/** Thrown by a check's code where an answer is wrong. */
+/** The assertion error of checks, thrown when an answer is wrong. `found` holds the feedback. */
 export class Wrong extends Error {
   override readonly name = "Wrong";
   constructor(readonly found: Omit<Outcome, "passed">) {
@@ -168,21 +171,23 @@ export interface ExerciseOptions extends Omit<Exercise, "id" | "title"> {
  * @throws RangeError that names what is not allowed
  */
 export function exercise(options: ExerciseOptions): Exercise {
-  const given = { id: "", title: "", ...options };
-  if (given.id !== "" && !/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(given.id)) refuse("id", given.id, "NN-slug/name");
-  if (given.checks.length === 0) refuse("checks", "empty", "one or more");
-  if (given.exports.length === 0) refuse("exports", "empty", "one name or more");
-  const stranger = given.pure?.find((name) => !given.exports.includes(name));
-  if (stranger !== undefined) refuse("pure", stranger, "names that are exported");
-  if (given.hints.length < 2)
-    refuse("hints", `${given.hints.length} long`, "two or more, each with a little more help");
+  const definition = { id: "", title: "", ...options };
+  if (definition.id !== "" && !/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(definition.id))
+    throwInvalidOption("id", definition.id, "NN-slug/name");
+  if (definition.checks.length === 0) throwInvalidOption("checks", "empty", "one or more");
+  if (definition.exports.length === 0) throwInvalidOption("exports", "empty", "one name or more");
+  const unexportedName = definition.pure?.find((name) => !definition.exports.includes(name));
+  if (unexportedName !== undefined) throwInvalidOption("pure", unexportedName, "names that are exported");
+  if (definition.hints.length < 2)
+    throwInvalidOption("hints", `${definition.hints.length} long`, "two or more, each with a little more help");
   const names = new Set<string>();
-  for (const { name, points } of given.checks) {
-    if (names.has(name)) refuse("checks", `two of the name "${name}"`, "a name of its own for each");
-    if (!(Number.isInteger(points) && points >= 1)) refuse(`points of "${name}"`, points, "a whole number, 1 or more");
+  for (const { name, points } of definition.checks) {
+    if (names.has(name)) throwInvalidOption("checks", `two of the name "${name}"`, "a name of its own for each");
+    if (!(Number.isInteger(points) && points >= 1))
+      throwInvalidOption(`points of "${name}"`, points, "a whole number, 1 or more");
     names.add(name);
   }
-  return given;
+  return definition;
 }
 
 /** Options of `staged`. */
@@ -191,22 +196,22 @@ export interface StagedOptions extends Omit<ExerciseOptions, "kind" | "hints" | 
 }
 
 /**
- * An exercise whose one answer grows in stages.
+ * Defines an exercise in which the learner extends one answer stage by stage.
  * @throws RangeError that names what is not allowed
  */
 export function staged({ stages, ...options }: StagedOptions): Exercise {
   for (const { title, checks } of stages)
-    if (checks.length === 0) refuse(`checks of "${title}"`, "empty", "one or more");
+    if (checks.length === 0) throwInvalidOption(`checks of "${title}"`, "empty", "one or more");
   return exercise({
     ...options,
     kind: "write",
     hints: stages.flatMap(({ hints }) => hints),
-    checks: stages.flatMap(({ checks }, at) => checks.map((check) => ({ ...check, stage: at + 1 }))),
+    checks: stages.flatMap(({ checks }, index) => checks.map((check) => ({ ...check, stage: index + 1 }))),
     stages: stages.map(({ title, hints }) => ({ title, hints })),
   });
 }
 
-function refuse(option: string, value: unknown, allowed: string): never {
+function throwInvalidOption(option: string, value: unknown, allowed: string): never {
   throw new RangeError(`${option} is ${String(value)}; it must be ${allowed}`);
 }
 

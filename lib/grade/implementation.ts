@@ -1,4 +1,4 @@
-/** Judges functions that a notebook's cell declares: for `check`, and for `points`, which nbgrader's cells end with. */
+/** Judges functions that a notebook cell passes in directly, without a file. Used by `check`, `points` and `replay`. */
 import { performance } from "node:perf_hooks";
 import { timeLimitMs } from "./check-answer";
 import { directAnswer } from "./realm/direct";
@@ -11,7 +11,7 @@ import type { RunOptions } from "./checks/run-checks";
 import { exerciseResult, notJudged, unjudgedBy } from "./score";
 import { tookLonger } from "./processes/messages";
 
-/** How functions of a cell are judged. */
+/** Options of `judgeImplementation`. */
 export interface ImplementationOptions extends Pick<
   RunOptions,
   "drawings" | "only" | "seedOffset" | "isQuick" | "seed"
@@ -20,32 +20,32 @@ export interface ImplementationOptions extends Pick<
   readonly timeMsMax?: number;
 }
 
-/** The implementation's errors are never thrown. @param implementation what the answer's file would export */
+/** Runs the checks on `implementation`, an object of the answer's exports. The answer's errors are never thrown. */
 export function judgeImplementation(
   exercise: Exercise,
   implementation: object,
   options: ImplementationOptions = {},
 ): ExerciseResult {
-  const { timeMsMax = timeLimitMs(exercise), ...how } = options;
+  const { timeMsMax = timeLimitMs(exercise), ...runOptions } = options;
   const answer = directAnswer(implementation);
-  const end = performance.now() + timeMsMax;
+  const deadline = performance.now() + timeMsMax;
   const unfinished = new Map<string, string>();
-  // A cell's steps are not counted, so an endless loop in one check uses up the time of all.
-  const left = (): number => Math.max(1, Math.ceil(end - performance.now()));
-  const limited = withLimits(
+  // Code from a cell has no step counter, so an endless loop in one check uses up the time of all checks.
+  const remainingMs = (): number => Math.max(1, Math.ceil(deadline - performance.now()));
+  const timedExercise = withLimits(
     exercise,
-    (run) => graderParts().withTimeLimit(left(), run),
-    (name, why) => unfinished.set(name, why),
+    (run) => graderParts().withTimeLimit(remainingMs(), run),
+    (name, reason) => unfinished.set(name, reason),
   );
-  const results = runChecks(limited, answer, { ...how, place: "cell" });
-  const judged = results.filter(({ name }) => !unfinished.has(name));
-  const [first] = unfinished;
-  const what = first?.[1].includes("longer") === true ? tookLonger(timeMsMax) : first?.[1];
-  const problems = first === undefined ? [] : [notJudged([`the answer ${what}`], first[0])];
-  return exerciseResult(exercise, judged, {
+  const results = runChecks(timedExercise, answer, { ...runOptions, place: "cell" });
+  const finishedResults = results.filter(({ name }) => !unfinished.has(name));
+  const [firstUnfinished] = unfinished;
+  const limitText = firstUnfinished?.[1].includes("longer") === true ? tookLonger(timeMsMax) : firstUnfinished?.[1];
+  const problems = firstUnfinished === undefined ? [] : [notJudged([`the answer ${limitText}`], firstUnfinished[0])];
+  return exerciseResult(exercise, finishedResults, {
     printed: answer.printed(),
     problems,
     ...unjudgedBy([...unfinished.values()]),
-    ...(how.isQuick === true ? { isQuick: true } : {}),
+    ...(runOptions.isQuick === true ? { isQuick: true } : {}),
   });
 }

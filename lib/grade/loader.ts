@@ -1,7 +1,4 @@
-/**
- * The one place in the library that knows where a course keeps its files: it finds the course, the learner's file of an
- * exercise and its checks.
- */
+/** Locates the course's folder and each exercise's files, and loads an exercise's checks. */
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Exercise } from "./exercise";
@@ -19,7 +16,7 @@ export interface ExerciseFiles {
   readonly solution: string;
 }
 
-/** Paths of an exercise's parts. @param id `NN-slug/name` */
+/** The paths of an exercise's files. @param id `NN-slug/name` */
 export function exerciseFiles(root: string, id: string): ExerciseFiles {
   return {
     answer: join(root, "exercises", `${id}.ts`),
@@ -29,7 +26,7 @@ export function exerciseFiles(root: string, id: string): ExerciseFiles {
   };
 }
 
-/** The solution that passes the stages up to this one. The last stage has the exercise's own. */
+/** The path of the solution for the stages up to `stage`. The last stage uses the exercise's main solution instead. */
 export const stageSolution = (root: string, id: string, stage: number): string =>
   join(root, "solutions", `${id}.stage-${stage}.ts`);
 
@@ -39,13 +36,15 @@ export const stageSolution = (root: string, id: string, stage: number): string =
  */
 export function learnersAnswer(root: string, id: string): string {
   const { answer, stub } = exerciseFiles(root, id);
-  const folders = [".", process.env["DISTLAB_HOME"] ?? "."].map((folder) => resolve(folder, "exercises", `${id}.ts`));
-  return [...folders, answer].find((path) => existsSync(path)) ?? stub;
+  const candidatePaths = [".", process.env["DISTLAB_HOME"] ?? "."].map((folder) =>
+    resolve(folder, "exercises", `${id}.ts`),
+  );
+  return [...candidatePaths, answer].find((path) => existsSync(path)) ?? stub;
 }
 
 /**
- * The course's folder: the nearest one around `from` with notebooks and their exercises' checks, or the one that this
- * library is installed in.
+ * Finds the course's folder, which contains `notebooks` and `test/exercises`. Searches upwards from `from`, then from
+ * this library's own folder.
  * @throws Error where there is none
  */
 export function courseRoot(from: string = process.cwd()): string {
@@ -63,28 +62,30 @@ export function exerciseIds(root: string): readonly string[] {
   const folder = join(root, "test", "exercises");
   if (!existsSync(folder)) return [];
   const chapters = readdirSync(folder).filter((name) => /^\d\d-/.test(name));
-  return chapters.toSorted().flatMap((chapter) => checksIn(join(folder, chapter)).map((name) => `${chapter}/${name}`));
+  return chapters
+    .toSorted()
+    .flatMap((chapter) => exerciseNamesIn(join(folder, chapter)).map((name) => `${chapter}/${name}`));
 }
 
-function checksIn(folder: string): readonly string[] {
-  const ending = ".checks.ts";
-  const files = readdirSync(folder).filter((name) => name.endsWith(ending));
-  return files.map((name) => name.slice(0, -ending.length)).toSorted();
+function exerciseNamesIn(folder: string): readonly string[] {
+  const suffix = ".checks.ts";
+  const files = readdirSync(folder).filter((name) => name.endsWith(suffix));
+  return files.map((name) => name.slice(0, -suffix.length)).toSorted();
 }
 
-/** @throws Error where there is no exercise of this id */
+/** Bundles an exercise's checks into one module. @throws Error if there is no exercise with this id */
 export function checksOf(root: string, id: string): ChecksModule {
   const { checks: path } = exerciseFiles(root, id);
   if (!existsSync(path)) throw unknownExercise(root, id);
   return { id, path, text: graderParts().checksText(root, path) };
 }
 
-/** Runs the module. @throws Error when it belongs to another exercise */
+/** Runs a checks module and returns its exercise. @throws Error if the module defines another exercise */
 export function exerciseOf({ id, path, text }: ChecksModule): Exercise {
-  const { default: found } = runModule(text, path) as { readonly default?: Exercise };
-  if (found?.id !== id)
-    throw new Error(`${path} belongs to the exercise ${String(found?.id)}; it must belong to ${id}`);
-  return found;
+  const { default: exercise } = runModule(text, path) as { readonly default?: Exercise };
+  if (exercise?.id !== id)
+    throw new Error(`${path} belongs to the exercise ${String(exercise?.id)}; it must belong to ${id}`);
+  return exercise;
 }
 
 /**
@@ -99,7 +100,7 @@ export function loadExercise(root: string, id: string): Exercise {
 export function unknownExercise(root: string, id: string): Error {
   const [chapter = ""] = id.split("/");
   const ids = exerciseIds(root);
-  const near = ids.filter((other) => other.startsWith(`${chapter}/`) || other.endsWith(`/${id}`));
-  const told = (near.length > 0 ? near : ids).join(", ");
-  return new Error(`there is no exercise ${JSON.stringify(id)}; the exercises are: ${told || "none"}`);
+  const similarIds = ids.filter((other) => other.startsWith(`${chapter}/`) || other.endsWith(`/${id}`));
+  const idList = (similarIds.length > 0 ? similarIds : ids).join(", ");
+  return new Error(`there is no exercise ${JSON.stringify(id)}; the exercises are: ${idList || "none"}`);
 }

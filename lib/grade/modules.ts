@@ -1,6 +1,4 @@
-/**
- * Makes modules of a course's files, such as an exercise's checks, and runs them with the library that is loaded here.
- */
+/** Bundles course files, such as an exercise's checks, into CommonJS modules, and runs them in this process. */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
@@ -8,15 +6,18 @@ import { runInThisContext } from "node:vm";
 import { scriptOf } from "../bundler";
 
 /**
- * The text of a module that loads a file with checks, and exports its exercise. The file's path is the exercise's id,
- * and the first line of the stub beside it the title: neither need be said again in the checks.
+ * Generates the source of a module that imports a checks file and exports its exercise. The exercise's id defaults to
+ * the file's path, and its title to the first line of the stub (the learner's starting code).
  */
 export function exerciseModule(path: string): string {
-  const place = path.replace(/\.checks\.ts$/, "");
-  const about = JSON.stringify({ id: `${basename(dirname(place))}/${basename(place)}`, title: titleOf(`${place}.ts`) });
+  const basePath = path.replace(/\.checks\.ts$/, "");
+  const defaultsJson = JSON.stringify({
+    id: `${basename(dirname(basePath))}/${basename(basePath)}`,
+    title: titleOf(`${basePath}.ts`),
+  });
   return (
     `import * as checks from ${JSON.stringify(path)};\n` +
-    `const { id, title } = ${about};\n` +
+    `const { id, title } = ${defaultsJson};\n` +
     `const given = checks["default"];\n` +
     `const exercise = given && { ...given, id: given.id || id, title: given.title || title };\n` +
     `export default exercise;\n`
@@ -40,17 +41,21 @@ export function bundled(root: string, contents: string): string {
   });
 }
 
-/** Runs the text of a module that `bundled` made. @param file its name in stack traces */
+/** Runs a bundled CommonJS module and returns its exports. @param file the module's name in stack traces */
 export function runModule(text: string, file: string): { readonly [name: string]: unknown } {
-  const wrapped = `(function (exports, require, module) {${text}\n})`;
-  const make = runInThisContext(wrapped, { filename: file }) as (...given: unknown[]) => void;
+  const wrappedSource = `(function (exports, require, module) {${text}\n})`;
+  const moduleFunction = runInThisContext(wrappedSource, { filename: file }) as (...args: unknown[]) => void;
   const module = { exports: {} as { [name: string]: unknown } };
-  const own = createRequire(__filename);
-  make(module.exports, (name: string): unknown => (name === "distlab" ? library() : own(name)), module);
+  const nodeRequire = createRequire(__filename);
+  moduleFunction(
+    module.exports,
+    (name: string): unknown => (name === "distlab" ? library() : nodeRequire(name)),
+    module,
+  );
   return module.exports;
 }
 
-/** The library that runs here: a second one would have other classes of the same names. */
+/** Returns this process's instance of distlab. A second instance would have its own classes, and break `instanceof`. */
 export const library = (): unknown => createRequire(__filename)("../index");
 
 /** The text of a file, or null where there is none. */

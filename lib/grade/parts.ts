@@ -1,6 +1,6 @@
 /**
- * The grader's platform dependencies: a bundler, a compiler, a sandbox and a time limit. These are Node's, unless a
- * host hands in its own, as the kernel in a browser's tab does (app/browser-kernel/grade.ts).
+ * The grader's platform dependencies: a bundler, a compiler, a sandbox and a time limit. They default to Node's; the
+ * browser kernel injects its own (app/browser-kernel/grade.ts).
  */
 import type { CheckParts } from "./check-answer";
 import { bundledInThread, startCompiler, typeFaultsInThread } from "./compiler/thread";
@@ -11,11 +11,11 @@ import { withTimeLimit } from "./realm/realm";
 export interface GraderParts extends CheckParts {
   /** Preloads the compiler and the judge for a coming check. */
   prepare?(root: string, memoryMbMax: number): void;
-  /** The file with an exercise's checks as one module, with all that it imports but the library. */
+  /** Bundles an exercise's checks file with all its imports except the library, and returns the source text. */
   checksText(root: string, path: string): string;
   /** Loads an answer to the exercise `id`, and returns its exports. */
   answerModule(root: string, path: string, id: string): Promise<object>;
-  /** Stops functions of a cell that take too long. */
+  /** Runs a function with a timeout. Used for answers that a cell passes in directly. */
   readonly withTimeLimit: typeof withTimeLimit;
 }
 
@@ -35,9 +35,9 @@ let parts: GraderParts = {
 export const graderParts = (): GraderParts => parts;
 
 /**
- * Replaces the parts, for a host that has no processes. A cell's `check` takes no parts, so they are handed in once,
- * before any check.
+ * Replaces the dependencies, for a host without processes. They are global because a cell's `check` has no parameter
+ * for them, so call this once before any check.
  */
-export function setGraderParts(own: GraderParts): void {
-  parts = own;
+export function setGraderParts(hostParts: GraderParts): void {
+  parts = hostParts;
 }

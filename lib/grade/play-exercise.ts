@@ -1,6 +1,6 @@
 /**
- * An exercise whose answer is a schedule, as a run that its reader plays by hand. A page asks for it and takes the run
- * further like any other (`lib/what-if`).
+ * Lets the reader solve a schedule exercise by choosing moves in the player. The page calls `beginExercise` through the
+ * kernel, then extends the run with `lib/what-if`.
  */
 import { playSchedule } from "../seeds";
 import type { Move } from "../seeds";
@@ -9,8 +9,8 @@ import type { WhatIfAnswer } from "../what-if/messages";
 import { courseRoot, loadExercise } from "./loader";
 
 /**
- * The run that an exercise's schedule is to break, after the moves of the answer so far. Never throws: an error is
- * returned as `refused`.
+ * Starts the faulty system of a schedule exercise, plays `moves`, and returns the run for the player. Never throws: an
+ * error is returned as `refused`.
  */
 export function beginExercise({
   exercise: id,
@@ -21,15 +21,15 @@ export function beginExercise({
 }): WhatIfAnswer {
   try {
     const { checks } = loadExercise(courseRoot(), id);
-    const played = checks.find((check) => check.schedule !== undefined)?.schedule;
-    if (!played) return { kind: "refused", reason: "The answer to this exercise is not a list of moves." };
-    return shownByHand(playSchedule(played.wrong, { moves: [] }), moves);
+    const schedule = checks.find((check) => check.schedule !== undefined)?.schedule;
+    if (!schedule) return { kind: "refused", reason: "The answer to this exercise is not a list of moves." };
+    return shownByHand(playSchedule(schedule.wrong, { moves: [] }), moves);
   } catch (error) {
     return { kind: "refused", reason: error instanceof Error ? error.message : String(error) };
   }
 }
 
 /** The global key under which a kernel finds the function. */
-const hook = Symbol.for("distlab.beginExercise");
+const hookKey = Symbol.for("distlab.beginExercise");
 
-(globalThis as { [hook]?: typeof beginExercise })[hook] = beginExercise;
+(globalThis as { [hookKey]?: typeof beginExercise })[hookKey] = beginExercise;

@@ -1,4 +1,4 @@
-/** The last call of a cell that nbgrader grades: it prints the explanation and returns the points. */
+/** Functions for the cells that nbgrader (Jupyter's autograder) grades: they print feedback and return the points. */
 import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { checkFile } from "./check-file";
 import { explainResult } from "./feedback/explain";
@@ -7,7 +7,7 @@ import { courseRoot, loadExercise } from "./loader";
 import type { ExerciseResult } from "./result";
 import { unjudgedNotice } from "./score";
 
-/** Provided by the course's kernel (app/kernel/answer-source.ts). */
+/** Returns an answer's source from the notebook's cells. Provided by the kernel (app/kernel/answer-source.ts). */
 type AnswerSource = (id: string, exports: readonly string[]) => Promise<string>;
 
 /**
@@ -23,22 +23,22 @@ export async function notebookPoints(id: ExerciseId, options: { readonly timeMsM
   const root = courseRoot();
   const source = await answerSource(id, loadExercise(root, id).exports);
   // The answer's own cell shows its type errors.
-  return reported(await checkFile({ root, id, source, types: false, timeMsMax: options.timeMsMax }));
+  return reportScore(await checkFile({ root, id, source, types: false, timeMsMax: options.timeMsMax }));
 }
 
 /**
- * The points that an implementation earns, from 0 to all that the exercise gives. It never throws for what the
- * implementation does. Unlike `notebookPoints`, it cannot see what the functions import, or count their steps.
+ * The points that an implementation earns, from 0 to the exercise's maximum. The implementation's errors are never
+ * thrown. Unlike `notebookPoints`, this function cannot check imports or count steps.
  * @param id `NN-slug/name`
  * @param implementation what the answer's file would export
  * @throws Error where there is no such exercise
  */
 export function points<Id extends ExerciseId>(id: Id, implementation: AnswerTo<Id>): number {
-  return reported(judgeImplementation(loadExercise(courseRoot(), id), implementation, { drawings: "none" }));
+  return reportScore(judgeImplementation(loadExercise(courseRoot(), id), implementation, { drawings: "none" }));
 }
 
 /** Prints to stdout, because nbgrader gives no points to a cell that writes to stderr. */
-function reported(result: ExerciseResult): number {
+function reportScore(result: ExerciseResult): number {
   if (result.unjudged) console.log(`${unjudgedNotice} some checks did not finish, so these points are not final.`);
   console.log(explainResult(result));
   return result.score;

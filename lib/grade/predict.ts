@@ -1,6 +1,6 @@
 /**
- * `predict`: a question before a run whose answer will surprise. The page and JupyterLab show it as buttons;
- * elsewhere the reader writes the answer into the cell. It never waits for anybody, so that a chapter also runs alone.
+ * `predict` asks the reader to guess the outcome of a run. The page and JupyterLab show buttons; elsewhere the reader
+ * writes the answer into the cell. It never blocks, so a chapter can also run unattended.
  */
 import { textual } from "../draw/drawing";
 import type { Drawing } from "../draw/drawing";
@@ -15,7 +15,7 @@ export interface Prediction {
   readonly choices: readonly string[];
   /** Your answer: one of the choices, or its number from 1. Leave it out in the page, and press a button there. */
   readonly mine?: string | number;
-  /** How sure you are, in per cent: from what guessing would give to 100. */
+  /** How sure you are, in per cent: from the odds of a blind guess up to 100. */
   readonly confidence?: number;
 }
 
@@ -39,15 +39,15 @@ export function predictionDrawing(prediction: Prediction): Drawing {
   if (!/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
     throw new RangeError(`id is ${JSON.stringify(id)}; it must look like NN-slug/name`);
   if (choices.length < 2) throw new RangeError(`choices has ${choices.length}; it must have two or more`);
-  const mine = answerOf(prediction);
+  const ownChoice = answerOf(prediction);
   if (confidence !== undefined && !(confidence >= 0 && confidence <= 100)) {
     throw new RangeError(`confidence is ${confidence}; it must be from 0 to 100 (per cent)`);
   }
-  const sure = confidence === undefined ? "" : `, ${confidence}% sure`;
-  const answered = mine === undefined ? [] : [`You predicted: ${mine}${sure}.`];
-  const lines = choices.map((choice, index) => `${choice === mine ? "▸" : " "} ${index + 1}  ${choice}`);
+  const confidenceText = confidence === undefined ? "" : `, ${confidence}% sure`;
+  const answerLines = ownChoice === undefined ? [] : [`You predicted: ${ownChoice}${confidenceText}.`];
+  const lines = choices.map((choice, index) => `${choice === ownChoice ? "▸" : " "} ${index + 1}  ${choice}`);
   const hint =
-    mine === undefined
+    ownChoice === undefined
       ? [
           "Answer before you run the next cell: add `mine: 1` (the number of your answer) and `confidence: 70` (in per cent).",
         ]
@@ -58,26 +58,27 @@ export function predictionDrawing(prediction: Prediction): Drawing {
         id,
         question,
         choices,
-        ...(mine === undefined ? {} : { mine }),
-        // From 0 to 1, as the page stores it.
-        ...(mine === undefined || confidence === undefined ? {} : { confidence: confidence / 100 }),
+        ...(ownChoice === undefined ? {} : { mine: ownChoice }),
+        // The page stores confidence as a fraction from 0 to 1.
+        ...(ownChoice === undefined || confidence === undefined ? {} : { confidence: confidence / 100 }),
       },
       "text/markdown": [
         `**Predict.** ${question}`,
         "",
-        ...choices.map((choice, index) => `${index + 1}. ${choice === mine ? `**${choice}**` : choice}`),
+        ...choices.map((choice, index) => `${index + 1}. ${choice === ownChoice ? `**${choice}**` : choice}`),
         "",
-        ...answered,
-        ...(mine === undefined ? [notebookHint] : []),
+        ...answerLines,
+        ...(ownChoice === undefined ? [notebookHint] : []),
       ].join("\n"),
     }),
-    () => [`Predict. ${question}`, ...lines, ...answered, ...hint].join("\n"),
+    () => [`Predict. ${question}`, ...lines, ...answerLines, ...hint].join("\n"),
   );
 }
 
 function answerOf({ mine, choices }: Prediction): string | undefined {
   if (mine === undefined) return undefined;
-  const choice = typeof mine === "number" ? choices[mine - 1] : choices.find((one) => isSameChoice(mine, one));
+  const choice =
+    typeof mine === "number" ? choices[mine - 1] : choices.find((candidate) => isSameChoice(mine, candidate));
   if (choice !== undefined) return choice;
   throw new RangeError(
     `mine is ${JSON.stringify(mine)}; it must be from 1 to ${choices.length}, or one of: ${choices.join(" · ")}`,

@@ -8,11 +8,11 @@ import { judgeImplementation } from "./implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "./loader";
 import type { CheckResult } from "./result";
 
-/** Which answer is judged, and how. */
+/** Options of `replay`. */
 export interface ReplayOptions<Id extends ExerciseId> {
-  /** What the answer's file would export. Default: the answer in your file. */
+  /** An object with the answer's exports, to replay it without a file. Default: the answer in your file. */
   readonly implementation?: AnswerTo<Id>;
-  /** Added to all seeds, as the feedback says. Default 0. */
+  /** Added to all seeds. Use the value that the feedback prints. Default 0. */
   readonly seedOffset?: number;
   /** In an exercise with stages: the seed whose run is shown, whether it fails or not. */
   readonly seed?: number;
@@ -39,22 +39,22 @@ export async function replay<Id extends ExerciseId>(
   if (only === undefined) {
     throw new RangeError(`number is ${number}; it must be a whole number from 1 to ${checks.length}`);
   }
-  const how = { only, seedOffset, seed, drawings: "all" } as const;
-  const { checks: found, problems } =
+  const checkOptions = { only, seedOffset, seed, drawings: "all" } as const;
+  const { checks: results, problems } =
     implementation === undefined
-      ? await checkFile({ root, id, path: learnersAnswer(root, id), ...how, types: false })
-      : judgeImplementation(exercise, implementation, how);
-  present(found[number - 1], problems);
+      ? await checkFile({ root, id, path: learnersAnswer(root, id), ...checkOptions, types: false })
+      : judgeImplementation(exercise, implementation, checkOptions);
+  showCheckResult(results[number - 1], problems);
 }
 
-function present(found: CheckResult | undefined, problems: readonly string[]): void {
-  if (!found) return;
-  const { replay: _cell, ...check } = found;
-  const words = problems.length > 0 ? problems.join("\n") : explainCheck(check, { full: true, diagram: false });
+function showCheckResult(result: CheckResult | undefined, problems: readonly string[]): void {
+  if (!result) return;
+  const { replay: _cell, ...check } = result;
+  const text = problems.length > 0 ? problems.join("\n") : explainCheck(check, { full: true, diagram: false });
   show(
     textual(
       () => ({}),
-      () => words,
+      () => text,
     ),
   );
   const bundle = check.run?.bundle;

@@ -1,6 +1,6 @@
 /**
- * The results of checking: one model, plain data, from which every report is made: a terminal's lines, a notebook's
- * drawing, the page, JSON, and third-party formats.
+ * The result types of grading. They are plain data, and the source of every report: terminal output, notebook output,
+ * the page, JSON and third-party formats.
  */
 import type { MimeBundle } from "../draw/drawing";
 import type { LabEvidence } from "../labs/evidence";
@@ -12,19 +12,19 @@ export type CheckKind = "example" | "seeds" | "exhaustive" | "schedule" | "predi
 
 /** A run that shows what is wrong, ready to be read and drawn. */
 export interface ShownRun {
-  /** What goes wrong at its end, in one sentence. */
+  /** The failure in one sentence. */
   readonly sentence: string;
-  /** The run in words, a line for each step. */
+  /** The run as text, one line per step. */
   readonly lines: readonly string[];
-  /** Whether the lines are a report with its own numbers instead. */
+  /** Whether `lines` is a preformatted, numbered report instead of one line per step. */
   readonly isLaidOut?: boolean;
-  /** How many events it has. */
+  /** The number of events. */
   readonly size: number;
   /** The space-time diagram as text. Empty where no drawings were asked for. */
   readonly diagram: string;
   /** The player and the diagram, by MIME type. Left out where no drawings were asked for. */
   readonly bundle?: MimeBundle;
-  /** What the nodes of a whole system printed, by the step in which they did. */
+  /** The nodes' console output, grouped by step. Only for an answer that implements a whole system. */
   readonly printed?: readonly { readonly step: string; readonly lines: readonly string[] }[];
 }
 
@@ -50,7 +50,7 @@ export interface CheckProgress {
   readonly share: number;
   /** The name of the check that runs. */
   readonly check: string;
-  /** Its stage, counted from 1. */
+  /** The running check's stage, from 1. */
   readonly stage?: number;
 }
 
@@ -73,13 +73,13 @@ export interface CheckResult {
   /** How much was tested: "997 of 1000 seeds passed", "held in all 474 states". */
   readonly coverage?: string;
   readonly run?: ShownRun;
-  /** For a failed stage of a lab: the broken rule and the storyboard. `run` is then the whole run. */
+  /** For a failed stage of a lab: the broken rule and the steps that led to it. `run` is then the whole run. */
   readonly evidence?: LabEvidence;
   /** The case that fails, as lines: the state at the start, then each call with its result. */
   readonly calls?: readonly string[];
-  /** The case with the answer's lines that ran in each step. Only where they were asked for. */
+  /** The failing case with the answer's lines that ran in each step. Present only with the `lines` option. */
   readonly stepped?: SteppedCase;
-  /** A further explanation of the case: that it fails only after other calls, or only with an odd name. */
+  /** A further explanation, for example that the case fails only after other calls, or only with an unusual name. */
   readonly note?: string;
   /** A notebook cell that replays the failing run, if there is one. */
   readonly replay?: string;
@@ -96,7 +96,7 @@ export interface CheckResult {
 
 /** The result of an exercise. */
 export interface ExerciseResult {
-  /** `NN-slug/name`. */
+  /** The exercise's id: `NN-slug/name`. */
   readonly id: string;
   readonly title: string;
   readonly score: number;
@@ -110,7 +110,7 @@ export interface ExerciseResult {
   /** The answer's console output, truncated. */
   readonly printed: readonly string[];
   readonly milliseconds: number;
-  /** What the solution does differently from other right answers. Learners read it when they have all points. */
+  /** A note on how the reference solution differs from other right answers. Present only with full points. */
   readonly difference?: string;
   /** For a prediction that has all points: what the learner chose, and what is right. `difference` then says why. */
   readonly prediction?: { readonly chosen: string; readonly right: string };
@@ -118,13 +118,13 @@ export interface ExerciseResult {
   readonly missing?: true;
   /** Some checks ran out of time on this machine. `score` is then only a lower bound, and no grade. */
   readonly unjudged?: true;
-  /** Stages after the first that has not passed were not checked. */
+  /** Each stage's verdict. Checking stops at the first failing stage, so later stages count as not passed. */
   readonly stages?: readonly { readonly title: string; readonly passed: boolean }[];
   /** Set for a quick check, which has fewer runs and awards no points. */
   readonly isQuick?: true;
   /** The learner's metrics so far, oldest first, with those of this check. */
   readonly attempts?: readonly MeasuredAttempt[];
-  /** The learner has continued from the course's solution of this stage. */
+  /** The stage whose course solution the learner took as starting code, if any. */
   readonly startedFrom?: number;
 }
 
@@ -146,19 +146,19 @@ export interface SubmissionResult {
   readonly score: number;
   readonly maxScore: number;
   readonly exercises: readonly ExerciseResult[];
-  /** What was wrong with the submission as a whole, such as an archive that reaches outside itself. */
+  /** Problems with the submission as a whole, such as an archive with paths that lead outside it. */
   readonly problems: readonly string[];
-  /** Which of several files counted, and how other unclear cases were decided. */
+  /** Notes on how ambiguities were resolved, such as which of several files counted. */
   readonly remarks?: readonly string[];
   readonly milliseconds: number;
-  /** When the newest of its answers was last changed, by its file's timestamp, in milliseconds since 1970. */
+  /** The modification time of the newest answer file, in milliseconds since 1970. */
   readonly handedIn?: number;
   /** The learner's name and id from the roster. */
   readonly name?: string;
   readonly id?: string;
-  /** The line of the roster. */
+  /** The learner's line number in the roster (the class list). */
   readonly rosterLine?: number;
-  /** How long after the deadline it was handed in, in words; "yes" where only the platform says that it was late. */
+  /** How late the submission was, as text; "yes" if the course platform marks it as late without a time. */
   readonly late?: string;
   /** The teacher's manual adjustment of the score, with a comment. */
   readonly byHand?: { readonly points: number; readonly comment: string };

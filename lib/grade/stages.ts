@@ -2,7 +2,7 @@
 import { wasStopped } from "./processes/messages";
 import type { CheckProgress, CheckResult, ExerciseResult } from "./result";
 
-/** One part of an exercise with stages. Its checks have its number. */
+/** One of the successive tasks of an exercise. Checks refer to their stage by its number. */
 export interface Stage {
   readonly title: string;
   readonly hints: readonly string[];
@@ -10,20 +10,17 @@ export interface Stage {
 
 /** One stage of a result. */
 export interface StageResult {
-  /** From 1. */
+  /** The stage's number, from 1. */
   readonly number: number;
   readonly title: string;
-  /**
-   * `ahead`: it was not checked, because an earlier one has not passed. `stopped`: it was interrupted before any
-   * failure.
-   */
+  /** `ahead`: not checked, because an earlier stage has not passed. `stopped`: interrupted before any failure. */
   readonly state: "passed" | "failed" | "stopped" | "ahead";
   readonly checks: readonly CheckResult[];
   readonly points: number;
   readonly maxPoints: number;
 }
 
-/** The stage that the answer is at: the first that has not passed, or else the last. */
+/** The number of the learner's current stage: the first that has not passed, or else the last. */
 export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): number {
   return stages.findIndex(({ passed }) => !passed) + 1 || stages.length;
 }
@@ -38,13 +35,13 @@ export const progressText = ({ stage, check }: CheckProgress): string =>
 
 /** The result of each stage; empty for an exercise without stages. */
 export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">): readonly StageResult[] {
-  const reached = stageReached(result);
-  return (result.stages ?? []).map(({ title, passed }, at) => {
-    const checks = result.checks.filter(({ stage }) => stage === at + 1);
-    const sum = (field: "points" | "maxPoints"): number => checks.reduce((all, check) => all + check[field], 0);
+  const currentStage = stageReached(result);
+  return (result.stages ?? []).map(({ title, passed }, index) => {
+    const checks = result.checks.filter(({ stage }) => stage === index + 1);
+    const sum = (field: "points" | "maxPoints"): number => checks.reduce((total, check) => total + check[field], 0);
     const hasFailed = checks.some((check) => !check.passed && !isStopped(check));
-    const state = passed ? "passed" : at >= reached ? "ahead" : hasFailed ? "failed" : "stopped";
-    return { number: at + 1, title, state, checks, points: sum("points"), maxPoints: sum("maxPoints") };
+    const state = passed ? "passed" : index >= currentStage ? "ahead" : hasFailed ? "failed" : "stopped";
+    return { number: index + 1, title, state, checks, points: sum("points"), maxPoints: sum("maxPoints") };
   });
 }
 
@@ -58,7 +55,7 @@ export function standing(
   return `Quick check: ${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;
 }
 
-/** A stage's solution as starting code for the next. A first-line comment marks its origin, also for graders. */
+/** Turns a stage's solution into starting code for the next stage, with a comment that shows graders its origin. */
 export const continuedFrom = (stage: number, solution: string): string =>
   `// Continued from the course's solution of stage ${stage}.\n${solution}`;
 

@@ -1,7 +1,7 @@
 /**
  * Instruments code with coverage counters: a call of the global `__ran` before each statement of a function, and one
- * for the outcome of each condition. They do nothing while `__ran` is undefined. No line moves, and `withoutCounters`
- * takes them out again.
+ * for the outcome of each condition. The counters do nothing while `__ran` is undefined. Line numbers are preserved,
+ * and `withoutCounters` (marks.ts) removes the counters again.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { marked } from "./marks";
@@ -9,20 +9,20 @@ import type { CodeFile, Rule, Site } from "./model";
 
 type TypeScript = typeof ts;
 
-/** A site in a syntax tree. `wrap` says what the counter needs around the node. */
-interface Place {
+/** A site (a statement or condition to count) with its syntax node. `wrap` is the syntax that its counter needs. */
+interface SiteNode {
   readonly site: Site;
   readonly node: ts.Node;
   readonly wrap: "nothing" | "braces" | "comma" | "outcome";
 }
 
-/** Code with counters, and what their numbers stand for. */
+/** Instrumented code, and the source file whose `sites` the counters' numbers refer to. */
 export interface Counted {
   readonly file: CodeFile;
   readonly code: string;
 }
 
-/** JavaScript that a compiler made of a text. */
+/** A compiler's JavaScript output, with its source map. */
 export interface Compiled {
   readonly code: string;
   /** Maps a position in the JavaScript to the source. Lines and columns count from 1. */
@@ -35,43 +35,47 @@ interface Position {
 }
 
 /**
- * A statement calls `__ran(file, site)`, and a condition `__ran(file, site, 0 or 1)`.
- * @param fileAs the expression that stands for `file` in these calls
- * @param compiled gets the counters in place of the text itself
+ * Adds counters to a file. A statement calls `__ran(file, site)`, and a condition `__ran(file, site, 0 or 1)`.
+ * @param fileExpression the expression that stands for `file` in these calls
+ * @param compiled the file's compiled JavaScript; if given, it is instrumented instead of the source
  */
 export function withCounters(
   typescript: TypeScript,
   { name, text }: Pick<CodeFile, "name" | "text">,
-  fileAs: string,
+  fileExpression: string,
   compiled?: Compiled,
 ): Counted {
-  const written = new Places(typescript, text, "written.ts");
-  const file = { name, text, rules: written.rules, sites: written.found.map(({ site }) => site) };
-  if (!compiled) return { file, code: inserted(text, [...written.found.entries()], fileAs) };
-  const emitted = new Places(typescript, compiled.code, "emitted.js");
-  const numbers = new Map<string, number[]>();
-  const keyOf = ({ site }: Place, { line, column }: Position): string => `${site.kind} ${line} ${column}`;
-  for (const [number, place] of written.found.entries()) {
-    const key = keyOf(place, written.positionOf(place));
-    numbers.set(key, [...(numbers.get(key) ?? []), number]);
+  const original = new SiteCollector(typescript, text, "written.ts");
+  const file = { name, text, rules: original.rules, sites: original.found.map(({ site }) => site) };
+  if (!compiled) return { file, code: insertCounters(text, [...original.found.entries()], fileExpression) };
+  const emitted = new SiteCollector(typescript, compiled.code, "emitted.js");
+  const siteNumbers = new Map<string, number[]>();
+  const keyOf = ({ site }: SiteNode, { line, column }: Position): string => `${site.kind} ${line} ${column}`;
+  for (const [number, siteNode] of original.found.entries()) {
+    const key = keyOf(siteNode, original.positionOf(siteNode));
+    siteNumbers.set(key, [...(siteNumbers.get(key) ?? []), number]);
   }
   // Code that the compiler generated has no source position, and gets no counter.
-  const known = emitted.found.flatMap((place) => {
-    const position = compiled.source(emitted.positionOf(place));
-    const number = position && numbers.get(keyOf(place, position))?.shift();
-    return number === undefined ? [] : [[number, place] as const];
+  const mappedSites = emitted.found.flatMap((siteNode) => {
+    const position = compiled.source(emitted.positionOf(siteNode));
+    const number = position && siteNumbers.get(keyOf(siteNode, position))?.shift();
+    return number === undefined ? [] : [[number, siteNode] as const];
   });
-  return { file, code: inserted(compiled.code, known, fileAs) };
+  return { file, code: insertCounters(compiled.code, mappedSites, fileExpression) };
 }
 
-function inserted(text: string, places: readonly (readonly [number, Place])[], fileAs: string): string {
-  const edits = places.flatMap(([number, { node, wrap }], order) => {
-    const count = (outcome = ""): string => `__ran?.(${fileAs},${number}${outcome})`;
+function insertCounters(
+  text: string,
+  siteNodes: readonly (readonly [number, SiteNode])[],
+  fileExpression: string,
+): string {
+  const edits = siteNodes.flatMap(([number, { node, wrap }], order) => {
+    const counterCall = (outcome = ""): string => `__ran?.(${fileExpression},${number}${outcome})`;
     const [before, after] = {
-      nothing: [`${count()};`, ""],
-      braces: [`{${count()};`, "}"],
-      comma: [`(${count()},`, ")"],
-      outcome: ["((", `)?(${count(",1")},true):(${count(",0")},false))`],
+      nothing: [`${counterCall()};`, ""],
+      braces: [`{${counterCall()};`, "}"],
+      comma: [`(${counterCall()},`, ")"],
+      outcome: ["((", `)?(${counterCall(",1")},true):(${counterCall(",0")},false))`],
     }[wrap];
     // At the same offset, closing text comes first (innermost first), then opening text (outermost first).
     return [
@@ -79,18 +83,18 @@ function inserted(text: string, places: readonly (readonly [number, Place])[], f
       { at: node.end, order: -order - 1, added: after! },
     ];
   });
-  let [result, done] = ["", 0];
+  let [result, copiedUpTo] = ["", 0];
   for (const { at, added } of edits.toSorted((one, other) => one.at - other.at || one.order - other.order)) {
-    result += text.slice(done, at) + (added && marked(added));
-    done = at;
+    result += text.slice(copiedUpTo, at) + (added && marked(added));
+    copiedUpTo = at;
   }
-  return result + text.slice(done);
+  return result + text.slice(copiedUpTo);
 }
 
-/** The rules and sites of a text. */
-class Places {
+/** Walks a source text, and collects its functions (`rules`) and its sites. */
+class SiteCollector {
   readonly rules: Rule[] = [];
-  readonly found: Place[] = [];
+  readonly found: SiteNode[] = [];
   private readonly tree: ts.SourceFile;
   /** The conditions that the traversal has yet to visit, with their kinds. */
   private readonly conditions = new Map<ts.Node, Site["kind"]>();
@@ -104,7 +108,7 @@ class Places {
     this.visit(this.tree, -1);
   }
 
-  positionOf({ node }: Place): Position {
+  positionOf({ node }: SiteNode): Position {
     // A compiler drops the brackets around `(value as Type)`.
     const start = node.getStart() + /^[(\s]*/.exec(node.getText())![0].length;
     const { line, character } = this.tree.getLineAndCharacterOfPosition(start);
@@ -113,13 +117,13 @@ class Places {
 
   private visit(node: ts.Node, rule: number): void {
     if (rule >= 0) this.note(node, rule);
-    const inner = this.beginsRule(node, rule) ? this.rules.push(this.ruleOf(node)) - 1 : rule;
-    this.ts.forEachChild(node, (child) => this.visit(child, inner));
+    const innerRule = this.beginsRule(node, rule) ? this.rules.push(this.ruleOf(node)) - 1 : rule;
+    this.ts.forEachChild(node, (child) => this.visit(child, innerRule));
   }
 
   private note(node: ts.Node, rule: number): void {
     const { ts } = this;
-    const add = (kind: Site["kind"], wrap: Place["wrap"], end: number, guard?: string): void => {
+    const add = (kind: Site["kind"], wrap: SiteNode["wrap"], end: number, guard?: string): void => {
       const site = { kind, rule, start: node.getStart(), end, ...(guard === undefined ? {} : { guard }) };
       this.found.push({ site, node, wrap });
     };
@@ -163,8 +167,8 @@ class Places {
     return name && this.ts.isStringLiteralLike(name) ? name.text : undefined;
   }
 
-  /** Undefined where the node is not counted as a statement. */
-  private wrapOf(node: ts.Node): Place["wrap"] | undefined {
+  /** The syntax that a statement's counter needs; undefined if the node does not count as a statement. */
+  private wrapOf(node: ts.Node): SiteNode["wrap"] | undefined {
     const { ts } = this;
     const { parent } = node;
     const { SyntaxKind: kinds } = ts;
@@ -173,12 +177,12 @@ class Places {
       return ts.isBlock(node) || ts.isArrowFunction(node) ? undefined : "comma";
     if (node.kind < kinds.FirstStatement || node.kind > kinds.LastStatement || ts.isLabeledStatement(parent))
       return undefined;
-    // These must stay first in their function.
+    // Directives and `super()` must stay first in their function.
     if (ts.isExpressionStatement(node) && /^(?:["']use \w+["']|super\()/.test(node.getText())) return undefined;
     return ts.isBlock(parent) || ts.isCaseOrDefaultClause(parent) ? "nothing" : "braces";
   }
 
-  /** A statement that has statements of its own ends where they begin. */
+  /** The end offset of a statement, without its body if it is an `if`, `switch`, `try` or loop. */
   private endOfHead(node: ts.Node): number {
     const { ts } = this;
     if (ts.isIfStatement(node)) return node.thenStatement.pos;
@@ -187,35 +191,35 @@ class Places {
     return ts.isIterationStatement(node, false) || ts.isLabeledStatement(node) ? node.statement.pos : node.end;
   }
 
-  private beginsRule(node: ts.Node, within: number): boolean {
+  private beginsRule(node: ts.Node, enclosingRule: number): boolean {
     const { ts } = this;
     if (!ts.isFunctionLike(node) || !("body" in node) || node.body === undefined) return false;
-    return within < 0 || !ts.isCallExpression(node.parent);
+    return enclosingRule < 0 || !ts.isCallExpression(node.parent);
   }
 
   /** In `const ann = sequential(function* () { … })`, the function is named after the variable. */
   private nameAround({ parent }: ts.Node): string {
     const { ts } = this;
-    const made = ts.isCallExpression(parent) ? parent.parent : parent;
-    const isNamed = ts.isVariableDeclaration(made) || ts.isPropertyAssignment(made);
-    return isNamed ? made.name.getText() : "a function without a name";
+    const holder = ts.isCallExpression(parent) ? parent.parent : parent;
+    const isNamed = ts.isVariableDeclaration(holder) || ts.isPropertyAssignment(holder);
+    return isNamed ? holder.name.getText() : "a function without a name";
   }
 
   private ruleOf(node: ts.Node): Rule {
     const { ts, tree } = this;
     const { parent } = node;
-    const named = ts.isVariableDeclaration(parent) || ts.isPropertyAssignment(parent) ? parent : node;
-    const whole = ts.isVariableDeclaration(named) ? named.parent.parent : named;
+    const namedNode = ts.isVariableDeclaration(parent) || ts.isPropertyAssignment(parent) ? parent : node;
+    const declaration = ts.isVariableDeclaration(namedNode) ? namedNode.parent.parent : namedNode;
     const name = ts.isConstructorDeclaration(node)
       ? "constructor"
-      : (ts.getNameOfDeclaration(named as ts.Declaration)?.getText() ?? this.nameAround(node));
+      : (ts.getNameOfDeclaration(namedNode as ts.Declaration)?.getText() ?? this.nameAround(node));
     const lineAt = (offset: number): number => tree.getLineAndCharacterOfPosition(offset).line + 1;
-    const comment = ts.getLeadingCommentRanges(tree.text, whole.pos)?.at(-1);
-    const above = comment ? tree.text.slice(comment.pos, comment.end) : "";
+    const comment = ts.getLeadingCommentRanges(tree.text, declaration.pos)?.at(-1);
+    const commentText = comment ? tree.text.slice(comment.pos, comment.end) : "";
     const about = /^\/\*\*([^@]*?)(?:@|\*\/$)/
-      .exec(above)?.[1]!
+      .exec(commentText)?.[1]!
       .replaceAll(/\s*\n\s*\*?\s*/g, " ")
       .trim();
-    return { name, from: lineAt(whole.getStart()), to: lineAt(node.end), ...(about ? { about } : {}) };
+    return { name, from: lineAt(declaration.getStart()), to: lineAt(node.end), ...(about ? { about } : {}) };
   }
 }

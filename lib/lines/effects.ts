@@ -1,9 +1,10 @@
-/** The lines of a step that changed state, sent or saved something, and the conditions around them. */
+/** Summarises a handler call by its key lines: those that changed state, sent or saved, and their conditions. */
 import type { CodeFile, Site, StepLines } from "./model";
 import { linesOf, rulesOf, type Line } from "./reading";
 
 /** A line of a step's summary. */
 export interface KeyLine {
+  /** Indexes into the files, and into that file's functions (`rules`). */
   readonly file: number;
   readonly rule: number;
   readonly line: Line;
@@ -11,9 +12,9 @@ export interface KeyLine {
   readonly isEffect: boolean;
 }
 
-const callsOut = /\bout\.(?:send|save|invoke|complete)\(|\byield\b/;
-const assigns = /^(?!(?:const|let|var|if|for|while|return)\b)([^=]*?)(?:(?:[-+*/|&]|\?\?)?=(?![=>])|\+\+|--)/;
-const mutates =
+const effectCallPattern = /\bout\.(?:send|save|invoke|complete)\(|\byield\b/;
+const assignmentPattern = /^(?!(?:const|let|var|if|for|while|return)\b)([^=]*?)(?:(?:[-+*/|&]|\?\?)?=(?![=>])|\+\+|--)/;
+const mutationPattern =
   /^(?:delete |\+\+|--)(.*)|([\w$.[\]!?]+)\.(?:push|pop|shift|unshift|splice|sort|add|set|delete|clear)\(/;
 
 const namesIn = (code: string): readonly string[] => code.match(/[a-z_$][\w$]*/gi) ?? [];
@@ -21,54 +22,61 @@ const codeOf = ({ text }: CodeFile, { start, end }: Site): string => text.slice(
 const indentOf = ({ text }: Line): number => text.search(/\S/);
 
 /** Whether a statement calls `out`, or writes to something that has the name of a changed field. */
-function hasEffect(code: string, changed: ReadonlySet<string>): boolean {
-  const target = (mutates.exec(code) ?? assigns.exec(code))?.slice(1).join(" ") ?? "";
-  return callsOut.test(code) || namesIn(target.replaceAll(/\[.*?\]/g, "")).some((name) => changed.has(name));
+function hasEffect(code: string, changedNames: ReadonlySet<string>): boolean {
+  const target = (mutationPattern.exec(code) ?? assignmentPattern.exec(code))?.slice(1).join(" ") ?? "";
+  return (
+    effectCallPattern.test(code) || namesIn(target.replaceAll(/\[.*?\]/g, "")).some((name) => changedNames.has(name))
+  );
 }
 
-/** The heads of the blocks around a line, and the early exits before it. @param before the lines that ran before it */
-function conditionsAround(line: Line, before: readonly Line[]): readonly Line[] {
+/** The heads of the blocks around a line, and the early exits before it. @param previousLines the lines that ran before it */
+function conditionsAround(line: Line, previousLines: readonly Line[]): readonly Line[] {
   let indent = indentOf(line);
-  return before.toReversed().filter((other) => {
+  return previousLines.toReversed().filter((other) => {
     const isOuter = indentOf(other) < indent;
     if (isOuter) indent = indentOf(other);
     return isOuter || (indentOf(other) === indent && /^\s*if\b.*\b(?:return|continue|break)\b/.test(other.text));
   });
 }
 
-/** Function by function, in the order in which the functions began. A guard that refused counts as a condition. */
+/** A step's key lines, grouped by function in call order. An `out.guard` that was false is included as a condition. */
 export function keyLinesOf(files: readonly CodeFile[], step: StepLines): readonly KeyLine[] {
-  const changed = new Set(
+  const changedNames = new Set(
     step.changes.flatMap(({ field }) => namesIn(field.replace(/^(?:this\.)?state\b|^this\b/, ""))),
   );
   const rules = rulesOf(files, step).map(({ file, rule, lines }) => {
     const source = files[file]!;
-    const ran = lines.map((number) => linesOf(source)[number - 1]!);
-    const where = (test: (code: string, site: Site, outcome?: 0 | 1) => boolean): readonly Line[] => {
+    const executedLines = lines.map((number) => linesOf(source)[number - 1]!);
+    const linesWhere = (test: (code: string, site: Site, outcome?: 0 | 1) => boolean): readonly Line[] => {
       const hits = step.hits.filter(
-        ([of, at, outcome]) => of === file && test(codeOf(source, source.sites[at]!), source.sites[at]!, outcome),
+        ([hitFile, index, outcome]) =>
+          hitFile === file && test(codeOf(source, source.sites[index]!), source.sites[index]!, outcome),
       );
-      return ran.filter(({ sites }) => hits.some(([, site]) => sites.includes(site)));
+      return executedLines.filter(({ sites }) => hits.some(([, site]) => sites.includes(site)));
     };
-    const effects = where((code, { kind }) => kind === "statement" && hasEffect(code, changed));
-    return { file, rule, name: source.rules[rule]!.name, ran, where, effects };
+    const effects = linesWhere((code, { kind }) => kind === "statement" && hasEffect(code, changedNames));
+    return { file, rule, name: source.rules[rule]!.name, ran: executedLines, where: linesWhere, effects };
   });
-  const acting = rules.filter(({ effects }) => effects.length > 0).map(({ name }) => name);
-  return rules.flatMap(({ file, rule, ran, where, effects }) => {
-    const calls = where((code) => [...code.matchAll(/([\w$]+)\(/g)].some(([, name]) => acting.includes(name!)));
-    const refusals = where((_code, { guard }, outcome) => guard !== undefined && outcome === 0);
-    const wanted = [...effects, ...calls, ...refusals];
-    const shown = new Set([
-      ...wanted,
-      ...wanted.flatMap((line) => conditionsAround(line, ran.slice(0, ran.indexOf(line)))),
+  const rulesWithEffects = rules.filter(({ effects }) => effects.length > 0).map(({ name }) => name);
+  return rules.flatMap(({ file, rule, ran: executedLines, where: linesWhere, effects }) => {
+    const calls = linesWhere((code) =>
+      [...code.matchAll(/([\w$]+)\(/g)].some(([, name]) => rulesWithEffects.includes(name!)),
+    );
+    const failedGuards = linesWhere((_code, { guard }, outcome) => guard !== undefined && outcome === 0);
+    const coreLines = [...effects, ...calls, ...failedGuards];
+    const shownLines = new Set([
+      ...coreLines,
+      ...coreLines.flatMap((line) => conditionsAround(line, executedLines.slice(0, executedLines.indexOf(line)))),
     ]);
-    const tested = [...shown].flatMap(({ text }) => namesIn(/\b(?:if|while) \((.*)\) /.exec(`${text} `)?.[1] ?? ""));
-    const definitions = where((code) => tested.includes(/^(?:const|let) ([\w$]+)/.exec(code)?.[1] ?? ""));
+    const testedNames = [...shownLines].flatMap(({ text }) =>
+      namesIn(/\b(?:if|while) \((.*)\) /.exec(`${text} `)?.[1] ?? ""),
+    );
+    const definitions = linesWhere((code) => testedNames.includes(/^(?:const|let) ([\w$]+)/.exec(code)?.[1] ?? ""));
     // A definition's further lines are indented more than its first.
-    const continues = (line: Line, at: number): boolean =>
-      conditionsAround(line, ran.slice(0, at)).some((head) => definitions.includes(head));
-    return ran
-      .filter((line, at) => shown.has(line) || definitions.includes(line) || continues(line, at))
+    const continuesDefinition = (line: Line, index: number): boolean =>
+      conditionsAround(line, executedLines.slice(0, index)).some((head) => definitions.includes(head));
+    return executedLines
+      .filter((line, index) => shownLines.has(line) || definitions.includes(line) || continuesDefinition(line, index))
       .map((line) => ({ file, rule, line, isEffect: effects.includes(line) }));
   });
 }

@@ -1,9 +1,11 @@
-/** Records one step: the sites that ran, and the fields that changed. */
+/**
+ * Records one handler call for the code view: the statements and conditions (sites) that ran, and the changed fields.
+ */
 import { formatValue } from "../trace/brief";
 import type { ValueStyle } from "../trace/brief";
 import type { FieldChange, Hit } from "./model";
 
-/** Collects the calls of `__ran`. Each site and outcome is stored once, however often it runs. */
+/** Collects calls of the coverage counter `__ran`. Each site and outcome is stored once, however often it runs. */
 export class Hits {
   private readonly noted = new Map<number, Hit>();
 
@@ -22,8 +24,8 @@ export class Hits {
   }
 }
 
-const changesMost = 12;
-const lettersMost = 120;
+const maxChanges = 12;
+const maxValueLength = 120;
 
 const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
   typeof value === "object" && value !== null;
@@ -32,13 +34,13 @@ const isChunkedLog = (value: unknown): value is { readonly base: number; readonl
   isObject(value) && Array.isArray(value["chunks"]) && typeof value["base"] === "number" && "length" in value;
 
 /** The entries of a `ChunkedLog` by their indexes, which count from 1. */
-const byIndex = ({
+const entriesByIndex = ({
   base,
   chunks,
 }: {
   readonly base: number;
   readonly chunks: readonly unknown[];
-}): Map<number, unknown> => new Map(chunks.flat().map((entry, at) => [base + at + 1, entry]));
+}): Map<number, unknown> => new Map(chunks.flat().map((entry, offset) => [base + offset + 1, entry]));
 
 /** Like source code, but a `ChunkedLog` is shown as the list of its entries. */
 const stateStyle: ValueStyle = {
@@ -47,13 +49,14 @@ const stateStyle: ValueStyle = {
     return `${formatValue(value.chunks.flat(), stateStyle)}${value.base > 0 ? ` after index ${value.base}` : ""}`;
   },
   padding: " ",
-  itemsMax: lettersMost,
+  itemsMax: maxValueLength,
 };
 
+/** Formats a value as truncated source code; null for undefined. */
 export function briefly(value: unknown): string | null {
   if (value === undefined) return null;
-  const words = formatValue(value, stateStyle);
-  return words.length > lettersMost ? `${words.slice(0, lettersMost)} …` : words;
+  const text = formatValue(value, stateStyle);
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)} …` : text;
 }
 
 export function isSame(one: unknown, other: unknown): boolean {
@@ -66,9 +69,11 @@ export function isSame(one: unknown, other: unknown): boolean {
 function differences(before: unknown, after: unknown, field: string): FieldChange[] {
   if (isSame(before, after)) return [];
   if (isChunkedLog(before) && isChunkedLog(after)) {
-    const [old, now] = [byIndex(before), byIndex(after)];
-    const indexes = [...new Set([...now.keys(), ...old.keys()])];
-    const entries = indexes.flatMap((index) => differences(old.get(index), now.get(index), `${field}[${index}]`));
+    const [oldEntries, newEntries] = [entriesByIndex(before), entriesByIndex(after)];
+    const indexes = [...new Set([...newEntries.keys(), ...oldEntries.keys()])];
+    const entries = indexes.flatMap((index) =>
+      differences(oldEntries.get(index), newEntries.get(index), `${field}[${index}]`),
+    );
     return [...differences(before.base, after.base, `${field}.base`), ...entries];
   }
   const isList = Array.isArray(after);
@@ -83,10 +88,10 @@ function differences(before: unknown, after: unknown, field: string): FieldChang
 
 /** The fields in which two states of plain data differ. Before a node's first step, its state is null. */
 export function changesBetween(before: unknown, after: unknown): readonly FieldChange[] {
-  const found = differences(before === null && isObject(after) && !Array.isArray(after) ? {} : before, after, "");
-  if (found.length <= changesMost) return found;
+  const changes = differences(before === null && isObject(after) && !Array.isArray(after) ? {} : before, after, "");
+  if (changes.length <= maxChanges) return changes;
   return [
-    ...found.slice(0, changesMost - 1),
-    { field: "…", before: null, after: `${found.length - changesMost + 1} more` },
+    ...changes.slice(0, maxChanges - 1),
+    { field: "…", before: null, after: `${changes.length - maxChanges + 1} more` },
   ];
 }

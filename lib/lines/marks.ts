@@ -4,32 +4,33 @@
  */
 import { withCleanUp } from "../step/interrupt";
 
-export const marked = (added: string): string => `/*<#*/${added}/*#>*/`;
+/** Wraps inserted code in the marker comments. */
+export const marked = (code: string): string => `/*<#*/${code}/*#>*/`;
 
-/** The code without counters, including one that is cut off at the end of the text. */
+/** Removes the counters from code, including a counter that is cut off at the end of the text. */
 export const withoutCounters = (code: string): string => code.replaceAll(/\/\*<#\*\/.*?(?:\/\*#>\*\/|$)/g, "");
 
-function define(value: unknown): void {
-  // An engine compiles idle counters to nothing while this global has never changed: so it is replaced, not assigned.
+function defineCounter(value: unknown): void {
+  // Delete and redefine instead of assigning: engines optimise idle counters away only if the global looks constant.
   Reflect.deleteProperty(globalThis, "__ran");
   Object.defineProperty(globalThis, "__ran", { value, writable: true, configurable: true });
 }
 
-/** Lets code with counters run in this realm, and makes its functions print as they were written. */
+/** Defines `__ran` so that instrumented code can run, and patches `Function.prototype.toString` to hide counters. */
 export function allowCounters(): void {
   if ("__ran" in globalThis) return;
-  define(undefined);
-  const written = new Proxy(Function.prototype.toString, {
+  defineCounter(undefined);
+  const toStringProxy = new Proxy(Function.prototype.toString, {
     apply: (target, self) => withoutCounters(Reflect.apply(target, self, []) as string),
   });
-  Reflect.defineProperty(Function.prototype, "toString", { value: written });
+  Reflect.defineProperty(Function.prototype, "toString", { value: toStringProxy });
 }
 
-/** Does some work during which the counters call `count`. */
+/** Runs `work` with the counters switched on: each counter that is reached calls `count`. */
 export function counting<File, Result>(
   count: (file: File, site: number, outcome?: 0 | 1) => void,
   work: () => Result,
 ): Result {
-  define(count);
-  return withCleanUp(work, () => define(undefined));
+  defineCounter(count);
+  return withCleanUp(work, () => defineCounter(undefined));
 }

@@ -1,12 +1,12 @@
-/** The lines of a run, as plain data: the code, and for each step the parts of it that ran. */
+/** The data types of per-step code coverage: the source files, and which of their parts ran in each step of a run. */
 
 /** A named function. Callbacks count as part of the enclosing function. */
 export interface Rule {
   readonly name: string;
-  /** Its first and last line, counted from 1. */
+  /** The function's first and last line, counted from 1. */
   readonly from: number;
   readonly to: number;
-  /** The comment above it. */
+  /** The text of the function's doc comment. */
   readonly about?: string;
 }
 
@@ -17,7 +17,7 @@ export interface Rule {
 export interface Site {
   /** `if`: a condition of an `if`; `test`: any other condition. In `a && b`, each part is a condition. */
   readonly kind: "statement" | "if" | "test";
-  /** Index into the file's rules. */
+  /** The enclosing function, as an index into the file's `rules`. */
   readonly rule: number;
   /** Offsets in the file's text. */
   readonly start: number;
@@ -31,14 +31,14 @@ export interface CodeFile {
   readonly name: string;
   readonly text: string;
   readonly rules: readonly Rule[];
-  /** In the order of the text; a site comes before those inside it. */
+  /** The sites in source order; a site comes before those nested in it. */
   readonly sites: readonly Site[];
 }
 
-/** A site has run: indexes into the files and their sites, and how a condition came out. */
+/** A record that a site ran: indexes into the files and their sites, and for a condition 1 (true) or 0 (false). */
 export type Hit = readonly [file: number, site: number, outcome?: 0 | 1];
 
-/** A field of the state that a step has changed. The values are in words; null where there is no such field. */
+/** A state field that a step changed. The values are formatted as text, or null where the field does not exist. */
 export interface FieldChange {
   readonly field: string;
   readonly before: string | null;
@@ -47,11 +47,11 @@ export interface FieldChange {
 
 /** One call of a handler, or of a plain function. */
 export interface StepLines {
-  /** Index of its event in the trace, or the number of the call. */
+  /** The index of the step's event in the trace, or the number of the call. */
   readonly event: number;
   /** The node that took the step; empty if there are no nodes. */
   readonly node: string;
-  /** `326 ms` or `step 7`. */
+  /** The step's time as text: `326 ms` or `step 7`. */
   readonly when?: string;
   /** A sentence about what went wrong in this step. */
   readonly note?: string;
@@ -61,7 +61,7 @@ export interface StepLines {
    */
   readonly hits: readonly Hit[];
   readonly changes: readonly FieldChange[];
-  /** The text to show if no line of these files ran in this step. */
+  /** The placeholder text to show if no instrumented line ran in this step. */
   readonly silence?: string;
   /** In a run, the handler's input. In an exercise answer, the locals after the step: `onMessage: index = 3`. */
   readonly locals?: readonly string[];
@@ -69,6 +69,7 @@ export interface StepLines {
   readonly printed?: readonly string[];
 }
 
+/** The coverage of a run: its source files, and the lines that ran in each step. */
 export interface RunLines<File = CodeFile> {
   readonly files: readonly File[];
   readonly steps: readonly StepLines[];
@@ -76,6 +77,6 @@ export interface RunLines<File = CodeFile> {
   readonly part?: readonly [first: number, last: number];
   /** The event at which the instrumented replay diverged from the run. `steps` end before it. */
   readonly differsAt?: number;
-  /** Replaces the default text for steps in which no line of these files runs. */
+  /** Overrides the default placeholder text for steps in which no instrumented line ran. */
   readonly silence?: string;
 }

@@ -1,31 +1,34 @@
-/** Maps a step's hits to the functions (rules) and lines that ran. */
+/**
+ * Maps a step's coverage data to the functions ("rules") and source lines that ran, for the page's code view. A site is
+ * a statement or condition with a counter, and a hit records that a site ran.
+ */
 import type { CodeFile, Hit, RunLines, Site, StepLines } from "./model";
 
 /** A line of a file. */
 export interface Line {
-  /** Counted from 1. */
+  /** The line number, from 1. */
   readonly number: number;
-  /** Its offset in the file. */
+  /** The line's offset in the file. */
   readonly start: number;
   readonly text: string;
   /** The line ran if one of these sites did: those that begin in it, or else the innermost one that spans it. */
   readonly sites: readonly number[];
 }
 
-const known = new WeakMap<CodeFile, readonly Line[]>();
+const linesCache = new WeakMap<CodeFile, readonly Line[]>();
 
 export function linesOf(file: CodeFile): readonly Line[] {
   let [start, next] = [0, 0];
   const lines =
-    known.get(file) ??
+    linesCache.get(file) ??
     file.text.split("\n").map((text, index): Line => {
-      const begun: number[] = [];
-      while (next < file.sites.length && file.sites[next]!.start < start + text.length) begun.push(next++);
-      const line = { number: index + 1, start, text, sites: sitesIn(file, index + 1, start, text, begun) };
+      const startingSites: number[] = [];
+      while (next < file.sites.length && file.sites[next]!.start < start + text.length) startingSites.push(next++);
+      const line = { number: index + 1, start, text, sites: sitesIn(file, index + 1, start, text, startingSites) };
       start += text.length + 1;
       return line;
     });
-  known.set(file, lines);
+  linesCache.set(file, lines);
   return lines;
 }
 
@@ -34,14 +37,14 @@ function sitesIn(
   line: number,
   start: number,
   text: string,
-  begun: readonly number[],
+  startingSites: readonly number[],
 ): readonly number[] {
   if (/^\s*(?:$|\/\/|\/?\*)/.test(text)) return [];
-  if (begun.length > 0) return begun;
+  if (startingSites.length > 0) return startingSites;
   // A statement that makes a function does not run that function's lines.
   const rule = rules.findLastIndex(({ from, to }) => from <= line && line <= to);
-  const continued = sites.findLastIndex((site) => site.rule === rule && site.start < start && site.end > start);
-  return continued < 0 ? [] : [continued];
+  const spanningSite = sites.findLastIndex((site) => site.rule === rule && site.start < start && site.end > start);
+  return spanningSite < 0 ? [] : [spanningSite];
 }
 
 /** A rule that ran in a step: indexes into the files and their rules, and the numbers of its lines that ran. */
@@ -52,8 +55,8 @@ export interface RuleRun {
 }
 
 /**
- * The rules that ran in a step, in the order in which they began, except that a rule comes before those that override
- * it. Those at the beginning that only pass the event on are left out.
+ * The rules that ran in a step, in call order, except that a method comes before the methods that override it. Leading
+ * rules that only forward the event are omitted.
  */
 export function rulesOf(files: readonly CodeFile[], { hits }: StepLines): readonly RuleRun[] {
   const sitesByRule = new Map<string, Set<number>>();
@@ -61,16 +64,16 @@ export function rulesOf(files: readonly CodeFile[], { hits }: StepLines): readon
     const key = `${file} ${files[file]!.sites[site]!.rule}`;
     sitesByRule.set(key, (sitesByRule.get(key) ?? new Set<number>()).add(site));
   }
-  const rules = [...sitesByRule].map(([key, ran]): RuleRun => {
+  const rules = [...sitesByRule].map(([key, hitSites]): RuleRun => {
     const [file, rule] = key.split(" ").map(Number) as [number, number];
-    const lines = linesOf(files[file]!).filter(({ sites }) => sites.some((site) => ran.has(site)));
+    const lines = linesOf(files[file]!).filter(({ sites }) => sites.some((site) => hitSites.has(site)));
     return { file, rule, lines: lines.map(({ number }) => number) };
   });
-  const first = rules.findIndex((rule, at) => !passesOn(files, rule, rules[at + 1]));
+  const first = rules.findIndex((rule, index) => !onlyForwards(files, rule, rules[index + 1]));
   const ordered: RuleRun[] = [];
   for (const run of rules.slice(first)) {
-    const overriding = ordered.findIndex((other) => overrides(files, other, run));
-    ordered.splice(overriding < 0 ? ordered.length : overriding, 0, run);
+    const overrideIndex = ordered.findIndex((other) => overrides(files, other, run));
+    ordered.splice(overrideIndex < 0 ? ordered.length : overrideIndex, 0, run);
   }
   return ordered;
 }
@@ -82,28 +85,28 @@ function overrides(files: readonly CodeFile[], one: RuleRun, other: RuleRun): bo
 }
 
 /** Whether a rule only forwards to the next one. */
-function passesOn(files: readonly CodeFile[], { file, rule }: RuleRun, next: RuleRun | undefined): boolean {
+function onlyForwards(files: readonly CodeFile[], { file, rule }: RuleRun, next: RuleRun | undefined): boolean {
   const { sites, text } = files[file]!;
-  const [only, ...more] = sites.filter((site) => site.rule === rule);
-  if (next === undefined || more.length > 0) return false;
+  const [onlySite, ...otherSites] = sites.filter((site) => site.rule === rule);
+  if (next === undefined || otherSites.length > 0) return false;
   const { name } = files[next.file]!.rules[next.rule]!;
   return text
-    .slice(only!.start, only!.end)
+    .slice(onlySite!.start, onlySite!.end)
     .replace(/\([^()]*\);?$/, "")
     .endsWith(name);
 }
 
 /**
- * The first guard that refused, or else the last `if` of the first rule that has one.
+ * The first `out.guard` that was false, or else the last `if` of the first rule that has one.
  * @deprecated That `if` need not be the cause of anything. Use `keyLinesOf` in effects.ts.
  */
 export function decisionOf(files: readonly CodeFile[], step: StepLines): Hit | undefined {
   const siteOf = ([file, site]: Hit): Site => files[file]!.sites[site]!;
-  const refusal = step.hits.find((hit) => hit[2] === 0 && siteOf(hit).guard !== undefined);
-  if (refusal) return refusal;
-  const tested = step.hits.filter((hit) => siteOf(hit).kind === "if");
+  const failedGuard = step.hits.find((hit) => hit[2] === 0 && siteOf(hit).guard !== undefined);
+  if (failedGuard) return failedGuard;
+  const ifHits = step.hits.filter((hit) => siteOf(hit).kind === "if");
   return rulesOf(files, step)
-    .map(({ file, rule }) => tested.findLast((hit) => hit[0] === file && siteOf(hit).rule === rule))
+    .map(({ file, rule }) => ifHits.findLast((hit) => hit[0] === file && siteOf(hit).rule === rule))
     .find((hit) => hit !== undefined);
 }
 

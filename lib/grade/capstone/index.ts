@@ -1,6 +1,6 @@
 /**
- * The capstone's parts: the learner's own answers to earlier exercises where they pass, and the solutions where they do
- * not. Where neither is at hand (a course that was handed out without solutions), the library's own rule stays.
+ * `capstone` builds chapter 20's sharded bank from exercise answers. Each part is the learner's answer if that passes,
+ * otherwise the solution, or the library's own code if the course was handed out without solutions.
  */
 import { existsSync } from "node:fs";
 import { bankMap, shardedBankWith } from "../../protocols/sharded-bank/sharded-bank";
@@ -29,16 +29,16 @@ type PartId = (typeof partIds)[number];
 export interface CapstonePart {
   readonly exercise: string;
   readonly whose: "yours" | "the solution" | "the library";
-  /** What your answer scored, for example `14 of 14`. */
+  /** Your answer's score, for example `14 of 14`. */
   readonly score: string;
 }
 
 /** A bank that is put together from answers. */
 export interface Capstone {
   readonly parts: readonly CapstonePart[];
-  /** The bank's nodes, as `shardedBank` gives them. */
+  /** Builds the bank's nodes, like `shardedBank`. */
   bank(options: ShardedBankOptions): ShardedBank;
-  /** The bank's routing table: each slot's owner, according to the hash ring among the parts. */
+  /** Builds the bank's routing table: each slot's owner, according to the chosen hash ring. */
   map(options: Parameters<typeof bankMap>[0]): RoutingTable;
 }
 
@@ -48,51 +48,51 @@ export interface Capstone {
  */
 export async function capstone(): Promise<Capstone> {
   const root = courseRoot();
-  const chosen = await Promise.all(partIds.map((id) => choose(root, id)));
-  const parts = chosen.map(({ part }) => part);
-  const found: { [Id in PartId]?: Answers[Id] } = {};
-  for (const { part, path } of chosen) {
+  const choices = await Promise.all(partIds.map((id) => choosePart(root, id)));
+  const parts = choices.map(({ part }) => part);
+  const answers: { [Id in PartId]?: Answers[Id] } = {};
+  for (const { part, path } of choices) {
     if (path !== null)
-      Object.assign(found, { [part.exercise]: await graderParts().answerModule(root, path, part.exercise) });
+      Object.assign(answers, { [part.exercise]: await graderParts().answerModule(root, path, part.exercise) });
   }
-  const { replaced, ownerOf } = built(found);
-  const withParts = shardedBankWith(replaced);
-  const onRing = ownerOf ? { ownerOf } : {};
+  const { replaced, ownerOf } = toBankRules(answers);
+  const createBank = shardedBankWith(replaced);
+  const ringOptions = ownerOf ? { ownerOf } : {};
   return {
     parts,
-    bank: (options) => withParts({ ...onRing, ...options }),
-    map: (options) => bankMap({ ...onRing, ...options }),
+    bank: (options) => createBank({ ...ringOptions, ...options }),
+    map: (options) => bankMap({ ...ringOptions, ...options }),
   };
 }
 
-async function choose(root: string, id: PartId): Promise<{ part: CapstonePart; path: string | null }> {
+async function choosePart(root: string, id: PartId): Promise<{ part: CapstonePart; path: string | null }> {
   const { solution } = exerciseFiles(root, id);
   const answer = learnersAnswer(root, id);
   const { score, maxScore } = await checkFile({ root, id, path: answer, drawings: "none", types: false });
   const points = `${score} of ${maxScore}`;
   if (score === maxScore) return { part: { exercise: id, whose: "yours", score: points }, path: answer };
-  const has = existsSync(solution);
+  const hasSolution = existsSync(solution);
   return {
-    part: { exercise: id, whose: has ? "the solution" : "the library", score: points },
-    path: has ? solution : null,
+    part: { exercise: id, whose: hasSolution ? "the solution" : "the library", score: points },
+    path: hasSolution ? solution : null,
   };
 }
 
 /** Converts the answers into replacements for the bank's rules. */
-function built(found: { readonly [Id in PartId]?: Answers[Id] }): {
+function toBankRules(answers: { readonly [Id in PartId]?: Answers[Id] }): {
   readonly replaced: ReplacedBankRules;
   readonly ownerOf: ShardedBankOptions["ownerOf"];
 } {
-  const ring = found["09-sharding/hash-ring"];
-  const vote = found["14-raft-election/request-vote"];
-  const append = found["15-raft-log/append-entries"];
-  const commit = found["15-raft-log/advance-commit"];
-  const transfer = found["20-capstone/cross-shard-transfer"];
+  const ring = answers["09-sharding/hash-ring"];
+  const vote = answers["14-raft-election/request-vote"];
+  const append = answers["15-raft-log/append-entries"];
+  const commit = answers["15-raft-log/advance-commit"];
+  const transfer = answers["20-capstone/cross-shard-transfer"];
   return {
     replaced: {
       bank: {
-        ...found["20-capstone/shard-router"],
-        ...found["20-capstone/replicated-shard"],
+        ...answers["20-capstone/shard-router"],
+        ...answers["20-capstone/replicated-shard"],
         ...(transfer ? { nextStep: (progress) => transfer.nextStep(progress) } : {}),
       },
       raft: {

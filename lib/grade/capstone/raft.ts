@@ -16,25 +16,25 @@ export function voteWith(answer: RequestVoteAnswer): Pick<RaftHandlers, "request
   return {
     requestVote(state, request, candidate, out, config) {
       // The full server steps down on a higher term; the answer decides only the vote.
-      const own = serverOf(state, out, config);
-      own.adoptHigherTerm(request.term);
+      const fullServer = serverOf(state, out, config);
+      fullServer.adoptHigherTerm(request.term);
       const { self, role, currentTerm, votedFor, votesGranted } = state;
-      const seen: RaftElectionState = {
+      const electionState: RaftElectionState = {
         self,
         role: role === "pre-candidate" ? "candidate" : role,
         currentTerm,
         votedFor,
         votesGranted: [...votesGranted],
-        ...own.logEnd(),
+        ...fullServer.logEnd(),
       };
-      answer.requestVote(seen, request, candidate, electionOut(own), config);
+      answer.requestVote(electionState, request, candidate, electionOut(fullServer), config);
     },
   };
 }
 
 /** An `out` for the answer's vote, whose `save` saves the full server's state. */
-function electionOut(own: CompleteServer): RaftElectionOut {
-  const { state, out } = own;
+function electionOut(fullServer: CompleteServer): RaftElectionOut {
+  const { state, out } = fullServer;
   return {
     localTime: 0,
     send: (to, message) => {
@@ -45,7 +45,7 @@ function electionOut(own: CompleteServer): RaftElectionOut {
     save({ currentTerm, votedFor }) {
       state.currentTerm = currentTerm;
       state.votedFor = votedFor;
-      own.save();
+      fullServer.save();
     },
     choose: (options) => out.choose(options),
     guard: (name, condition) => out.guard(name, condition),
@@ -59,22 +59,22 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
   return {
     appendEntries(state, request, leader, out, config) {
       const { term, prevLogIndex, prevLogTerm, entries, leaderCommit, round } = request;
-      const own = serverOf(state, out, config);
-      own.adoptHigherTerm(term);
-      if (term === state.currentTerm) own.follow(leader);
-      const mine = entriesFrom(state.log, 1);
-      // For duplicate entries, the server's own object wins.
-      const entryOf = new Map([...entries, ...mine].map((entry) => [textOf(entry).command, entry]));
+      const fullServer = serverOf(state, out, config);
+      fullServer.adoptHigherTerm(term);
+      if (term === state.currentTerm) fullServer.follow(leader);
+      const localEntries = entriesFrom(state.log, 1);
+      // If the request repeats a logged entry, prefer the log's object, because logs are compared by identity below.
+      const entryByCommand = new Map([...entries, ...localEntries].map((entry) => [toLogEntry(entry).command, entry]));
       const { currentTerm, commitIndex } = state;
-      const before = { currentTerm, commitIndex, log: mine.map(textOf) };
-      const asked = { term, prevLogIndex, prevLogTerm, entries: entries.map(textOf), leaderCommit };
-      const { server, success } = answer.appendEntries(before, asked);
+      const simpleServer = { currentTerm, commitIndex, log: localEntries.map(toLogEntry) };
+      const simpleRequest = { term, prevLogIndex, prevLogTerm, entries: entries.map(toLogEntry), leaderCommit };
+      const { server, success } = answer.appendEntries(simpleServer, simpleRequest);
       if (success) {
-        takeLog(
-          own,
-          server.log.map(({ command }) => entryOf.get(command)!),
+        replaceLog(
+          fullServer,
+          server.log.map(({ command }) => entryByCommand.get(command)!),
         );
-        own.commitUpTo(server.commitIndex);
+        fullServer.commitUpTo(server.commitIndex);
       }
       const matchIndex = success ? prevLogIndex + entries.length : 0;
       const nextIndex = success ? matchIndex + 1 : Math.max(1, Math.min(prevLogIndex, lastIndex(state.log) + 1));
@@ -83,26 +83,27 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
   };
 }
 
-const texts = new WeakMap<Entry, LogEntry>();
+const entryCache = new WeakMap<Entry, LogEntry>();
 
-/** An entry in the exercises' format. Two entries with equal term and command are one client's repeated request. */
-function textOf(entry: Entry): LogEntry {
-  const known = texts.get(entry);
-  if (known) return known;
-  const text = { term: entry.term, command: canonical([entry.term, entry.command]) };
-  texts.set(entry, text);
-  return text;
+/** Converts an entry to the exercises' format. Equal term and command give equal strings: a repeated request. */
+function toLogEntry(entry: Entry): LogEntry {
+  const cached = entryCache.get(entry);
+  if (cached) return cached;
+  const logEntry = { term: entry.term, command: canonical([entry.term, entry.command]) };
+  entryCache.set(entry, logEntry);
+  return logEntry;
 }
 
-/** Replaces the log with `wanted`, and saves it if it changed. */
-function takeLog(own: CompleteServer, wanted: readonly Entry[]): void {
-  const { state } = own;
-  let same = 0;
-  while (same < wanted.length && wanted[same] === entryAt(state.log, same + 1)) same += 1;
-  if (same === lastIndex(state.log) && same === wanted.length) return;
-  state.log = truncateAfter(state.log, same);
-  for (const entry of wanted.slice(same)) own.append(entry);
-  own.save();
+/** Replaces the log with `newEntries`, and saves it if it changed. */
+function replaceLog(fullServer: CompleteServer, newEntries: readonly Entry[]): void {
+  const { state } = fullServer;
+  let commonLength = 0;
+  while (commonLength < newEntries.length && newEntries[commonLength] === entryAt(state.log, commonLength + 1))
+    commonLength += 1;
+  if (commonLength === lastIndex(state.log) && commonLength === newEntries.length) return;
+  state.log = truncateAfter(state.log, commonLength);
+  for (const entry of newEntries.slice(commonLength)) fullServer.append(entry);
+  fullServer.save();
 }
 
 /** An `advanceCommit` handler that calls the answer. */
@@ -112,7 +113,7 @@ export function commitWith(answer: AdvanceCommitAnswer): Pick<RaftHandlers, "adv
       state.matchIndex[state.self] = lastIndex(state.log);
       const { self, currentTerm, commitIndex } = state;
       const matchIndex: { [server: NodeId]: number } = { ...state.matchIndex };
-      const log = entriesFrom(state.log, 1).map(textOf);
+      const log = entriesFrom(state.log, 1).map(toLogEntry);
       const members = [...state.members];
       const index = answer.advanceCommit({ self, members, currentTerm, log, commitIndex, matchIndex });
       if (index > commitIndex) serverOf(state, out, config).commitUpTo(index);

@@ -1,4 +1,4 @@
-/** Tries one handler by itself, outside of a run: for checks by example. */
+/** `attempt` calls one handler outside a simulation, so that a check can assert on its new state and effects. */
 import type { Data } from "../../model/data";
 import type { NodeId, Out } from "../../protocol";
 import { step } from "../../step";
@@ -11,7 +11,7 @@ import { callLog } from "../feedback/call-log";
 export interface Attempt<State> {
   readonly state: State;
   readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
-  /** What was saved, in order. */
+  /** The values passed to `out.save`, in order. */
   readonly saved: readonly Data[];
   /** The timers that were set, by name, with their ranges. */
   readonly timers: { readonly [timer: string]: readonly [min: number, max: number] };
@@ -21,8 +21,8 @@ export interface Attempt<State> {
 }
 
 /**
- * Runs `handler` on a copy of `state`. `choose` always takes the first option, and the clock stands at 0.
- * @param args builds the arguments after the state from the `out`
+ * Runs `handler` on a copy of `state`. `out.choose` always takes the first option, and the clock reads 0.
+ * @param args given the `out`, returns the handler's arguments that follow the state
  * @example
  * const greet = (state: { met: string[] }, who: string, out: { send(to: string, text: string): void }) => { state.met.push(who); out.send(who, "hi"); };
  * grading.attempt(greet, { met: [] }, (out) => ["B", out]).sent; // → [{ to: "B", message: "hi" }]
@@ -36,18 +36,18 @@ export function attempt<State extends Data>(
     name: "the answer",
     start: () => null,
     onMessage(draft: Data, _message: Data, _from: NodeId, out: Out<Data, string, Data>) {
-      (handler as unknown as (...given: unknown[]) => unknown)(draft, ...args(out));
+      (handler as unknown as (...handlerArgs: unknown[]) => unknown)(draft, ...args(out));
     },
   };
   const input = { kind: "message", from: "X", message: null } as const;
   const environment = { localTime: () => 0, choose: () => 0 };
-  const run = () => itself(() => step(protocol, "self", state, input, environment));
-  const { state: after, effects } = callLog()?.attempted(state, run, (result) => result.state) ?? run();
-  return { state: after as State, effects, ...sorted(effects) };
+  const run = () => unwrapAnswerError(() => step(protocol, "self", state, input, environment));
+  const { state: newState, effects } = callLog()?.attempted(state, run, (result) => result.state) ?? run();
+  return { state: newState as State, effects, ...groupEffects(effects) };
 }
 
 /** Unwraps an AnswerError, so that the message does not name a wrapper protocol that the learner has never seen. */
-function itself<Result>(run: () => Result): Result {
+function unwrapAnswerError<Result>(run: () => Result): Result {
   try {
     return run();
   } catch (error) {
@@ -56,7 +56,7 @@ function itself<Result>(run: () => Result): Result {
   }
 }
 
-function sorted(effects: readonly Effect[]): Pick<Attempt<Data>, "sent" | "saved" | "timers" | "cancelled"> {
+function groupEffects(effects: readonly Effect[]): Pick<Attempt<Data>, "sent" | "saved" | "timers" | "cancelled"> {
   const sent: { to: NodeId; message: Data }[] = [];
   const saved: Data[] = [];
   const timers: { [timer: string]: readonly [number, number] } = {};

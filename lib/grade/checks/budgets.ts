@@ -6,17 +6,17 @@ import type { NodeId, Property } from "../../protocol";
 import type { Run } from "../../sim";
 import { expectTrue } from "./kinds";
 
-/** @throws Wrong with both figures if `used` exceeds `most` */
-export function expectBudget(used: number, most: number, what: string): void {
-  expectTrue(used <= most, `${what}: used ${used}, but the budget is ${most}`, {
-    expected: `at most ${most}`,
+/** Asserts that a cost is within its budget. @throws Wrong with both numbers if `used` exceeds `max` */
+export function expectBudget(used: number, max: number, label: string): void {
+  expectTrue(used <= max, `${label}: used ${used}, but the budget is ${max}`, {
+    expected: `at most ${max}`,
     happened: String(used),
   });
 }
 
 /**
- * How much memory plain data take, in characters of their JSON. Coarse, the same on every machine, and enough to tell
- * a state that grows from one that does not.
+ * Estimates the memory of plain data as the length of its JSON. The estimate is coarse, but the same on every machine,
+ * and enough to detect a state that keeps growing.
  * @example
  * grading.sizeOf({ waiting: [1, 2] }); // → 17
  */
@@ -25,8 +25,8 @@ export function sizeOf(value: Data): number {
 }
 
 /**
- * A property: the state of none of these nodes is ever larger than this, as `sizeOf` counts. Put it beside the others.
- * @param characters from 1
+ * A property for a run's `properties`: no state of `nodes` ever exceeds the limit, as measured by `sizeOf`.
+ * @param characters the limit, from 1
  */
 export function memoryBudget(characters: number, nodes: readonly NodeId[]): Property {
   return always(`no state takes more than ${characters} characters`, (world) => {
@@ -39,9 +39,9 @@ export function memoryBudget(characters: number, nodes: readonly NodeId[]): Prop
 }
 
 /**
- * A claim about a whole run, for `check` of a check by seeds: no more messages than these were sent.
- * @param most from 0
+ * A predicate for the `check` option of `checkSeeds`: a run sends at most `max` messages.
+ * @param max the limit, from 0
  */
-export function messageBudget(most: number): (run: Pick<Run, "counts">) => true | string {
-  return ({ counts: { sent } }) => sent <= most || `${sent} messages were sent, but the budget is ${most}`;
+export function messageBudget(max: number): (run: Pick<Run, "counts">) => true | string {
+  return ({ counts: { sent } }) => sent <= max || `${sent} messages were sent, but the budget is ${max}`;
 }

@@ -1,4 +1,4 @@
-/** A challenge of chapter 25 as a lab. */
+/** Turns one of chapter 25's challenges (lib/labs/challenges) into a graded exercise with one stage per level. */
 import { challenges } from "../../labs/challenges/judge";
 import type { ChallengeName } from "../../labs/challenges/judge";
 import { lateRule, planOf } from "../../labs/challenges/play";
@@ -7,21 +7,22 @@ import { lab } from "./lab";
 
 /** The points, hints and closing note that turn a challenge into an exercise. */
 export interface ChallengeExerciseOptions {
+  /** The closing note, shown after a pass: how the reference solution differs from other right answers. */
   readonly difference: string;
-  /** One for each stage. `hint` is shown with a failure, and `hints` one by one when the learner asks. */
+  /** One entry per level. `hint` is shown with a failure, and `hints` one by one when the learner asks. */
   readonly levels: readonly { readonly points: number; readonly hint: string; readonly hints: readonly string[] }[];
 }
 
 /**
- * The exercise whose answer exports `server`. It may import `sequential` and `keyValueService`.
+ * Defines the exercise for a challenge. The answer exports `server`, and may import `sequential` and `keyValueService`.
  * @throws RangeError where the levels are not those of the challenge
  */
 export function challenge(name: ChallengeName, { difference, levels }: ChallengeExerciseOptions): Exercise {
-  const judged = challenges[name];
-  if (levels.length !== judged.levels.length)
-    throw new RangeError(`levels is ${levels.length} long; it must have ${judged.levels.length}`);
-  const stages = judged.levels.map((level, place) => {
-    const { points, hint, hints } = levels[place]!;
+  const definition = challenges[name];
+  if (levels.length !== definition.levels.length)
+    throw new RangeError(`levels is ${levels.length} long; it must have ${definition.levels.length}`);
+  const stages = definition.levels.map((level, index) => {
+    const { points, hint, hints } = levels[index]!;
     return {
       title: level.title,
       claim: level.claim,
@@ -29,7 +30,7 @@ export function challenge(name: ChallengeName, { difference, levels }: Challenge
       hint,
       hints,
       ruleHints: { [lateRule]: lateHint },
-      ...planOf(judged, level),
+      ...planOf(definition, level),
     };
   });
   return lab({ imports: ["sequential", "keyValueService"], difference, stages });

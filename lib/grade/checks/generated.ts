@@ -1,9 +1,8 @@
 /**
- * A check that compares an answer with a reference on many generated inputs. Where some are answered wrongly, the
- * smallest one is explained.
+ * Property-based testing: compares an answer with a reference on many generated inputs, and shrinks a failing input.
  *
- * An input is made from random numbers, so a smaller input is made from fewer and smaller ones: whatever is shown has
- * come from the same generator, and can occur. (The idea is that of Hypothesis.)
+ * As in Python's Hypothesis, shrinking removes and lowers the random numbers that the generator consumed, instead of
+ * editing the input. So every shrunk input is one that the generator can really produce.
  */
 import type { Data } from "../../model/data";
 import { sameData } from "../../model/data";
@@ -24,20 +23,19 @@ import { kindsOfNames } from "./inputs";
 export interface GeneratedOptions<Args extends readonly Argument[]> extends CheckOptions {
   /** How many inputs. Default 1000. */
   readonly count?: number;
-  /** Makes one input. What it picks first, and the smallest numbers that it draws, should make the simplest one. */
+  /** Generates one input. For good shrinking, small random numbers and first list items should give simple inputs. */
   readonly input: (random: Random) => Args;
-  /** The right result for an input, which it must not change. */
+  /** The reference implementation: returns the right result, and must not mutate the input. */
   readonly expected: (...args: Args) => Data;
   /** By how much a number may differ from the right one. Default: 0. */
   readonly tolerance?: number;
-  /** Calls the answer. Default: the function that the exercise names first is called with the input. */
+  /** Calls the answer. Default: calls the first of the exercise's `exports` with the input. */
   readonly call?: (answer: Answer, args: Args) => Data;
   /** The input in words, for the message. Default: the call as it would be written. */
   readonly describe?: (args: Args) => string;
   /**
-   * For an input that begins with a list of steps, any of which may be left out: a line for each step, with the state
-   * after it. A failing input is then cut down to the steps that it needs, and these lines are shown instead of the
-   * calls.
+   * For an input whose first argument is a list of steps, any of which may be omitted: formats each step and the state
+   * after it as a line. A failing input is then shrunk to the necessary steps, and these lines replace the calls.
    */
   readonly steps?: (answer: Answer, args: Args) => readonly string[];
 }
@@ -50,140 +48,168 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
     kind: "example",
     run(answer, { seedOffset, exports, isBrief = false }) {
       const [name = ""] = exports;
-      const ask = call ?? ((_: Answer, args: Args) => answer.call(name, ...args));
-      const told =
+      const callAnswer = call ?? ((_: Answer, args: Args) => answer.call(name, ...args));
+      const describeInput =
         describe ?? ((args: Args) => `${name}(${args.map((argument) => argumentText(argument)).join(", ")})`);
       const random = createRandom(seedOffset + 1, check.name);
       const log = callLog();
-      const judgeInput = ({ drawn, picks, args }: Input<Args>): Failing<Args> | undefined => {
-        const right = withoutAnswer(check.name, () => expected(...args));
+      const judgeInput = ({ drawn: randoms, picks, args }: Input<Args>): FailingInput<Args> | undefined => {
+        const reference = runCheckCode(check.name, () => expected(...args));
         log?.restart();
-        const happened = attempted(() => ask(answer, args));
-        if (!("fault" in happened) && isNear(happened.value, right, tolerance)) return undefined;
-        return { drawn, picks, args, right, happened, calls: log?.calls ?? [], size: sizeOf(args) };
+        const actual = tryCall(() => callAnswer(answer, args));
+        if (!("fault" in actual) && isNear(actual.value, reference, tolerance)) return undefined;
+        return {
+          drawn: randoms,
+          picks,
+          args,
+          right: reference,
+          happened: actual,
+          calls: log?.calls ?? [],
+          size: sizeOf(args),
+        };
       };
-      const judge = (next: () => number): Failing<Args> | undefined => {
-        const drawn: number[] = [];
-        const picks: Picked[] = [];
-        const args = withoutAnswer(check.name, () => input(noting(next, drawn, picks)));
-        return judgeInput({ drawn, picks, args });
+      const judge = (next: () => number): FailingInput<Args> | undefined => {
+        const randoms: number[] = [];
+        const picks: RecordedPick[] = [];
+        const args = runCheckCode(check.name, () => input(recordingRandom(next, randoms, picks)));
+        return judgeInput({ drawn: randoms, picks, args });
       };
-      let first: Failing<Args> | undefined;
-      let wrong = 0;
-      for (let tried = 0; tried < count; tried++) {
+      let best: FailingInput<Args> | undefined;
+      let wrongCount = 0;
+      for (let trial = 0; trial < count; trial++) {
         const failing = judge(() => random.next());
         if (failing === undefined) continue;
-        if (isBrief) return { passed: false, message: `${told(failing.args)}: wrong` };
-        first = smaller(first ?? failing, failing);
-        wrong += 1;
+        if (isBrief) return { passed: false, message: `${describeInput(failing.args)}: wrong` };
+        best = smallerInput(best ?? failing, failing);
+        wrongCount += 1;
       }
-      if (first === undefined) {
+      if (best === undefined) {
         return { passed: true, message: "as expected", coverage: `${count} of ${count} generated inputs` };
       }
-      const coverage = `wrong for ${wrong} of ${count} generated inputs`;
-      const found = smallest(first, judge);
-      const { args, right, happened, calls } = steps === undefined ? found : fewestSteps(found, judgeInput);
-      const failure = { passed: false, coverage, ...(needsOddNames(found, judge) ? { note: oddNamesNote } : {}) };
+      const coverage = `wrong for ${wrongCount} of ${count} generated inputs`;
+      const shrunk = shrinkInput(best, judge);
+      const {
+        args,
+        right: reference,
+        happened: actual,
+        calls,
+      } = steps === undefined ? shrunk : shrinkSteps(shrunk, judgeInput);
+      const failure = { passed: false, coverage, ...(needsOddNames(shrunk, judge) ? { note: oddNamesNote } : {}) };
       log?.restart(calls);
-      if ("fault" in happened) {
-        const texts = { expected: dataText(right), happened: happened.fault };
-        const message = `${told(args)}: expected ${texts.expected}, got ${texts.happened}`;
+      if ("fault" in actual) {
+        const texts = { expected: dataText(reference), happened: actual.fault };
+        const message = `${describeInput(args)}: expected ${texts.expected}, got ${texts.happened}`;
         return { ...failure, message, ...texts };
       }
       const isSame = (one: Data, other: Data): boolean => isNear(one, other, tolerance);
-      const { step, ...compared } = wrongPart(right, happened.value, isSame, calls.length > 1);
+      const { step, ...compared } = wrongPart(reference, actual.value, isSame, calls.length > 1);
       if (log !== undefined) log.compared = compared.noted;
       const { place, ...texts } = differenceOf(compared.expected, compared.happened);
-      const message = `${told(args)}${steps ? "" : step}${place}: expected ${texts.expected}, got ${texts.happened}`;
+      const message = `${describeInput(args)}${steps ? "" : step}${place}: expected ${texts.expected}, got ${texts.happened}`;
       const lines = steps && numberedSteps(steps(answer, args));
-      const marked = lines && { calls: [...lines.slice(0, -1), `${lines.at(-1)}   ✗ wrong`] };
-      return { ...failure, message, ...texts, ...marked };
+      const markedCalls = lines && { calls: [...lines.slice(0, -1), `${lines.at(-1)}   ✗ wrong`] };
+      return { ...failure, message, ...texts, ...markedCalls };
     },
   };
 }
 
 const oddNamesNote = "The names matter here: with A, B, C and so on in their place, your code gets this case right.";
 
+/** Whether the input has unusual names, and passes once they are replaced by A, B, C and so on. */
 function needsOddNames<Args>(
-  { drawn, picks }: Failing<Args>,
-  judge: (next: () => number) => Failing<Args> | undefined,
+  { drawn: randoms, picks }: FailingInput<Args>,
+  judge: (next: () => number) => FailingInput<Args> | undefined,
 ): boolean {
-  const odd = picks.find(({ list, item }) => list === kindsOfNames && item === "odd");
-  return odd !== undefined && judge(inTurn(drawn.with(odd.at, 0))) === undefined;
+  const oddPick = picks.find(({ list, item }) => list === kindsOfNames && item === "odd");
+  return oddPick !== undefined && judge(replayRandoms(randoms.with(oddPick.at, 0))) === undefined;
 }
 
 /** A random source that replays these numbers, then returns zeros. */
-function inTurn(drawn: readonly number[]): () => number {
-  let at = 0;
-  return () => drawn[at++] ?? 0;
+function replayRandoms(randoms: readonly number[]): () => number {
+  let index = 0;
+  return () => randoms[index++] ?? 0;
 }
 
 /** An item that was picked from a list, with the index of its random number. */
-type Picked = { readonly at: number; readonly list: readonly unknown[]; readonly item: unknown };
+type RecordedPick = { readonly at: number; readonly list: readonly unknown[]; readonly item: unknown };
 
 /** A random generator that records its numbers and picks. */
-function noting(next: () => number, drawn: number[], picks: Picked[]): Random {
-  const random = randomOf(() => drawn[drawn.push(next()) - 1]!);
+function recordingRandom(next: () => number, randoms: number[], picks: RecordedPick[]): Random {
+  const random = randomOf(() => randoms[randoms.push(next()) - 1]!);
   const pick = <Item>(list: readonly Item[]): Item => {
     const item = random.pick(list);
-    picks.push({ at: drawn.length - 1, list, item });
+    picks.push({ at: randoms.length - 1, list, item });
     return item;
   };
   return Object.assign(Object.create(random) as Random, { pick });
 }
 
-/** An input's size, for shrinking. All plain names count the same; an odd one draws attention, and counts more. */
+/** An input's size, for shrinking. Strings count the same, except distracting ones such as "" and "constructor". */
 function sizeOf(args: unknown): number {
-  const weighed = (text: string): string => (text in Object.prototype || text === "" ? "odd" : "");
-  return JSON.stringify(args, (_field, value: unknown) => (typeof value === "string" ? weighed(value) : value)).length;
+  const placeholderOf = (text: string): string => (text in Object.prototype || text === "" ? "odd" : "");
+  return JSON.stringify(args, (_field, value: unknown) => (typeof value === "string" ? placeholderOf(value) : value))
+    .length;
 }
 
 /**
- * The part of a result that is wrong: of a list with one result for each step, the first wrong one; of a record, the
- * fields that differ. The rest would hide it.
- * @param isSeveral whether the answer was called several times
+ * Narrows a result to its wrong part, so that feedback is short: the first wrong item of a list with one result per
+ * step, or the differing fields of a record. `noted` is the comparison to store in the call log.
+ * @param hasSeveralCalls whether the answer was called several times
  */
-function wrongPart(expected: Data, happened: Data, isSame: (one: Data, other: Data) => boolean, isSeveral: boolean) {
-  if (isSeveral && Array.isArray(expected) && Array.isArray(happened) && expected.length === happened.length) {
-    const at = firstDifferent<Data>(happened, expected, isSame);
-    const step = expected.length === 1 ? "" : `; result ${at + 1} of ${expected.length}`;
-    const noted = { expected: (happened as Data[]).with(at, expected[at] as Data), happened, isStepwise: true };
-    return { step, expected: expected[at] as Data, happened: happened[at] as Data, noted };
+function wrongPart(
+  expected: Data,
+  happened: Data,
+  isSame: (one: Data, other: Data) => boolean,
+  hasSeveralCalls: boolean,
+) {
+  if (hasSeveralCalls && Array.isArray(expected) && Array.isArray(happened) && expected.length === happened.length) {
+    const index = firstDifferent<Data>(happened, expected, isSame);
+    const step = expected.length === 1 ? "" : `; result ${index + 1} of ${expected.length}`;
+    const noted = { expected: (happened as Data[]).with(index, expected[index] as Data), happened, isStepwise: true };
+    return { step, expected: expected[index] as Data, happened: happened[index] as Data, noted };
   }
-  const [wanted = expected, got = happened] = differing(expected, happened, isSame);
+  const [expectedPart = expected, actualPart = happened] = differingFields(expected, happened, isSame);
   const [field] =
-    isRecord(wanted) && isRecord(got) ? Object.keys(wanted).filter((name) => Object.hasOwn(got, name)) : [];
-  const part = (whole: Data): Data => (isSeveral && field !== undefined && isRecord(whole) ? whole[field]! : whole);
-  return { step: "", expected: wanted, happened: got, noted: { expected: part(expected), happened: part(happened) } };
+    isRecord(expectedPart) && isRecord(actualPart)
+      ? Object.keys(expectedPart).filter((name) => Object.hasOwn(actualPart, name))
+      : [];
+  const part = (whole: Data): Data =>
+    hasSeveralCalls && field !== undefined && isRecord(whole) ? whole[field]! : whole;
+  return {
+    step: "",
+    expected: expectedPart,
+    happened: actualPart,
+    noted: { expected: part(expected), happened: part(happened) },
+  };
 }
 
 type Input<Args> = {
   /** The random numbers from which the input was made. */
   readonly drawn: readonly number[];
-  readonly picks: readonly Picked[];
+  readonly picks: readonly RecordedPick[];
   readonly args: Args;
 };
 
-type Failing<Args> = Input<Args> & {
+type FailingInput<Args> = Input<Args> & {
   readonly calls: readonly Call[];
   readonly right: Data;
-  readonly happened: Happened;
+  readonly happened: CallResult;
   readonly size: number;
 };
 
-type Happened = { readonly value: Data } | { readonly fault: string };
+type CallResult = { readonly value: Data } | { readonly fault: string };
 
-function differing(right: Data, happened: Data, isSame: (one: Data, other: Data) => boolean): readonly Data[] {
-  if (!isRecord(right) || !isRecord(happened)) return [right, happened];
+function differingFields(reference: Data, actual: Data, isSame: (one: Data, other: Data) => boolean): readonly Data[] {
+  if (!isRecord(reference) || !isRecord(actual)) return [reference, actual];
   const isRight = (name: string): boolean =>
-    Object.hasOwn(right, name) && Object.hasOwn(happened, name) && isSame(happened[name]!, right[name]!);
-  return [right, happened].map((record) =>
+    Object.hasOwn(reference, name) && Object.hasOwn(actual, name) && isSame(actual[name]!, reference[name]!);
+  return [reference, actual].map((record) =>
     Object.fromEntries(Object.entries(record).filter(([name]) => !isRight(name))),
   );
 }
 
 /** Runs the check's own code, so that a TypeError in it is not blamed on the answer. */
-function withoutAnswer<Result>(check: string, run: () => Result): Result {
+function runCheckCode<Result>(check: string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {
@@ -192,10 +218,10 @@ function withoutAnswer<Result>(check: string, run: () => Result): Result {
   }
 }
 
-/** An answer that throws is wrong for this input; one that cannot be called at all is wrong for every input. */
-function attempted(ask: () => Data): Happened {
+/** Returns an exception or malformed result as this input's failure. Rethrows others, such as a missing export. */
+function tryCall(callAnswer: () => Data): CallResult {
   try {
-    return { value: ask() };
+    return { value: callAnswer() };
   } catch (error) {
     if (error instanceof AnswerError && (error.fault === "threw" || error.fault === "not plain data")) {
       return { fault: `an error: ${error.message}` };
@@ -205,56 +231,59 @@ function attempted(ask: () => Data): Happened {
   }
 }
 
-/** Whether two results are equal, but for numbers that differ a little. */
-function isNear(happened: Data, right: Data, tolerance: number): boolean {
-  if (typeof happened === "number" && typeof right === "number") return Math.abs(happened - right) <= tolerance;
-  if (tolerance === 0 || typeof happened !== "object" || typeof right !== "object" || !happened || !right) {
-    return sameData(happened, right);
+/** Deep equality in which numbers may differ by up to `tolerance`. */
+function isNear(actual: Data, reference: Data, tolerance: number): boolean {
+  if (typeof actual === "number" && typeof reference === "number") return Math.abs(actual - reference) <= tolerance;
+  if (tolerance === 0 || typeof actual !== "object" || typeof reference !== "object" || !actual || !reference) {
+    return sameData(actual, reference);
   }
-  const fields = Object.entries(right as { readonly [field: string]: Data });
-  if (Array.isArray(happened) !== Array.isArray(right) || Object.keys(happened).length !== fields.length) return false;
-  const other = happened as { readonly [field: string]: Data };
+  const fields = Object.entries(reference as { readonly [field: string]: Data });
+  if (Array.isArray(actual) !== Array.isArray(reference) || Object.keys(actual).length !== fields.length) return false;
+  const other = actual as { readonly [field: string]: Data };
   return fields.every(([field, value]) => Object.hasOwn(other, field) && isNear(other[field]!, value, tolerance));
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
-function smaller<Args>(one: Failing<Args>, other: Failing<Args>): Failing<Args> {
+function smallerInput<Args>(one: FailingInput<Args>, other: FailingInput<Args>): FailingInput<Args> {
   if (one.size !== other.size) return one.size < other.size ? one : other;
   return sum(other.drawn) < sum(one.drawn) ? other : one;
 }
 
 /** The maximum number of shrinking attempts. */
-const attemptsMost = 2000;
+const maxShrinkAttempts = 2000;
 
 /**
  * Shrinks a failing input: removes some of the random numbers, or makes them smaller, for as long as the answer is
  * wrong in the same way.
  */
-function smallest<Args>(first: Failing<Args>, judge: (next: () => number) => Failing<Args> | undefined): Failing<Args> {
+function shrinkInput<Args>(
+  first: FailingInput<Args>,
+  judge: (next: () => number) => FailingInput<Args> | undefined,
+): FailingInput<Args> {
   let best = first;
   let attempts = 0;
-  const improves = (drawn: readonly number[]): boolean => {
-    if (attempts++ >= attemptsMost) return false;
-    const found = judge(inTurn(drawn));
-    if (found === undefined || "fault" in found.happened !== "fault" in first.happened) return false;
-    if (smaller(best, found) === best) return false;
-    best = found;
+  const tryCandidate = (randoms: readonly number[]): boolean => {
+    if (attempts++ >= maxShrinkAttempts) return false;
+    const candidate = judge(replayRandoms(randoms));
+    if (candidate === undefined || "fault" in candidate.happened !== "fault" in first.happened) return false;
+    if (smallerInput(best, candidate) === best) return false;
+    best = candidate;
     return true;
   };
-  for (let before: Failing<Args> | undefined; before !== best;) {
+  for (let before: FailingInput<Args> | undefined; before !== best;) {
     before = best;
     for (const length of [8, 4, 2, 1]) {
-      for (let from = best.drawn.length - length; from >= 0; from--) improves(best.drawn.toSpliced(from, length));
+      for (let from = best.drawn.length - length; from >= 0; from--) tryCandidate(best.drawn.toSpliced(from, length));
     }
-    for (const name of new Set(best.picks.map(({ item }) => item))) renamings(best, name).some(improves);
-    for (let at = 0; at < best.drawn.length; at++) {
-      if (best.drawn[at] === 0 || improves(best.drawn.with(at, 0))) continue;
-      // The least number with which the answer is still wrong lies between these two.
-      let [low, high] = [0, best.drawn[at] ?? 0];
+    for (const name of new Set(best.picks.map(({ item }) => item))) renameCandidates(best, name).some(tryCandidate);
+    for (let index = 0; index < best.drawn.length; index++) {
+      if (best.drawn[index] === 0 || tryCandidate(best.drawn.with(index, 0))) continue;
+      // Binary search for the smallest number with which the answer is still wrong.
+      let [low, high] = [0, best.drawn[index] ?? 0];
       for (let round = 0; round < 8; round++) {
         const middle = (low + high) / 2;
-        if (at < best.drawn.length && improves(best.drawn.with(at, middle))) high = middle;
+        if (index < best.drawn.length && tryCandidate(best.drawn.with(index, middle))) high = middle;
         else low = middle;
       }
     }
@@ -262,31 +291,37 @@ function smallest<Args>(first: Failing<Args>, judge: (next: () => number) => Fai
   return best;
 }
 
-/** Leaves out one step after the other, from the last one on, until each that is left is needed. */
-function fewestSteps<Args extends readonly Argument[]>(
-  first: Failing<Args>,
-  judge: (input: Input<Args>) => Failing<Args> | undefined,
-): Failing<Args> {
+/** Removes steps one at a time, starting with the last, until every remaining step is needed for the failure. */
+function shrinkSteps<Args extends readonly Argument[]>(
+  first: FailingInput<Args>,
+  judge: (input: Input<Args>) => FailingInput<Args> | undefined,
+): FailingInput<Args> {
   let best = first;
-  const stepsOf = ({ args }: Failing<Args>) => args[0] as readonly Argument[];
-  for (let before: Failing<Args> | undefined; before !== best;) {
+  const stepsOf = ({ args }: FailingInput<Args>) => args[0] as readonly Argument[];
+  for (let before: FailingInput<Args> | undefined; before !== best;) {
     before = best;
-    for (let at = stepsOf(best).length - 1; at >= 0 && stepsOf(best).length > 1; at--) {
-      const found = judge({ ...best, args: best.args.with(0, stepsOf(best).toSpliced(at, 1)) as unknown as Args });
-      if (found !== undefined && "fault" in found.happened === "fault" in first.happened) best = found;
+    for (let index = stepsOf(best).length - 1; index >= 0 && stepsOf(best).length > 1; index--) {
+      const candidate = judge({
+        ...best,
+        args: best.args.with(0, stepsOf(best).toSpliced(index, 1)) as unknown as Args,
+      });
+      if (candidate !== undefined && "fault" in candidate.happened === "fault" in first.happened) best = candidate;
     }
   }
   return best;
 }
 
-/** The random numbers with which an earlier, plainer name is picked wherever this one was. */
-function renamings({ drawn, picks }: Failing<unknown>, name: unknown): readonly (readonly number[])[] {
-  const places = picks.filter(({ item }) => item === name);
-  const list = typeof name === "string" ? (places[0]?.list ?? []) : [];
-  return [...new Set(list.slice(0, list.indexOf(name)))].map((plainer) => {
-    const changed = [...drawn];
-    for (const { at, list: from } of places) {
-      if (from.includes(plainer)) changed[at] = (from.indexOf(plainer) + 0.01) / from.length;
+/** Shrinking candidates: sequences of random numbers that replace every pick of `name` by an earlier list item. */
+function renameCandidates(
+  { drawn: randoms, picks }: FailingInput<unknown>,
+  name: unknown,
+): readonly (readonly number[])[] {
+  const namePicks = picks.filter(({ item }) => item === name);
+  const list = typeof name === "string" ? (namePicks[0]?.list ?? []) : [];
+  return [...new Set(list.slice(0, list.indexOf(name)))].map((simplerName) => {
+    const changed = [...randoms];
+    for (const { at, list: from } of namePicks) {
+      if (from.includes(simplerName)) changed[at] = (from.indexOf(simplerName) + 0.01) / from.length;
     }
     return changed;
   });

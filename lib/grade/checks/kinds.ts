@@ -1,6 +1,6 @@
 /**
- * The ways in which a check judges an answer. Each returns what it found instead of throwing, with the smallest run
- * that shows what is wrong.
+ * The basic kinds of checks (`example`, `seeds`, `exhaustive`) and their assertions, for the authors of exercises. A
+ * check that searches many runs reports the smallest failing run that it finds.
  */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -28,11 +28,11 @@ export interface CheckOptions {
   /** The check's name, worded as a claim: "a repeated request is answered and not performed again". */
   readonly name: string;
   readonly points: number;
-  /** Where to look when it fails. */
+  /** The hint shown when the check fails. */
   readonly hint?: string;
-  /** A small case that is shown instead of a total or a long run, if the answer fails there too. */
+  /** A small test that runs after the check has failed. If it fails too, its simpler feedback is shown instead. */
   readonly smallCase?: SmallCase;
-  /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
+  /** A test with many requests or keys, or a long time span, to catch fixed-size limits. Runs after the rest passes. */
   readonly largeCase?: (answer: Answer) => void;
 }
 
@@ -57,30 +57,30 @@ export function example({ run, ...check }: ExampleOptions): Check {
   };
 }
 
-/** @throws Wrong that says what was expected and what happened, unless the two are equal as plain data */
-export function expectEqual(happened: Data, expected: Data, what: string): void {
+/** Asserts that two values are equal as plain data. @throws Wrong that shows both values */
+export function expectEqual(actual: Data, expected: Data, label: string): void {
   const log = callLog();
-  if (sameData(happened, expected)) return log?.met();
-  if (log !== undefined) log.compared = { expected, happened };
-  const { place, ...texts } = differenceOf(expected, happened);
-  throw new Wrong({ message: `${what}${place}: expected ${texts.expected}, got ${texts.happened}`, ...texts });
+  if (sameData(actual, expected)) return log?.met();
+  if (log !== undefined) log.compared = { expected, happened: actual };
+  const { place, ...texts } = differenceOf(expected, actual);
+  throw new Wrong({ message: `${label}${place}: expected ${texts.expected}, got ${texts.happened}`, ...texts });
 }
 
-/** @throws Wrong unless `happened` is from `least` to `most`, inclusive */
-export function expectBetween(happened: Data, least: number, most: number, what: string): void {
-  if (typeof happened === "number" && happened >= least && happened <= most) return callLog()?.met();
-  const expected = `from ${least} to ${most}`;
-  const got = dataText(happened);
-  throw new Wrong({ message: `${what}: expected ${expected}, got ${got}`, expected, happened: got });
+/** Asserts that `happened` is a number from `min` to `max`, inclusive. @throws Wrong otherwise */
+export function expectBetween(actual: Data, min: number, max: number, label: string): void {
+  if (typeof actual === "number" && actual >= min && actual <= max) return callLog()?.met();
+  const expected = `from ${min} to ${max}`;
+  const actualText = dataText(actual);
+  throw new Wrong({ message: `${label}: expected ${expected}, got ${actualText}`, expected, happened: actualText });
 }
 
-/** @throws Wrong unless `holds` */
-export function expectTrue(holds: boolean, message: string, more: Omit<Outcome, "passed" | "message"> = {}): void {
-  if (!holds) throw new Wrong({ message, ...more });
+/** Asserts a condition. @throws Wrong with `message` unless `holds` */
+export function expectTrue(holds: boolean, message: string, details: Omit<Outcome, "passed" | "message"> = {}): void {
+  if (!holds) throw new Wrong({ message, ...details });
   callLog()?.met();
 }
 
-/** As `simulate`, for an example: if an expectation fails next, this run is shown with it. */
+/** Like `simulate`, for use in an `example` check: if the next assertion fails, the feedback shows this run. */
 export function simulation(options: SimulateOptions): Run {
   const run = simulateRun(options);
   const log = callLog();
@@ -94,12 +94,12 @@ export interface SeedsOptions extends CheckOptions {
   readonly seeds?: number;
   /** Builds the options of `checkSeeds` from the answer. */
   readonly simulate: (answer: Answer) => Omit<CheckSeedsOptions, "seeds" | "onProgress">;
-  /** The time at which a failing run went wrong; later events are not shown. Default, and if undefined: at its end. */
+  /** Returns the time at which a failing run went wrong; later events are not shown. Default: the run's end. */
   readonly wrongAtMs?: (run: Run) => Millis | undefined;
 }
 
-/** Every move costs the answer some of its steps: shrinking must not use them up. */
-const shrinkMovesMax = 100_000;
+/** Limits the moves replayed while shrinking, so that shrinking does not exhaust the answer's step budget. */
+const maxShrinkMoves = 100_000;
 
 /** Simulates the answer under many seeds; a failure shows the smallest run that fails in the same way. */
 export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: SeedsOptions): Check {
@@ -107,19 +107,19 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
     ...check,
     kind: "seeds",
     run(answer, { seedOffset, isBrief = false }) {
-      const list = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
-      const { check: claim, ...given } = simulate(answer);
-      const told = claim && ((run: Run) => verdictOf(() => claim(run)));
-      const searched = told && ((run: Run) => unread(() => told(run)));
-      // An exercise with a `check` takes points only for the properties that it names.
+      const seedList = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
+      const { check: claim, ...baseOptions } = simulate(answer);
+      const checkRun = claim && ((run: Run) => verdictOf(() => claim(run)));
+      const checkDuringSearch = checkRun && ((run: Run) => unread(() => checkRun(run)));
+      // With a custom `check`, only the properties that the exercise lists apply, not the protocol's default ones.
       const options = {
-        ...given,
-        ...(searched ? { check: searched, properties: given.properties ?? [] } : {}),
-        seeds: list,
+        ...baseOptions,
+        ...(checkDuringSearch ? { check: checkDuringSearch, properties: baseOptions.properties ?? [] } : {}),
+        seeds: seedList,
         onProgress: () => undefined,
       };
-      const brief = isBrief ? { shrink: false, failuresMax: 1 } : {};
-      return seedsOutcome(checkSeedsWithin({ ...options, ...brief }, shrinkMovesMax), told, wrongAtMs);
+      const briefOptions = isBrief ? { shrink: false, failuresMax: 1 } : {};
+      return seedsOutcome(checkSeedsWithin({ ...options, ...briefOptions }, maxShrinkMoves), checkRun, wrongAtMs);
     },
   };
 }
@@ -141,21 +141,21 @@ function seedsOutcome(
 ): Outcome {
   const coverage = `${report.passed} of ${report.total} seeds passed`;
   const [first] = report.failing;
-  const never = report.neverHeld[0];
-  if (!first && never !== undefined) {
-    const unseen = `${neverText(never)} any of ${report.total} runs`;
-    return { passed: false, coverage: unseen, message: unseen };
+  const unreachedGoal = report.neverHeld[0];
+  if (!first && unreachedGoal !== undefined) {
+    const noRunMessage = `${goalNotReachedIn(unreachedGoal)} any of ${report.total} runs`;
+    return { passed: false, coverage: noRunMessage, message: noRunMessage };
   }
   if (!first) return { passed: true, coverage, message: coverage };
-  const run = failingSeed(report, first.sentence, check, wrongAtMs);
-  const said = bare(run?.sentence ?? first.sentence);
+  const run = failingRunOf(report, first.sentence, check, wrongAtMs);
+  const message = cleanMessage(run?.sentence ?? first.sentence);
   const { smallest, fewestFaults } = report;
-  const isWhole = fewestFaults !== undefined && run?.traced === fewestFaults;
-  const ending = smallest ? endingOf(smallest) : isWhole ? statesNote(fewestFaults, fewestFaults.states) : {};
-  return { passed: false, coverage, message: said, ...(run ? { run } : {}), ...ending };
+  const isWholeRun = fewestFaults !== undefined && run?.traced === fewestFaults;
+  const ending = smallest ? endingOf(smallest) : isWholeRun ? statesNote(fewestFaults, fewestFaults.states) : {};
+  return { passed: false, coverage, message, ...(run ? { run } : {}), ...ending };
 }
 
-function failingSeed(
+function failingRunOf(
   { smallest, fewestFaults }: SeedsReport,
   firstSentence: string,
   check: CheckSeedsOptions["check"],
@@ -163,12 +163,11 @@ function failingSeed(
 ): FailingRun | undefined {
   if (smallest) return shown(smallest);
   if (!fewestFaults) return undefined;
-  // With fewer faults it may fail with other figures than the first run did; the sentence is about the run that is
-  // shown.
+  // The run with fewer faults may fail with different numbers than the first run, so recompute its message.
   const verdict = check?.(fewestFaults);
   const sentence = typeof verdict === "string" ? verdict : firstSentence;
   const endMs = wrongAtMs?.(fewestFaults);
-  return simulated(endMs === undefined ? fewestFaults : upTo(fewestFaults, endMs), sentence);
+  return simulated(endMs === undefined ? fewestFaults : truncateRun(fewestFaults, endMs), sentence);
 }
 
 /** Converts a simulation into a `FailingRun` for feedback. */
@@ -177,53 +176,53 @@ export function simulated(traced: Traced, sentence: string): FailingRun {
   return { traced, sentence, lines, size: lines.length };
 }
 
-const neverText = (goal: string): string => `the goal "${goal}" is not reached in`;
+const goalNotReachedIn = (goal: string): string => `the goal "${goal}" is not reached in`;
 
-/** The beginning of a run. */
-function upTo({ trace, protocols }: Run, endMs: Millis): Traced {
+function truncateRun({ trace, protocols }: Run, endMs: Millis): Traced {
   return { protocols, trace: { ...trace, events: trace.events.filter(({ at }) => at <= endMs) } };
 }
 
 /** Converts a scheduled run or a counterexample into a `FailingRun` for feedback. */
 export function shown(run: ScheduledRun | Counterexample): FailingRun {
-  // That a run is stuck shows only in what still happens afterwards.
-  const after = linesAfter(run);
-  const size = ("size" in run ? run.size : run.steps) + after.length;
-  return { traced: run, sentence: bare(asMistake(run)), lines: [...run.lines, ...after], size };
+  // For a stuck run, include the later events too: only they show that it makes no progress.
+  const laterLines = linesAfter(run);
+  const size = ("size" in run ? run.size : run.steps) + laterLines.length;
+  return { traced: run, sentence: cleanMessage(describeViolation(run)), lines: [...run.lines, ...laterLines], size };
 }
 
 const linesAfter = (run: ScheduledRun | Counterexample): readonly string[] => ("size" in run ? [] : run.linesAfter);
 
 /** Words the run's sentence as a violation: a property's name alone would read as if it held. */
-function asMistake(run: ScheduledRun | Counterexample): string {
+function describeViolation(run: ScheduledRun | Counterexample): string {
   const { property, sentence, lines } = run;
   if (property === undefined) return sentence;
   if (sentence === property) return `the rule "${property}" is broken`;
   if (sentence.startsWith(`${property}: `))
     return `${sentence.slice(property.length + 2)}; this breaks the rule "${property}"`;
-  const stuck = /^from here this can (no longer|only) be reached/.exec(sentence)?.[1];
-  if (stuck === undefined) return sentence;
-  const way = stuck === "only" ? "only another fault could still lead" : "nothing that can still happen leads";
+  const stuckWording = /^from here this can (no longer|only) be reached/.exec(sentence)?.[1];
+  if (stuckWording === undefined) return sentence;
+  const obstacle =
+    stuckWording === "only" ? "only another fault could still lead" : "nothing that can still happen leads";
   if (linesAfter(run).length === 0)
-    return `the run below is stuck: after its last event, ${way} to the goal "${property}"`;
+    return `the run below is stuck: after its last event, ${obstacle} to the goal "${property}"`;
   const when = lines.length === 0 ? "from the start" : `after event ${lines.length}`;
-  return `the run below is stuck: ${when}, ${way} to the goal "${property}"; the remaining events show one way the run could continue`;
+  return `the run below is stuck: ${when}, ${obstacle} to the goal "${property}"; the remaining events show one way the run could continue`;
 }
 
 /** Removes internal details from a message: the name `AnswerError`, and a check's TypeError on a malformed result. */
-function bare(sentence: string): string {
-  return sentence.replace(/threw (?:AnswerError: |(TypeError: .*))/s, (_all, ofCheck: string | undefined) =>
-    ofCheck === undefined ? "failed: " : `failed: the answer returned ${otherForm}`,
+function cleanMessage(sentence: string): string {
+  return sentence.replace(/threw (?:AnswerError: |(TypeError: .*))/s, (_all, typeError: string | undefined) =>
+    typeError === undefined ? "failed: " : `failed: the answer returned ${otherForm}`,
   );
 }
 
 /** Options of `exhaustive`. */
 export interface ExhaustiveOptions extends CheckOptions {
-  /** Builds the options of `explore` from the answer. Bounds should keep the right answer under a second. */
+  /** Builds the options of `explore` from the answer. Choose bounds at which a right answer takes under a second. */
   readonly explore: (answer: Answer) => ExploreOptions;
 }
 
-/** Goes through every run within bounds; a failure shows a shortest one. */
+/** A check that model-checks the answer: it explores every run within bounds, and shows a shortest failing one. */
 export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): Check {
   return {
     ...check,
@@ -234,27 +233,33 @@ export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): C
 }
 
 /** @throws OutOfMemory if the search ran out of memory */
-function explorationOutcome(found: Exploration): Outcome {
-  if (found.stoppedBy === "memory") throw new OutOfMemory("took more memory than there is");
-  const { counterexample, failure, distinct } = found;
-  const held = `holds in all ${distinct} states`;
-  if (nothingWentWrong(found)) return { passed: true, coverage: held, message: held };
-  const wrong = found.verdicts.find(({ outcome }) => outcome !== "held");
+function explorationOutcome(exploration: Exploration): Outcome {
+  if (exploration.stoppedBy === "memory") throw new OutOfMemory("took more memory than there is");
+  const { counterexample, failure, distinct } = exploration;
+  const passMessage = `holds in all ${distinct} states`;
+  if (hasPassed(exploration)) return { passed: true, coverage: passMessage, message: passMessage };
+  const failedVerdict = exploration.verdicts.find(({ outcome }) => outcome !== "held");
   const run = counterexample ? shown(counterexample) : undefined;
-  const unseen =
-    wrong?.kind === "sometimes"
-      ? `${neverText(wrong.property)} any run (${counted(distinct, "state")} checked)`
-      : `${wrong?.property ?? "the exploration"}: ${wrong?.text ?? "unknown"}`;
-  const message = bare(failure?.error.message ?? run?.sentence ?? unseen);
+  const noRunMessage =
+    failedVerdict?.kind === "sometimes"
+      ? `${goalNotReachedIn(failedVerdict.property)} any run (${counted(distinct, "state")} checked)`
+      : `${failedVerdict?.property ?? "the exploration"}: ${failedVerdict?.text ?? "unknown"}`;
+  const message = cleanMessage(failure?.error.message ?? run?.sentence ?? noRunMessage);
   // An unreached goal has no failing step.
-  const where = run || failure ? `violated ${whereWrong(found)}, ${counted(distinct, "state")} checked` : unseen;
-  const instead = wrong?.instead && { ...shown(wrong.instead), sentence: message };
-  const told = run ?? instead;
-  return { passed: false, coverage: where, message, ...(told ? { run: told, ...endingOf(told.traced) } : {}) };
+  const coverage =
+    run || failure ? `violated ${describeDepth(exploration)}, ${counted(distinct, "state")} checked` : noRunMessage;
+  const fallbackRun = failedVerdict?.instead && { ...shown(failedVerdict.instead), sentence: message };
+  const failingRun = run ?? fallbackRun;
+  return {
+    passed: false,
+    coverage,
+    message,
+    ...(failingRun ? { run: failingRun, ...endingOf(failingRun.traced) } : {}),
+  };
 }
 
-/** Bounds may leave open whether a run that ends at them could go on to its goal: that is no mistake of the answer. */
-function nothingWentWrong({ complete, verdicts }: Exploration): boolean {
+/** An "unknown" verdict of `canAlwaysReach` passes: it only means that the bounds cut a run off before its goal. */
+function hasPassed({ complete, verdicts }: Exploration): boolean {
   return (
     complete &&
     verdicts.every(({ kind, outcome }) => outcome === "held" || (kind === "canAlwaysReach" && outcome === "unknown"))
@@ -262,7 +267,7 @@ function nothingWentWrong({ complete, verdicts }: Exploration): boolean {
 }
 
 /** Describes the depth of the violation, in steps of the run that is shown. */
-function whereWrong({ counterexample, depth }: Exploration): string {
+function describeDepth({ counterexample, depth }: Exploration): string {
   const steps = counterexample?.steps ?? depth;
   if (steps === 0) return "at the start";
   return `after ${steps} ${plural(steps, "step")}`;

@@ -15,7 +15,7 @@ import { systemFrom } from "../realm/system";
 
 const stageOptions = {
   title: option.any<string>(),
-  /** What a system that passes it does. It names the stage's check. */
+  /** The name of the stage's check, worded as a claim about a system that passes. */
   claim: option.any<string>(),
   points: option.any<number>(),
   /** Shown one by one when the learner asks. */
@@ -23,9 +23,9 @@ const stageOptions = {
   /** Shown with a failure, unless `ruleHints` has a hint for the broken rule. */
   hint: option.any<string>().optional(),
   ruleHints: option.any<{ readonly [rule: string]: string }>().optional(),
-  /** The stage's trials, smallest first. Add new ones at the end, because a seed names its trial by its index. */
-  trials: option.any<readonly LabTrial[]>().by(checkLength, 100),
-  /** Other checks, such as an example. They come first. */
+  /** The scenarios to simulate, smallest first. Add new ones at the end, because a seed encodes its trial's index. */
+  trials: option.any<readonly LabTrial[]>().by(validateLength, 100),
+  /** Extra checks, such as an `example`, which run before the trials. */
   checks: option.any<readonly Check[]>().optional(),
   /** How seeds are numbered. Default: 7403 is the seventh run of stage 4's trial 3. */
   seeds: option.any<StagePlan["seeds"]>().optional(),
@@ -37,8 +37,8 @@ export interface LabStage extends OptionsOf<typeof stageOptions> {}
 
 const labOptions = {
   /** One to nine stages. */
-  stages: option.any<readonly LabStage[]>().by(checkLength, 9),
-  /** What the solution does that a right answer need not do. Shown after a pass. */
+  stages: option.any<readonly LabStage[]>().by(validateLength, 9),
+  /** A note shown after a pass: how the reference solution differs from other right answers. */
   difference: option.any<string>(),
   /** The values that the answer may import from `distlab`, such as `sequential`. Default: none. */
   imports: option.any<readonly string[]>().optional(),
@@ -61,31 +61,30 @@ export function lab(options: LabOptions): Exercise {
     exports: hasView ? ["server", "view"] : ["server"],
     ...(imports && { imports }),
     difference,
-    stages: stages.map((stage, place) => {
-      checkStage(stage, `stages[${place}]`);
+    stages: stages.map((stage, index) => {
+      validateStage(stage, `stages[${index}]`);
       const { title, hints, checks = [] } = stage;
-      return { title, hints, checks: [...checks, checkOf(stage, place + 1, options)] };
+      return { title, hints, checks: [...checks, createStageCheck(stage, index + 1, options)] };
     }),
   });
 }
 
-function checkLength(name: string, list: readonly unknown[], most: number): void {
+function validateLength(name: string, list: readonly unknown[], max: number): void {
   if (!Array.isArray(list)) throw new OptionError(name, list, "a list");
-  if (list.length === 0 || list.length > most)
-    throw new OptionError(`${name}.length`, list.length, `from 1 to ${most}`);
+  if (list.length === 0 || list.length > max) throw new OptionError(`${name}.length`, list.length, `from 1 to ${max}`);
 }
 
-function checkStage(stage: LabStage, path: string): void {
+function validateStage(stage: LabStage, path: string): void {
   readOptions(stageOptions, stage, path);
-  for (const [place, { runs, scene }] of stage.trials.entries()) {
-    const trial = `${path}.trials[${place}]`;
-    checkCount(`${trial}.runs[0]`, runs?.[0], place === 0 ? 1 : 0);
+  for (const [index, { runs, scene }] of stage.trials.entries()) {
+    const trial = `${path}.trials[${index}]`;
+    checkCount(`${trial}.runs[0]`, runs?.[0], index === 0 ? 1 : 0);
     checkCount(`${trial}.runs[1]`, runs[1], Math.max(1, runs[0]));
     if (typeof scene !== "function") throw new OptionError(`${trial}.scene`, scene, "a function that returns a scene");
   }
 }
 
-function checkOf(stage: LabStage, number: number, options: LabOptions): Check {
+function createStageCheck(stage: LabStage, number: number, options: LabOptions): Check {
   const { claim, points, hint, trials, search, seeds = stageSeeds(number) } = stage;
   const plan = { trials, seeds, ...(search && { search }) };
   return {
@@ -94,20 +93,20 @@ function checkOf(stage: LabStage, number: number, options: LabOptions): Check {
     points,
     ...(hint !== undefined && { hint }),
     run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
-      const how = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
-      const given = { ...how, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
-      return outcomeOf(judgeStage(plan, systemsOf(answer, options), given), stage);
+      const baseOptions = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
+      const judgeOptions = { ...baseOptions, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
+      return outcomeOf(judgeStage(plan, systemsOf(answer, options), judgeOptions), stage);
     },
-    again(answer, kept) {
-      // A learner's records may hold a bare seed.
-      const stored = typeof kept === "number" ? { seed: kept } : (kept as unknown as StoredFailure);
+    again(answer, record) {
+      // A failure in the learner's saved records may be just a seed number.
+      const stored = typeof record === "number" ? { seed: record } : (record as unknown as StoredFailure);
       const verdict = replayFailure(plan, systemsOf(answer, options), stored);
       return verdict && outcomeOf(verdict, stage);
     },
   };
 }
 
-function systemsOf(answer: Answer, { hasView = false, prepare = (same) => same }: LabOptions): LabSystems {
+function systemsOf(answer: Answer, { hasView = false, prepare = (systems) => systems }: LabOptions): LabSystems {
   return prepare((config) => {
     const system = systemFrom(answer, "server", [config], { peers: config.servers, ...(hasView && { view: "view" }) });
     return { ...system, withStates: withOwnFields(system.withStates) };

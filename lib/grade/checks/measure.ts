@@ -1,4 +1,4 @@
-/** Exercises in which something is to be measured: the answer is numbers, each judged by a bound on either side. */
+/** `measure` defines an exercise whose answer is measured numbers, each of which must lie within a range. */
 import { withUnit } from "../../draw/units";
 import type { Answer } from "../realm/answer";
 import { numberedSteps } from "../feedback/call-text";
@@ -8,7 +8,7 @@ import type { Exercise } from "../exercise";
 
 /** One number that is to be measured. */
 export interface Measured {
-  /** The name under which the answer exports it. */
+  /** The name under which the answer exports the number. */
   readonly exported: string;
   /** The check's name, worded as a claim: "the share that queues has been found". */
   readonly name: string;
@@ -18,9 +18,9 @@ export interface Measured {
   /** The inclusive bounds of a right answer. */
   readonly least: number;
   readonly most: number;
-  /** Why these bounds: what an honest measurement can vary by, and which mistake lies outside. Shown after a pass. */
+  /** The reason for the bounds, shown after a pass: how much measurements vary, and which mistake lies outside. */
   readonly why: string;
-  /** Where to look when it is wrong. */
+  /** The hint shown when the number is wrong. */
   readonly hint: string;
   /** The consequences of a wrong number, as lines that can be checked by hand. They must not name the right number. */
   readonly meaning?: (value: number, answer: Answer) => readonly string[];
@@ -36,6 +36,7 @@ export interface MeasureOptions {
   readonly imports?: readonly string[];
   readonly numbers: readonly Measured[];
   readonly hints: readonly string[];
+  /** A note shown after a pass: how the reference solution differs from other right answers. */
   readonly difference: string;
 }
 
@@ -43,10 +44,10 @@ export interface MeasureOptions {
  * An exercise with one check for each number. A wrong number is reported as too low or too high, never by how much.
  * @throws RangeError where the bounds of a number are invalid, or its `why` is empty
  */
-export function measure({ numbers, ...about }: MeasureOptions): Exercise {
+export function measure({ numbers, ...exerciseOptions }: MeasureOptions): Exercise {
   for (const number of numbers) checkBounds(number);
   return exercise({
-    ...about,
+    ...exerciseOptions,
     kind: "measure",
     exports: numbers.map(({ exported }) => exported),
     checks: numbers.map((number) =>
@@ -77,8 +78,8 @@ function expectWithinBounds(answer: Answer, { exported, unit, least, most, meani
   const happened = `${exported} is ${JSON.stringify(value)}`;
   expectTrue(isNumber, `${happened}; expected a number (${unit})`, { expected: `a number (${unit})` });
   if (!isNumber || (value >= least && value <= most)) return;
-  const measured = withUnit(String(value), unit);
-  const [fault, expected] = value < least ? ["too low", "more"] : ["too high", "less"];
+  const valueText = withUnit(String(value), unit);
+  const [problem, expected] = value < least ? ["too low", "more"] : ["too high", "less"];
   const calls = numberedSteps(meaning?.(value, answer) ?? []);
-  throw new Wrong({ message: `${exported} is ${measured}: ${fault}`, expected, happened: measured, calls });
+  throw new Wrong({ message: `${exported} is ${valueText}: ${problem}`, expected, happened: valueText, calls });
 }

@@ -1,4 +1,4 @@
-/** Exercises in which something is to be predicted: the points are for predicting, never for being right. */
+/** `prediction` defines an exercise in which the learner predicts an outcome. A wrong guess earns full points too. */
 import { isSameChoice } from "../../draw/units";
 import type { Answer } from "../realm/answer";
 import { counted } from "../../text/plural";
@@ -14,86 +14,89 @@ export interface PredictionOptions {
   readonly title?: string;
   /** The possible answers, two or more. */
   readonly choices: readonly string[];
-  /** The choice that is right. With it, learners are told whether theirs was; it never changes the points. */
+  /** The right choice. If set, feedback says whether the learner's choice was right; the points do not change. */
   readonly right?: string;
   readonly hints: readonly string[];
-  /** What really happens, and why: shown after the learner has predicted. */
+  /** The real outcome and its explanation, shown after the learner has predicted. */
   readonly outcome: string;
 }
 
 /** An exercise of three points: one each for a choice, a confidence and a reason. */
-export function prediction({ choices, right, outcome, ...about }: PredictionOptions): Exercise {
+export function prediction({ choices, right, outcome, ...exerciseOptions }: PredictionOptions): Exercise {
   if (choices.length < 2) throw new RangeError(`choices has ${choices.length}; it must have two or more`);
   if (right !== undefined && !choices.includes(right))
-    throw new RangeError(`right is ${JSON.stringify(right)}; it must be one of: ${listed(choices)}`);
+    throw new RangeError(`right is ${JSON.stringify(right)}; it must be one of: ${formatChoices(choices)}`);
   return exercise({
-    ...about,
+    ...exerciseOptions,
     kind: "predict",
     exports: ["prediction", "confidence", "because"],
     difference: outcome,
     choices,
     ...(right === undefined ? {} : { right }),
     checks: [
-      chosenOf(choices),
-      example({ name: "a confidence is given", points: 1, run: (answer) => confident(answer, choices.length) }),
+      choiceCheck(choices),
+      example({ name: "a confidence is given", points: 1, run: (answer) => expectConfidence(answer, choices.length) }),
       example({
         name: "a reason is given",
         points: 1,
         run(answer) {
-          const words = wordsOf(text(answer, "because"));
-          expectTrue(words >= wordsLeast, `because has ${counted(words, "word")}; it must have ${wordsLeast} or more`);
+          const words = countWords(exportedString(answer, "because"));
+          expectTrue(words >= minWords, `because has ${counted(words, "word")}; it must have ${minWords} or more`);
         },
       }),
     ],
   });
 }
 
-const listed = (choices: readonly string[]): string => choices.map((choice) => JSON.stringify(choice)).join(", ");
+const formatChoices = (choices: readonly string[]): string =>
+  choices.map((choice) => JSON.stringify(choice)).join(", ");
 
-/** The first check. Its `happened` is the choice, from which the result derives whether it was the right one. */
-function chosenOf(choices: readonly string[]): Check {
+/** Checks that a valid choice was made, and reports it as `happened`. score.ts expects this check to come first. */
+function choiceCheck(choices: readonly string[]): Check {
   return {
     name: "one of the answers is chosen",
     kind: "example",
     points: 1,
     run(answer) {
-      const happened = choices.find((choice) => isSameChoice(text(answer, "prediction"), choice));
+      const happened = choices.find((choice) => isSameChoice(exportedString(answer, "prediction"), choice));
       if (happened !== undefined) return { passed: true, message: "as expected", happened };
-      const message = `prediction is ${shown(answer, "prediction")}; it must be one of: ${listed(choices)}`;
+      const message = `prediction is ${formatExport(answer, "prediction")}; it must be one of: ${formatChoices(choices)}`;
       return { passed: false, message };
     },
   };
 }
 
-const wordsLeast = 4;
+const minWords = 4;
 
-function confident(answer: Answer, choices: number): void {
-  const least = Math.floor(100 / choices);
-  const sure = answer.value("confidence");
-  const allowed = typeof sure === "number" && sure >= least && sure <= 100;
+function expectConfidence(answer: Answer, choiceCount: number): void {
+  const min = Math.floor(100 / choiceCount);
+  const confidence = answer.value("confidence");
+  const isValid = typeof confidence === "number" && confidence >= min && confidence <= 100;
   expectTrue(
-    allowed,
-    `say how sure you are: confidence is ${shown(answer, "confidence")}; it must be from ${least} (guessing among ${choices}) to 100 (per cent)`,
+    isValid,
+    `say how sure you are: confidence is ${formatExport(answer, "confidence")}; it must be from ${min} (guessing among ${choiceCount}) to 100 (per cent)`,
   );
 }
 
-function text(answer: Answer, name: string): string {
+function exportedString(answer: Answer, name: string): string {
   const value = answer.value(name);
   return typeof value === "string" ? value : "";
 }
 
-const shown = (answer: Answer, name: string): string => JSON.stringify(answer.value(name));
+const formatExport = (answer: Answer, name: string): string => JSON.stringify(answer.value(name));
 
-/** Letters of languages that put no spaces between words, or few. Two of them count as a word. */
-const unspaced =
+/** Matches characters of scripts that put few or no spaces between words. Two such letters count as one word. */
+const unspacedScriptPattern =
   /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}\p{scx=Lao}\p{scx=Khmer}\p{scx=Myanmar}\p{scx=Tibetan}]/gu;
 
 /** Counts words. Numbers count too, but only in a text that has letters. */
-function wordsOf(sentence: string): number {
-  const letters = (sentence.match(unspaced) ?? []).filter((sign) => /\p{L}/u.test(sign)).length;
+function countWords(sentence: string): number {
+  const letterCount = (sentence.match(unspacedScriptPattern) ?? []).filter((character) =>
+    /\p{L}/u.test(character),
+  ).length;
   const words = sentence
-    .replaceAll(unspaced, " ")
+    .replaceAll(unspacedScriptPattern, " ")
     .split(/\s+/)
     .filter((word) => /[\p{L}\p{N}]/u.test(word));
-  return /\p{L}/u.test(sentence) ? words.length + Math.ceil(letters / 2) : 0;
+  return /\p{L}/u.test(sentence) ? words.length + Math.ceil(letterCount / 2) : 0;
 }

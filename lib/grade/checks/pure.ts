@@ -10,46 +10,49 @@ import { Wrong } from "../exercise";
 
 /**
  * The message for a function that changed one of its arguments.
- * @param index from 0
- * @param isHandler whether it changes a state and returns nothing
+ * @param index the argument's index, from 0
+ * @param isHandler whether the function is a handler, which mutates its state and returns nothing
  */
 export function changedText(name: string, index: number, isHandler = false): string {
   return `${name} changed ${argumentPlace(index)}; it should leave it as it is${isHandler ? "" : " and return something new"}`;
 }
 
-/** Sent to the answer's realm as source text, so it must be self-contained. */
-function deeplyFrozen(given: Data): Data {
-  const open: unknown[] = [given];
-  for (const value of open) {
-    if (typeof value === "object" && value !== null) open.push(...Object.values(Object.freeze(value)));
+/** Sent to the answer's sandbox as source text, so this function must be self-contained. */
+function deepFreeze(data: Data): Data {
+  const queue: unknown[] = [data];
+  for (const value of queue) {
+    if (typeof value === "object" && value !== null) queue.push(...Object.values(Object.freeze(value)));
   }
-  return given;
+  return data;
 }
 
 /**
- * Calls a function with frozen arguments. Unlike `callPure`, this also finds a change that is undone again.
+ * Calls an answer's function with frozen arguments. Unlike `callPure`, this also detects a mutation that is undone.
  * @throws Wrong that shows the call, and names the argument that the function tries to change
  */
 export function callFrozen(answer: Answer, name: string, ...args: readonly Argument[]): Data {
-  const tried = (frozen: readonly number[]): Data | AnswerError => {
-    const given = args.map((one, at) => (frozen.includes(at) && !isCode(one) ? code(deeplyFrozen, one as Data) : one));
+  const tryCall = (frozenIndexes: readonly number[]): Data | AnswerError => {
+    const callArgs = args.map((arg, index) =>
+      frozenIndexes.includes(index) && !isCode(arg) ? code(deepFreeze, arg as Data) : arg,
+    );
     try {
-      return answer.call(name, ...given);
+      return answer.call(name, ...callArgs);
     } catch (error) {
       if (error instanceof AnswerError && error.fault === "threw") return error;
       throw error;
     }
   };
-  const result = tried([...args.keys()]);
+  const result = tryCall([...args.keys()]);
   if (!(result instanceof AnswerError)) return result;
-  const texts = args.map((one) => (isCode(one) ? "…" : codeText(one as Data)));
-  const changed = tried([]) instanceof AnswerError ? -1 : args.findIndex((_, at) => tried([at]) instanceof AnswerError);
+  const texts = args.map((arg) => (isCode(arg) ? "…" : codeText(arg as Data)));
+  const mutatedIndex =
+    tryCall([]) instanceof AnswerError ? -1 : args.findIndex((_, index) => tryCall([index]) instanceof AnswerError);
   const call = `${name}(${texts.join(", ")})   ✗ `;
-  if (changed < 0) throw new Wrong({ message: result.message, calls: numberedSteps([`${call}fails`]) });
+  if (mutatedIndex < 0) throw new Wrong({ message: result.message, calls: numberedSteps([`${call}fails`]) });
   throw new Wrong({
-    message: `${name} tries to change ${argumentPlace(changed)}, ${texts[changed]}`,
+    message: `${name} tries to change ${argumentPlace(mutatedIndex)}, ${texts[mutatedIndex]}`,
     note: `That argument is frozen here, so ${result.message}`,
-    calls: numberedSteps([`${call}writes into ${argumentPlace(changed)}`]),
+    calls: numberedSteps([`${call}writes into ${argumentPlace(mutatedIndex)}`]),
   });
 }
 
@@ -63,22 +66,22 @@ export interface Watch {
 
 /** Wraps an answer so that every call of the functions named in `pure` is checked for mutated arguments. */
 export function watched(answer: Answer, pure: readonly string[], { onCall, onFault }: Watch): Answer {
-  const used = (): Answer => {
+  const trackUse = (): Answer => {
     onCall();
     return answer;
   };
   return {
     exports: answer.exports,
     value: (name) => answer.value(name),
-    create: (name, ...args) => used().create(name, ...args),
-    handler: (name) => used().handler(name),
-    callPure: (name, ...args) => used().callPure(name, ...args),
+    create: (name, ...args) => trackUse().create(name, ...args),
+    handler: (name) => trackUse().handler(name),
+    callPure: (name, ...args) => trackUse().callPure(name, ...args),
     ...(answer.inOneCheck === undefined ? {} : { inOneCheck: answer.inOneCheck }),
     ...(answer.askNodes === undefined ? {} : { askNodes: answer.askNodes }),
     call(name, ...args) {
-      if (!pure.includes(name)) return used().call(name, ...args);
+      if (!pure.includes(name)) return trackUse().call(name, ...args);
       try {
-        return used().callPure(name, ...args);
+        return trackUse().callPure(name, ...args);
       } catch (error) {
         if (error instanceof AnswerError && error.fault === "changed an argument") onFault();
         throw error;

@@ -1,6 +1,6 @@
 /**
- * The checks of an answer that is a schedule: a list of moves that is to break a protocol. Its moves must be possible,
- * they must break the protocol with the mistake and no correct one, and a short schedule may earn more points.
+ * Checks for exercises whose answer is a schedule: a list of moves, such as deliveries and crashes. The moves must be
+ * possible, and must break a faulty protocol but not the correct one. A short schedule may earn more points.
  */
 import type { Data } from "../../model/data";
 import { always } from "../../protocol";
@@ -17,7 +17,7 @@ import type { Check, Outcome } from "../exercise";
 import { impossibleCase, longCase, scheduleText } from "../feedback/schedule-text";
 import { counted } from "../../text/plural";
 
-/** The check of an answer that is a schedule. */
+/** Options of `breaks`. */
 export interface ScheduleOptions extends CheckOptions {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
@@ -25,9 +25,9 @@ export interface ScheduleOptions extends CheckOptions {
   readonly wrong: SimulateOptions;
   /** The correct system, which the same moves must not break. */
   readonly correct: SimulateOptions;
-  /** How many events the shortest such run has. */
+  /** The number of events in the shortest run that breaks the faulty system. */
   readonly par: number;
-  /** For moves that break nothing: which part of the goal has not happened, such as "nothing was committed". */
+  /** For a schedule that breaks nothing: describes what is still missing, such as "nothing was committed". */
   readonly missed?: (end: ScheduleEnd) => string;
 }
 
@@ -47,45 +47,45 @@ export function breaks({ exported = "schedule", wrong, correct, par, missed, ...
     schedule: { wrong },
     run(answer) {
       const moves = movesOf(answer, exported);
-      const played = playToItsEnd(wrong, moves, exported);
-      if (played.property === undefined) throw new Wrong(harmless(wrong, moves, missed));
-      const twin = playPossible(correct, moves);
-      expectTrue(twin?.property === undefined, "the same moves also break the correct protocol", {
+      const playedRun = playUntilViolation(wrong, moves, exported);
+      if (playedRun.property === undefined) throw new Wrong(noViolationFeedback(wrong, moves, missed));
+      const correctRun = playLongestPrefix(correct, moves);
+      expectTrue(correctRun?.property === undefined, "the same moves also break the correct protocol", {
         expected: "only the protocol with the mistake fails",
         note: "Your moves do not need the mistake. The run below shows them on the correct protocol.",
-        ...(twin ? { happened: twin.sentence, run: shown(twin) } : {}),
+        ...(correctRun ? { happened: correctRun.sentence, run: shown(correctRun) } : {}),
       });
-      return { passed: true, message: `yours ${events(played.size)}, par ${par}`, run: shown(played) };
+      return { passed: true, message: `yours ${formatEventCount(playedRun.size)}, par ${par}`, run: shown(playedRun) };
     },
   };
 }
 
 /** The feedback for moves that break nothing: what is missing, and how each node ends. */
-function harmless(
-  wrong: SimulateOptions,
+function noViolationFeedback(
+  faultySystem: SimulateOptions,
   moves: readonly Move[],
   missed: ScheduleOptions["missed"],
 ): Omit<Outcome, "passed"> {
   let states: ScheduleEnd["states"] = {};
-  const watching = always("the states are noted", (world) => {
+  const stateRecorder = always("the states are noted", (world) => {
     states = Object.fromEntries(world.nodes.map((node) => [node, world.state(node)]));
     return true;
   });
-  const played = playSchedule({ ...wrong, properties: [watching] }, { moves });
+  const playedRun = playSchedule({ ...faultySystem, properties: [stateRecorder] }, { moves });
   const nodes = Object.entries(states).flatMap(([node, state]) => {
     if (state === null) return [`${node} is down`];
-    const { role, fields = {} } = played.protocols[node]?.view?.(state as never) ?? {};
+    const { role, fields = {} } = playedRun.protocols[node]?.view?.(state as never) ?? {};
     const parts = Object.entries(fields).map(([name, value]) => `${name} ${fieldText(value)}`);
     return parts.length === 0 ? [] : [`${node}${role === undefined ? "" : ` (${role})`}: ${parts.join(", ")}`];
   });
-  const { lines, onTheirWay } = scheduleText(wrong, moves);
-  const ends = nodes.length === 0 ? "" : `After your last move: ${nodes.join("; ")}. `;
-  const why = missed?.({ states, operations: operationsIn(played) });
-  const message = `all moves are possible, but ${why ?? `nothing goes wrong${answersIn(played)}`}`;
+  const { lines, onTheirWay } = scheduleText(faultySystem, moves);
+  const endStateText = nodes.length === 0 ? "" : `After your last move: ${nodes.join("; ")}. `;
+  const reason = missed?.({ states, operations: operationsIn(playedRun) });
+  const message = `all moves are possible, but ${reason ?? `nothing goes wrong${formatClientResults(playedRun)}`}`;
   return {
     message,
-    note: `${ends}Messages still on their way: ${onTheirWay}.`,
-    run: { ...shown(played), lines, size: lines.length, sentence: message },
+    note: `${endStateText}Messages still on their way: ${onTheirWay}.`,
+    run: { ...shown(playedRun), lines, size: lines.length, sentence: message },
   };
 }
 
@@ -93,16 +93,18 @@ function harmless(
 const fieldText = (value: Data): string =>
   typeof value === "string" && value.includes('"') ? value : shortText(value);
 
-function operationsIn({ trace: { events: all } }: ScheduledRun): ScheduleEnd["operations"] {
-  return all.flatMap((event) => {
+function operationsIn({ trace: { events: allEvents } }: ScheduledRun): ScheduleEnd["operations"] {
+  return allEvents.flatMap((event) => {
     if (event.kind !== "invoke") return [];
-    const end = all.find((other) => other.kind === "complete" && other.node === event.node && other.op === event.op);
-    const begun = { client: event.node, began: event.at };
-    return [end?.kind === "complete" ? { ...begun, ended: end.at, result: end.result } : begun];
+    const end = allEvents.find(
+      (other) => other.kind === "complete" && other.node === event.node && other.op === event.op,
+    );
+    const operation = { client: event.node, began: event.at };
+    return [end?.kind === "complete" ? { ...operation, ended: end.at, result: end.result } : operation];
   });
 }
 
-/** The check that a schedule can be played. */
+/** Options of `possible`. */
 export interface PossibleOptions extends CheckOptions {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
@@ -110,7 +112,7 @@ export interface PossibleOptions extends CheckOptions {
   readonly wrong: SimulateOptions;
   /** The kinds of moves that the task allows. Default: all. */
   readonly kinds?: readonly Move["kind"][];
-  /** What is wrong with a move that the task forbids, such as "crosses the split". Default: none is forbidden. */
+  /** Returns why the task forbids a move, such as "crosses the split", or undefined. Default: all are allowed. */
   readonly forbidden?: (move: Move) => string | undefined;
 }
 
@@ -126,23 +128,23 @@ export function possible({ exported = "schedule", wrong, kinds, forbidden, ...ch
           isAllowed,
           `${exported}[${index}].kind is ${dataText(move.kind)}; it must be ${kinds?.join(" or ")}`,
         );
-        const fault = forbidden?.(move);
-        expectTrue(fault === undefined, `${exported}[${index}] ${fault}`);
+        const problem = forbidden?.(move);
+        expectTrue(problem === undefined, `${exported}[${index}] ${problem}`);
       }
-      // Without properties the run does not end where something goes wrong.
-      play({ ...wrong, properties: [] }, moves, exported);
+      // Remove the properties, so that a violation does not end the run before all moves are tried.
+      playOrExplain({ ...wrong, properties: [] }, moves, exported);
       return counted(moves.length, "move");
     },
   });
 }
 
-/** The check that a schedule is short. */
+/** Options of `short`. */
 export interface ShortOptions extends Omit<CheckOptions, "name"> {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
   /** The faulty system. A schedule's length counts only if it breaks this system. */
   readonly wrong: SimulateOptions;
-  /** How many moves it may have. The stub must say so. */
+  /** The maximum number of moves. The exercise's task text must state this limit. */
   readonly most: number;
 }
 
@@ -158,71 +160,72 @@ export function short({ exported = "schedule", wrong, most, ...check }: ShortOpt
 }
 
 /**
- * For points that a short schedule earns: a schedule that breaks nothing is not short, it is unfinished.
- * @param wrong the faulty system, as for `breaks`
+ * Asserts that the answer's schedule breaks the faulty system. Call this before awarding points for its length.
+ * @param faultySystem the faulty system, as for `breaks`
  * @param exported the name under which the answer exports its moves. Default "schedule"
  * @throws Wrong unless the moves can be played and a property fails
  */
-export function expectBroken(answer: Answer, wrong: SimulateOptions, exported = "schedule"): void {
+export function expectBroken(answer: Answer, faultySystem: SimulateOptions, exported = "schedule"): void {
   const moves = movesOf(answer, exported);
   const message = `the length of ${exported} counts only if the moves break the protocol`;
-  let played: ScheduledRun;
+  let playedRun: ScheduledRun;
   try {
-    played = playToItsEnd(wrong, moves, exported);
+    playedRun = playUntilViolation(faultySystem, moves, exported);
   } catch {
     throw new Wrong({ message, happened: "some of its moves are not possible" });
   }
-  expectTrue(played.property !== undefined, message, { happened: "nothing goes wrong" });
+  expectTrue(playedRun.property !== undefined, message, { happened: "nothing goes wrong" });
 }
 
 /**
  * As `expectBroken`, with at most `most` moves.
  * @throws Wrong that shows a longer schedule move by move
  */
-export function expectShort(answer: Answer, wrong: SimulateOptions, most: number, exported = "schedule"): void {
+export function expectShort(answer: Answer, wrong: SimulateOptions, maxMoves: number, exported = "schedule"): void {
   expectBroken(answer, wrong, exported);
   const moves = movesOf(answer, exported);
-  if (moves.length <= most) return;
-  const texts = { expected: `from 1 to ${most}`, happened: String(moves.length) };
-  const what = `the number of moves${exported === "schedule" ? "" : ` in ${exported}`}`;
-  const message = `${what}: expected ${texts.expected}, got ${texts.happened}`;
+  if (moves.length <= maxMoves) return;
+  const texts = { expected: `from 1 to ${maxMoves}`, happened: String(moves.length) };
+  const label = `the number of moves${exported === "schedule" ? "" : ` in ${exported}`}`;
+  const message = `${label}: expected ${texts.expected}, got ${texts.happened}`;
   throw new Wrong({ message, ...texts, ...longCase(wrong, moves) });
 }
 
 /** The moves that an answer exports. @throws Wrong that names an invalid item */
 function movesOf(answer: Answer, exported: string): readonly Move[] {
   const moves = answer.value(exported);
-  if (!Array.isArray(moves)) throw notAllowed(exported, moves, "a list of moves");
+  if (!Array.isArray(moves)) throw invalidValueError(exported, moves, "a list of moves");
   expectTrue(moves.length > 0, `the ${exported} is empty`);
   for (const [index, move] of (moves as readonly Data[]).entries()) {
     const { kind } = (move ?? {}) as { readonly kind?: Data };
-    if (typeof kind !== "string") throw notAllowed(`${exported}[${index}]`, move, "a move");
+    if (typeof kind !== "string") throw invalidValueError(`${exported}[${index}]`, move, "a move");
   }
   return moves as unknown as readonly Move[];
 }
 
-const notAllowed = (place: string, value: Data, allowed: string): Wrong =>
-  new Wrong({ message: `${place} is ${dataText(value)}; it must be ${allowed}` });
+const invalidValueError = (path: string, value: Data, allowed: string): Wrong =>
+  new Wrong({ message: `${path} is ${dataText(value)}; it must be ${allowed}` });
 
-const events = (count: number): string => counted(count, "event");
+const formatEventCount = (count: number): string => counted(count, "event");
 
 /**
  * Formats the clients' latest results and unfinished operations, to help a learner who is looking for a wrong result.
  */
-function answersIn({ trace }: ScheduledRun): string {
-  const open = new Map<string, Data>();
-  const told: string[] = [];
+function formatClientResults({ trace }: ScheduledRun): string {
+  const pending = new Map<string, Data>();
+  const phrases: string[] = [];
   for (const event of trace.events) {
-    if (event.kind === "invoke") open.set(event.node, event.operation);
+    if (event.kind === "invoke") pending.set(event.node, event.operation);
     if (event.kind !== "complete") continue;
-    open.delete(event.node);
-    told.push(`${event.node} gets ${dataText(event.result)}`);
+    pending.delete(event.node);
+    phrases.push(`${event.node} gets ${dataText(event.result)}`);
   }
-  for (const [node, operation] of open) told.push(`${node}'s last operation, ${dataText(operation)}, has not ended`);
-  return told.length === 0 ? "" : `; ${told.slice(-6).join(", ")}`;
+  for (const [node, operation] of pending)
+    phrases.push(`${node}'s last operation, ${dataText(operation)}, has not ended`);
+  return phrases.length === 0 ? "" : `; ${phrases.slice(-6).join(", ")}`;
 }
 
-function play(options: SimulateOptions, moves: readonly Move[], exported: string): ScheduledRun {
+function playOrExplain(options: SimulateOptions, moves: readonly Move[], exported: string): ScheduledRun {
   try {
     return playSchedule(options, { moves });
   } catch (error) {
@@ -233,16 +236,16 @@ function play(options: SimulateOptions, moves: readonly Move[], exported: string
 }
 
 /**
- * A run ends where a property fails. Moves may follow, as long as they are possible: they change nothing.
+ * Checks that all moves are possible, then returns the run up to its first violation. Later moves are ignored.
  * @throws Wrong that names a move that is not possible
  */
-function playToItsEnd(options: SimulateOptions, moves: readonly Move[], exported: string): ScheduledRun {
-  const whole = play({ ...options, properties: [] }, moves, exported);
-  return playPossible(options, moves) ?? whole;
+function playUntilViolation(options: SimulateOptions, moves: readonly Move[], exported: string): ScheduledRun {
+  const fullRun = playOrExplain({ ...options, properties: [] }, moves, exported);
+  return playLongestPrefix(options, moves) ?? fullRun;
 }
 
 /** Plays the longest possible prefix of the moves: the correct protocol may not allow all of them. */
-function playPossible(options: SimulateOptions, moves: readonly Move[]): ScheduledRun | undefined {
+function playLongestPrefix(options: SimulateOptions, moves: readonly Move[]): ScheduledRun | undefined {
   for (let length = moves.length; length > 0; length--) {
     try {
       return playSchedule(options, { moves: moves.slice(0, length) });

@@ -1,4 +1,4 @@
-/** The text of an answer, if its file has one that can be compiled. */
+/** Decodes an answer's file before compilation, and rejects one that is too large, empty or not UTF-8 text. */
 import { refused } from "./compile";
 import type { Bundled } from "./compile";
 
@@ -9,13 +9,13 @@ export interface AnswerFile {
   readonly name: string;
 }
 
-/** An answer's size limit. No exercise needs a hundredth of it, and a compiler can be kept busy with more. */
-const bytesMax = 128 * 1024;
+/** An answer's size limit. It is far above what exercises need, and stops huge files from tying up the compiler. */
+const maxBytes = 128 * 1024;
 
-/** The answer's text, or why it has none. */
+/** Returns the answer's text, or a "refused" result that says what is wrong with the file. */
 export function answerText({ source, name }: AnswerFile): string | Bundled {
   const bytes = typeof source === "string" ? new TextEncoder().encode(source).length : source.byteLength;
-  if (bytes > bytesMax) return refused(`${name} has ${bytes} bytes; the limit is ${bytesMax}`);
+  if (bytes > maxBytes) return refused(`${name} has ${bytes} bytes; the limit is ${maxBytes}`);
   let text: string;
   try {
     text = typeof source === "string" ? source : new TextDecoder("utf-8", { fatal: true }).decode(source);

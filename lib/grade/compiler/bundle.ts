@@ -1,4 +1,4 @@
-/** Makes one script of an answer's file, with the compiler and the library that the course has here. */
+/** Compiles an answer in Node into one script, which includes the library values that the answer may import. */
 import { existsSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, sep, win32 } from "node:path";
@@ -21,27 +21,24 @@ export async function bundleAnswer(options: BundleOptions): Promise<Bundled> {
   });
 }
 
-/** The compiler inside tslab: the one that a browser's tab has, too, so that an answer is the same program there. */
+/** Loads tslab's TypeScript compiler. The browser uses the same one, so an answer compiles identically in both. */
 export function compilerOf(root: string): Compiler {
-  const course = createRequire(join(root, "package.json"));
-  return createRequire(course.resolve("tslab/dist/converter.js"))("@tslab/typescript-for-tslab") as Compiler;
+  const courseRequire = createRequire(join(root, "package.json"));
+  return createRequire(courseRequire.resolve("tslab/dist/converter.js"))("@tslab/typescript-for-tslab") as Compiler;
 }
 
-/**
- * A cache of bundled library values, by course folder and names. Most exercises allow none, and the others a few small
- * functions.
- */
-const libraries = new Map<string, Promise<string>>();
+/** A cache of bundled library exports, by course folder and names. Exercises allow at most a few small functions. */
+const bundleCache = new Map<string, Promise<string>>();
 
-/** An expression that makes an object of values of the library. */
+/** Bundles the named exports of the library into a JavaScript expression that evaluates to an object of them. */
 export function libraryValues(root: string, names: readonly string[]): Promise<string> {
   const key = [root, ...names].join("\n");
-  const made = libraries.get(key) ?? bundledValues(root, names);
-  libraries.set(key, made);
-  return made;
+  const bundle = bundleCache.get(key) ?? bundleLibraryValues(root, names);
+  bundleCache.set(key, bundle);
+  return bundle;
 }
 
-async function bundledValues(root: string, names: readonly string[]): Promise<string> {
+async function bundleLibraryValues(root: string, names: readonly string[]): Promise<string> {
   const { build } = await import("esbuild");
   const { outputFiles } = await build({
     stdin: {
@@ -77,7 +74,7 @@ export const onlyWhatIsUsed = (root: string): Plugin => ({
     const folders = [library, realpathSync.native(library)].map((folder) => folder + sep);
     onResolve({ filter: /^\./ }, ({ path, importer }) =>
       folders.some((folder) => importer.startsWith(folder))
-        ? { path: fileOf(path, importer), sideEffects: false }
+        ? { path: resolveImport(path, importer), sideEffects: false }
         : undefined,
     );
   },
@@ -89,7 +86,7 @@ export const onlyWhatIsUsed = (root: string): Plugin => ({
  */
 export const isPackage = (path: string): boolean => !path.startsWith(".") && !win32.isAbsolute(path);
 
-/** Answers may import small functions of the library, which need no packages. */
+/** An esbuild plugin that leaves out npm packages: the library functions that answers may import need none. */
 const withoutPackages: Plugin = {
   name: "without-packages",
   setup({ onResolve }) {
@@ -100,8 +97,8 @@ const withoutPackages: Plugin = {
 };
 
 /** The library's files import each other without extensions. */
-function fileOf(path: string, importer: string): string {
+function resolveImport(path: string, importer: string): string {
   const base = join(importer, "..", path);
-  const found = [`${base}.ts`, join(base, "index.ts"), base].find((candidate) => existsSync(candidate));
-  return found ?? base;
+  const existingPath = [`${base}.ts`, join(base, "index.ts"), base].find((candidate) => existsSync(candidate));
+  return existingPath ?? base;
 }

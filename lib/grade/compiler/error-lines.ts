@@ -5,29 +5,31 @@
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
-/** The names of that variable and of the `ErrorLines`, in a compiled answer. */
+/** The identifiers of the current-line variable and of the `ErrorLines` object in a compiled answer. */
 export const lineName = "distlab$line";
 export const errorLinesName = "distlab$errors";
 
 interface ErrorLines {
-  /** @returns the error, to be thrown again */
+  /** Records a line that the error passes through. @returns the error, to be thrown again */
   add(error: unknown, line: number): unknown;
-  /** For example ` (store.ts:42, called from line 130)`; empty if the answer's code did not throw it. */
+  /**
+   * Formats an error's location, as in ` (store.ts:42, called from line 130)`; empty if the answer did not throw it.
+   */
   locate(error: unknown): string;
 }
 
 /** Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeErrorLines(file: string): ErrorLines {
-  let last: unknown;
+  let lastError: unknown;
   let lines: number[] = [];
   return {
     add(error, line) {
-      if (error !== last) [last, lines] = [error, []];
+      if (error !== lastError) [lastError, lines] = [error, []];
       if (lines.length < 4 && !lines.includes(line)) lines.push(line);
       return error;
     },
     locate(error) {
-      const [first, ...callers] = error === last ? lines : [];
+      const [first, ...callers] = error === lastError ? lines : [];
       lines = [];
       if (first === undefined) return "";
       return ` (${file}:${first}${callers.length === 0 ? "" : `, called from line ${callers.join(", line ")}`})`;
@@ -35,9 +37,7 @@ export function makeErrorLines(file: string): ErrorLines {
   };
 }
 
-/**
- * The transformer that tracks lines. It runs after `countingSteps`: an endless loop is then stopped at its own line.
- */
+/** The transformer that tracks lines. It runs after `countingSteps`, so an endless loop's error has the loop's line. */
 export function trackingLines(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
   return (context) => (file) => {
     const tracker = new LineTracker(typescript, context, typescript.getOriginalNode(file) as ts.SourceFile);
@@ -56,14 +56,14 @@ class LineTracker {
     this.factory = typescript.factory;
   }
 
-  /** @param outer the line of statements that the compiler has added */
-  statements(statements: readonly ts.Statement[], outer: number): ts.Statement[] {
+  /** Puts a line assignment before each statement. @param fallbackLine the line to use for compiler-generated statements */
+  statements(statements: readonly ts.Statement[], fallbackLine: number): ts.Statement[] {
     const { typescript, factory } = this;
     return statements.flatMap((statement) => {
       // "use strict" must stay first.
       if (typescript.isExpressionStatement(statement) && typescript.isStringLiteral(statement.expression))
         return [statement];
-      const line = this.lineOf(statement) ?? outer;
+      const line = this.lineOf(statement) ?? fallbackLine;
       return [factory.createExpressionStatement(this.setLine(line)), this.children(statement, line) as ts.Statement];
     });
   }
@@ -94,7 +94,7 @@ class LineTracker {
       : visited;
   }
 
-  /** `{ let line; try { … } catch (error) { throw errors.add(error, line); } }` */
+  /** Wraps a function's body as `{ let line; try { … } catch (error) { throw errors.add(error, line); } }`. */
   private body(body: ts.ConciseBody, line: number): ts.Node {
     const { typescript, factory } = this;
     const statements = typescript.isBlock(body) ? body.statements : [factory.createReturnStatement(body)];
@@ -116,7 +116,7 @@ class LineTracker {
     ]);
   }
 
-  /** A function's body may declare a function's name twice, and a `try` block may not. */
+  /** Whether a function's name may be declared twice. That is legal in a function's body, but not in a `try` block. */
   private redeclares(statements: readonly ts.Statement[]): boolean {
     const { typescript } = this;
     const names = statements.filter(typescript.isFunctionDeclaration).map(({ name }) => name?.text);
@@ -135,8 +135,8 @@ class LineTracker {
   }
 
   private lineOf(node: ts.Node): number | undefined {
-    const written = this.typescript.getOriginalNode(node);
-    if (written.pos < 0) return undefined;
-    return this.source.getLineAndCharacterOfPosition(written.getStart(this.source)).line + 1;
+    const original = this.typescript.getOriginalNode(node);
+    if (original.pos < 0) return undefined;
+    return this.source.getLineAndCharacterOfPosition(original.getStart(this.source)).line + 1;
   }
 }

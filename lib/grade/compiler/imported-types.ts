@@ -4,8 +4,8 @@
  */
 import { dirname, join } from "node:path";
 
-const anyImport = /["']distlab["']/g;
-const namedImport = /^import\s+(?:type\s+)?\{([^}]*)\}\s+from\s+["']distlab["']/gm;
+const anyImportPattern = /["']distlab["']/g;
+const namedImportPattern = /^import\s+(?:type\s+)?\{([^}]*)\}\s+from\s+["']distlab["']/gm;
 
 /** The file system that holds the declarations. */
 interface Files {
@@ -13,17 +13,17 @@ interface Files {
   readFile(path: string): string | undefined;
 }
 
-/** The names that a text imports from the library; null where one of its imports is not by name. */
+/** The names that a source text imports from the library; null if any such import is not a named import. */
 export function importedNames(text: string): readonly string[] | null {
-  const imports = [...text.matchAll(namedImport)];
-  if (imports.length !== [...text.matchAll(anyImport)].length) return null;
-  return imports.flatMap(([, list = ""]) => namesIn(list).map(({ original }) => original));
+  const imports = [...text.matchAll(namedImportPattern)];
+  if (imports.length !== [...text.matchAll(anyImportPattern)].length) return null;
+  return imports.flatMap(([, specifiers = ""]) => parseSpecifiers(specifiers).map(({ original }) => original));
 }
 
 /** Parses an import or export list such as `type A, B as C`. */
-function namesIn(list: string): readonly { readonly original: string; readonly name: string }[] {
-  return list.split(",").flatMap((one) => {
-    const [original = "", name = original] = one
+function parseSpecifiers(specifiers: string): readonly { readonly original: string; readonly name: string }[] {
+  return specifiers.split(",").flatMap((specifier) => {
+    const [original = "", name = original] = specifier
       .trim()
       .replace(/^type\s+/, "")
       .split(/\s+as\s+/);
@@ -31,70 +31,72 @@ function namesIn(list: string): readonly { readonly original: string; readonly n
   });
 }
 
-const declaration = /^export (?:declare )?(?:abstract )?(?:function|const|class|interface|type|enum) (\w+)/gm;
-const list = /^export (?:type )?\{([^}]*)\} from "([^"]+)"/gm;
-const everything = /^export (?:type )?\* from "([^"]+)"/gm;
+const declarationPattern = /^export (?:declare )?(?:abstract )?(?:function|const|class|interface|type|enum) (\w+)/gm;
+const namedExportPattern = /^export (?:type )?\{([^}]*)\} from "([^"]+)"/gm;
+const starExportPattern = /^export (?:type )?\* from "([^"]+)"/gm;
 
 export const wholeLibrary = 'export * from "./index";';
 
 /**
- * The text of a module beside the library's declarations that exports these names. With one that is not found it
- * exports everything, so that TypeScript can say which names are like it.
+ * Generates a declaration file, to be placed beside the library's own, that re-exports `names`. If a name is not found,
+ * the file exports everything, so that TypeScript can suggest similar names.
  * @param index the library's `index.d.ts`
  */
 export function importedTypes(files: Files, index: string, names: ReadonlySet<string>): string {
   const lines: string[] = [];
   for (const name of names) {
-    const found = declaredIn(files, index, name);
-    if (found === null) return wholeLibrary;
-    const file = found.path.replace(/\.d\.ts$/, "");
-    lines.push(`export { ${found.name === name ? name : `${found.name} as ${name}`} } from ${JSON.stringify(file)};`);
+    const location = findDeclaration(files, index, name);
+    if (location === null) return wholeLibrary;
+    const file = location.path.replace(/\.d\.ts$/, "");
+    lines.push(
+      `export { ${location.name === name ? name : `${location.name} as ${name}`} } from ${JSON.stringify(file)};`,
+    );
   }
   return ['export type * from "./structures/newer-arrays";', ...lines].join("\n");
 }
 
-interface Found {
+interface ExportLocation {
   readonly path: string;
   /** The exported name in that file. */
   readonly name: string;
 }
 
-function declaredIn(files: Files, path: string, wanted: string): Found | null {
-  const { own, listed, modules } = exportsOf(files, path);
-  if (own.has(wanted)) return { path, name: wanted };
-  const there = listed.get(wanted);
-  if (there !== undefined) return declaredIn(files, there.path, there.name);
-  for (const module of modules) {
-    const found = declaredIn(files, module, wanted);
-    if (found !== null) return found;
+function findDeclaration(files: Files, path: string, exportName: string): ExportLocation | null {
+  const { own: declaredNames, listed: reexports, modules: starModules } = exportsOf(files, path);
+  if (declaredNames.has(exportName)) return { path, name: exportName };
+  const reexport = reexports.get(exportName);
+  if (reexport !== undefined) return findDeclaration(files, reexport.path, reexport.name);
+  for (const module of starModules) {
+    const location = findDeclaration(files, module, exportName);
+    if (location !== null) return location;
   }
   return null;
 }
 
 interface Exports {
   readonly own: ReadonlySet<string>;
-  readonly listed: ReadonlyMap<string, Found>;
+  readonly listed: ReadonlyMap<string, ExportLocation>;
   readonly modules: readonly string[];
 }
 
-const known = new Map<string, Exports>();
+const exportsCache = new Map<string, Exports>();
 
 function exportsOf(files: Files, path: string): Exports {
-  const before = known.get(path);
-  if (before !== undefined) return before;
+  const cached = exportsCache.get(path);
+  if (cached !== undefined) return cached;
   const text = files.readFile(path) ?? "";
   const fileOf = (module: string): string => {
-    const place = join(dirname(path), module);
-    return files.fileExists(`${place}.d.ts`) ? `${place}.d.ts` : join(place, "index.d.ts");
+    const basePath = join(dirname(path), module);
+    return files.fileExists(`${basePath}.d.ts`) ? `${basePath}.d.ts` : join(basePath, "index.d.ts");
   };
-  const listed = [...text.matchAll(list)].flatMap(([, names = "", module = ""]) =>
-    namesIn(names).map(({ original, name }) => [name, { path: fileOf(module), name: original }] as const),
+  const reexports = [...text.matchAll(namedExportPattern)].flatMap(([, names = "", module = ""]) =>
+    parseSpecifiers(names).map(({ original, name }) => [name, { path: fileOf(module), name: original }] as const),
   );
   const exports = {
-    own: new Set([...text.matchAll(declaration)].map(([, name = ""]) => name)),
-    listed: new Map(listed),
-    modules: [...text.matchAll(everything)].map(([, module = ""]) => fileOf(module)),
+    own: new Set([...text.matchAll(declarationPattern)].map(([, name = ""]) => name)),
+    listed: new Map(reexports),
+    modules: [...text.matchAll(starExportPattern)].map(([, module = ""]) => fileOf(module)),
   };
-  known.set(path, exports);
+  exportsCache.set(path, exports);
   return exports;
 }

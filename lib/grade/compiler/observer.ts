@@ -1,6 +1,6 @@
 /**
- * Instruments a second copy of an answer, so that a learner can see it run: counters between its statements, and a way
- * to read the variables that last from one call to the next. This copy decides no points.
+ * Instruments a second copy of an answer for the step-by-step view of a failure. It adds coverage counters, and calls
+ * to an observer object that can read the answer's variables. This copy never affects points.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { withCounters } from "../../lines/counters";
@@ -14,21 +14,22 @@ import type { Compiler } from "./types";
 /** Variables by name, with their formatted values. */
 export type Variables = readonly (readonly [name: string, value: string])[];
 
-/** The line hits since the last `look`, and the answer's current variables. */
+/** The line hits (statements and conditions that ran) since the last `look`, and the answer's current variables. */
 export interface Seen {
   readonly hits: readonly Hit[];
-  /** The object's fields, and the variables of the function that made it. */
+  /** The inspected object's fields, and the variables of the factory function that created it. */
   readonly own: Variables;
   /** The file's top-level variables. */
   readonly shared: Variables;
 }
 
-/** The line hits of one step of a node, and the local variables as they were left, by `function: name`. */
+/** The line hits of one step of a node, and the final values of its local variables, keyed as `function: name`. */
 export interface SeenInStep {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
-  /** The variables that hold the node's state, which is the first hidden value. */
+  /** The variables that refer to the node's state, which `lookAtStep` receives as `hidden[0]`. */
   readonly stateNames: readonly string[];
+  /** The statement that caused each change and effect. */
   readonly origins: Origins;
 }
 
@@ -36,33 +37,35 @@ export interface SeenInStep {
 export const observerName = "distlab$observer";
 
 /** The source text that creates the observer in a compiled answer. */
-export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeWords.toString()})(), (${makeOrigins.toString()})());
+export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeFormatter.toString()})(), (${makeOrigins.toString()})());
   const __ran = ${observerName}.ran;`;
 
 /** Instruments an answer's source. Line numbers are preserved. */
-export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, declared: Declared): Counted {
-  const counted = withCounters(typescript, file, "0");
-  const tree = typescript.createSourceFile("answer.ts", counted.code, typescript.ScriptTarget.ES2022, true);
+export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, namesOf: NameFinders): Counted {
+  const instrumented = withCounters(typescript, file, "0");
+  const tree = typescript.createSourceFile("answer.ts", instrumented.code, typescript.ScriptTarget.ES2022, true);
   const variables = ({ statements }: Pick<ts.Block, "statements">): readonly string[] =>
-    statements.filter((one) => typescript.isVariableStatement(one)).flatMap((one) => declared.statement(one));
-  const entering = outermostBodies(typescript, tree).map((body) => ({
+    statements
+      .filter((statement) => typescript.isVariableStatement(statement))
+      .flatMap((statement) => namesOf.statement(statement));
+  const entryHooks = outermostBodies(typescript, tree).map((body) => ({
     at: body.getStart(tree) + 1,
     added: `${observerName}.enter(() => ${readersOf(variables(body))});`,
   }));
-  const scopes = scopesIn(typescript, tree, declared).map(({ at, owner, given, block }, number) => {
-    const names = [...given, ...variables(block)];
+  const scopes = scopesIn(typescript, tree, namesOf).map(({ at, owner, given: bindings, block }, number) => {
+    const names = [...bindings, ...variables(block)];
     const call = `${observerName}.scope(${number}, ${JSON.stringify(owner)}, () => ${readersOf(names)});`;
     return { at, added: names.length === 0 ? "" : call };
   });
-  let code = `${counted.code}\n;${observerName}.top(${readersOf(variables(tree))});\n`;
-  for (const { at, added } of [...entering, ...scopes].toSorted((one, other) => other.at - one.at)) {
+  let code = `${instrumented.code}\n;${observerName}.top(${readersOf(variables(tree))});\n`;
+  for (const { at, added } of [...entryHooks, ...scopes].toSorted((one, other) => other.at - one.at)) {
     code = `${code.slice(0, at)}${added}${code.slice(at)}`;
   }
-  return { file: counted.file, code: withCallStack(typescript, code, observerName) };
+  return { file: instrumented.file, code: withCallStack(typescript, code, observerName) };
 }
 
-/** The names of the values that a statement declares, and that a pattern binds. */
-interface Declared {
+/** Functions that list the names which a statement declares, or a pattern binds. */
+interface NameFinders {
   statement(statement: ts.Statement): readonly string[];
   pattern(pattern: ts.BindingName): readonly string[];
 }
@@ -79,21 +82,23 @@ interface Scope {
   readonly block: Pick<ts.Block, "statements">;
 }
 
-function scopesIn(typescript: Compiler, tree: ts.SourceFile, declared: Declared): readonly Scope[] {
+function scopesIn(typescript: Compiler, tree: ts.SourceFile, namesOf: NameFinders): readonly Scope[] {
   const scopes: Scope[] = [];
-  const givenBy = (node: ts.Node): readonly ts.NamedDeclaration[] => {
+  const bindingsOf = (node: ts.Node): readonly ts.NamedDeclaration[] => {
     if (typescript.isFunctionLike(node)) return node.parameters.filter(({ name }) => name.getText() !== "this");
     const { initializer } = node as Partial<ts.ForStatement>;
     return initializer && typescript.isVariableDeclarationList(initializer) ? initializer.declarations : [];
   };
-  const visit = (node: ts.Node, around: string): void => {
+  const visit = (node: ts.Node, outerName: string): void => {
     // Skip constructors, whose `super()` must stay first.
     if (typescript.isConstructorDeclaration(node)) return;
     const name = typescript.isFunctionLike(node) ? typescript.getNameOfDeclaration(node) : undefined;
-    const owner = name?.getText() ?? around;
+    const owner = name?.getText() ?? outerName;
     if (owner !== "" && (typescript.isBlock(node) || typescript.isCaseOrDefaultClause(node))) {
-      const given = givenBy(node.parent).flatMap((one) => declared.pattern(one.name as ts.BindingName));
-      scopes.push({ at: node.statements.pos, owner, given, block: node });
+      const bindings = bindingsOf(node.parent).flatMap((declaration) =>
+        namesOf.pattern(declaration.name as ts.BindingName),
+      );
+      scopes.push({ at: node.statements.pos, owner, given: bindings, block: node });
     }
     typescript.forEachChild(node, (child) => visit(child, owner));
   };
@@ -117,17 +122,17 @@ function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts
 type Readers = readonly (readonly [name: string, read: () => unknown])[];
 
 /** Embedded in the compiled answer as source text, so it must be self-contained. */
-function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: ReturnType<typeof makeOrigins>) {
-  let top: Readers = [];
-  let entered: (() => Readers) | undefined;
-  const makers = new Map<unknown, Readers>();
+function makeObserver(hits: Hits, format: (value: unknown) => string, origins: ReturnType<typeof makeOrigins>) {
+  let topLevelReaders: Readers = [];
+  let firstEntered: (() => Readers) | undefined;
+  const factoryReaders = new Map<unknown, Readers>();
   /** Each scope's variables, from the last time that it was entered. */
   const scopes = new Map<number, readonly [owner: string, readers: () => Readers]>();
   const read = (readers: Readers, ...hidden: readonly unknown[]): Variables =>
     readers.slice(0, 40).flatMap(([name, reader]) => {
       try {
         const value = reader();
-        return typeof value === "function" || hidden.includes(value) ? [] : [[name, inWords(value)] as const];
+        return typeof value === "function" || hidden.includes(value) ? [] : [[name, format(value)] as const];
       } catch {
         // The function returned before it declared this variable.
         return [];
@@ -140,8 +145,8 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
     },
     push: origins.push,
     pop: origins.pop,
-    top: (readers: Readers): void => void (top = readers),
-    enter: (readers: () => Readers): void => void (entered ??= readers),
+    top: (readers: Readers): void => void (topLevelReaders = readers),
+    enter: (readers: () => Readers): void => void (firstEntered ??= readers),
     scope: (number: number, owner: string, readers: () => Readers): void => void scopes.set(number, [owner, readers]),
     lookAtStep(hidden: readonly unknown[], probe?: Probe): SeenInStep {
       const locals = [...scopes.values()].flatMap(([owner, readers]) =>
@@ -156,12 +161,16 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
     },
     /** The first `look` at an object directly follows its creation, so the first function entered is its factory. */
     look(object: object): Seen {
-      if (!makers.has(object)) makers.set(object, entered?.() ?? []);
-      entered = undefined;
+      if (!factoryReaders.has(object)) factoryReaders.set(object, firstEntered?.() ?? []);
+      firstEntered = undefined;
       const fields = Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([name, field]): Readers =>
         field.enumerable === true && "value" in field ? [[`this.${name}`, () => field.value]] : [],
       );
-      return { hits: hits.take(), own: read([...makers.get(object)!, ...fields], object), shared: read(top) };
+      return {
+        hits: hits.take(),
+        own: read([...factoryReaders.get(object)!, ...fields], object),
+        shared: read(topLevelReaders),
+      };
     },
   };
 }
@@ -170,33 +179,34 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
  * Creates a formatter that prints values as code, truncates large ones and calls no getter. Also embedded as source
  * text.
  */
-function makeWords(): (value: unknown) => string {
-  let left = 0;
-  const list = <Item>(items: Iterable<Item>, each: (item: Item) => string): string => {
+function makeFormatter(): (value: unknown) => string {
+  let remainingValues = 0;
+  const formatList = <Item>(items: Iterable<Item>, formatItem: (item: Item) => string): string => {
     const parts: string[] = [];
     for (const item of items) {
-      parts.push(left > 0 ? each(item) : "…");
+      parts.push(remainingValues > 0 ? formatItem(item) : "…");
       if (parts.at(-1) === "…") break;
     }
     return parts.join(", ");
   };
-  const braced = (text: string): string => (text === "" ? "{}" : `{ ${text} }`);
-  const written = (value: unknown, depth: number): string => {
-    left -= 1;
+  const inBraces = (text: string): string => (text === "" ? "{}" : `{ ${text} }`);
+  const formatValue = (value: unknown, depth: number): string => {
+    remainingValues -= 1;
     if (typeof value === "string") return JSON.stringify(value.slice(0, 100));
     if (typeof value === "function") return "a function";
     if (typeof value !== "object" || value === null) return String(value);
     if (depth > 4) return "{ … }";
-    const inner = (item: unknown): string => written(item, depth + 1);
-    if (Array.isArray(value)) return `[${list(value, inner)}]`;
-    if (value instanceof Set) return `Set ${braced(list(value, inner))}`;
-    if (value instanceof Map) return `Map ${braced(list(value, ([key, item]) => `${inner(key)} => ${inner(item)}`))}`;
-    const field = (name: string): string =>
-      `${name.slice(0, 100)}: ${inner(Object.getOwnPropertyDescriptor(value, name)?.value)}`;
-    return braced(list(Object.keys(value), field));
+    const formatChild = (item: unknown): string => formatValue(item, depth + 1);
+    if (Array.isArray(value)) return `[${formatList(value, formatChild)}]`;
+    if (value instanceof Set) return `Set ${inBraces(formatList(value, formatChild))}`;
+    if (value instanceof Map)
+      return `Map ${inBraces(formatList(value, ([key, item]) => `${formatChild(key)} => ${formatChild(item)}`))}`;
+    const formatField = (name: string): string =>
+      `${name.slice(0, 100)}: ${formatChild(Object.getOwnPropertyDescriptor(value, name)?.value)}`;
+    return inBraces(formatList(Object.keys(value), formatField));
   };
   return (value) => {
-    left = 300;
-    return written(value, 0);
+    remainingValues = 300;
+    return formatValue(value, 0);
   };
 }

@@ -1,26 +1,28 @@
 /**
- * Finds the statement of an answer that changed a field or caused an effect. The instrumented copy inspects the node
- * between any two statements, and keeps a stack of calls, so that `x = f()` is not taken for the last line of `f`.
+ * Finds the statement of an answer that changed a field or caused an effect, for line numbers in feedback. The
+ * instrumented answer inspects the node between any two statements. It also maintains a call stack, so that the
+ * assignment in `x = f()` is not attributed to the last line of `f`.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
 /**
- * For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it last, its caller, and when. For a
- * list, `state.log+` is the first site that added or replaced an item, and `state.log-` the first that truncated it.
+ * Maps keys such as `effect 0`, `state.log`, `view.leads` and `error` to the site (the index of a statement's counter)
+ * that last caused them, the calling site, and a sort key. For a list, `state.log+` is the first site that added or
+ * replaced an item, and `state.log-` the first that truncated it.
  */
-export type Origins = { [what: string]: readonly [site: number, caller: number, order?: number] };
+export type Origins = { [key: string]: readonly [site: number, caller: number, order?: number] };
 
 /** Samples a node: its number of effects so far, and the values whose fields are watched. */
 export type Probe = () => { readonly effects: number; readonly state: unknown; readonly view: unknown };
 
-/** The code with calls of `push` and `pop` around the body of each ordinary function. No line moves. */
+/** Wraps each ordinary function's body in calls of the observer's `push` and `pop`. Line numbers are preserved. */
 export function withCallStack(typescript: Compiler, code: string, observer: string): string {
   const tree = typescript.createSourceFile("answer.ts", code, typescript.ScriptTarget.ES2022, true);
-  let [result, done] = ["", 0];
-  const insert = (at: number, added: string): void => {
-    result += code.slice(done, at) + added;
-    done = at;
+  let [result, copiedUpTo] = ["", 0];
+  const insert = (offset: number, text: string): void => {
+    result += code.slice(copiedUpTo, offset) + text;
+    copiedUpTo = offset;
   };
   const visit = (node: ts.Node): void => {
     if (typescript.isCallExpression(node) && node.expression.getText().startsWith(`${observer}.`)) return;
@@ -37,66 +39,66 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
     insert(node.end - Number(isBlock), `${isBlock ? "" : ")"}}finally{${observer}.pop()}${isBlock ? "" : "}"}`);
   };
   visit(tree);
-  return result + code.slice(done);
+  return result + code.slice(copiedUpTo);
 }
 
-/** Embedded in the compiled answer as source text, so it must be self-contained. */
+/** Creates the origin tracker. Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeOrigins() {
   // `left` is a budget in characters of JSON: tracking stops in a long loop over a large state.
   const counters = { site: -1, effects: 0, left: 50_000_000 };
-  const fresh = (probe?: Probe) => ({
+  const newTracking = (probe?: Probe) => ({
     probe,
     ...counters,
     callers: [] as number[],
     texts: new Map<string, string>(),
     found: {} as Origins,
   });
-  let now = fresh();
-  let isLooking = false;
+  let tracking = newTracking();
+  let isProbing = false;
   const compare = (name: string, value: unknown, origin: Origins[string]): void => {
     const fields = typeof value === "object" && !Array.isArray(value) ? (value ?? {}) : { state: value };
-    for (const [field, part] of Object.entries(fields)) {
-      const [what, text = ""] = [`${name}.${field}`, JSON.stringify(part) as string | undefined];
-      const [old, items] = [now.texts.get(what), text.slice(1, -1)];
-      if (text !== old) now.found[what] = origin;
-      const isListChange = text !== old && old !== undefined && Array.isArray(part);
-      if (isListChange && !old.includes(items)) now.found[`${what}+`] ??= origin;
-      if (isListChange && old.startsWith(items, 1)) now.found[`${what}-`] ??= origin;
-      now.texts.set(what, text);
-      now.left -= text.length + 200;
+    for (const [field, fieldValue] of Object.entries(fields)) {
+      const [key, text = ""] = [`${name}.${field}`, JSON.stringify(fieldValue) as string | undefined];
+      const [oldText, items] = [tracking.texts.get(key), text.slice(1, -1)];
+      if (text !== oldText) tracking.found[key] = origin;
+      const isListChange = text !== oldText && oldText !== undefined && Array.isArray(fieldValue);
+      if (isListChange && !oldText.includes(items)) tracking.found[`${key}+`] ??= origin;
+      if (isListChange && oldText.startsWith(items, 1)) tracking.found[`${key}-`] ??= origin;
+      tracking.texts.set(key, text);
+      tracking.left -= text.length + 200;
     }
   };
   /** Attributes new changes and effects to the current site. @returns whether tracking is active */
-  const look = (): boolean => {
-    if (now.probe === undefined || isLooking || now.left < 0) return false;
-    isLooking = true;
-    const origin = [now.site, now.callers.at(-1) ?? -1, -now.left] as const;
+  const recordChanges = (): boolean => {
+    if (tracking.probe === undefined || isProbing || tracking.left < 0) return false;
+    isProbing = true;
+    const origin = [tracking.site, tracking.callers.at(-1) ?? -1, -tracking.left] as const;
     try {
-      const { effects, state, view } = now.probe();
-      while (now.effects < effects) now.found[`effect ${now.effects++}`] = origin;
+      const { effects, state, view } = tracking.probe();
+      while (tracking.effects < effects) tracking.found[`effect ${tracking.effects++}`] = origin;
       compare("state", state, origin);
       compare("view", view, origin);
     } catch {
       // In the middle of a step, a state need not be plain data.
     }
-    now.left -= 200;
-    isLooking = false;
+    tracking.left -= 200;
+    isProbing = false;
     return true;
   };
   return {
     ran(site: number): void {
-      if (look()) now.found["error"] = [(now.site = site), now.callers.at(-1) ?? -1];
+      if (recordChanges()) tracking.found["error"] = [(tracking.site = site), tracking.callers.at(-1) ?? -1];
     },
-    push: (): void => void (look() && now.callers.push(now.site)),
+    push: (): void => void (recordChanges() && tracking.callers.push(tracking.site)),
     pop(): void {
-      const caller = look() ? now.callers.pop()! : -1;
-      if (caller >= 0) now.site = caller;
+      const caller = recordChanges() ? tracking.callers.pop()! : -1;
+      if (caller >= 0) tracking.site = caller;
     },
     /** Returns the origins found since the last call. With a probe, the next step is tracked. */
     take(probe?: Probe): Origins {
-      look();
-      const { found } = now;
-      now = fresh(probe);
+      recordChanges();
+      const { found } = tracking;
+      tracking = newTracking(probe);
       return found;
     },
   };

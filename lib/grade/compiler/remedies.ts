@@ -1,6 +1,6 @@
 /**
- * Rewrites TypeScript's errors about ordinary code that an answer cannot use: what to write instead, at the line to
- * change.
+ * Replaces confusing TypeScript errors about features that answers cannot use (timers, relative imports, types that are
+ * not plain data) with advice on what to write instead, placed at the line to change.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { reasons, timerFunctions } from "../realm/clocks";
@@ -15,9 +15,9 @@ interface Finding {
   readonly message: string;
 }
 
-const notData = /(?:constraint|to type|of type) 'Data'/;
+const notDataPattern = /(?:constraint|to type|of type) 'Data'/;
 
-/** Each remedy comes once, however many errors it removes. Other errors stay as they are. */
+/** Replaces the recognised errors with advice, without duplicates. Other errors are returned unchanged. */
 export function withRemedies(
   typescript: Compiler,
   file: ts.SourceFile,
@@ -28,31 +28,31 @@ export function withRemedies(
     if (timerFunctions.includes(name))
       return [{ ...error, message: `${name} is not available in an answer: ${reasons.timer}` }];
     if (error.message.startsWith("Cannot find module '.")) return [{ ...error, message: oneFileRemedy }];
-    const causes = notData.test(error.message) ? typesThatAreNotData(typescript, file, error) : [];
+    const causes = notDataPattern.test(error.message) ? typesThatAreNotData(typescript, file, error) : [];
     return causes.length > 0 ? causes : [error];
   });
   return [...new Map(findings.map((finding) => [`${finding.from} ${finding.message}`, finding])).values()];
 }
 
-const collections: ReadonlyMap<string, string> = new Map([
+const collectionRemedies: ReadonlyMap<string, string> = new Map([
   ["Set", "a Set is not plain data: use an array, with includes and push"],
   ["Map", "a Map is not plain data: use an object, of the type Record<string, …>"],
 ]);
 
-/** The interfaces, Sets and Maps that the type at an error is made of. */
+/** Finds the interfaces, Sets and Maps that the type in an error's range refers to, directly or indirectly. */
 function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, { from, to }: Finding): readonly Finding[] {
-  const declarations = file.statements.flatMap((one) =>
-    typescript.isTypeAliasDeclaration(one) || typescript.isInterfaceDeclaration(one) ? [one] : [],
+  const declarations = file.statements.flatMap((statement) =>
+    typescript.isTypeAliasDeclaration(statement) || typescript.isInterfaceDeclaration(statement) ? [statement] : [],
   );
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   const add = (node: ts.Node, message: string): void =>
-    void found.push({ from: node.getStart(file), to: node.end, message });
-  const reached = new Set<ts.Node>();
+    void findings.push({ from: node.getStart(file), to: node.end, message });
+  const reachableNodes = new Set<ts.Node>();
   const visit = (node: ts.Node): void => {
     if (typescript.isIdentifier(node)) {
-      const own = declarations.find(({ name }) => name.text === node.text);
-      const remedy = collections.get(node.text.replace(/^Readonly/, ""));
-      if (own !== undefined) reached.add(own);
+      const declaration = declarations.find(({ name }) => name.text === node.text);
+      const remedy = collectionRemedies.get(node.text.replace(/^Readonly/, ""));
+      if (declaration !== undefined) reachableNodes.add(declaration);
       else if (remedy !== undefined) add(node, remedy);
     } else if (typescript.isInterfaceDeclaration(node)) {
       const { text } = node.name;
@@ -65,11 +65,11 @@ function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, { from, 
   };
   const findStart = (node: ts.Node): void => {
     if (node.pos >= to || node.end <= from) return;
-    if (node.getStart(file) >= from && node.end <= to) reached.add(node);
+    if (node.getStart(file) >= from && node.end <= to) reachableNodes.add(node);
     else typescript.forEachChild(node, findStart);
   };
   findStart(file);
   // The set grows while it is visited.
-  for (const node of reached) visit(node);
-  return found;
+  for (const node of reachableNodes) visit(node);
+  return findings;
 }

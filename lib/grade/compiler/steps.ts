@@ -14,14 +14,14 @@ export const stopName = "distlab$stop";
 /** The transformer that adds step counting. It runs after types are stripped. */
 export function countingSteps(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
   return (context) => {
-    const counting = new Counting(typescript, context);
-    return (file) => typescript.visitEachChild(file, counting.visit, context);
+    const transformer = new StepCountTransformer(typescript, context);
+    return (file) => typescript.visitEachChild(file, transformer.visit, context);
   };
 }
 
-type Called = ts.FunctionDeclaration | ts.FunctionExpression | ts.ArrowFunction | ts.MethodDeclaration;
+type FunctionNode = ts.FunctionDeclaration | ts.FunctionExpression | ts.ArrowFunction | ts.MethodDeclaration;
 
-class Counting {
+class StepCountTransformer {
   /** Loop and function bodies still to be instrumented; each is visited after its parent. */
   private readonly bodies = new Set<ts.Node>();
   private readonly factory: ts.NodeFactory;
@@ -40,10 +40,10 @@ class Counting {
       return factory.createParenthesizedExpression(factory.createObjectLiteralExpression());
     }
     if (typescript.isIterationStatement(node, false)) bodies.add(node.statement);
-    const now = this.isAsync(node) ? typescript.setOriginalNode(this.refusing(node), node) : node;
-    const { body } = now as { readonly body?: ts.Node };
-    if (body !== undefined && typescript.isFunctionLike(now)) bodies.add(body);
-    const visited = typescript.visitEachChild(now, this.visit, this.context);
+    const syncNode = this.isAsync(node) ? typescript.setOriginalNode(this.refusing(node), node) : node;
+    const { body } = syncNode as { readonly body?: ts.Node };
+    if (body !== undefined && typescript.isFunctionLike(syncNode)) bodies.add(body);
+    const visited = typescript.visitEachChild(syncNode, this.visit, this.context);
     return isBody ? this.counted(visited as ts.ConciseBody | ts.Statement) : visited;
   };
 
@@ -58,25 +58,25 @@ class Counting {
       : factory.createBlock([step, body]);
   }
 
-  /** `--left < 0 && stop()` */
+  /** Creates the expression `--left < 0 && stop()`. */
   private step(): ts.Expression {
     const { factory } = this;
-    const left = factory.createPrefixDecrement(factory.createIdentifier(counterName));
+    const decrement = factory.createPrefixDecrement(factory.createIdentifier(counterName));
     const stop = factory.createCallExpression(factory.createIdentifier(stopName), undefined, []);
-    return factory.createLogicalAnd(factory.createLessThan(left, factory.createNumericLiteral(0)), stop);
+    return factory.createLogicalAnd(factory.createLessThan(decrement, factory.createNumericLiteral(0)), stop);
   }
 
-  private isAsync(node: ts.Node): node is Called {
+  private isAsync(node: ts.Node): node is FunctionNode {
     const { AsyncKeyword } = this.typescript.SyntaxKind;
     const { modifiers } = node as { readonly modifiers?: readonly ts.Node[] };
     return modifiers?.some(({ kind }) => kind === AsyncKeyword) === true;
   }
 
   /** Replaces an async function's body by `new Promise()`, which throws an explanation in the sandbox. */
-  private refusing(node: Called): ts.Node {
+  private refusing(node: FunctionNode): ts.Node {
     const { typescript, factory } = this;
-    const asked = factory.createNewExpression(factory.createIdentifier("Promise"), undefined, []);
-    const body = factory.createBlock([factory.createReturnStatement(asked)]);
+    const newPromise = factory.createNewExpression(factory.createIdentifier("Promise"), undefined, []);
+    const body = factory.createBlock([factory.createReturnStatement(newPromise)]);
     const { parameters } = node;
     if (typescript.isArrowFunction(node)) {
       return factory.createArrowFunction(undefined, undefined, parameters, undefined, undefined, body);
@@ -86,7 +86,7 @@ class Counting {
     }
     const { AsyncKeyword } = typescript.SyntaxKind;
     const modifiers = (node.modifiers ?? []).filter(
-      (one): one is ts.Modifier => typescript.isModifier(one) && one.kind !== AsyncKeyword,
+      (modifier): modifier is ts.Modifier => typescript.isModifier(modifier) && modifier.kind !== AsyncKeyword,
     );
     if (typescript.isFunctionDeclaration(node)) {
       const { name } = node;

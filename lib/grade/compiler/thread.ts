@@ -1,6 +1,6 @@
 /**
- * The compiler's worker thread. Loading the compiler takes longer than using it, so all checks share one thread, which
- * loads while the caller prepares other things.
+ * The client of the worker thread that compiles and type-checks answers (worker.ts). Loading the compiler takes longer
+ * than using it, so all checks share one thread, which starts while the caller prepares the check.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -24,12 +24,12 @@ export interface CompilerReply {
 }
 
 /** A request's timeout. TypeScript needs a second for most answers, and for some it would never finish. */
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 let thread: Worker | undefined;
-let questions = 0;
+let lastRequestId = 0;
 /** A pending request. */
-interface Open {
+interface PendingRequest {
   readonly from: Worker;
   readonly done: (reply: CompilerReply) => void;
   /** Resends the request to a new thread. */
@@ -37,66 +37,66 @@ interface Open {
 }
 
 /** The pending requests, in the order in which the thread handles them. */
-const open = new Map<number, Open>();
+const pendingRequests = new Map<number, PendingRequest>();
 
-/** Starts the thread, if there is none. Without a built library there cannot be one. */
+/** Returns the thread, starting it if necessary; undefined if the library has not been built. */
 export function startCompiler(root: string): Worker | undefined {
   const file = join(root, "lib", "dist", "grade", "compiler", "worker.js");
   if (thread !== undefined || !existsSync(file)) return thread;
-  const started = new Worker(file, { workerData: root });
-  const forget = (): void => {
-    if (thread === started) thread = undefined;
-    const [culprit, ...others] = [...open].filter(([, { from }]) => from === started);
-    if (culprit !== undefined) settle({ id: culprit[0], isLost: true });
-    for (const [id, { again }] of others) {
-      open.delete(id);
-      again();
+  const newThread = new Worker(file, { workerData: root });
+  const onThreadEnd = (): void => {
+    if (thread === newThread) thread = undefined;
+    const [activeRequest, ...others] = [...pendingRequests].filter(([, { from }]) => from === newThread);
+    if (activeRequest !== undefined) settle({ id: activeRequest[0], isLost: true });
+    for (const [id, { again: resend }] of others) {
+      pendingRequests.delete(id);
+      resend();
     }
   };
-  started.on("message", settle);
-  started.on("error", forget);
-  started.on("exit", forget);
-  started.unref();
-  thread = started;
+  newThread.on("message", settle);
+  newThread.on("error", onThreadEnd);
+  newThread.on("exit", onThreadEnd);
+  newThread.unref();
+  thread = newThread;
   return thread;
 }
 
 function settle(reply: CompilerReply): void {
-  const question = open.get(reply.id);
-  open.delete(reply.id);
-  if (open.size === 0) thread?.unref();
-  question?.done(reply);
+  const request = pendingRequests.get(reply.id);
+  pendingRequests.delete(reply.id);
+  if (pendingRequests.size === 0) thread?.unref();
+  request?.done(reply);
 }
 
 /**
- * @param otherwise the fallback if there is no thread, or the request fails
- * @param lost the fallback if the request killed the thread, and would kill this one too. Default: `otherwise`
+ * @param fallback the fallback if there is no thread, or the request fails
+ * @param crashFallback the fallback if the request killed the worker, so must not be retried here. Default: `fallback`
  */
 function askCompiler<Answer>(
   root: string,
   question: CompilerQuestion,
-  otherwise: () => Promise<Answer>,
-  lost: () => Promise<Answer> = otherwise,
+  fallback: () => Promise<Answer>,
+  crashFallback: () => Promise<Answer> = fallback,
 ): Promise<Answer> {
   const worker = startCompiler(root);
-  if (worker === undefined) return otherwise();
+  if (worker === undefined) return fallback();
   return new Promise((resolve, reject) => {
-    questions += 1;
-    const timer = setTimeout(() => void worker.terminate(), patienceMs);
+    lastRequestId += 1;
+    const timer = setTimeout(() => void worker.terminate(), timeoutMs);
     timer.unref();
-    const done = ({ answer, isLost }: CompilerReply): void => {
+    const onReply = ({ answer, isLost }: CompilerReply): void => {
       clearTimeout(timer);
-      if (answer === undefined) (isLost === true ? lost : otherwise)().then(resolve, reject);
+      if (answer === undefined) (isLost === true ? crashFallback : fallback)().then(resolve, reject);
       else resolve(answer as Answer);
     };
-    const again = (): void => {
+    const resend = (): void => {
       clearTimeout(timer);
-      resolve(askCompiler(root, question, otherwise, lost));
+      resolve(askCompiler(root, question, fallback, crashFallback));
     };
-    open.set(questions, { from: worker, done, again });
+    pendingRequests.set(lastRequestId, { from: worker, done: onReply, again: resend });
     worker.ref();
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
-    worker.postMessage({ id: questions, question });
+    worker.postMessage({ id: lastRequestId, question });
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Type-checks answers with a TypeScript language service of any version. It also runs in a site's page. The second
- * answer takes a tenth of the time of the first.
+ * Type-checks answers with a TypeScript language service of any version, in Node or a browser. The service is cached,
+ * so later answers take a tenth of the time of the first.
  */
 import { dirname, join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
@@ -19,33 +19,34 @@ interface Service {
 }
 
 /** A file's in-memory contents, which override the disk, and their version. */
-interface Held {
+interface FileOverride {
   readonly content: string | undefined;
   readonly version: number;
 }
 
 function serviceOf(root: string, typescript: Compiler): Service {
   const key = `${typescript.version} ${root}`;
-  const known = services.get(key);
-  if (known) return known;
-  const held = new Map<string, Held>();
+  const cached = services.get(key);
+  if (cached) return cached;
+  const overrides = new Map<string, FileOverride>();
   const library = new ImportedLibrary(root, typescript.sys);
-  const host = hostOf(typescript, root, held, library);
-  const made = {
+  const host = hostOf(typescript, root, overrides, library);
+  const service = {
     typescript,
     service: typescript.createLanguageService(host),
     set(path: string, content?: string) {
       library.add(content ?? typescript.sys.readFile(path) ?? "");
-      const old = held.get(path);
-      if (old === undefined || old.content !== content) held.set(path, { content, version: (old?.version ?? 0) + 1 });
+      const previous = overrides.get(path);
+      if (previous === undefined || previous.content !== content)
+        overrides.set(path, { content, version: (previous?.version ?? 0) + 1 });
     },
   };
-  services.set(key, made);
-  return made;
+  services.set(key, service);
+  return service;
 }
 
 /** A virtual declaration file: answers have no Node types, yet may print (guest.ts) and clone (clone.ts). */
-const printing = {
+const globalsFile = {
   name: "what-answers-may-print-with.d.ts",
   text: `declare const console: { readonly [way in "log" | "info" | "warn" | "error" | "debug" | "table" | "trace"]: (...given: unknown[]) => void };
 declare function structuredClone<Value>(value: Value): Value;`,
@@ -56,7 +57,7 @@ class ImportedLibrary {
   readonly path: string;
   readonly #files: ts.System;
   readonly #names = new Set<string>();
-  #isWhole = false;
+  #exportsAll = false;
   text = "";
   version = 0;
 
@@ -67,11 +68,11 @@ class ImportedLibrary {
 
   add(answer: string): void {
     const names = importedNames(answer);
-    const isNew = names === null ? !this.#isWhole : names.some((name) => !this.#names.has(name));
+    const isNew = names === null ? !this.#exportsAll : names.some((name) => !this.#names.has(name));
     if (!isNew && this.version > 0) return;
     for (const name of names ?? []) this.#names.add(name);
-    this.#isWhole ||= names === null;
-    this.text = this.#isWhole ? wholeLibrary : this.#typesOf(this.#names);
+    this.#exportsAll ||= names === null;
+    this.text = this.#exportsAll ? wholeLibrary : this.#typesOf(this.#names);
     this.version += 1;
   }
 
@@ -83,7 +84,7 @@ class ImportedLibrary {
 function hostOf(
   typescript: Compiler,
   root: string,
-  held: ReadonlyMap<string, Held>,
+  overrides: ReadonlyMap<string, FileOverride>,
   library: ImportedLibrary,
 ): ts.LanguageServiceHost {
   const { sys } = typescript;
@@ -107,19 +108,19 @@ function hostOf(
     getDirectories: (path) => sys.getDirectories(path),
     useCaseSensitiveFileNames: () => sys.useCaseSensitiveFileNames,
     getCompilationSettings: () => options,
-    getScriptFileNames: () => [join(root, printing.name), ...held.keys()],
+    getScriptFileNames: () => [join(root, globalsFile.name), ...overrides.keys()],
     fileExists: (path: string) => path === library.path || sys.fileExists(path),
     getScriptVersion(path: string) {
       if (path === library.path) return String(library.version);
-      return `${held.get(path)?.version ?? 0} ${sys.getModifiedTime?.(path)?.getTime() ?? 0}`;
+      return `${overrides.get(path)?.version ?? 0} ${sys.getModifiedTime?.(path)?.getTime() ?? 0}`;
     },
     getScriptSnapshot(path: string) {
-      const made = { [join(root, printing.name)]: printing.text, [library.path]: library.text };
-      const text = made[path] ?? held.get(path)?.content ?? sys.readFile(path);
+      const virtualFiles = { [join(root, globalsFile.name)]: globalsFile.text, [library.path]: library.text };
+      const text = virtualFiles[path] ?? overrides.get(path)?.content ?? sys.readFile(path);
       if (text === undefined) return undefined;
-      // Declarations have long comments for editors, which would be parsed as well.
-      const read = path.endsWith(".d.ts") ? text.replaceAll(/\/\*\*[^]*?\*\//g, "") : text;
-      return typescript.ScriptSnapshot.fromString(read);
+      // Strip doc comments from declaration files, to save parsing time.
+      const strippedText = path.endsWith(".d.ts") ? text.replaceAll(/\/\*\*[^]*?\*\//g, "") : text;
+      return typescript.ScriptSnapshot.fromString(strippedText);
     },
     getCurrentDirectory: () => root,
     getDefaultLibFileName: (settings) => typescript.getDefaultLibFilePath(settings),
@@ -130,10 +131,10 @@ function hostOf(
 export function faultsBy(compiler: Compiler, root: string, path: string, content?: string): readonly TypeFault[] {
   const { typescript, service, set } = serviceOf(root, compiler);
   set(path, content);
-  const found = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];
-  const file = found[0]?.file;
+  const diagnostics = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];
+  const file = diagnostics[0]?.file;
   if (file === undefined) return [];
-  const errors = found.map(({ start = 0, length = 0, messageText }) => {
+  const errors = diagnostics.map(({ start = 0, length = 0, messageText }) => {
     return { from: start, to: start + length, message: typescript.flattenDiagnosticMessageText(messageText, " ") };
   });
   return withRemedies(typescript, file, errors).map(({ from, to, message }) => {

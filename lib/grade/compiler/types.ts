@@ -1,5 +1,7 @@
-/** The type of TypeScript's compiler, which is handed in: Node and a browser's tab each load their own. */
+/**
+ * The type of the TypeScript compiler, which is passed as a parameter because Node and browsers load it differently.
+ */
 import type ts from "@tslab/typescript-for-tslab";
 
-/** TypeScript's own module: the one inside tslab, which is the only one available on every host. */
+/** The TypeScript module that ships with tslab: the only version available both in Node and in the browser. */
 export type Compiler = typeof ts;

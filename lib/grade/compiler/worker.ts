@@ -8,8 +8,8 @@ import type { Compiler } from "./compile";
 import type { CompilerQuestion } from "./thread";
 import { faultsBy } from "./type-service";
 
-/** The compiler that editors have; where it is not installed, the one inside tslab. */
-function editorsCompiler(root: string): Compiler {
+/** Loads the `typescript` package, which editors use, or tslab's compiler if that package is not installed. */
+function loadEditorCompiler(root: string): Compiler {
   try {
     return createRequire(join(root, "package.json"))("typescript") as Compiler;
   } catch {
@@ -18,26 +18,26 @@ function editorsCompiler(root: string): Compiler {
 }
 
 /**
- * Most answers have no errors, which the compiler that is loaded anyway finds out. Its errors are reported only if a
- * learner's editor would say so, too: its newer compiler understands more.
+ * Type-checks with tslab's compiler first, since it is already loaded and most answers have no errors. If it finds any,
+ * the newer compiler that editors use decides, because it accepts more programs.
  * @param content overrides the file's contents
  */
-function errorsIn(root: string, path: string, content?: string): readonly TypeFault[] {
-  const isFine = faultsBy(compilerOf(root), root, path, content).length === 0;
-  return isFine ? [] : faultsBy(editorsCompiler(root), root, path, content);
+function typeCheck(root: string, path: string, content?: string): readonly TypeFault[] {
+  const hasNoErrors = faultsBy(compilerOf(root), root, path, content).length === 0;
+  return hasNoErrors ? [] : faultsBy(loadEditorCompiler(root), root, path, content);
 }
 
-async function answerTo(question: CompilerQuestion): Promise<unknown> {
+async function handleRequest(question: CompilerQuestion): Promise<unknown> {
   if (question.kind === "bundle") return bundleAnswer(question.options);
-  return errorsIn(question.root, question.path, question.content);
+  return typeCheck(question.root, question.path, question.content);
 }
 
 if (parentPort !== null) {
   const port = parentPort;
-  let last: Promise<void> = Promise.resolve();
+  let queue: Promise<void> = Promise.resolve();
   port.on("message", ({ id, question }: { readonly id: number; readonly question: CompilerQuestion }) => {
-    last = last
-      .then(() => answerTo(question))
+    queue = queue
+      .then(() => handleRequest(question))
       .then(
         (answer) => port.postMessage({ id, answer }),
         () => port.postMessage({ id }),

@@ -11,29 +11,30 @@ import { withCleanUp } from "../../step/interrupt";
 /** One recorded call and its reply. */
 export interface Call {
   readonly request: GuestRequest;
-  /** The request and the reply as JSON: unlike the objects in them, these never change. */
+  /** The request as JSON: a snapshot that later mutations cannot change. */
   readonly asked: string;
+  /** The reply as JSON. */
   readonly said: string;
   /** The object whose method was called, or that the call created; 0 for the answer's exports. */
   readonly objectId: number;
   /**
-   * A copy of the answer in which calls can be made again.
-   * @param place where the copy is made. Default: where the call was
+   * Returns a function that replays calls in a copy of the answer.
+   * @param place the sandbox that holds the copy. Default: the sandbox of the original call
    * @throws AnswerError where there is no such copy
    */
   readonly copy: (which: WhichCopy, place?: Place) => Copy;
-  /** For a handler that `attempt` called: the call that left the state with which this one began, if any. */
+  /** Set for a handler called through `grading.attempt`. `after` is the call that produced its input state, if any. */
   attempt?: { readonly after: Call | undefined };
 }
 
 /**
- * The copy that is being judged, one that is loaded afresh, or a fresh one where there can be one: the functions of a
- * notebook's cell exist only once.
+ * The instance of the answer in which to replay calls: the one being judged, a freshly loaded one, or ("any") a fresh
+ * one if possible. Functions from a notebook cell cannot be loaded again.
  */
 export type WhichCopy = "judged" | "fresh" | "any";
 
-/** A copy of an answer. It makes a call again, with `asked` as its request, and returns the reply as text. */
-export type Copy = (call: Call, asked?: string) => string;
+/** Replays a call in a copy of the answer, and returns the reply as JSON. `asked` overrides the recorded request. */
+export type Copy = (call: Call, requestJson?: string) => string;
 
 /** The values that a check compared when it failed. */
 export interface Compared {
@@ -43,27 +44,27 @@ export interface Compared {
   readonly isStepwise?: boolean;
 }
 
-const firstMost = 200;
-const callsMost = 5000;
+const maxFirstCalls = 200;
+const maxLoggedCalls = 5000;
 export const recentMost = 12;
-const lettersKeptMost = 2_000_000;
+const maxStoredCharacters = 2_000_000;
 
 /** The calls of one check. */
 export class CallLog {
   /** The first calls of the check. */
   readonly first: Call[] = [];
-  /** The calls since the check began, or since its last input. Undefined where there are too many to keep. */
+  /** The calls since the start of the check or of its current test case. Undefined if there are too many to store. */
   calls: Call[] | undefined = [];
-  /** The index in `calls` of the first call that the latest expectation covers. */
+  /** The index in `calls` of the first call that the latest assertion covers. */
   from = 0;
   /** The latest simulation, unless the check has called the answer itself since then. */
   run: Run | undefined;
   compared: Compared | undefined;
-  /** Whether the check ran out of steps, time or memory: then none of its calls is made again. */
+  /** Whether the check ran out of steps, time or memory. Its calls are then not replayed. */
   isCutOff = false;
-  /** The last calls, however many there were. */
+  /** The most recent calls, available even after `calls` has overflowed. */
   readonly recent: Call[] = [];
-  /** The call that made each object. */
+  /** The call that created each object, by object id. */
   readonly created = new Map<number, Call>();
   private isJudged = false;
   private readonly leftBy = new WeakMap<object, Call>();
@@ -73,17 +74,17 @@ export class CallLog {
   }
 
   add(call: Call): void {
-    if (this.first.length < firstMost) this.first.push(call);
+    if (this.first.length < maxFirstCalls) this.first.push(call);
     if (this.recent.push(call) > recentMost) this.recent.shift();
     if (call.request.kind === "create" && call.objectId !== 0) this.created.set(call.objectId, call);
     this.run = undefined;
     if (this.calls === undefined) return;
     if (this.isJudged) this.from = this.calls.length;
     this.isJudged = false;
-    if (this.calls.push(call) > callsMost) this.calls = undefined;
+    if (this.calls.push(call) > maxLoggedCalls) this.calls = undefined;
   }
 
-  /** Marks an expectation as met: the next call belongs to a new one. */
+  /** Records that an assertion has passed, so the next call belongs to the next assertion. */
   met(): void {
     this.isJudged = true;
   }
@@ -98,7 +99,7 @@ export class CallLog {
   /** Drops the log's large parts, to free memory for the other checks. */
   trimmed(): this {
     const isLarge = (calls: Iterable<Call>): boolean =>
-      [...calls].reduce((sum, { asked, said }) => sum + asked.length + said.length, 0) > lettersKeptMost;
+      [...calls].reduce((sum, { asked, said }) => sum + asked.length + said.length, 0) > maxStoredCharacters;
     if (isLarge(this.calls ?? [])) this.calls = undefined;
     if (isLarge(this.created.values())) this.created.clear();
     if (isLarge(this.recent)) this.recent.length = 0;
@@ -106,37 +107,40 @@ export class CallLog {
     return this;
   }
 
-  /** Marks the handler call in `run` as made by `attempt`. @param stateOf extracts the resulting state */
+  /**
+   * Runs a handler for `grading.attempt`, and links its call to the call that produced `state`. `stateOf` extracts the
+   * new state from the result.
+   */
   attempted<Result>(state: Data, run: () => Result, stateOf: (result: Result) => Data): Result {
-    const before = this.latest;
+    const previousCall = this.latest;
     const after = isObject(state) ? this.leftBy.get(state) : undefined;
     try {
       const result = run();
-      const left = stateOf(result);
-      if (this.latest !== undefined && isObject(left)) this.leftBy.set(left, this.latest);
+      const newState = stateOf(result);
+      if (this.latest !== undefined && isObject(newState)) this.leftBy.set(newState, this.latest);
       return result;
     } finally {
-      if (this.latest !== undefined && this.latest !== before) this.latest.attempt = { after };
+      if (this.latest !== undefined && this.latest !== previousCall) this.latest.attempt = { after };
     }
   }
 }
 
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
-let current: CallLog | undefined;
+let currentLog: CallLog | undefined;
 
 /** The log of the check that runs now. */
-export const callLog = (): CallLog | undefined => current;
+export const callLog = (): CallLog | undefined => currentLog;
 
 /** Runs a check whose calls go into `log`. */
 export function logged<Result>(log: CallLog, run: () => Result): Result {
-  current = log;
-  return withCleanUp(run, () => (current = undefined));
+  currentLog = log;
+  return withCleanUp(run, () => (currentLog = undefined));
 }
 
 /** Marks the start of a test case. Earlier calls were only setup, and are not shown if it fails. */
 export function beginCase(): void {
-  current?.restart();
+  currentLog?.restart();
 }
 
 export const replyOf = ({ said }: Pick<Call, "said">): GuestReply => JSON.parse(said) as GuestReply;
@@ -144,37 +148,39 @@ export const replyOf = ({ said }: Pick<Call, "said">): GuestReply => JSON.parse(
 export const argumentsOf = ({ asked }: Pick<Call, "asked">): readonly Data[] =>
   (JSON.parse(asked) as { readonly args?: readonly Data[] }).args ?? [];
 
-/** The calls that the check's latest expectation is about, and all that these depend on, in their order. */
-export function failingCalls({ calls = [], from }: Pick<CallLog, "calls" | "from">, most: number): readonly Call[] {
+/** The calls that the latest assertion covers, and those they depend on, in order. Empty if there are over `maxCalls`. */
+export function failingCalls({ calls = [], from }: Pick<CallLog, "calls" | "from">, maxCalls: number): readonly Call[] {
   const needed = new Set(calls.slice(from));
-  const objects = new Set<number>();
-  /** The requests of the calls that are needed, in which the results of earlier calls may stand. */
+  const objectIds = new Set<number>();
+  /** The needed calls' requests as JSON. An earlier call is needed too if its result occurs in one of them. */
   const requests: string[] = [];
-  const explained = new Set<string>();
+  const tracedResults = new Set<string>();
   for (const call of calls.toReversed()) {
-    const given = resultsOf(call).filter((text) => !explained.has(text) && requests.some((one) => one.includes(text)));
-    if (!needed.has(call) && !objects.has(call.objectId) && given.length === 0) continue;
+    const usedResults = resultsOf(call).filter(
+      (text) => !tracedResults.has(text) && requests.some((json) => json.includes(text)),
+    );
+    if (!needed.has(call) && !objectIds.has(call.objectId) && usedResults.length === 0) continue;
     needed.add(call);
-    if (needed.size > most) return [];
-    for (const text of given) explained.add(text);
-    if (call.objectId !== 0) objects.add(call.objectId);
+    if (needed.size > maxCalls) return [];
+    for (const text of usedResults) tracedResults.add(text);
+    if (call.objectId !== 0) objectIds.add(call.objectId);
     if (call.attempt?.after !== undefined) needed.add(call.attempt.after);
     requests.push(call.asked);
   }
   return calls.filter((call) => needed.has(call));
 }
 
-/** What a call returned or sent, as far as it can be recognised in another call's arguments. */
+/** The values that a call returned or sent, as JSON, if distinctive enough to search for in later requests. */
 function resultsOf(call: Call): readonly string[] {
   const reply = replyOf(call);
-  const sent = reply.kind === "handled" ? reply.effects.filter(([kind]) => kind === "send").map((one) => one[2]) : [];
+  const sent = reply.kind === "handled" ? reply.effects.filter(([kind]) => kind === "send").map((item) => item[2]) : [];
   const returned = reply.kind !== "value" ? [] : call.request.kind === "calls" ? reply.value : [reply.value];
   const results = [...sent, ...(returned as unknown[])].filter(isObject);
-  // A signature is recognised even where the message around it has been changed.
-  const long = results
+  // Include long strings separately, so that a signature is recognised even inside an altered message.
+  const longStrings = results
     .flatMap((result) => Object.values(result))
-    .filter((one) => typeof one === "string" && one.length > 30);
-  const texts = [...results, ...(long as string[])].map((value) => JSON.stringify(value));
+    .filter((item) => typeof item === "string" && item.length > 30);
+  const texts = [...results, ...(longStrings as string[])].map((value) => JSON.stringify(value));
   // A value that was also an argument did not originate in this call.
   return texts.filter((text) => text.length > 4 && !call.asked.includes(text));
 }

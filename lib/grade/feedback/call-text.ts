@@ -1,4 +1,4 @@
-/** Formats an answer's calls: the initial state, then each call with its result. */
+/** Formats the recorded calls of a failing check for feedback: the initial state, then each call with its result. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 import { truncate } from "../../text/truncate";
@@ -8,113 +8,114 @@ import type { Call } from "./call-log";
 import { isRecord } from "./difference";
 import type { GuestEffect } from "../realm/guest";
 
-const places = ["first", "second", "third", "fourth"];
+const ordinals = ["first", "second", "third", "fourth"];
 
-/** @param index from 0 */
+/** Names an argument in a message, as in "its first argument". @param index from 0 */
 export const argumentPlace = (index: number): string =>
-  places[index] === undefined ? `argument ${index + 1}` : `its ${places[index]} argument`;
+  ordinals[index] === undefined ? `argument ${index + 1}` : `its ${ordinals[index]} argument`;
 
 /** Marks the first call with a wrong result: its index, and the text shown beside it. */
 export interface Mark {
   readonly at: number;
-  /** Which of the calls of one `callAll`. Default: the last. */
+  /** For a batch of calls (`callAll`): the index of the wrong call within the batch. Default: the last. */
   readonly part?: number;
   readonly text: string;
 }
 
-const valueMost = 900;
-const effectsMost = 12;
+const maxValueLength = 900;
+const maxEffects = 12;
 
 /** Formats plain data as source code. */
 export function codeText(value: Data | undefined): string {
-  return truncate(fullCodeText(value), valueMost);
+  return truncate(fullCodeText(value), maxValueLength);
 }
 
 const fullCodeText = (value: Data | undefined): string => formatValue(value, { ...codeStyle, text: argumentText });
 
-/** As in `codeStyle`, and decodes the placeholders for `undefined` and for a `Code` argument, such as a function. */
+/** Formats a value like `codeStyle.text`, but decodes the placeholders for `undefined` and for function arguments. */
 function argumentText(value: unknown): string | undefined {
   const placeholder = value as { readonly $undefined?: Data; readonly $defined?: Data } | null | undefined;
   if (placeholder?.$undefined === true) return "undefined";
   return typeof placeholder?.$defined === "number" ? "…" : codeStyle.text(value);
 }
 
-const isName = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
+const isIdentifier = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
 
 /** Formats a property access: `.name` or `["name"]`. */
-export const fieldText = (name: string): string => (isName(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
+export const fieldText = (name: string): string => (isIdentifier(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
 /** Formats the calls of one case. */
 export interface CallWriter {
+  /** The variable name shown for each created object, by object id. */
   readonly objects: ReadonlyMap<number, string>;
   /** Arguments that several calls share: `config = { … }`. */
   readonly shared: readonly string[];
-  /** A call with its result: one line, or one for each call of a `callAll`. */
+  /** Formats a call with its result: one line, or one line per call of a batch (`callAll`). */
   readonly written: (call: Call) => string[];
 }
 
 export function callWriter(calls: readonly Call[]): CallWriter {
   const objects = objectNames(calls);
   const shared = sharedArguments(calls);
-  const writtenCall = (call: Call): string[] => {
+  const formatCall = (call: Call): string[] => {
     const { kind, name, draft, out } = call.request;
     const object = objects.get(call.objectId);
-    if (kind === "calls") return madeTogether(call, object);
-    const given = argumentsOf(call).map((argument, index) => {
+    if (kind === "calls") return formatBatch(call, object);
+    const argumentTexts = argumentsOf(call).map((argument, index) => {
       if (index === out) return "out";
       return draft === true && index === 0 ? "state" : (shared.get(codeText(argument)) ?? codeText(argument));
     });
     const callee = [object, name].filter(Boolean).join(kind === "create" ? " = " : ".");
-    return [`${callee}(${given.join(", ")})${outcomeOf(call)[0] ?? ""}`];
+    return [`${callee}(${argumentTexts.join(", ")})${formatOutcome(call)[0] ?? ""}`];
   };
-  return { objects, shared: [...shared].map(([text, name]) => `${name} = ${text}`), written: writtenCall };
+  return { objects, shared: [...shared].map(([text, name]) => `${name} = ${text}`), written: formatCall };
 }
 
-/** What a call has sent, saved or thrown. */
+/** Formats a call's effects, such as sends and saves, or its error. */
 export function effectsOf(call: Call): readonly string[] {
   const reply = replyOf(call);
-  if (reply.kind === "handled") return reply.effects.slice(0, effectsMost).map((effect) => effectText(effect));
-  return outcomeOf(call).slice(1).filter(Boolean);
+  if (reply.kind === "handled") return reply.effects.slice(0, maxEffects).map((effect) => effectText(effect));
+  return formatOutcome(call).slice(1).filter(Boolean);
 }
 
-/** One line for each call, and below a handler's call one line for each thing that it did. */
+/** Formats calls as numbered lines. A handler's state changes and effects are listed below its call. */
 export function callLines(calls: readonly Call[], mark?: Mark): readonly string[] {
   const writer = callWriter(calls);
   const lines = writer.shared.map((line) => `${indent}${line}`);
   let state: Data | undefined;
   let number = 0;
-  for (const [at, call] of calls.entries()) {
+  for (const [index, call] of calls.entries()) {
     const { kind, draft } = call.request;
-    // The protocol whose handler is tried is made by the check: the handler's call says enough.
+    // Skip the call that creates a protocol: it is only setup for the handler calls.
     if (kind === "create" && !writer.objects.has(call.objectId)) continue;
     const args = argumentsOf(call);
     const reply = replyOf(call);
     // Collapse identical calls, such as `empty()` for each of five replicas.
-    const isAgain = kind === "call" && call.objectId === 0 && args.length === 0 && at !== mark?.at;
-    if (isAgain && calls[at - 1]?.asked === call.asked && calls[at - 1]?.said === call.said) continue;
+    const isCollapsible = kind === "call" && call.objectId === 0 && args.length === 0 && index !== mark?.at;
+    if (isCollapsible && calls[index - 1]?.asked === call.asked && calls[index - 1]?.said === call.said) continue;
     if (draft === true && !(state !== undefined && sameData(state, args[0]!))) {
       lines.push(...(state === undefined ? [] : [""]), `${indent}state = ${codeText(args[0])}`);
     }
     if (draft === true) state = reply.kind === "handled" ? (reply.state as Data) : args[0];
-    const done = outcomeOf(call).slice(1);
-    const made = writer.written(call);
-    if (at === mark?.at && mark.part !== undefined) made.splice(mark.part + 1);
+    const detailLines = formatOutcome(call).slice(1);
+    const callTexts = writer.written(call);
+    if (index === mark?.at && mark.part !== undefined) callTexts.splice(mark.part + 1);
     if (kind === "calls") lines.push(`${indent}(The next results are read only after the last of these calls.)`);
-    if (at === mark?.at) made.push(`${made.pop()}   ✗ ${mark.text}`);
-    lines.push(...made.map((line) => `${String((number += 1)).padStart(3)}. ${line}`));
-    lines.push(...done.map((line) => `${indent}  ${line}`));
+    if (index === mark?.at) callTexts.push(`${callTexts.pop()}   ✗ ${mark.text}`);
+    lines.push(...callTexts.map((line) => `${String((number += 1)).padStart(3)}. ${line}`));
+    lines.push(...detailLines.map((line) => `${indent}  ${line}`));
   }
   return lines;
 }
 
 const indent = "     ";
 
-/** A check's own lines, numbered as calls are. */
+/** Numbers lines of text, in the layout that feedback uses for calls. */
 export const numberedSteps = (steps: readonly string[]): readonly string[] =>
-  steps.map((step, at) => `${String(at + 1).padStart(3)}. ${step}`);
+  steps.map((step, index) => `${String(index + 1).padStart(3)}. ${step}`);
 
 /** Formats a call's outcome: first the suffix of its line, then the lines below it. */
-function outcomeOf(call: Call): readonly string[] {
+function formatOutcome(call: Call): readonly string[] {
   const reply = replyOf(call);
   if (reply.kind === "fault") {
     if (reply.fault !== "changed an argument") return ["", reply.message];
@@ -122,33 +123,34 @@ function outcomeOf(call: Call): readonly string[] {
     return ["", `changes ${argumentPlace(index)}, which was ${codeText(argumentsOf(call)[index])}`];
   }
   if (reply.kind !== "value" && reply.kind !== "handled") return [];
-  const returned = reply.value === undefined ? "" : ` → ${codeText(reply.value as Data)}`;
-  if (reply.kind === "value") return [returned];
-  const changed = call.request.draft === true ? changes("state", argumentsOf(call)[0], reply.state as Data) : [];
-  const done = [...changed, ...reply.effects.map((effect) => effectText(effect))];
-  if (done.length === 0 && returned === "") return ["", "does nothing"];
-  const more = done.length > effectsMost ? [`… and ${done.length - effectsMost} more`] : [];
-  return [returned, ...done.slice(0, effectsMost), ...more];
+  const resultText = reply.value === undefined ? "" : ` → ${codeText(reply.value as Data)}`;
+  if (reply.kind === "value") return [resultText];
+  const changeLines =
+    call.request.draft === true ? formatChanges("state", argumentsOf(call)[0], reply.state as Data) : [];
+  const detailLines = [...changeLines, ...reply.effects.map((effect) => effectText(effect))];
+  if (detailLines.length === 0 && resultText === "") return ["", "does nothing"];
+  const overflow = detailLines.length > maxEffects ? [`… and ${detailLines.length - maxEffects} more`] : [];
+  return [resultText, ...detailLines.slice(0, maxEffects), ...overflow];
 }
 
 /** Formats each call of a `callAll`. */
-function madeTogether(call: Call, object: string | undefined): string[] {
+function formatBatch(call: Call, object: string | undefined): string[] {
   const reply = replyOf(call);
   const values = reply.kind === "value" ? (reply.value as readonly Data[]) : [];
   return (argumentsOf(call) as readonly (readonly Data[])[]).map(([name, ...args], index) => {
     const result = index < values.length ? ` → ${codeText(values[index])}` : "";
-    return `${[object, name].filter(Boolean).join(".")}(${args.map((one) => codeText(one)).join(", ")})${result}`;
+    return `${[object, name].filter(Boolean).join(".")}(${args.map((arg) => codeText(arg)).join(", ")})${result}`;
   });
 }
 
-function changes(path: string, before: Data | undefined, after: Data | undefined, depth = 0): readonly string[] {
+function formatChanges(path: string, before: Data | undefined, after: Data | undefined, depth = 0): readonly string[] {
   if (after === undefined) return [`${path} is deleted`];
   if (before !== undefined && sameData(before, after)) return [];
   const isShort = depth > 0 && fullCodeText(after).length <= 80;
   if (isShort || !isRecord(before) || !isRecord(after)) return [`${path} becomes ${codeText(after)}`];
-  const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-  return [...new Set([...old.keys(), ...now.keys()])].flatMap((name) =>
-    changes(`${path}${fieldText(name)}`, old.get(name), now.get(name), depth + 1),
+  const [oldFields, newFields] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
+  return [...new Set([...oldFields.keys(), ...newFields.keys()])].flatMap((name) =>
+    formatChanges(`${path}${fieldText(name)}`, oldFields.get(name), newFields.get(name), depth + 1),
   );
 }
 
@@ -160,28 +162,29 @@ function effectText([method, ...args]: GuestEffect): string {
   return method === "save" ? `saves ${first}` : `calls out.${method}(${first})`;
 }
 
-/** `createCache(2)` makes `cache`, or `cache1` and `cache2`; `createReplica("A")` makes `A`. */
+/** Names objects by id: `createCache(2)` gives `cache` (or `cache1` and `cache2`); `createReplica("A")` gives `A`. */
 function objectNames(calls: readonly Call[]): ReadonlyMap<number, string> {
-  const handled = new Set(calls.filter(({ request }) => request.kind === "handle").map(({ objectId }) => objectId));
-  const made = calls.filter(({ request, objectId }) => request.kind === "create" && !handled.has(objectId));
-  const wanted = made.map((call) => {
+  const protocolIds = new Set(calls.filter(({ request }) => request.kind === "handle").map(({ objectId }) => objectId));
+  const creations = calls.filter(({ request, objectId }) => request.kind === "create" && !protocolIds.has(objectId));
+  const baseNames = creations.map((call) => {
     const [first] = argumentsOf(call);
-    if (typeof first === "string" && isName(first)) return first;
+    if (typeof first === "string" && isIdentifier(first)) return first;
     return /^(?:create|make|new)([A-Z]\w*)$/.exec(call.request.name)?.[1]?.toLowerCase() ?? "made";
   });
   return new Map(
-    made.map(({ objectId }, at) => {
-      const alike = (name: string): boolean => name === wanted[at];
-      const number = wanted.filter(alike).length > 1 ? wanted.slice(0, at + 1).filter(alike).length : "";
-      return [objectId, `${wanted[at]}${number}`];
+    creations.map(({ objectId }, index) => {
+      const isSameName = (name: string): boolean => name === baseNames[index];
+      const number =
+        baseNames.filter(isSameName).length > 1 ? baseNames.slice(0, index + 1).filter(isSameName).length : "";
+      return [objectId, `${baseNames[index]}${number}`];
     }),
   );
 }
 
-/** The settings that several calls of handlers are given, by their text: they are written once, under a name. */
+/** Finds a configuration that the handler calls share, so that it is printed once. Maps its text to "config". */
 function sharedArguments(calls: readonly Call[]): ReadonlyMap<string, string> {
-  const handled = calls.filter(({ request }) => request.kind === "handle" && request.out !== -1);
-  const texts = handled.flatMap((call) => {
+  const handlerCalls = calls.filter(({ request }) => request.kind === "handle" && request.out !== -1);
+  const texts = handlerCalls.flatMap((call) => {
     const last = argumentsOf(call).findLast((argument, index) => index > 0 && argument !== null);
     return isRecord(last) && !("kind" in last) ? [codeText(last)] : [];
   });

@@ -3,14 +3,14 @@ import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 import { truncate } from "../../text/truncate";
 
-const textMost = 200;
+const maxTextLength = 200;
 
 /** Formats plain data as JSON, truncated for a message. */
 export function dataText(value: Data): string {
-  return truncate(JSON.stringify(value) ?? "nothing", textMost);
+  return truncate(JSON.stringify(value) ?? "nothing", maxTextLength);
 }
 
-/** As `sameData`, where a result may also be missing. */
+/** Like `sameData`, but either value may be undefined. */
 export const sameResult = (one: unknown, other: unknown): boolean =>
   one === undefined || other === undefined ? one === other : sameData(one, other);
 
@@ -19,29 +19,34 @@ export const isRecord = (value: Data | undefined): value is { readonly [field: s
 
 /** The expected and the actual result as text. Long results are cut to the first part that differs. */
 export interface Difference {
-  /** Where that part is, such as ", at [3].text"; empty if the results are shown whole. */
+  /** The path of the differing part, such as ", at [3].text"; empty if the results are shown whole. */
   readonly place: string;
   readonly expected: string;
+  /** The actual result. */
   readonly happened: string;
 }
 
-export function differenceOf(expected: Data, happened: Data, path = ""): Difference {
+export function differenceOf(expected: Data, actual: Data, path = ""): Difference {
   const place = path === "" ? "" : `, at ${path}`;
-  const [one = "nothing", other = "nothing"] = [expected, happened].map((value) => JSON.stringify(value));
-  if (Math.max(one.length, other.length) <= textMost) return { place, expected: one, happened: other };
-  if (Array.isArray(expected) && Array.isArray(happened)) {
-    const at = firstDifferent(expected, happened);
-    return differenceOf(expected[at] as Data, happened[at] as Data, `${path}[${at}]`);
+  const [expectedJson = "nothing", actualJson = "nothing"] = [expected, actual].map((value) => JSON.stringify(value));
+  if (Math.max(expectedJson.length, actualJson.length) <= maxTextLength)
+    return { place, expected: expectedJson, happened: actualJson };
+  if (Array.isArray(expected) && Array.isArray(actual)) {
+    const index = firstDifferent(expected, actual);
+    return differenceOf(expected[index] as Data, actual[index] as Data, `${path}[${index}]`);
   }
-  if (isRecord(expected) && isRecord(happened)) {
-    const [wanted, got] = [new Map(Object.entries(expected)), new Map(Object.entries(happened))];
-    const name = [...wanted.keys(), ...got.keys()].find((field) => !sameResult(wanted.get(field), got.get(field)));
-    if (name !== undefined) return differenceOf(wanted.get(name)!, got.get(name)!, `${path}.${name.slice(0, 50)}`);
+  if (isRecord(expected) && isRecord(actual)) {
+    const [expectedFields, actualFields] = [new Map(Object.entries(expected)), new Map(Object.entries(actual))];
+    const name = [...expectedFields.keys(), ...actualFields.keys()].find(
+      (field) => !sameResult(expectedFields.get(field), actualFields.get(field)),
+    );
+    if (name !== undefined)
+      return differenceOf(expectedFields.get(name)!, actualFields.get(name)!, `${path}.${name.slice(0, 50)}`);
   }
-  const from = Math.max(0, firstDifferent(one, other) - 40);
-  const part = (text: string): string =>
-    `${from > 0 ? "…" : ""}${text.slice(from, from + textMost - 2)}${text.length > from + textMost - 2 ? "…" : ""}`;
-  return { place, expected: part(one), happened: part(other) };
+  const from = Math.max(0, firstDifferent(expectedJson, actualJson) - 40);
+  const excerpt = (text: string): string =>
+    `${from > 0 ? "…" : ""}${text.slice(from, from + maxTextLength - 2)}${text.length > from + maxTextLength - 2 ? "…" : ""}`;
+  return { place, expected: excerpt(expectedJson), happened: excerpt(actualJson) };
 }
 
 /** The first index at which two lists differ; the shorter one's length if it is a prefix of the other. */
@@ -50,7 +55,7 @@ export function firstDifferent<Item>(
   other: ArrayLike<Item>,
   isSame: (left: Item, right: Item) => boolean = sameData,
 ): number {
-  let at = 0;
-  while (at < one.length && at < other.length && isSame(one[at]!, other[at]!)) at += 1;
-  return at;
+  let index = 0;
+  while (index < one.length && index < other.length && isSame(one[index]!, other[index]!)) index += 1;
+  return index;
 }

@@ -1,4 +1,4 @@
-/** Formats an answer's metrics, with their par and the learner's earlier attempts, as text and as chart data. */
+/** Formats an answer's metrics as text and chart data, with their par (target value) and earlier attempts. */
 import type { ChartOptions, ChartRow } from "../../draw/chart/options";
 import type { ExerciseResult, Measure } from "../result";
 
@@ -11,7 +11,7 @@ export function measureHistories({
   checks,
   attempts,
 }: Pick<ExerciseResult, "checks" | "attempts">): readonly MeasureHistory[] {
-  // Several stages may report the same figure; the last one counts.
+  // Several stages may report the same metric; the last one counts.
   const latest = new Map(checks.flatMap(({ measures = [] }) => measures).map((measure) => [measure.name, measure]));
   return [...latest.values()].map((measure) => {
     const values = attempts?.flatMap(
@@ -21,18 +21,18 @@ export function measureHistories({
   });
 }
 
-const figure = (value: number): string => String(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
-const earlierMost = 5;
+const formatNumber = (value: number): string => String(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
+const maxPreviousValues = 5;
 
-/** `messages per operation: 24.1 (par 20); before: 80, 31` */
+/** Formats a metric, as in `messages per operation: 24.1 (par 20); before: 80, 31`. */
 export function measureText({ name, value, unit, par, values }: MeasureHistory): string {
-  const earlier = values.slice(-1 - earlierMost, -1).map((one) => figure(one));
-  const counted = unit === "" || name.includes(unit) ? "" : ` ${unit}`;
-  const now = `${name}: ${figure(value)}${counted} (par ${figure(par)}${value <= par ? ", reached" : ""})`;
-  return earlier.length === 0 ? now : `${now}; before: ${earlier.join(", ")}`;
+  const previousValues = values.slice(-1 - maxPreviousValues, -1).map((previous) => formatNumber(previous));
+  const unitSuffix = unit === "" || name.includes(unit) ? "" : ` ${unit}`;
+  const currentText = `${name}: ${formatNumber(value)}${unitSuffix} (par ${formatNumber(par)}${value <= par ? ", reached" : ""})`;
+  return previousValues.length === 0 ? currentText : `${currentText}; before: ${previousValues.join(", ")}`;
 }
 
-const drawnMost = 12;
+const maxBars = 12;
 
 /**
  * The arguments for `chart.bar`: a bar for each of the last attempts, and the par as a mark on each.
@@ -44,11 +44,14 @@ export function measureChart({
   par,
   values,
 }: MeasureHistory): readonly [rows: readonly ChartRow[], options: ChartOptions] {
-  const all = values.map((value, at) => ({ attempt: at === values.length - 1 ? "now" : `no. ${at + 1}`, value }));
-  const rows = all.slice(-drawnMost);
-  const published = rows.map(({ attempt }) => ({ attempt, value: par, label: "par" }));
-  // With room for the figures above the bars.
+  const allRows = values.map((value, index) => ({
+    attempt: index === values.length - 1 ? "now" : `no. ${index + 1}`,
+    value,
+  }));
+  const rows = allRows.slice(-maxBars);
+  const parMarks = rows.map(({ attempt }) => ({ attempt, value: par, label: "par" }));
+  // Leave room for the value labels above the bars.
   const domain = [0, 1.2 * Math.max(par, ...rows.map(({ value }) => value)) || 1] as const;
   const y = { field: "value", title: name, domain, ...(unit === "" || name.includes(unit) ? {} : { unit }) };
-  return [rows, { x: "attempt", y, published, height: 160 }];
+  return [rows, { x: "attempt", y, published: parMarks, height: 160 }];
 }

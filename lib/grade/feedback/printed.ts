@@ -12,7 +12,7 @@ import { nodeStepsIn } from "../realm/system";
 import type { ShownRun } from "../result";
 
 /** Only this many of the last steps with output are shown. */
-const stepsMost = 200;
+const maxSteps = 200;
 
 export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
   const { events, time } = run.trace;
@@ -21,19 +21,22 @@ export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
     nodeStepsIn(() => handleAgain(run, event, states)).flatMap((step) => step.printed),
   );
   if (printed.every((lines) => lines.length === 0)) return [];
-  const steps = stepsOf(run).steps.map(({ event, text }, at, all) => ({
+  const steps = stepsOf(run).steps.map(({ event, text }, index, playerSteps) => ({
     step: `${timeText(time, events[event]!.at)}: ${text}`,
-    lines: printed.slice(event, all[at + 1]?.event).flat(),
+    lines: printed.slice(event, playerSteps[index + 1]?.event).flat(),
   }));
-  return steps.filter(({ lines }) => lines.length > 0).slice(-stepsMost);
+  return steps.filter(({ lines }) => lines.length > 0).slice(-maxSteps);
 }
 
-/** Runs the handler of an event once more. A node that crashed in a step, or threw, has run its lines all the same. */
+/**
+ * Replays an event's handler and updates `states`. A crash in mid-step and the answer's errors are ignored, because the
+ * handler's lines ran in either case.
+ */
 export function handleAgain(run: Traced, event: TraceEvent, states: Map<NodeId, Data>): void {
-  const { effectsKept: _, ...whole } = event as TraceEvent & { readonly effectsKept?: number };
+  const { effectsKept: _, ...uncrashedEvent } = event as TraceEvent & { readonly effectsKept?: number };
   try {
-    const alone = { ...run, trace: { ...run.trace, events: [whole as TraceEvent] } };
-    for (const { node, state } of snapshots(alone, { event: 0, states })) states.set(node, state);
+    const singleEventRun = { ...run, trace: { ...run.trace, events: [uncrashedEvent as TraceEvent] } };
+    for (const { node, state } of snapshots(singleEventRun, { event: 0, states })) states.set(node, state);
   } catch (error) {
     const { cause } = error as Error;
     if (!(cause instanceof AnswerError || cause instanceof Misstep)) throw error;

@@ -7,8 +7,8 @@ import { dataText } from "../../trace/brief";
 import type { Outcome } from "../exercise";
 
 /** Length limits in characters: longer states would hide the run. */
-const stateMost = 320;
-const statesMost = 1000;
+const maxStateLength = 320;
+const maxNoteLength = 1000;
 
 type States = { readonly [node: NodeId]: unknown };
 
@@ -17,15 +17,18 @@ export function statesNote({ protocols, trace }: Traced, states: States): Pick<O
   const texts = Object.entries(protocols).flatMap(([node, protocol]) => {
     const state = (states[node] ?? null) as Data;
     if (state === null) {
-      const last = trace.events.findLast((one) => (one.kind === "crash" || one.kind === "start") && one.node === node);
-      return last?.kind === "crash" ? [`${node} is down`] : [];
+      const lastCrashOrStart = trace.events.findLast(
+        (event) => (event.kind === "crash" || event.kind === "start") && event.node === node,
+      );
+      return lastCrashOrStart?.kind === "crash" ? [`${node} is down`] : [];
     }
-    const whole = dataText(state);
-    const text = whole.length <= stateMost ? whole : dataText((protocol.view?.(state as never).fields ?? {}) as Data);
-    return text === "{}" || text.length > stateMost ? [] : [`${node} has ${text}`];
+    const fullText = dataText(state);
+    const text =
+      fullText.length <= maxStateLength ? fullText : dataText((protocol.view?.(state as never).fields ?? {}) as Data);
+    return text === "{}" || text.length > maxStateLength ? [] : [`${node} has ${text}`];
   });
   const note = `At the end of the run below, ${texts.join("; ")}.`;
-  return texts.length === 0 || note.length > statesMost ? {} : { note };
+  return texts.length === 0 || note.length > maxNoteLength ? {} : { note };
 }
 
 /** `statesNote` for a scheduled run or a counterexample, which is replayed to get its states. */

@@ -1,4 +1,4 @@
-/** A failing case with the lines of the answer that ran in each step, as plain data. */
+/** Types and validation for the step-by-step view of a failing test case, with the answer's lines that ran. */
 import type { CodeFile, FieldChange, Hit, StepLines } from "../../lines/model";
 import { truncate } from "../../text/truncate";
 
@@ -8,11 +8,11 @@ export interface CaseStep extends StepLines {
   readonly title: string;
   /** The inputs that the title does not show: `state = { … }`. */
   readonly given: readonly string[];
-  /** In a whole system: each field of the node's state before the step, as in `term = 3`. */
+  /** For a node's step: each field of its state before the step, as in `term = 3`. */
   readonly state?: readonly string[];
-  /** In a whole system: the variables that hold this state, as in `onMessage: state`. */
+  /** For a node's step: the variables that refer to its state, as in `onMessage: state`. */
   readonly stateNames?: readonly string[];
-  /** What was sent, saved or thrown. */
+  /** The step's sends, saves and errors, as text. */
   readonly effects: readonly string[];
   /** Set only on the failing step: the expected result, or an empty string. */
   readonly wrong?: string;
@@ -23,12 +23,12 @@ const kinds = ["run", "calls", "retold", "sample"] as const;
 /** The steps of a case, as the judge reports them. */
 export interface CaseSteps {
   /**
-   * `retold`: the same calls that the check's result lists as text. `sample`: a few of many calls that were judged
-   * together, which need not go wrong by themselves.
+   * The source of the steps. `run`: a simulation's events. `calls`: the calls that led to the failure. `retold`: the
+   * same calls that the result lists as text. `sample`: a few of many calls, which need not fail by themselves.
    */
   readonly kind: (typeof kinds)[number];
   readonly steps: readonly CaseStep[];
-  /** The step that most probably holds the mistake: an index into `steps`. */
+  /** The index of the step to show first: the one most likely to contain the mistake. */
   readonly opening: number;
   /** Whether the case has more steps than these. */
   readonly isPart: boolean;
@@ -42,63 +42,68 @@ export interface SteppedCase extends CaseSteps {
 
 export const stepsMost = 200;
 export const hitsMost = 1000;
-const linesMost = 16;
-const localsMost = 60;
-const lettersMost = 1000;
+const maxLines = 16;
+const maxLocals = 60;
+const maxTextLength = 1000;
 
-type Unknown<Shape> = { readonly [field in keyof Shape]?: unknown };
+type Unvalidated<Shape> = { readonly [field in keyof Shape]?: unknown };
 
-const listOf = (value: unknown, most: number): readonly unknown[] => (Array.isArray(value) ? value.slice(0, most) : []);
+const boundedList = (value: unknown, maxItems: number): readonly unknown[] =>
+  Array.isArray(value) ? value.slice(0, maxItems) : [];
 
-function textOf(value: unknown): string {
+function boundedText(value: unknown): string {
   if (typeof value !== "string") return "";
-  return truncate(value, lettersMost);
+  return truncate(value, maxTextLength);
 }
 
 const isIndex = (value: unknown, length: number): value is number =>
   Number.isInteger(value) && (value as number) >= 0 && (value as number) < length;
 
 /**
- * Validates a case that the judge reported: truncates it, and drops sites that the file does not have. An answer counts
- * its own lines, and in a browser it shares a worker with its judge, so the input is untrusted.
+ * Validates a reported case: truncates it, and drops hits of coverage counters that the file does not have. The input
+ * is untrusted, because the counters run inside the answer, which in a browser also shares a worker with its checks.
  */
-export function steppedCase(told: unknown, file: CodeFile): SteppedCase | undefined {
-  const { kind: said, steps: all, opening, isPart } = (told ?? {}) as Unknown<CaseSteps>;
-  const steps = listOf(all, stepsMost).map((step) => boundedStep(step ?? {}, file.sites.length));
-  const kind = kinds.find((one) => one === said);
+export function steppedCase(reportedCase: unknown, file: CodeFile): SteppedCase | undefined {
+  const { kind: reportedKind, steps: reportedSteps, opening, isPart } = (reportedCase ?? {}) as Unvalidated<CaseSteps>;
+  const steps = boundedList(reportedSteps, stepsMost).map((step) => boundedStep(step ?? {}, file.sites.length));
+  const kind = kinds.find((candidate) => candidate === reportedKind);
   if (kind === undefined) return undefined;
   if (!isIndex(opening, steps.length) || steps.every(({ hits }) => hits.length === 0)) return undefined;
   return { kind, file, steps, opening, isPart: isPart === true };
 }
 
-/** Validates and truncates one step. @param sites the number of counter sites in the answer's file */
-export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
-  const hits = listOf(step.hits, hitsMost).flatMap((hit): Hit[] => {
-    const [, site, outcome] = listOf(hit, 3);
-    if (!isIndex(site, sites)) return [];
+/** Validates and truncates one step. @param siteCount the number of counter sites in the answer's file */
+export function boundedStep(step: Unvalidated<CaseStep>, siteCount: number): CaseStep {
+  const hits = boundedList(step.hits, hitsMost).flatMap((hit): Hit[] => {
+    const [, site, outcome] = boundedList(hit, 3);
+    if (!isIndex(site, siteCount)) return [];
     return [outcome === 0 || outcome === 1 ? [0, site, outcome] : [0, site]];
   });
-  const changes = listOf(step.changes, linesMost).map((change): FieldChange => {
-    const { field, before, after } = (change ?? {}) as Unknown<FieldChange>;
+  const changes = boundedList(step.changes, maxLines).map((change): FieldChange => {
+    const { field, before, after } = (change ?? {}) as Unvalidated<FieldChange>;
     return {
-      field: textOf(field),
-      before: before === null ? null : textOf(before),
-      after: after === null ? null : textOf(after),
+      field: boundedText(field),
+      before: before === null ? null : boundedText(before),
+      after: after === null ? null : boundedText(after),
     };
   });
   return {
     event: isIndex(step.event, Infinity) ? step.event : 0,
-    node: textOf(step.node),
-    ...(step.when === undefined ? {} : { when: textOf(step.when) }),
+    node: boundedText(step.node),
+    ...(step.when === undefined ? {} : { when: boundedText(step.when) }),
     hits,
     changes,
-    title: textOf(step.title),
-    given: listOf(step.given, linesMost).map((line) => textOf(line)),
-    effects: listOf(step.effects, linesMost).map((line) => textOf(line)),
-    ...(step.locals === undefined ? {} : { locals: listOf(step.locals, localsMost).map((line) => textOf(line)) }),
-    ...(step.state === undefined ? {} : { state: listOf(step.state, localsMost).map(textOf) }),
-    ...(step.stateNames === undefined ? {} : { stateNames: listOf(step.stateNames, localsMost).map(textOf) }),
-    ...(step.printed === undefined ? {} : { printed: listOf(step.printed, localsMost).map((line) => textOf(line)) }),
-    ...(step.wrong === undefined ? {} : { wrong: textOf(step.wrong) }),
+    title: boundedText(step.title),
+    given: boundedList(step.given, maxLines).map((line) => boundedText(line)),
+    effects: boundedList(step.effects, maxLines).map((line) => boundedText(line)),
+    ...(step.locals === undefined
+      ? {}
+      : { locals: boundedList(step.locals, maxLocals).map((line) => boundedText(line)) }),
+    ...(step.state === undefined ? {} : { state: boundedList(step.state, maxLocals).map(boundedText) }),
+    ...(step.stateNames === undefined ? {} : { stateNames: boundedList(step.stateNames, maxLocals).map(boundedText) }),
+    ...(step.printed === undefined
+      ? {}
+      : { printed: boundedList(step.printed, maxLocals).map((line) => boundedText(line)) }),
+    ...(step.wrong === undefined ? {} : { wrong: boundedText(step.wrong) }),
   };
 }

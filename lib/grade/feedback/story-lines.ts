@@ -1,4 +1,4 @@
-/** Puts the answer's line numbers into a storyboard. It uses no Node API. */
+/** Adds the answer's line numbers to a storyboard (the key steps of a lab's failing run). Uses no Node API. */
 import type { Storyboard, StoryAction, StoryFrame } from "../../labs/evidence";
 import type { CodeFile } from "../../lines/model";
 
@@ -7,10 +7,13 @@ export const allFrames = ({ frames, ending }: Storyboard): readonly StoryFrame[]
   ...(ending?.repeats ?? []),
 ];
 
-/** In a function this short, such as one that only saves, the line says little without its caller. */
-const helperLines = 5;
+/** A function of up to this many lines counts as a helper, such as a `save` wrapper. Its caller's line is shown too. */
+const maxHelperLines = 5;
 
-/** @param origins by event, what origins.ts has found. The answer can influence it, so it is untrusted. */
+/**
+ * Adds a line number to each action. `origins` holds, by event index, the statement that caused each action
+ * (compiler/origins.ts). The answer can influence `origins`, so it is untrusted.
+ */
 export function withLines(
   storyboard: Storyboard,
   origins: unknown,
@@ -22,36 +25,36 @@ export function withLines(
   };
   const isInHelper = (site: unknown): boolean => {
     const rule = typeof site === "number" ? rules[sites[site]?.rule ?? -1] : undefined;
-    return rule !== undefined && rule.to - rule.from < helperLines;
+    return rule !== undefined && rule.to - rule.from < maxHelperLines;
   };
-  const foundFor = (origin: StoryAction["origin"]): unknown => {
+  const lookUpOrigin = (origin: StoryAction["origin"]): unknown => {
     if (origin === undefined) return undefined;
-    const [event, what] = origin;
-    const inStep = (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[event];
-    return inStep?.[what] ?? inStep?.[what.replace(/[+-]$/, "")];
+    const [event, key] = origin;
+    const stepOrigins = (origins as { [event: number]: { [key: string]: unknown } } | undefined)?.[event];
+    return stepOrigins?.[key] ?? stepOrigins?.[key.replace(/[+-]$/, "")];
   };
-  /** Whether a save came before a change matters, so actions are put in the order in which they happened. */
+  /** The sort key that puts actions in execution order, which shows whether a save came before or after a change. */
   const orderOf = ({ origin, kind }: StoryAction): number => {
-    const order = (foundFor(origin) as readonly unknown[] | undefined)?.[2];
+    const order = (lookUpOrigin(origin) as readonly unknown[] | undefined)?.[2];
     return kind === "crash" ? Infinity : typeof order === "number" ? order : Number.MAX_SAFE_INTEGER;
   };
-  const located = ({ origin, ...action }: StoryAction): StoryAction => {
-    const found = foundFor(origin);
-    const [line, calledFrom = line] = Array.isArray(found)
-      ? [lineOf(found[0]), isInHelper(found[0]) ? lineOf(found[1]) : undefined]
+  const withLineNumber = ({ origin, ...action }: StoryAction): StoryAction => {
+    const location = lookUpOrigin(origin);
+    const [line, calledFrom = line] = Array.isArray(location)
+      ? [lineOf(location[0]), isInHelper(location[0]) ? lineOf(location[1]) : undefined]
       : [];
     return line === undefined ? action : { ...action, line, ...(calledFrom !== line && { calledFrom: calledFrom! }) };
   };
-  const of = (frames: readonly StoryFrame[]): readonly StoryFrame[] =>
+  const annotateFrames = (frames: readonly StoryFrame[]): readonly StoryFrame[] =>
     frames.map((frame) => ({
       ...frame,
-      actions: frame.actions.toSorted((one, other) => orderOf(one) - orderOf(other)).map(located),
+      actions: frame.actions.toSorted((one, other) => orderOf(one) - orderOf(other)).map(withLineNumber),
     }));
   const { frames, ending } = storyboard;
   return {
     ...storyboard,
     file: name,
-    frames: of(frames),
-    ...(ending && { ending: { ...ending, repeats: of(ending.repeats) } }),
+    frames: annotateFrames(frames),
+    ...(ending && { ending: { ...ending, repeats: annotateFrames(ending.repeats) } }),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The entry point of a judge process (pool.ts). Answers are judged in a worker thread, so that the main thread is
- * always free to watch memory use and to notice when the parent is gone.
+ * The entry point of a child process that runs checks on answers, started by pool.ts. The checks run in a worker
+ * thread, so that the main thread is always free to watch memory use and to notice when the parent is gone.
  */
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -9,38 +9,38 @@ import type { Told } from "./messages";
 
 /** The memory used besides the answer: Node, the library, and uncollected garbage. */
 const overheadMb = 256;
-const lookMs = 50;
+const memoryPollMs = 50;
 
 /** Ends the process, whatever its threads do. `process.exit()` would wait for them. */
-const end = (): void => void process.kill(process.pid, "SIGKILL");
+const killSelf = (): void => void process.kill(process.pid, "SIGKILL");
 
 function serve(memoryMbMax: number): void {
-  const tell = (told: Told, then?: () => void): void => void process.send!(told, undefined, undefined, then);
+  const send = (message: Told, onSent?: () => void): void => void process.send!(message, undefined, undefined, onSent);
   const resourceLimits = { maxOldGenerationSizeMb: memoryMbMax };
   const worker = new Worker(join(__dirname, "worker.js"), { resourceLimits, stdout: true, stderr: true });
-  let watch: ReturnType<typeof setInterval> | undefined;
-  const endBy = (told: Told): void => {
-    clearInterval(watch);
-    tell(told);
-    tell({ kind: "done" }, end);
+  let memoryTimer: ReturnType<typeof setInterval> | undefined;
+  const exitWith = (message: Told): void => {
+    clearInterval(memoryTimer);
+    send(message);
+    send({ kind: "done" }, killSelf);
   };
-  const endByMemory = (): void => endBy({ kind: "unfinished", what: `the answer ${tookMemory(memoryMbMax)}` });
-  const look = (): void => {
-    if (process.memoryUsage.rss() / 2 ** 20 > memoryMbMax + overheadMb) endByMemory();
+  const exitOutOfMemory = (): void => exitWith({ kind: "unfinished", what: `the answer ${tookMemory(memoryMbMax)}` });
+  const checkMemory = (): void => {
+    if (process.memoryUsage.rss() / 2 ** 20 > memoryMbMax + overheadMb) exitOutOfMemory();
   };
-  process.on("disconnect", end);
+  process.on("disconnect", killSelf);
   process.on("message", (task) => {
-    watch = setInterval(look, lookMs);
+    memoryTimer = setInterval(checkMemory, memoryPollMs);
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
     worker.postMessage(task);
   });
-  worker.on("message", (told: Told) => {
-    if (told.kind === "done") clearInterval(watch);
-    tell(told);
+  worker.on("message", (message: Told) => {
+    if (message.kind === "done") clearInterval(memoryTimer);
+    send(message);
   });
   worker.on("error", (error: Error & { readonly code?: string }) => {
-    if (error.code === "ERR_WORKER_OUT_OF_MEMORY") endByMemory();
-    else endBy({ kind: "problem", problem: `the answer could not be checked: ${error.message}` });
+    if (error.code === "ERR_WORKER_OUT_OF_MEMORY") exitOutOfMemory();
+    else exitWith({ kind: "problem", problem: `the answer could not be checked: ${error.message}` });
   });
 }
 

@@ -1,6 +1,7 @@
 /**
- * Judges one answer by its exercise's checks, in a realm of its own: in the thread that `check` starts, and in the
- * sandbox of `distlab grade`. Each result is reported at once, so that earned points survive whatever happens next.
+ * Runs an exercise's checks on one answer, which is loaded into a realm (an isolated JavaScript context). Used by the
+ * worker thread of `check`, and in the sandbox of `distlab grade`. Each result is reported at once, so that earned
+ * points survive a later crash or timeout.
  */
 import { AnswerError } from "../realm/answer";
 import { caseSteps, storyOrigins } from "../feedback/case-steps";
@@ -22,68 +23,69 @@ export interface Confinement {
   readonly withTimeLimit: typeof withTimeLimit;
 }
 
-const inRealm: Confinement = { load: realmAnswer, withTimeLimit };
+const realmConfinement: Confinement = { load: realmAnswer, withTimeLimit };
 
-/** Judges a compiled answer, and reports the results through `tell`. The answer's errors are never thrown. */
+/** Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. */
 export function judgeScript(
   exercise: Exercise,
   judgement: Judgement,
-  tell: (told: Told) => void,
-  confinement: Confinement = inRealm,
+  report: (message: Told) => void,
+  confinement: Confinement = realmConfinement,
 ): void {
   const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax, isQuick, stage, seed, kept } = judgement;
   const unfinished = new Set<string>();
-  const limited = withLimits(
+  const timedExercise = withLimits(
     upToStage(exercise, stage),
     (run) => confinement.withTimeLimit(checkMsMax, run),
-    (name, why) => {
+    (name, reason) => {
       unfinished.add(name);
-      tell({ kind: "unfinished", what: `"${name}" ${why}` });
+      report({ kind: "unfinished", what: `"${name}" ${reason}` });
     },
   );
   try {
     const load = (text: string): JudgedAnswer => confinement.load(text, { millisecondsMax: checkMsMax });
     const answer = confinement.withTimeLimit(checkMsMax, () => load(script));
     const failures: Failure[] = [];
-    runChecks(limited, answer, {
+    runChecks(timedExercise, answer, {
       seedOffset,
       drawings,
       isQuick,
       seed,
       kept,
-      ...(exercise.stages && { onProgress: (progress) => tell({ kind: "progress", progress }) }),
+      ...(exercise.stages && { onProgress: (progress) => report({ kind: "progress", progress }) }),
       ...(only === undefined ? {} : { only }),
       ...(verdictOf === undefined ? {} : { verdictOf }),
       ...(counted === undefined ? {} : { onFailure: (failure) => failures.push(failure) }),
       onResult: (result) => {
-        if (!unfinished.has(result.name)) tell({ kind: "result", result });
+        if (!unfinished.has(result.name)) report({ kind: "result", result });
       },
     });
-    tell({ kind: "printed", lines: answer.printed() });
+    report({ kind: "printed", lines: answer.printed() });
     if (counted !== undefined && failures.length > 0) {
-      tell({ kind: "judged" });
-      const finished = failures.filter(({ name }) => !unfinished.has(name));
+      report({ kind: "judged" });
+      const finishedFailures = failures.filter(({ name }) => !unfinished.has(name));
       confinement.withTimeLimit(checkMsMax, () =>
-        tellCases(finished, { judged: answer, counted: load(counted) }, judgement, tell),
+        reportCases(finishedFailures, { judged: answer, counted: load(counted) }, judgement, report),
       );
     }
   } catch (error) {
-    if (error instanceof AnswerError) tell({ kind: "problem", problem: error.message });
-    else if (error instanceof TakesTooLong) tell({ kind: "unfinished", what: `loading the answer ${error.message}` });
+    if (error instanceof AnswerError) report({ kind: "problem", problem: error.message });
+    else if (error instanceof TakesTooLong) report({ kind: "unfinished", what: `loading the answer ${error.message}` });
     else throw error;
   }
-  tell({ kind: "done" });
+  report({ kind: "done" });
 }
 
-function tellCases(
+/** Replays each failure in the instrumented copy of the answer, and reports which of its lines ran. */
+function reportCases(
   failures: readonly Failure[],
   copies: Copies,
   { onlyStoryboards = false }: Judgement,
-  tell: (told: Told) => void,
+  report: (message: Told) => void,
 ): void {
   for (const failure of failures) {
     const steps = onlyStoryboards ? undefined : caseSteps(failure, copies);
     const story = failure.outcome.evidence && { origins: storyOrigins(failure, copies) };
-    if (steps ?? story) tell({ kind: "case", check: failure.name, steps: { ...steps, ...story } });
+    if (steps ?? story) report({ kind: "case", check: failure.name, steps: { ...steps, ...story } });
   }
 }

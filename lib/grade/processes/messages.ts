@@ -12,32 +12,32 @@ export interface ChecksModule {
   readonly text: string;
 }
 
-/** How the stages of an exercise are checked. An exercise without stages ignores these. */
+/** Options for checking an exercise with stages. Other exercises ignore them. */
 export interface StagedHow {
-  /** Whether a first verdict is wanted, from fewer runs. Default: the thorough check, which awards the points. */
+  /** Whether to run the quick check, with fewer runs. Default: the thorough check, which awards the points. */
   readonly isQuick?: boolean | undefined;
-  /** The last stage that counts. Default: all. */
+  /** The number of the last stage to check. Default: all stages. */
   readonly stage?: number | undefined;
-  /** The one seed that is run and shown, by the check that `only` names. */
+  /** A single seed to run and show, in the check that the `only` option names. */
   readonly seed?: number | undefined;
-  /** The `keep` of each check's last failure, by check name. */
+  /** The stored data for replaying each check's last failure (`CheckResult.keep`), by check name. */
   readonly kept?: { readonly [check: string]: Data } | undefined;
 }
 
 /** Progress reporting and cancellation of a check. */
 export interface Watching {
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
-  /** Ends the check. What was found until then is in the result. */
+  /** Cancels the check. The results up to that point are still returned. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** A compiled answer and the options for judging it. */
 export interface Judgement extends StagedHow {
-  /** The answer, as `bundleAnswer` made it. */
+  /** The compiled answer, from `bundleAnswer`. */
   readonly script: string;
-  /** The instrumented script, where the lines of failing cases are wanted. */
+  /** The answer compiled with coverage counters, if feedback should show which lines ran. */
   readonly counted?: string;
-  /** Whether only storyboards get their lines, and no case its steps. */
+  /** Whether to find source lines only for storyboards (the key steps of a lab's failing run), not for cases. */
   readonly onlyStoryboards?: boolean;
   readonly seedOffset: number;
   readonly drawings: "none" | "smallest" | "all";
@@ -45,7 +45,7 @@ export interface Judgement extends StagedHow {
   readonly only?: string;
   /** The name of the one check whose verdict is wanted, without any explanation. */
   readonly verdictOf?: string;
-  /** The timeout of one check. Exceeding it is no verdict: see `TakesTooLong`. */
+  /** The timeout of one check. A check that exceeds it counts as not judged, since the machine may just be busy. */
   readonly checkMsMax: number;
 }
 
@@ -57,9 +57,9 @@ export type Told =
   /** A time or memory limit was exceeded. */
   | { readonly kind: "unfinished"; readonly what: string }
   | { readonly kind: "printed"; readonly lines: readonly string[] }
-  /** All verdicts have been reported. Only cases follow. */
+  /** All verdicts have been reported. Only `case` messages follow, before `done`. */
   | { readonly kind: "judged" }
-  /** The steps of the case in which a check fails, for `steppedCase` to read, with the `origins` of its storyboard. */
+  /** A failing case's steps, which `steppedCase` validates, and the statements that caused its storyboard's actions. */
   | { readonly kind: "case"; readonly check: string; readonly steps: unknown }
   | { readonly kind: "done" };
 
@@ -82,7 +82,7 @@ export interface Found {
   readonly printed: string[];
   /** A message for each exceeded time or memory limit. */
   readonly unfinished: string[];
-  /** A snapshot of both lists from when all verdicts were known. Later errors lose only the cases. */
+  /** `problems` and `unfinished` as they were when the last verdict arrived, so later errors cannot affect scores. */
   judged?: Pick<Found, "problems" | "unfinished">;
   /** The failing cases, by check name. */
   cases?: ReadonlyMap<string, unknown>;
@@ -90,19 +90,20 @@ export interface Found {
 
 export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
 
-/** Adds a message from the judge to `found`. */
+/** Adds a message from the judge to `report`. */
 export function note(
-  found: Found,
-  told: Exclude<Told, { readonly kind: "done" }>,
+  report: Found,
+  message: Exclude<Told, { readonly kind: "done" }>,
   { onProgress }: Watching = {},
 ): void {
-  if (told.kind === "progress") onProgress?.(told.progress);
-  else if (told.kind === "result") found.results.push(told.result);
-  else if (told.kind === "problem") found.problems.push(told.problem);
-  else if (told.kind === "unfinished") found.unfinished.push(told.what);
-  else if (told.kind === "judged") found.judged = { problems: [...found.problems], unfinished: [...found.unfinished] };
-  else if (told.kind === "case") found.cases = new Map(found.cases).set(told.check, told.steps);
-  else found.printed.push(...told.lines);
+  if (message.kind === "progress") onProgress?.(message.progress);
+  else if (message.kind === "result") report.results.push(message.result);
+  else if (message.kind === "problem") report.problems.push(message.problem);
+  else if (message.kind === "unfinished") report.unfinished.push(message.what);
+  else if (message.kind === "judged")
+    report.judged = { problems: [...report.problems], unfinished: [...report.unfinished] };
+  else if (message.kind === "case") report.cases = new Map(report.cases).set(message.check, message.steps);
+  else report.printed.push(...message.lines);
 }
 
 export const wasStopped = "the check was stopped before its end";
@@ -112,6 +113,6 @@ export const tookLonger = (milliseconds: number): string =>
 
 export const tookMemory = (megabytes: number): string => `took more than ${megabytes} MB of memory`;
 
-/** Whether a Node process ran out of memory. @param lastWords the end of its standard error */
-export const saysOutOfMemory = (lastWords: string): boolean =>
-  /out of memory|allocation failed|bad_alloc|invalid size error/i.test(lastWords);
+/** Whether a Node process ran out of memory. @param stderrTail the end of its standard error */
+export const saysOutOfMemory = (stderrTail: string): boolean =>
+  /out of memory|allocation failed|bad_alloc|invalid size error/i.test(stderrTail);

@@ -1,6 +1,6 @@
 /**
- * The pool of judge processes: an answer can crash only its own process. A process that finished normally is reused,
- * because it has the library loaded.
+ * A pool of judge processes, which run checks on answers, so that an answer can crash only its own process. A process
+ * that finished normally is reused, because it has the library loaded.
  */
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -10,133 +10,133 @@ import { note, nothingYet, saysOutOfMemory, tookLonger, tookMemory, wasStopped }
 import type { Found, JudgeLimits, Task, Told, Watching } from "./messages";
 
 /** A process that judges one answer after the other. */
-interface Judge {
+interface JudgeProcess {
   /** The pool key: the process's memory limit and script path. */
   readonly kind: string;
   readonly child: ChildProcess;
-  /** The end of its standard error. */
+  /** Returns the end of the process's standard error. */
   readonly lastWords: () => string;
 }
 
-const kindOf = (root: string, memoryMbMax: number): string =>
+const poolKeyOf = (root: string, memoryMbMax: number): string =>
   `${memoryMbMax} ${join(root, "lib", "dist", "grade", "processes", "judge-process.js")}`;
 
 /** Starts a judge process early, so that it loads the library while the caller prepares the task. */
 export function prepareJudge(root: string, memoryMbMax: number): void {
-  const kind = kindOf(root, memoryMbMax);
-  if (!idle.some(({ judge }) => judge.kind === kind)) keep(started(kind));
+  const poolKey = poolKeyOf(root, memoryMbMax);
+  if (!idleJudges.some(({ judge }) => judge.kind === poolKey)) releaseToPool(spawnJudge(poolKey));
 }
 
 /** Judges an answer in a process of its own. @param root the course's folder, with the built library */
-export function judgedApart(task: Task, limits: JudgeLimits, root: string, watching: Watching = {}): Promise<Found> {
+export function judgedApart(task: Task, limits: JudgeLimits, root: string, options: Watching = {}): Promise<Found> {
   const { timeMsMax, memoryMbMax } = limits;
-  const kind = kindOf(root, memoryMbMax);
-  const judge = takeIdle(kind) ?? started(kind);
+  const poolKey = poolKeyOf(root, memoryMbMax);
+  const judge = takeIdle(poolKey) ?? spawnJudge(poolKey);
   const { child } = judge;
-  const found = nothingYet();
+  const report = nothingYet();
   return new Promise((resolve) => {
     let settled = false;
-    const settle = (isGood: boolean): void => {
+    const settle = (isReusable: boolean): void => {
       if (settled) return;
       settled = true;
       clearTimeout(timer);
-      watching.signal?.removeEventListener("abort", stop);
-      forgetAbout(child);
-      if (isGood && found.unfinished.length === 0) keep(judge);
-      else end(child);
-      resolve(found);
+      options.signal?.removeEventListener("abort", stop);
+      removeListeners(child);
+      if (isReusable && report.unfinished.length === 0) releaseToPool(judge);
+      else killJudge(child);
+      resolve(report);
     };
-    const endBy = (what: string): void => {
-      found.unfinished.push(what);
+    const endUnfinished = (reason: string): void => {
+      report.unfinished.push(reason);
       settle(false);
     };
     const stop = (): void => {
-      found.problems.push(wasStopped);
+      report.problems.push(wasStopped);
       settle(false);
     };
-    watching.signal?.addEventListener("abort", stop);
-    // The timer keeps this process alive until there is a result; the judge does not.
-    const timer = setTimeout(() => endBy(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
-    child.on("message", (told: Told) => {
-      if (told.kind === "done") settle(true);
-      else note(found, told, watching);
+    options.signal?.addEventListener("abort", stop);
+    // The child is unref'd, so only this timer keeps the parent alive until there is a result.
+    const timer = setTimeout(() => endUnfinished(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
+    child.on("message", (message: Told) => {
+      if (message.kind === "done") settle(true);
+      else note(report, message, options);
     });
     child.on("error", (error) => {
-      found.problems.push(`the answer could not be checked: ${error.message}`);
+      report.problems.push(`the answer could not be checked: ${error.message}`);
       settle(false);
     });
-    // "close" and not "exit": then its standard error has been read.
+    // Unlike "exit", "close" fires after the child's standard error has been read.
     child.on("close", (code, signal) => {
-      const words = judge.lastWords();
-      if (saysOutOfMemory(words)) return endBy(`the answer ${tookMemory(memoryMbMax)}`);
-      endBy(`the process that checked the answer ended (${signal ?? `exit code ${code}`})`);
+      const stderrText = judge.lastWords();
+      if (saysOutOfMemory(stderrText)) return endUnfinished(`the answer ${tookMemory(memoryMbMax)}`);
+      endUnfinished(`the process that checked the answer ended (${signal ?? `exit code ${code}`})`);
     });
-    if (watching.signal?.aborted === true) stop();
+    if (options.signal?.aborted === true) stop();
     else child.send(task);
   });
 }
 
 /** A process that waits for work. */
-interface Idle {
-  readonly judge: Judge;
+interface IdleJudge {
+  readonly judge: JudgeProcess;
   readonly timer: ReturnType<typeof setTimeout>;
   readonly forget: () => void;
 }
 
-const idle: Idle[] = [];
-/** The most idle processes: more than two answers are never checked at the same time. */
-const idleMax = 2;
-/** The idle timeout: a process holds some 120 MB. */
-const idleMsMax = 120_000;
-const lastWordsMax = 8192;
+const idleJudges: IdleJudge[] = [];
+/** Two are enough, because at most two answers are checked at the same time. */
+const maxIdleJudges = 2;
+/** Idle processes are killed after this time, because each holds about 120 MB. */
+const idleTimeoutMs = 120_000;
+const maxStderrLength = 8192;
 
-function started(kind: string): Judge {
-  const [megabytes = "", ...path] = kind.split(" ");
+function spawnJudge(poolKey: string): JudgeProcess {
+  const [megabytes = "", ...path] = poolKey.split(" ");
   const child = spawn(process.execPath, [path.join(" "), megabytes], {
     stdio: ["ignore", "ignore", "pipe", "ipc"],
     windowsHide: true,
   });
-  let words = "";
-  const complaints = child.stderr as unknown as Socket;
-  complaints.on("data", (part: Buffer) => (words = (words + part.toString()).slice(-lastWordsMax)));
-  complaints.unref();
+  let stderrText = "";
+  const stderr = child.stderr as unknown as Socket;
+  stderr.on("data", (chunk: Buffer) => (stderrText = (stderrText + chunk.toString()).slice(-maxStderrLength)));
+  stderr.unref();
   child.unref();
   child.channel?.unref();
-  return { kind, child, lastWords: () => words };
+  return { kind: poolKey, child, lastWords: () => stderrText };
 }
 
 /** Kills a judge. SIGKILL works on every system, whatever the process is doing. */
-function end(child: ChildProcess): void {
+function killJudge(child: ChildProcess): void {
   child.on("error", () => undefined);
   child.kill("SIGKILL");
 }
 
-function takeIdle(kind: string): Judge | undefined {
+function takeIdle(poolKey: string): JudgeProcess | undefined {
   // A process that has just exited may still be listed.
-  const at = idle.findIndex(({ judge }) => judge.kind === kind && judge.child.connected);
-  if (at === -1) return undefined;
-  const [{ judge, timer }] = idle.splice(at, 1) as [Idle];
+  const index = idleJudges.findIndex(({ judge }) => judge.kind === poolKey && judge.child.connected);
+  if (index === -1) return undefined;
+  const [{ judge, timer }] = idleJudges.splice(index, 1) as [IdleJudge];
   clearTimeout(timer);
-  forgetAbout(judge.child);
+  removeListeners(judge.child);
   return judge;
 }
 
-function forgetAbout(child: ChildProcess): void {
+function removeListeners(child: ChildProcess): void {
   for (const event of ["message", "error", "close"]) child.removeAllListeners(event);
 }
 
 /** Returns a judge to the idle pool, where it does not keep this process alive. */
-function keep(judge: Judge): void {
+function releaseToPool(judge: JudgeProcess): void {
   const { child } = judge;
-  const forget = (): void => {
-    const at = idle.findIndex((one) => one.judge === judge);
-    if (at !== -1) clearTimeout(idle.splice(at, 1)[0]!.timer);
-    end(child);
+  const evict = (): void => {
+    const index = idleJudges.findIndex((entry) => entry.judge === judge);
+    if (index !== -1) clearTimeout(idleJudges.splice(index, 1)[0]!.timer);
+    killJudge(child);
   };
-  child.on("error", forget);
-  child.on("close", forget);
-  const timer = setTimeout(forget, idleMsMax);
+  child.on("error", evict);
+  child.on("close", evict);
+  const timer = setTimeout(evict, idleTimeoutMs);
   timer.unref();
-  idle.push({ judge, timer, forget });
-  if (idle.length > idleMax) idle[0]!.forget();
+  idleJudges.push({ judge, timer, forget: evict });
+  if (idleJudges.length > maxIdleJudges) idleJudges[0]!.forget();
 }

@@ -8,7 +8,7 @@ import type { Task } from "./messages";
 if (parentPort !== null) {
   const port = parentPort;
   port.on("message", ({ checks, judgement }: Task) => {
-    judgeScript(exerciseOf(checks), judgement, (told) => port.postMessage(told));
+    judgeScript(exerciseOf(checks), judgement, (message) => port.postMessage(message));
   });
   // Preload the library before the first task.
   library();

@@ -1,15 +1,14 @@
 /**
- * A check's interface to an answer, wherever the answer runs: in a cell (`directAnswer`), or sandboxed in a realm of
- * its own (`realmAnswer`). Only data crosses: arguments and results are plain data, a handler's state goes over as a
- * copy and comes back changed, and its calls of `out` are reported in order. So an answer never holds an object of the
- * host.
+ * The interface through which checks call an answer, whether it runs in a cell (`directAnswer`) or in a realm, an
+ * isolated JavaScript context (`realmAnswer`). Only plain data crosses the boundary: arguments, results and a handler's
+ * state are copied, and calls of `out` are reported in order. So an answer never holds one of the grader's objects.
  */
 import type { Data } from "../../model/data";
 import type { AnyProtocol, NodeId, Out } from "../../protocol";
 
 /** An answer to an exercise. */
 export interface Answer {
-  /** The names that it exports. */
+  /** The names that the answer exports. */
   readonly exports: readonly string[];
   /** An exported value that is plain data: a schedule, a number. @throws AnswerError */
   value(name: string): Data;
@@ -17,45 +16,42 @@ export interface Answer {
   call(name: string, ...args: readonly Argument[]): Data;
   /** As `call`, for a function that must not mutate its arguments. @throws AnswerError also if it does */
   callPure(name: string, ...args: readonly Argument[]): Data;
-  /**
-   * Calls an exported function that returns an object (or class instance) with methods, or a function. @throws
-   * AnswerError
-   */
+  /** Calls an exported factory, which returns an object with methods or a function. @throws AnswerError */
   create(name: string, ...args: readonly Argument[]): Handle;
   /**
-   * An exported handler, to be put in the place of one of a protocol's own. It may be called with a draft of a state as
-   * its first argument, which it changes, and with an `out` anywhere among the others; everything else is plain data.
+   * Wraps an exported handler so that it can replace one of a protocol's own. Its first argument may be a mutable
+   * state, and any other argument may be an `out`; the rest must be plain data.
    * @throws AnswerError when the answer exports no such function, and when the returned handler is called and fails
    */
   handler<Handler extends AnyHandler>(name: string): Handler;
   /**
-   * Runs one check, in which the answer may take a number of steps. Answers that need no limit leave it out.
-   * @throws AnswerError when it took more, and whatever `run` throws
+   * Runs one check on a fresh budget of steps (loop iterations and calls). Absent if the answer needs no limit.
+   * @throws AnswerError if the answer exceeds the budget, and whatever `run` throws
    */
   inOneCheck?<Result>(run: () => Result): Result;
-  /** Hands a request to the nodes of a whole system, and gives back the reply. Checks use it through `systemFrom`. */
+  /** Sends a raw request to the nodes that the answer implements, and returns the reply. Used by `systemFrom`. */
   readonly askNodes?: (request: string) => string;
 }
 
 /** A handle to an object that an answer's function returned, for calling its methods. */
 export interface Handle {
-  /** Calls one of its methods. The name "" calls the object itself, where it is a function. @throws AnswerError */
+  /** Calls a method. The name "" calls the object itself, if it is a function. @throws AnswerError */
   call(method: string, ...args: readonly Argument[]): Data;
   /**
-   * Calls one method after the other, each given as `[name, ...args]`, and looks at what they returned only afterwards:
-   * an answer that returns the same object each time, changed, is found out. @throws AnswerError
+   * Calls several methods in order, each given as `[name, ...args]`, and reads their results only at the end. This
+   * exposes an answer that mutates an object it has already returned. @throws AnswerError
    */
   callAll(calls: readonly (readonly [method: string, ...args: Argument[]])[]): readonly Data[];
-  /** One of its methods as a handler, like `Answer.handler`. @throws AnswerError if there is no such method */
+  /** Wraps a method as a handler, like `Answer.handler`. @throws AnswerError if there is no such method */
   handler<Handler extends AnyHandler>(method: string): Handler;
-  /** Whether it has a method of this name. */
+  /** Whether the object has a method of this name. */
   has(method: string): boolean;
 }
 
-/** A function of a protocol: `never` makes any list of parameters fit. */
+/** Any handler of a protocol. `never[]` makes every parameter list assignable. */
 export type AnyHandler = (...args: never[]) => unknown;
 
-/** Plain data, or code that is set up where the answer runs. Code may stand inside of lists and objects too. */
+/** An argument for an answer's function: plain data or `Code`, which may also be nested in arrays and objects. */
 export type Argument = Data | Code | undefined | readonly Argument[] | { readonly [field: string]: Argument };
 
 /** A function that is given to an answer: it is sent as source text, and evaluated in the answer's realm. */
@@ -65,17 +61,16 @@ export interface Code {
 }
 
 /**
- * A function as an argument. It must use no outer variables, only `given`, which is plain data.
+ * Creates an argument, such as a callback, by running `factory(given)` in the answer's realm. `factory` is sent as source
+ * text, so it must use no outer variables.
  * @example
  * grading.code((offset: number) => (value: number) => value + offset, 3).$code; // → "((offset) => (value) => value + offset)(3)"
  */
-export function code<Given extends Data>(make: (given: Given) => unknown, given: Given): Code {
-  return { $code: `(${make.toString()})(${JSON.stringify(given)})` };
+export function code<Input extends Data>(factory: (data: Input) => unknown, data: Input): Code {
+  return { $code: `(${factory.toString()})(${JSON.stringify(data)})` };
 }
 
-/**
- * A seeded generator as an argument, in the place of `random: () => number`. The same seed draws the same everywhere.
- */
+/** An argument for a `random: () => number` parameter. The same seed gives the same numbers on every machine. */
 export function randomFrom(seed: number): Code {
   return code(mulberry, seed);
 }
@@ -96,18 +91,18 @@ export function isCode(value: unknown): value is Code {
   return typeof (value as Partial<Code> | null | undefined)?.$code === "string";
 }
 
-/** Why an answer could not be judged further. */
+/** The kind of an `AnswerError`. */
 export type AnswerFault =
-  /** It does not export what the exercise asks for, or something else under that name. */
+  /** A required export is missing, or has the wrong type. */
   | "missing"
   | "threw"
-  /** It mutated an argument that it must not change. */
+  /** The answer mutated an argument that it must not change. */
   | "changed an argument"
-  /** It returned, or left behind in a state, a value that is not plain data. */
+  /** A result or a state contains a value that is not plain data. */
   | "not plain data"
-  /** It took more steps than it may, or was called more often than it may be. */
+  /** The answer exceeded its budget of steps or calls. */
   | "out of time"
-  /** It imports what it may not, or is not TypeScript. */
+  /** The answer has a forbidden import or a syntax error, or throws while loading. */
   | "does not load";
 
 /** Thrown when an answer fails or breaks a rule of the sandbox. The message is written for the learner. */
@@ -123,19 +118,19 @@ export class AnswerError extends Error {
 }
 
 /**
- * A protocol whose rules are the answer's: `name` is an exported function that returns one, as `raft(options)` does.
- * @param rest what the course adds, which is no part of the answer: how it is drawn, its contract
+ * Builds a protocol from the answer's handlers. `name` is an exported protocol factory, like `raft(options)`.
+ * @param extraFields protocol fields that the check supplies, such as the view and the contract
  */
 export function protocolFrom(
   answer: Answer,
   name: string,
   args: readonly Argument[],
-  rest: Partial<Pick<AnyProtocol, "view" | "contract" | "members">> & { readonly name?: string } = {},
+  extraFields: Partial<Pick<AnyProtocol, "view" | "contract" | "members">> & { readonly name?: string } = {},
 ): AnyProtocol {
-  const made = answer.create(name, ...args);
-  const start = made.handler<(self: NodeId, saved: Data | null, out: Out<Data, string, Data>) => Data>("start");
-  const onMessage = made.handler<AnyProtocol["onMessage"]>("onMessage");
-  const protocol: AnyProtocol = { name, ...rest, start, onMessage };
-  if (!made.has("onTimer")) return protocol;
-  return { ...protocol, onTimer: made.handler<NonNullable<AnyProtocol["onTimer"]>>("onTimer") };
+  const handle = answer.create(name, ...args);
+  const start = handle.handler<(self: NodeId, saved: Data | null, out: Out<Data, string, Data>) => Data>("start");
+  const onMessage = handle.handler<AnyProtocol["onMessage"]>("onMessage");
+  const protocol: AnyProtocol = { name, ...extraFields, start, onMessage };
+  if (!handle.has("onTimer")) return protocol;
+  return { ...protocol, onTimer: handle.handler<NonNullable<AnyProtocol["onTimer"]>>("onTimer") };
 }

@@ -7,12 +7,12 @@ import type { Unsteady } from "./clocks";
 import type { Guest } from "./guest";
 import { withCleanUp } from "../../step/interrupt";
 
-type Callable = (...given: unknown[]) => unknown;
+type Callable = (...args: unknown[]) => unknown;
 type Owner = { [name: string]: unknown };
-type Whose = { guest: Guest | undefined };
+type ActiveGuest = { guest: Guest | undefined };
 
 /** The forbidden APIs of Node and browsers, by their owner; "" is the global scope. */
-const ofTheMachine: readonly (readonly [owner: string, names: readonly string[], why: keyof typeof reasons])[] = [
+const forbiddenHostApis: readonly (readonly [owner: string, names: readonly string[], why: keyof typeof reasons])[] = [
   ["", timerFunctions, "timer"],
   ["", ["setImmediate", "queueMicrotask", "fetch"], "once"],
   // Both constructors record the current time.
@@ -22,74 +22,75 @@ const ofTheMachine: readonly (readonly [owner: string, names: readonly string[],
   ["crypto", ["getRandomValues", "randomUUID"], "chance"],
 ];
 
-function notForAnswers(): readonly Unsteady[] {
-  const here = globalThis as unknown as Owner;
-  return ofTheMachine.flatMap(([place, names, why]) => {
-    const owner = (place === "" ? here : here[place]) as object | undefined;
+function forbiddenHostFunctions(): readonly Unsteady[] {
+  const globals = globalThis as unknown as Owner;
+  return forbiddenHostApis.flatMap(([ownerName, names, why]) => {
+    const owner = (ownerName === "" ? globals : globals[ownerName]) as object | undefined;
     if (owner === undefined) return [];
-    return names.map((name) => ({ owner, name, what: place === "" ? name : `${place}.${name}`, why }));
+    return names.map((name) => ({ owner, name, what: ownerName === "" ? name : `${ownerName}.${name}`, why }));
   });
 }
 
-/** Runs `run` with the globals wrapped. @param whose holds the guest whose answer is running, if any */
-export function lentTo<Result>(whose: Whose, run: () => Result): Result {
-  const refuse = (what: string, why: keyof typeof reasons): void => {
-    if (whose.guest !== undefined) throw new TypeError(`${what} is not available in an answer: ${reasons[why]}`);
+/** Runs `run` with the globals wrapped. @param active its `guest` is set only while the answer's own code runs */
+export function lentTo<Result>(active: ActiveGuest, run: () => Result): Result {
+  const throwIfInAnswer = (what: string, why: keyof typeof reasons): void => {
+    if (active.guest !== undefined) throw new TypeError(`${what} is not available in an answer: ${reasons[why]}`);
   };
-  const restore = [
-    ...[...unsteadyFunctions(), ...notForAnswers()].map(({ owner, name, what, why }) =>
-      replaced(owner as Owner, name, (real) => watched(real, () => refuse(what, why))),
+  const undoFunctions = [
+    ...[...unsteadyFunctions(), ...forbiddenHostFunctions()].map(({ owner, name, what, why }) =>
+      patchMethod(owner as Owner, name, (original) => intercept(original, () => throwIfInAnswer(what, why))),
     ),
-    watchFormats((what) => refuse(what, "time")),
-    ...["log", "info", "warn", "error", "debug", "table", "trace"].map((way) =>
-      replaced(console as unknown as Owner, way, (real) => (...given) => {
-        const { guest } = whose;
-        return guest === undefined ? Reflect.apply(real, console, given) : guest.console[way]!(...given);
+    watchFormats((what) => throwIfInAnswer(what, "time")),
+    ...["log", "info", "warn", "error", "debug", "table", "trace"].map((method) =>
+      patchMethod(console as unknown as Owner, method, (original) => (...args) => {
+        const { guest } = active;
+        return guest === undefined ? Reflect.apply(original, console, args) : guest.console[method]!(...args);
       }),
     ),
     // `new Date()` and `Date()` read the clock, `new Date(0)` does not.
-    replaced(globalThis as unknown as Owner, "Date", (real) =>
-      watched(real, (given, isNew) => {
-        if (given.length === 0 || !isNew) refuse(isNew ? "new Date()" : "Date()", "time");
+    patchMethod(globalThis as unknown as Owner, "Date", (original) =>
+      intercept(original, (args, isNew) => {
+        if (args.length === 0 || !isNew) throwIfInAnswer(isNew ? "new Date()" : "Date()", "time");
       }),
     ),
   ];
   return withCleanUp(run, () => {
-    whose.guest = undefined;
-    for (const undo of restore.toReversed()) undo();
+    active.guest = undefined;
+    for (const undo of undoFunctions.toReversed()) undo();
   });
 }
 
-/** Wraps a function or class so that `look` runs before each call. */
-function watched(real: Callable, look: (given: readonly unknown[], isNew: boolean) => void): Callable {
-  const made: Callable = new Proxy(real, {
-    apply(target, self, given: unknown[]) {
-      look(given, false);
-      return Reflect.apply(target, self, given);
+/** Wraps a function or class so that `onCall` runs before each call. */
+function intercept(original: Callable, onCall: (args: readonly unknown[], isNew: boolean) => void): Callable {
+  const wrapper: Callable = new Proxy(original, {
+    apply(target, self, args: unknown[]) {
+      onCall(args, false);
+      return Reflect.apply(target, self, args);
     },
-    construct(target, given: unknown[], asked) {
-      look(given, true);
-      return Reflect.construct(target, given, asked === made ? target : asked) as object;
+    construct(target, args: unknown[], newTarget) {
+      onCall(args, true);
+      return Reflect.construct(target, args, newTarget === wrapper ? target : newTarget) as object;
     },
     // `process.hrtime.bigint` is a clock, too.
     get(target, name) {
       const value = Reflect.get(target, name) as unknown;
-      if (name === "bigint") look([], false);
+      if (name === "bigint") onCall([], false);
       return value;
     },
   });
-  return made;
+  return wrapper;
 }
 
-function replaced(owner: Owner, name: string, make: (real: Callable) => Callable): () => void {
-  const real = owner[name];
-  if (typeof real !== "function") return () => undefined;
-  const before = Object.getOwnPropertyDescriptor(owner, name);
-  const made = make(real as Callable);
-  if (!Reflect.set(owner, name, made)) return () => undefined;
+/** Replaces a method by a wrapper. @returns a function that restores the original */
+function patchMethod(owner: Owner, name: string, wrap: (original: Callable) => Callable): () => void {
+  const original = owner[name];
+  if (typeof original !== "function") return () => undefined;
+  const descriptor = Object.getOwnPropertyDescriptor(owner, name);
+  const wrapper = wrap(original as Callable);
+  if (!Reflect.set(owner, name, wrapper)) return () => undefined;
   return () => {
-    if (owner[name] !== made) return;
-    if (before === undefined) Reflect.deleteProperty(owner, name);
-    else Object.defineProperty(owner, name, before);
+    if (owner[name] !== wrapper) return;
+    if (descriptor === undefined) Reflect.deleteProperty(owner, name);
+    else Object.defineProperty(owner, name, descriptor);
   };
 }

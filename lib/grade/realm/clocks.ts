@@ -1,9 +1,9 @@
 /**
- * JavaScript's built-in clocks and random numbers, which answers may not use. These functions are evaluated from their
- * source text in the answer's realm, so they must be self-contained.
+ * Lists JavaScript's built-in clocks and random sources, which answers may not use. This file's functions are evaluated
+ * from their source text in the answer's sandbox, so they must be self-contained.
  */
 
-/** Why an answer cannot use something, and what to write instead. */
+/** Error texts for forbidden APIs, with what to write instead. `chance` is for randomness, `once` for async code. */
 export const reasons = {
   chance:
     "a run must come out the same each time. In a handler, use out.choose([…]), or out.setTimer(name, [minMs, maxMs]) for a random timeout; other tasks say where chance comes from",
@@ -19,7 +19,7 @@ export const timerFunctions = ["setTimeout", "setInterval", "clearTimeout", "cle
 export interface Unsteady {
   readonly owner: object;
   readonly name: string;
-  /** Its name in error messages. */
+  /** The function's name in error messages. */
   readonly what: string;
   readonly why: keyof typeof reasons;
 }
@@ -29,47 +29,47 @@ export interface Unsteady {
  * clock.
  */
 export function unsteadyFunctions(): Unsteady[] {
-  const found: Unsteady[] = [
+  const functions: Unsteady[] = [
     { owner: Math, name: "random", what: "Math.random", why: "chance" },
     { owner: Date, name: "now", what: "Date.now", why: "time" },
   ];
   // Node has Temporal from version 26 on, and so do new browsers.
   const { Temporal } = globalThis as { readonly Temporal?: { readonly Now: object } };
   for (const name of Temporal === undefined ? [] : Object.getOwnPropertyNames(Temporal.Now)) {
-    found.push({ owner: Temporal!.Now, name, what: `Temporal.Now.${name}`, why: "time" });
+    functions.push({ owner: Temporal!.Now, name, what: `Temporal.Now.${name}`, why: "time" });
   }
-  return found;
+  return functions;
 }
 
 /**
  * Intercepts `Intl.DateTimeFormat` calls without a date, which read the clock.
- * @param refuse called with the name of the call; it may throw
+ * @param onClockRead called with the name of the call; it may throw
  * @returns a function that restores the originals
  */
-export function watchFormats(refuse: (what: string) => void): () => void {
+export function watchFormats(onClockRead: (apiName: string) => void): () => void {
   const { defineProperty, getOwnPropertyDescriptor } = Object;
   const { apply } = Reflect;
-  const dates = Intl.DateTimeFormat.prototype;
-  const one = getOwnPropertyDescriptor(dates, "format")!;
-  const parts = getOwnPropertyDescriptor(dates, "formatToParts")!;
-  const looked = (real: (date: unknown) => unknown, self: unknown, name: string) => (date: unknown) => {
-    if (date === undefined) refuse(`Intl.DateTimeFormat().${name}()`);
-    return apply(real, self, [date]);
+  const prototype = Intl.DateTimeFormat.prototype;
+  const formatDescriptor = getOwnPropertyDescriptor(prototype, "format")!;
+  const partsDescriptor = getOwnPropertyDescriptor(prototype, "formatToParts")!;
+  const intercept = (original: (date: unknown) => unknown, self: unknown, name: string) => (date: unknown) => {
+    if (date === undefined) onClockRead(`Intl.DateTimeFormat().${name}()`);
+    return apply(original, self, [date]);
   };
-  defineProperty(dates, "format", {
-    ...one,
+  defineProperty(prototype, "format", {
+    ...formatDescriptor,
     get(this: unknown) {
-      return looked(apply(one.get!, this, []) as (date: unknown) => unknown, undefined, "format");
+      return intercept(apply(formatDescriptor.get!, this, []) as (date: unknown) => unknown, undefined, "format");
     },
   });
-  defineProperty(dates, "formatToParts", {
-    ...parts,
+  defineProperty(prototype, "formatToParts", {
+    ...partsDescriptor,
     value(this: unknown, date: unknown) {
-      return looked(parts.value as (date: unknown) => unknown, this, "formatToParts")(date);
+      return intercept(partsDescriptor.value as (date: unknown) => unknown, this, "formatToParts")(date);
     },
   });
   return () => {
-    defineProperty(dates, "format", one);
-    defineProperty(dates, "formatToParts", parts);
+    defineProperty(prototype, "format", formatDescriptor);
+    defineProperty(prototype, "formatToParts", partsDescriptor);
   };
 }

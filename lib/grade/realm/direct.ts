@@ -1,7 +1,7 @@
 /**
- * An answer that runs in this realm: what `check(id, implementation)` judges in a notebook, and what tests use where no
- * sandbox is needed. The same guest judges it as one that is sandboxed, with the same limits: no random numbers, clocks
- * or timers, and its console output is captured.
+ * Runs an answer in the current JavaScript context, without a sandbox: for `check(id, implementation)` in a notebook,
+ * and for tests. Calls go through the same request handler (the guest, guest.ts) as in a sandbox, with the same rules:
+ * no random numbers, clocks or timers, and console output is captured.
  */
 import { AnswerError } from "./answer";
 import type { Program } from "../compiler/compile";
@@ -12,47 +12,46 @@ import type { JudgedAnswer, Place } from "./guest-answer";
 import { lentTo } from "./cell-globals";
 
 /** How often an answer may be called before it counts as non-terminating. */
-const callsMaxDefault = 5_000_000;
+const defaultMaxCalls = 5_000_000;
 
 /**
  * Wraps an implementation's exports as an `Answer`.
  * @param implementation its functions and values by name
- * @param callsMax how often its functions may be called in all. Default 5,000,000
+ * @param maxCalls how often its functions may be called in all. Default 5,000,000
  */
-export function directAnswer(implementation: object, callsMax: number = callsMaxDefault): JudgedAnswer {
-  return lent(guestAnswer(new Here(uncounted(implementation), callsMax)));
+export function directAnswer(implementation: object, maxCalls: number = defaultMaxCalls): JudgedAnswer {
+  return withGuardedGlobals(guestAnswer(new LocalRealm(uncountedProgram(implementation), maxCalls)));
 }
 
 /**
- * An answer that was compiled, with its steps counted: for a thread of its own that can have no realms, as in a
- * browser.
- * @param steps how many it may take in one check
+ * Wraps a compiled answer, which counts its steps. For a dedicated thread without `node:vm`, such as a web worker.
+ * @param steps the budget of loop iterations and calls for one check
  */
 export function compiledAnswer(program: Program, steps?: number): JudgedAnswer {
-  return lent(guestAnswer(new Here(program, Infinity), steps));
+  return withGuardedGlobals(guestAnswer(new LocalRealm(program, Infinity), steps));
 }
 
-function lent(answer: JudgedAnswer): JudgedAnswer {
+function withGuardedGlobals(answer: JudgedAnswer): JudgedAnswer {
   const { inOneCheck } = answer;
-  return { ...answer, inOneCheck: (run) => lentTo(answering, () => inOneCheck!(run)) };
+  return { ...answer, inOneCheck: (run) => lentTo(active, () => inOneCheck!(run)) };
 }
 
 /** The guest that is handling a request, if any: while it is set, the running code is the answer's. */
-const answering: { guest: Guest | undefined } = { guest: undefined };
+const active: { guest: Guest | undefined } = { guest: undefined };
 
-/** Cells were compiled by the kernel, so their steps are not counted: an endless loop is stopped by an interrupt. */
-function uncounted(implementation: object): Program {
-  // Report the whole grant as left: a node's cost is computed from the difference.
-  let left = 1;
+/** Wraps a cell's functions as a `Program`. They count no steps, so only an interrupt stops an endless loop. */
+function uncountedProgram(implementation: object): Program {
+  // Report the whole budget as remaining, because a node is charged for the budget minus `left()`.
+  let remainingSteps = 1;
   return {
     run: () => implementation,
-    grant: (steps) => void (left = Math.max(1, steps)),
+    grant: (steps) => void (remainingSteps = Math.max(1, steps)),
     spend: () => undefined,
-    left: () => left,
+    left: () => remainingSteps,
   };
 }
 
-class Here implements Place {
+class LocalRealm implements Place {
   private readonly codes: unknown[] = [];
   private readonly guest: Guest;
   private calls = 0;
@@ -65,17 +64,17 @@ class Here implements Place {
   }
 
   send(request: string): string {
-    // The steps of a whole system are bounded by its judge.
+    // Requests for a node's step start with "[". The lab's judge limits those, so they are not counted here.
     if (!request.startsWith("[")) this.calls += 1;
     if (this.calls > this.callsMax) {
       throw new AnswerError("out of time", `the answer was called more than ${this.callsMax} times and did not finish`);
     }
-    const before = answering.guest;
-    answering.guest = this.guest;
+    const previousGuest = active.guest;
+    active.guest = this.guest;
     try {
       return this.guest.answer(request);
     } finally {
-      answering.guest = before;
+      active.guest = previousGuest;
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * An answer as its checks see it, wherever it runs: in a realm of its own, or in this one. Only strings go to it and
- * come back, so it behaves alike in both: what it is given are copies, made on the other side.
+ * Implements `Answer` as an RPC client of the guest: the grader's code that runs beside the answer (guest.ts). Requests
+ * and replies are strings, so the answer gets only copies, and behaves the same with or without a sandbox.
  */
 import type { Data } from "../../model/data";
 import { sameData } from "../../model/data";
@@ -14,50 +14,51 @@ import type { Place } from "./place";
 
 export type { Place } from "./place";
 
-/** An answer that is judged, and what it printed. */
+/** A loaded answer, with access to its console output. */
 export interface JudgedAnswer extends Answer {
-  /** At most 100 lines, cut short, and a last one that says how many more there were. */
+  /** The console output: at most 100 truncated lines, then a line that counts the omitted ones. */
   printed(): readonly string[];
+  /** The connection to the context in which the answer runs. */
   readonly place: Place;
 }
 
 /**
- * How many steps an answer may take in one check: iterations of its loops and calls of its functions, and some for each
- * time that it is called and for what is handed to it. Of all right answers that the course has, the one that takes the
- * most takes 11 million; an endless loop uses this up in less than half a second.
+ * The step budget of one check. Each loop iteration and function call is a step, and each request costs further steps
+ * according to its size. The course's most expensive right answer takes 11 million; an endless loop exhausts the budget
+ * in less than half a second.
  */
 export const stepsMax = 100_000_000;
 
 /**
  * Loads an answer.
- * @param steps how many it may take in one check. Default 100 million
+ * @param steps the step budget of one check. Default 100 million
  * @throws AnswerError when it fails or does not end while it is loaded
  */
-export function guestAnswer(place: Place, steps: number = stepsMax): JudgedAnswer {
-  const client = new RpcClient(place, steps);
+export function guestAnswer(realm: Place, steps: number = stepsMax): JudgedAnswer {
+  const client = new RpcClient(realm, steps);
   client.grant();
-  const loaded = client.ask({ kind: "load", objectId: 0, name: "" });
-  const exports = loaded.kind === "names" && Array.isArray(loaded.names) ? loaded.names.map(String) : [];
+  const loadReply = client.ask({ kind: "load", objectId: 0, name: "" });
+  const exports = loadReply.kind === "names" && Array.isArray(loadReply.names) ? loadReply.names.map(String) : [];
   client.grant();
   return {
     exports,
     value: (name) => client.value({ kind: "value", objectId: 0, name }),
-    ...partOf(client, 0),
+    ...callMethodsOf(client, 0),
     callPure: (name, ...args) =>
       client.value({ kind: "call", objectId: 0, name, args: client.arguments(args), pure: true }),
     create(name, ...args) {
-      const made = client.ask({ kind: "create", objectId: 0, name, args: client.arguments(args) });
-      if (made.kind !== "created" || typeof made.objectId !== "number") throw broken();
-      return handleOf(client, made.objectId);
+      const reply = client.ask({ kind: "create", objectId: 0, name, args: client.arguments(args) });
+      if (reply.kind !== "created" || typeof reply.objectId !== "number") throw malformedReplyError();
+      return handleOf(client, reply.objectId);
     },
     inOneCheck: (run) => client.inOneCheck(run),
-    askNodes: (request) => place.send(request),
+    askNodes: (request) => realm.send(request),
     printed: () => client.printed(),
-    place,
+    place: realm,
   };
 }
 
-function partOf(client: RpcClient, objectId: number): Pick<Handle, "call" | "handler"> {
+function callMethodsOf(client: RpcClient, objectId: number): Pick<Handle, "call" | "handler"> {
   return {
     call: (name, ...args) => client.value({ kind: "call", objectId, name, args: client.arguments(args) }),
     handler<Handler extends AnyHandler>(name: string): Handler {
@@ -71,7 +72,7 @@ function partOf(client: RpcClient, objectId: number): Pick<Handle, "call" | "han
 
 function handleOf(client: RpcClient, objectId: number): Handle {
   return {
-    ...partOf(client, objectId),
+    ...callMethodsOf(client, objectId),
     has: (method) => client.has(objectId, method),
     callAll: (calls) =>
       client.value({ kind: "calls", objectId, name: "", args: client.arguments(calls) }) as readonly Data[],
@@ -82,9 +83,9 @@ function handleOf(client: RpcClient, objectId: number): Handle {
 class RpcClient {
   /** The error that stopped the answer; later requests in this check rethrow it. */
   private stopped: AnswerError | undefined;
-  /** The functions that are known to be there, by object and name: checks ask for the same one again and again. */
+  /** A cache of the functions known to exist, by object id and name, because checks look them up repeatedly. */
   private readonly found = new Set<string>();
-  /** The source texts of the code that has been set up, by its number. */
+  /** The source text of each `Code` argument, by its id in the guest. */
   private readonly sources = new Map<number, string>();
 
   constructor(
@@ -95,12 +96,12 @@ class RpcClient {
   /** @throws AnswerError if the guest reports a fault or sends a malformed reply */
   ask(request: GuestRequest): GuestReply {
     if (this.stopped !== undefined) throw this.stopped;
-    const asked = JSON.stringify(request);
-    const said = this.place.send(asked);
-    const reply = parsed(said);
+    const requestJson = JSON.stringify(request);
+    const replyJson = this.place.send(requestJson);
+    const reply = parseReply(replyJson);
     if (request.args !== undefined && reply.kind !== "asks") {
       const objectId = reply.kind === "created" ? reply.objectId : request.objectId;
-      callLog()?.add({ request, asked, said, objectId, copy: this.copy });
+      callLog()?.add({ request, asked: requestJson, said: replyJson, objectId, copy: this.copy });
     }
     if (reply.kind !== "fault") return reply;
     const fault = faultOf(reply.fault);
@@ -108,32 +109,34 @@ class RpcClient {
       throw new AnswerError(fault, changedText(request.name, Number(reply.message), request.kind === "handle"));
     }
     if (fault !== "out of time" || reply.message !== "") throw new AnswerError(fault, String(reply.message));
-    this.stopped = new AnswerError(fault, endless(request, this.steps));
+    this.stopped = new AnswerError(fault, outOfStepsMessage(request, this.steps));
     // An answer that loops in one check usually loops in the next, so lower its budget.
     if (this.steps === stepsMax) this.steps = stepsMax / 4;
     throw this.stopped;
   }
 
-  private readonly copy = (which: WhichCopy, place = this.place): Copy => {
+  /** Returns a function that replays recorded calls in a copy of the answer, with console output muted. */
+  private readonly copy = (which: WhichCopy, realm = this.place): Copy => {
     const send = (request: GuestRequest): string => {
-      const said = place.send(JSON.stringify({ ...request, quiet: true }));
-      const reply = parsed(said);
+      const replyJson = realm.send(JSON.stringify({ ...request, quiet: true }));
+      const reply = parseReply(replyJson);
       if (reply.kind === "fault" && reply.fault === "out of time") throw new AnswerError("out of time", reply.message);
-      return said;
+      return replyJson;
     };
-    const made = (said: string): number | undefined => (parsed(said) as { readonly objectId?: number }).objectId;
-    const exports = which === "judged" ? 0 : made(send({ kind: "copy", objectId: 0, name: "" }));
-    if (exports === undefined || (exports === 0 && which === "fresh")) throw broken();
+    const createdIdOf = (replyJson: string): number | undefined =>
+      (parseReply(replyJson) as { readonly objectId?: number }).objectId;
+    const exports = which === "judged" ? 0 : createdIdOf(send({ kind: "copy", objectId: 0, name: "" }));
+    if (exports === undefined || (exports === 0 && which === "fresh")) throw malformedReplyError();
     const objects = new Map<number, number | undefined>();
-    const defined = (field: string, value: unknown): unknown =>
-      field === "$defined" ? place.define(this.sources.get(value as number)!) : value;
-    return (call, asked = call.asked) => {
-      const request = JSON.parse(asked, defined) as GuestRequest;
+    const reviveCode = (field: string, value: unknown): unknown =>
+      field === "$defined" ? realm.define(this.sources.get(value as number)!) : value;
+    return (call, requestJson = call.asked) => {
+      const request = JSON.parse(requestJson, reviveCode) as GuestRequest;
       const objectId = request.objectId === 0 ? exports : objects.get(request.objectId);
-      if (objectId === undefined) throw broken();
-      const said = send({ ...request, objectId });
-      if (request.kind === "create") objects.set(call.objectId, made(said));
-      return said;
+      if (objectId === undefined) throw malformedReplyError();
+      const replyJson = send({ ...request, objectId });
+      if (request.kind === "create") objects.set(call.objectId, createdIdOf(replyJson));
+      return replyJson;
     };
   };
 
@@ -159,7 +162,7 @@ class RpcClient {
 
   value(request: GuestRequest): Data {
     const reply = this.ask(request);
-    if (reply.kind !== "value") throw broken();
+    if (reply.kind !== "value") throw malformedReplyError();
     return (reply.value ?? null) as Data;
   }
 
@@ -174,7 +177,7 @@ class RpcClient {
   }
 
   printed(): readonly string[] {
-    const reply = parsed(this.place.send("printed"));
+    const reply = parseReply(this.place.send("printed"));
     return reply.kind === "printed" && Array.isArray(reply.lines) ? reply.lines.slice(0, 101).map(String) : [];
   }
 
@@ -200,30 +203,30 @@ class RpcClient {
 
   /** Runs a handler in the guest, then applies its state changes and effects here. */
   handle(objectId: number, name: string, args: readonly unknown[]): unknown {
-    const at = args.findIndex((argument) => isOut(argument));
-    const out = at === -1 ? undefined : (args[at] as OutLike);
-    const draft = isDraft(args[0]) ? args[0] : undefined;
-    const given = args.map((argument, index) =>
-      index === at ? null : argument === undefined ? { $undefined: true } : argument,
+    const outIndex = args.findIndex((argument) => isOut(argument));
+    const out = outIndex === -1 ? undefined : (args[outIndex] as OutLike);
+    const draft = isMutableState(args[0]) ? args[0] : undefined;
+    const encodedArgs = args.map((argument, index) =>
+      index === outIndex ? null : argument === undefined ? { $undefined: true } : argument,
     );
-    const told: unknown[] = [];
+    const queryResults: unknown[] = [];
     for (;;) {
       const reply = this.ask({
         kind: "handle",
         objectId,
         name,
-        args: given,
-        out: at,
+        args: encodedArgs,
+        out: outIndex,
         draft: draft !== undefined,
-        told,
+        told: queryResults,
       });
-      if (reply.kind === "asks" && out && told.length < 10_000) {
-        told.push(answered(out, reply.asks));
+      if (reply.kind === "asks" && out && queryResults.length < 10_000) {
+        queryResults.push(answerQuery(out, reply.asks));
         continue;
       }
-      if (reply.kind !== "handled" || !Array.isArray(reply.effects)) throw broken();
+      if (reply.kind !== "handled" || !Array.isArray(reply.effects)) throw malformedReplyError();
       if (draft) replaceFields(draft, reply.state);
-      for (const effect of reply.effects as readonly unknown[]) replay(out, effect);
+      for (const effect of reply.effects as readonly unknown[]) applyEffect(out, effect);
       return reply.nothing === true ? undefined : reply.value;
     }
   }
@@ -235,34 +238,36 @@ function isOut(value: unknown): value is OutLike {
   return typeof value === "object" && value !== null && typeof (value as { send?: unknown }).send === "function";
 }
 
-type Draft = Record<string, unknown> | unknown[];
+type MutableState = Record<string, unknown> | unknown[];
 
-function isDraft(value: unknown): value is Draft {
+function isMutableState(value: unknown): value is MutableState {
   return typeof value === "object" && value !== null && !isOut(value) && !Object.isFrozen(value);
 }
 
-/** Answers a guest's query: the clock, a random choice, or whether a guard has been knocked out. */
-function answered(out: OutLike, asks: unknown): unknown {
-  if (!Array.isArray(asks)) throw broken();
-  const [method, first, second] = asks as readonly unknown[];
+/** Answers a guest's query: the clock, a random choice, or the result of `out.guard`, which can be switched off. */
+function answerQuery(out: OutLike, query: unknown): unknown {
+  if (!Array.isArray(query)) throw malformedReplyError();
+  const [method, first, second] = query as readonly unknown[];
   if (method === "localTime") return out.localTime;
   if (method === "guard") return out["guard"]!(String(first), second === true);
-  if (method !== "choose" || typeof first !== "number" || !(first >= 0 && first <= 100_000)) throw broken();
+  if (method !== "choose" || typeof first !== "number" || !(first >= 0 && first <= 100_000))
+    throw malformedReplyError();
   return out["choose"]!(Array.from({ length: first }, (_, index) => index));
 }
 
 const effectMethods = new Set(["send", "setTimer", "cancelTimer", "save", "invoke", "complete"]);
 
-function replay(out: OutLike | undefined, effect: unknown): void {
-  if (!Array.isArray(effect) || !out) throw broken();
+function applyEffect(out: OutLike | undefined, effect: unknown): void {
+  if (!Array.isArray(effect) || !out) throw malformedReplyError();
   const [method, ...args] = effect as readonly unknown[];
-  if (typeof method !== "string" || !effectMethods.has(method)) throw broken();
+  if (typeof method !== "string" || !effectMethods.has(method)) throw malformedReplyError();
   out[method]!(...args);
 }
 
 /** Copies the new state into the draft. Unchanged fields keep their identity, so a save costs only the changes. */
-function replaceFields(draft: Draft, state: unknown): void {
-  if (typeof state !== "object" || state === null || Array.isArray(state) !== Array.isArray(draft)) throw broken();
+function replaceFields(draft: MutableState, state: unknown): void {
+  if (typeof state !== "object" || state === null || Array.isArray(state) !== Array.isArray(draft))
+    throw malformedReplyError();
   if (Array.isArray(draft)) {
     draft.splice(0, draft.length, ...(state as unknown[]));
     return;
@@ -274,39 +279,42 @@ function replaceFields(draft: Draft, state: unknown): void {
   }
 }
 
-/** `sameData` with a fast path by JSON: reordered fields give a text of the same length. */
-function isSame(before: unknown, now: unknown): boolean {
-  if (before === now) return true;
-  const [one, other] = [JSON.stringify(before), JSON.stringify(now)];
-  return one === other || (one?.length === other?.length && sameData(before, now));
+/**
+ * `sameData` with a fast path by JSON. Texts of equal length may differ only in field order, so are compared deeply.
+ */
+function isSame(before: unknown, after: unknown): boolean {
+  if (before === after) return true;
+  const [beforeJson, afterJson] = [JSON.stringify(before), JSON.stringify(after)];
+  return beforeJson === afterJson || (beforeJson?.length === afterJson?.length && sameData(before, after));
 }
 
 /** The nesting limit of a reply. A `__proto__` field is refused too, since it could set a prototype. */
-const deepest = 210;
+const maxReplyDepth = 210;
 
-function parsed(text: string): GuestReply {
+function parseReply(text: string): GuestReply {
   let reply: unknown;
   try {
     reply = JSON.parse(text);
   } catch {
-    throw broken();
+    throw malformedReplyError();
   }
-  if (typeof reply !== "object" || reply === null || !(isPlainlyTame(text) || isTame(reply, 0))) throw broken();
+  if (typeof reply !== "object" || reply === null || !(isTriviallySafe(text) || isSafeData(reply, 0)))
+    throw malformedReplyError();
   return reply as GuestReply;
 }
 
 /** Fast path: a short reply cannot be too deep. Escapes are excluded, since `\u005f` could hide `__proto__`. */
-const isPlainlyTame = (text: string): boolean =>
-  text.length < 2 * deepest && !text.includes("__proto__") && !text.includes("\\u");
+const isTriviallySafe = (text: string): boolean =>
+  text.length < 2 * maxReplyDepth && !text.includes("__proto__") && !text.includes("\\u");
 
-function isTame(value: unknown, depth: number): boolean {
+function isSafeData(value: unknown, depth: number): boolean {
   if (typeof value !== "object" || value === null) return true;
-  if (depth > deepest || Object.hasOwn(value, "__proto__")) return false;
-  for (const item of Object.values(value)) if (!isTame(item, depth + 1)) return false;
+  if (depth > maxReplyDepth || Object.hasOwn(value, "__proto__")) return false;
+  for (const item of Object.values(value)) if (!isSafeData(item, depth + 1)) return false;
   return true;
 }
 
-const faults: readonly string[] = [
+const faultKinds: readonly string[] = [
   "missing",
   "threw",
   "changed an argument",
@@ -316,16 +324,16 @@ const faults: readonly string[] = [
 ];
 
 function faultOf(fault: unknown): AnswerFault {
-  return (faults.includes(String(fault)) ? fault : "threw") as AnswerFault;
+  return (faultKinds.includes(String(fault)) ? fault : "threw") as AnswerFault;
 }
 
 /** The message for an exhausted budget. It names the current call, although all calls of a check share the budget. */
-function endless({ kind, name }: GuestRequest, steps: number): string {
-  const what = kind === "load" ? "the answer" : name || "the answer";
-  const many = `${Math.round(steps / 1e6)} million steps (turns of loops, and calls)`;
-  return `${what} was stopped: the answer took more than ${many} in one check; look for a loop that never ends`;
+function outOfStepsMessage({ kind, name }: GuestRequest, steps: number): string {
+  const subject = kind === "load" ? "the answer" : name || "the answer";
+  const budgetText = `${Math.round(steps / 1e6)} million steps (turns of loops, and calls)`;
+  return `${subject} was stopped: the answer took more than ${budgetText} in one check; look for a loop that never ends`;
 }
 
-function broken(): AnswerError {
+function malformedReplyError(): AnswerError {
   return new AnswerError("threw", "the answer broke what it runs on");
 }

@@ -1,27 +1,32 @@
 /**
- * The nodes of a whole system, where the answer runs: their states stay here, and a step is one request. Like the rest
- * of the guest, these functions are set up from their source text, must be self-contained, and are not trusted.
- * system.ts is the other side.
+ * Runs the nodes of a lab's answer inside the sandbox. This is part of the guest (guest.ts), the grader's code beside
+ * the answer. Node states stay here, and the host (system.ts) sends one request per handler call. The functions are
+ * evaluated from their source text, so they must be self-contained, and the host does not trust them.
  */
 import type { Program } from "../compiler/compile";
 import type { Probe } from "../compiler/origins";
 import { watchBuiltins } from "./guest-builtins";
 
 /** The guest's helpers for formatting and console output. */
-interface Words {
+interface TextTools {
+  /** Formats a thrown value. */
   told(error: unknown): string;
+  /** The console's mode: whether it is muted, and a buffer that captures output while it is set. */
   readonly manner: { isQuiet: boolean; lines: string[] | undefined };
 }
 
 /** The guest's helpers for plain data. */
 interface DataTools {
   readonly Fault: new (fault: string, message: string) => { readonly fault: string; readonly message: string };
+  /** Thrown to abort a handler that needs a value from the host. */
   readonly Asks: new (asks: readonly unknown[]) => object;
+  /** Returns the value, or throws a `Fault` if it is not plain data. */
   plain(value: unknown, path: string): unknown;
 }
 
 /** A node's resource limits. All are counts, so they are the same on every machine. */
 export interface NodeLimits {
+  /** Loop iterations and function calls: per handler call, and from a node's boot to its crash. */
   readonly stepsInCall: number;
   readonly stepsInLife: number;
   readonly effectsInCall: number;
@@ -30,27 +35,31 @@ export interface NodeLimits {
   readonly data: number;
 }
 
-/** How the answer makes a system's protocol: `name(...args)`; `view` is the name of a function of a state. */
+/**
+ * How to create a node's protocol: call the export `name` with `args`. `view` names the export that maps a state to its
+ * view, the part that the lab's judge may read.
+ */
 export type Recipe = readonly [name: string, args: readonly unknown[], view: string | null, limits: NodeLimits];
 
 /** The host's inputs to a step: the clock reading, if known, and the random choices in order. */
-type Told = readonly [clock: number | null, ...choices: number[]];
+type HostInputs = readonly [clock: number | null, ...choices: number[]];
 
-/** One step in a node's life, which lasts from a boot to a crash. */
+/** The input of one step in a node's life, which lasts from a boot to a crash. */
 export type Line =
   /** `saved` is JSON. */
-  | readonly [told: Told, kind: "start", self: string, saved: string]
+  | readonly [told: HostInputs, kind: "start", self: string, saved: string]
   /** A life that begins with a given state. */
-  | readonly [told: Told, kind: "state", nothing: null, state: unknown]
-  | readonly [told: Told, kind: "onMessage", from: string, message: unknown]
-  | readonly [told: Told, kind: "onTimer", timer: string, nothing: null];
+  | readonly [told: HostInputs, kind: "state", nothing: null, state: unknown]
+  | readonly [told: HostInputs, kind: "onMessage", from: string, message: unknown]
+  | readonly [told: HostInputs, kind: "onTimer", timer: string, nothing: null];
 
 /**
- * A reply's level of detail. 0: effects and the view's patch; 1 adds the state; 2, output and line hits; 3, origins.
+ * A reply's level of detail. 0 has the effects and the view's patch; 1 adds the state; 2 adds console output and the
+ * lines that ran; 3 adds the statement that caused each change.
  */
 export type Detail = 0 | 1 | 2 | 3;
 
-/** A step of the life in `slot`. `recipe` comes with the first line of a life. */
+/** A request to run one step of the node with the index `slot`. Only a life's first step has a `recipe`. */
 type NodeRequest = readonly [slot: number, detail: Detail, line: Line, recipe?: Recipe];
 
 /**
@@ -68,234 +77,245 @@ export interface NodeReply {
   readonly state?: unknown;
   /** The handler's error, worded to follow the handler's name. */
   readonly fault?: string;
-  /** The host must first choose one of so many options, or with 0 read the clock. */
+  /** A query: the host must choose among this many options, or for 0 read the clock, and then repeat the request. */
   readonly asks?: number;
   /** With `asks`: whether the state is as it was before the step. */
   readonly isIntact?: boolean;
   readonly printed?: readonly string[];
-  /** For an instrumented answer: a `SeenInStep`. */
+  /** For an instrumented answer: the lines that ran and the local variables (a `SeenInStep`). */
   readonly seen?: unknown;
 }
 
 type Fields = { [name: string]: unknown };
-type Callable = (...given: unknown[]) => unknown;
+type Callable = (...args: unknown[]) => unknown;
 
-interface Life {
+/** A running node, from its boot to its crash. */
+interface NodeInstance {
   readonly protocol: Fields;
   readonly viewOf: Callable | undefined;
   readonly limits: NodeLimits;
   state: unknown;
   /** A copy of the view that the host has. */
   view: unknown;
+  /** The number of handler calls so far. */
   steps: number;
   spent: number;
-  /** Serializes the node's saves as JSON. */
+  /** Serialises the node's saves as JSON. */
   written: ((saved: unknown) => string) | undefined;
-  /** The step at which the state is inspected next, and how large it was the last time. */
+  /** The handler call at which the state is validated next, and the state's size at the last validation. */
   inspectAt: number;
   size: number;
 }
 
 /** Creates the request handler for nodes in the caller's realm. */
-export function nodesHere(program: Program, words: Words, data: DataTools): (request: string) => string {
-  const values = makeValues(data);
-  const out = makeOut(data, values, makeWriter(values));
-  const lives = makeLives(program, data, values, makeViews(values), { ...out, checkBuiltins: () => undefined });
-  return makeNodes(program, makeAccounts(program, words, data, out), out, lives);
+export function nodesHere(program: Program, textTools: TextTools, data: DataTools): (request: string) => string {
+  const values = makeValueTools(data);
+  const out = makeOut(data, values, makeSaveWriter(values));
+  const lifecycle = makeLifecycle(program, data, values, makeViewDiffer(values), {
+    ...out,
+    checkBuiltins: () => undefined,
+  });
+  return makeNodeHandler(program, makeAccounting(program, textTools, data, out), out, lifecycle);
 }
 
 /** The source text of the same handler, for a sandbox. */
 export const nodesSource: string = `((program, words, data) => {
-  const values = (${makeValues.toString()})(data);
-  const out = (${makeOut.toString()})(data, values, (${makeWriter.toString()})(values));
+  const values = (${makeValueTools.toString()})(data);
+  const out = (${makeOut.toString()})(data, values, (${makeSaveWriter.toString()})(values));
   const checkBuiltins = (${watchBuiltins.toString()})([["out", out.out]], data.Fault);
-  const lives = (${makeLives.toString()})(program, data, values, (${makeViews.toString()})(values), { ...out, checkBuiltins });
-  return (${makeNodes.toString()})(program, (${makeAccounts.toString()})(program, words, data, out), out, lives);
+  const lives = (${makeLifecycle.toString()})(program, data, values, (${makeViewDiffer.toString()})(values), { ...out, checkBuiltins });
+  return (${makeNodeHandler.toString()})(program, (${makeAccounting.toString()})(program, words, data, out), out, lives);
 })`;
 
-type Values = ReturnType<typeof makeValues>;
+type ValueTools = ReturnType<typeof makeValueTools>;
 type StepOut = ReturnType<typeof makeOut>;
 
 /** Fast helpers for plain data: error paths are built only for invalid values. */
-function makeValues({ Fault, plain }: DataTools) {
+function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
   const { freeze, getPrototypeOf, isFrozen, keys, prototype } = Object;
   const { isArray } = Array;
   const { isFinite } = Number;
   const { stringify } = JSON;
-  const Copies = Map;
+  const NativeMap = Map;
   const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
   const notPlain = -Infinity;
-  /** Subtracts a value's approximate JSON length from `most`, and stops once the result is negative. */
-  const fit = (value: unknown, most: number, depth: number): number => {
-    if (typeof value === "string") return most - value.length - 2;
-    if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? most - 1 : notPlain;
-    let left = depth > 200 ? notPlain : most - 2;
+  /** Subtracts a value's approximate JSON length from `max`, and stops once the result is negative. */
+  const remainingLength = (value: unknown, max: number, depth: number): number => {
+    if (typeof value === "string") return max - value.length - 2;
+    if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? max - 1 : notPlain;
+    let left = depth > 200 ? notPlain : max - 2;
     if (isArray(value)) {
-      for (let at = 0; at < value.length && left >= 0; at++) left = fit(value[at], left, depth + 1);
+      for (let at = 0; at < value.length && left >= 0; at++) left = remainingLength(value[at], left, depth + 1);
       return left;
     }
-    const above = getPrototypeOf(value) as object | null;
-    if (above !== prototype && above !== null && getPrototypeOf(above) !== null) return notPlain;
-    for (const field in value) if (left >= 0) left = fit(value[field], left - field.length, depth + 1);
+    const parent = getPrototypeOf(value) as object | null;
+    if (parent !== prototype && parent !== null && getPrototypeOf(parent) !== null) return notPlain;
+    for (const field in value) if (left >= 0) left = remainingLength(value[field], left - field.length, depth + 1);
     return left;
   };
-  const tooLong = (what: string, most: number): unknown =>
-    new Fault("", `failed: ${what} has more than ${most} characters as JSON; look for something that keeps growing`);
-  /** @returns about how many characters it has */
-  const check = (value: unknown, what: string, most: number): number => {
-    const left = fit(value, most, 0);
-    if (left >= 0) return most - left;
-    if (value === undefined) throw new Fault("not plain data", `${what} is nothing; it must be plain data`);
-    if (left === notPlain) plain(value, what);
-    throw tooLong(what, most);
+  const tooLongError = (label: string, max: number): unknown =>
+    new Fault("", `failed: ${label} has more than ${max} characters as JSON; look for something that keeps growing`);
+  /** Throws unless the value is plain data within the size limit. @returns its approximate JSON length */
+  const check = (value: unknown, label: string, max: number): number => {
+    const left = remainingLength(value, max, 0);
+    if (left >= 0) return max - left;
+    if (value === undefined) throw new Fault("not plain data", `${label} is nothing; it must be plain data`);
+    if (left === notPlain) expectPlain(value, label);
+    throw tooLongError(label, max);
   };
-  const textOf = (value: unknown, what: string, most: number): string => {
-    check(value, what, most);
+  const textOf = (value: unknown, label: string, max: number): string => {
+    check(value, label, max);
     const text = stringify(value);
-    if (text.length > most) throw tooLong(what, most);
+    if (text.length > max) throw tooLongError(label, max);
     return text;
   };
-  const frozen = (value: unknown): unknown => {
+  const deepFreeze = (value: unknown): unknown => {
     if (!isObject(value)) return value;
-    if (isArray(value)) for (let at = 0; at < value.length; at++) frozen(value[at]);
-    else for (const field in value) frozen(value[field]);
+    if (isArray(value)) for (let at = 0; at < value.length; at++) deepFreeze(value[at]);
+    else for (const field in value) deepFreeze(value[field]);
     return freeze(value);
   };
   /** A deep copy that shares frozen parts and preserves aliasing. */
-  const copied = (value: unknown, copies: Map<unknown, unknown> = new Copies()): unknown => {
+  const deepCopy = (value: unknown, copies: Map<unknown, unknown> = new NativeMap()): unknown => {
     if (!isObject(value) || isFrozen(value)) return value;
     if (copies.has(value)) return copies.get(value);
     const copy = (isArray(value) ? value.slice() : { ...value }) as Fields;
     copies.set(value, copy);
-    if (isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = copied(copy[at], copies);
-    else for (const field in copy) copy[field] = copied(copy[field], copies);
+    if (isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], copies);
+    else for (const field in copy) copy[field] = deepCopy(copy[field], copies);
     return copy;
   };
-  return { isObject, isArray, keys, check, textOf, frozen, copied };
+  return { isObject, isArray, keys, check, textOf, frozen: deepFreeze, copied: deepCopy };
 }
 
 /** The cached JSON of the last save, as a tree. */
-interface Written {
+interface JsonCache {
   /** The value itself, if it is immutable: a primitive or a frozen object. */
   value: unknown;
   text: string;
-  /** Undefined for a list. */
+  /** An object's keys; undefined for an array. */
   fields: string[] | undefined;
-  readonly parts: Written[];
+  readonly parts: JsonCache[];
   count: number;
-  /** In an object: `"field":`. */
+  /** The `"key":` prefix, if this value is a field of an object. */
   name: string;
 }
 
-/** Writes saved data as JSON. Most of a save is as it was in the one before, and only the rest is written anew. */
-function makeWriter({ isObject, isArray, textOf }: Values) {
+/** Serialises saved data incrementally: parts that are unchanged since the previous save reuse their JSON. */
+function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
   const { getPrototypeOf, isFrozen, prototype } = Object;
   const { stringify } = JSON;
-  const changing = {};
-  const blank = (): Written => ({ value: changing, text: "", fields: undefined, parts: [], count: 0, name: "" });
+  const mutable = {};
+  const blank = (): JsonCache => ({ value: mutable, text: "", fields: undefined, parts: [], count: 0, name: "" });
   /** @returns whether the text has changed */
-  const write = (value: unknown, last: Written, most: number, depth: number): boolean => {
-    if (value === last.value) return false;
+  const write = (value: unknown, cache: JsonCache, max: number, depth: number): boolean => {
+    if (value === cache.value) return false;
     if (!isObject(value) || depth > 6 || isFrozen(value) || !(isArray(value) || getPrototypeOf(value) === prototype)) {
-      last.text = textOf(value, "saved", most);
-      last.value = isObject(value) && !isFrozen(value) ? last : value;
+      cache.text = textOf(value, "saved", max);
+      cache.value = isObject(value) && !isFrozen(value) ? cache : value;
       return true;
     }
-    const fields = isArray(value) ? undefined : (last.fields ?? []);
-    let isNew = last.value !== changing || last.text === "" || fields !== last.fields;
+    const fields = isArray(value) ? undefined : (cache.fields ?? []);
+    let isDirty = cache.value !== mutable || cache.text === "" || fields !== cache.fields;
     let count = 0;
-    const { parts } = last;
+    const { parts } = cache;
     if (fields === undefined) {
       for (const item of value as unknown as unknown[])
-        isNew = write(item, (parts[count++] ??= blank()), most, depth + 1) || isNew;
+        isDirty = write(item, (parts[count++] ??= blank()), max, depth + 1) || isDirty;
     } else {
       for (const field in value) {
-        isNew = write(value[field], (parts[count] ??= blank()), most, depth + 1) || isNew;
-        if (fields[count] !== field) [isNew, fields[count], parts[count]!.name] = [true, field, `${stringify(field)}:`];
+        isDirty = write(value[field], (parts[count] ??= blank()), max, depth + 1) || isDirty;
+        if (fields[count] !== field)
+          [isDirty, fields[count], parts[count]!.name] = [true, field, `${stringify(field)}:`];
         count += 1;
       }
     }
-    if (!isNew && count === last.count) return false;
+    if (!isDirty && count === cache.count) return false;
     let text = "";
     for (let at = 0; at < count; at++)
       text += `${at === 0 ? "" : ","}${fields ? `${parts[at]!.name}` : ""}${parts[at]!.text}`;
-    if (text.length > most) throw new RangeError("too long");
-    last.text = fields ? `{${text}}` : `[${text}]`;
-    last.value = changing;
-    last.fields = fields;
-    last.count = count;
+    if (text.length > max) throw new RangeError("too long");
+    cache.text = fields ? `{${text}}` : `[${text}]`;
+    cache.value = mutable;
+    cache.fields = fields;
+    cache.count = count;
     return true;
   };
-  return (most: number): ((saved: unknown) => string) => {
-    let last = blank();
+  return (max: number): ((saved: unknown) => string) => {
+    let cache = blank();
     return (saved) => {
       try {
-        write(saved, last, most, 0);
-        return last.text;
+        write(saved, cache, max, 0);
+        return cache.text;
       } catch {
-        last = blank();
+        cache = blank();
         // The slow path throws an error that names the invalid part.
-        return textOf(saved, "saved", most);
+        return textOf(saved, "saved", max);
       }
     };
   };
 }
 
 /** Compares views and computes patches. */
-function makeViews({ isObject, isArray, keys }: Values) {
-  const sameItems = (before: readonly unknown[], now: readonly unknown[]): number => {
+function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
+  const commonPrefix = (before: readonly unknown[], after: readonly unknown[]): number => {
     let at = 0;
-    while (at < before.length && at < now.length && (before[at] === now[at] || isSame(before[at], now[at]))) at++;
+    while (at < before.length && at < after.length && (before[at] === after[at] || isSame(before[at], after[at]))) at++;
     return at;
   };
-  const isSame = (before: unknown, now: unknown): boolean => {
-    if (before === now) return true;
-    if (!isObject(before) || !isObject(now)) return false;
-    if (isArray(before)) return isArray(now) && before.length === now.length && sameItems(before, now) === now.length;
-    for (const field in now) if (!(field in before && isSame(before[field], now[field]))) return false;
-    for (const field in before) if (!(field in now)) return false;
-    return !isArray(now);
+  const isSame = (before: unknown, after: unknown): boolean => {
+    if (before === after) return true;
+    if (!isObject(before) || !isObject(after)) return false;
+    if (isArray(before))
+      return isArray(after) && before.length === after.length && commonPrefix(before, after) === after.length;
+    for (const field in after) if (!(field in before && isSame(before[field], after[field]))) return false;
+    for (const field in before) if (!(field in after)) return false;
+    return !isArray(after);
   };
-  const patchOf = (before: unknown, now: unknown): Patch => {
-    if (isArray(before) && isArray(now)) {
-      const kept = sameItems(before, now);
-      return ["list", kept, now.slice(kept)];
+  const patchOf = (before: unknown, after: unknown): Patch => {
+    if (isArray(before) && isArray(after)) {
+      const prefixLength = commonPrefix(before, after);
+      return ["list", prefixLength, after.slice(prefixLength)];
     }
-    if (!isObject(before) || !isObject(now) || isArray(before) || isArray(now)) return ["value", now];
-    if (keys(before).some((field) => !(field in now))) return ["value", now];
+    if (!isObject(before) || !isObject(after) || isArray(before) || isArray(after)) return ["value", after];
+    if (keys(before).some((field) => !(field in after))) return ["value", after];
     const changed: { [field: string]: Patch } = {};
-    for (const field in now)
-      if (!isSame(before[field], now[field])) changed[field] = patchOf(before[field], now[field]);
+    for (const field in after)
+      if (!isSame(before[field], after[field])) changed[field] = patchOf(before[field], after[field]);
     return ["fields", changed];
   };
   return { isSame, patchOf };
 }
 
-/** The `out` of all steps: it serializes each effect at once, and records queries for the host. */
-function makeOut({ Fault, Asks }: DataTools, { textOf }: Values, writer: ReturnType<typeof makeWriter>) {
-  const blank = (limits: NodeLimits | undefined, told: Told) => ({
+/** The `out` that all handlers receive: it serialises each effect at once, and records queries for the host. */
+function makeOut(
+  { Fault, Asks: HostQuery }: DataTools,
+  { textOf }: ValueTools,
+  writer: ReturnType<typeof makeSaveWriter>,
+) {
+  const newStep = (limits: NodeLimits | undefined, hostInputs: HostInputs) => ({
     limits,
-    told,
+    told: hostInputs,
     effects: "",
     count: 0,
     choices: 0,
-    life: undefined as Life | undefined,
+    life: undefined as NodeInstance | undefined,
     hasReadClock: false,
     /** The pending query. It is also thrown, but a handler may catch that. */
     asks: undefined as number | undefined,
   });
-  const now = { step: blank(undefined, [null]) };
-  const text = (value: unknown, what: string): string => textOf(value, what, now.step.limits!.message);
-  const note = (effect: string): void => {
-    const { step } = now;
-    const most = step.limits!.effectsInCall;
-    if (++step.count > most) throw new Fault("", `called out more than ${most} times; look for a loop that floods`);
+  const current = { step: newStep(undefined, [null]) };
+  const text = (value: unknown, label: string): string => textOf(value, label, current.step.limits!.message);
+  const addEffect = (effect: string): void => {
+    const { step } = current;
+    const max = step.limits!.effectsInCall;
+    if (++step.count > max) throw new Fault("", `called out more than ${max} times; look for a loop that floods`);
     step.effects += `\n${effect}`;
   };
-  const ask = (options: number): number => {
-    const { step } = now;
+  const queryHost = (options: number): number => {
+    const { step } = current;
     const answer = step.told[options === 0 ? 0 : ++step.choices] ?? null;
-    if (answer === null) throw new Asks([(step.asks ??= options)]);
+    if (answer === null) throw new HostQuery([(step.asks ??= options)]);
     return answer;
   };
   const refuse = (method: string) => (): never => {
@@ -303,114 +323,120 @@ function makeOut({ Fault, Asks }: DataTools, { textOf }: Values, writer: ReturnT
   };
   const out = Object.freeze({
     get localTime(): number {
-      now.step.hasReadClock = true;
-      return ask(0);
+      current.step.hasReadClock = true;
+      return queryHost(0);
     },
-    send: (to: unknown, message: unknown) => note(`["send",${text(to, "the receiver")},${text(message, "message")}]`),
-    setTimer: (timer: unknown, after: unknown) => note(`["setTimer",${text(timer, "timer")},${text(after, "after")}]`),
-    cancelTimer: (timer: unknown) => note(`["cancelTimer",${text(timer, "timer")}]`),
+    send: (to: unknown, message: unknown) =>
+      addEffect(`["send",${text(to, "the receiver")},${text(message, "message")}]`),
+    setTimer: (timer: unknown, after: unknown) =>
+      addEffect(`["setTimer",${text(timer, "timer")},${text(after, "after")}]`),
+    cancelTimer: (timer: unknown) => addEffect(`["cancelTimer",${text(timer, "timer")}]`),
     save(saved: unknown) {
-      note(`=${(now.step.life!.written ??= writer(now.step.limits!.data))(saved)}`);
+      addEffect(`=${(current.step.life!.written ??= writer(current.step.limits!.data))(saved)}`);
     },
     choose(options: readonly unknown[]) {
       if (!(options.length > 0)) throw new Fault("", "called choose with an empty list");
-      return options[ask(options.length)];
+      return options[queryHost(options.length)];
     },
     guard: (_name: unknown, condition: unknown) => condition,
     invoke: refuse("invoke"),
     complete: refuse("complete"),
   });
-  const begin = (limits: NodeLimits, told: Told) => (now.step = blank(limits, told));
+  const begin = (limits: NodeLimits, hostInputs: HostInputs) => (current.step = newStep(limits, hostInputs));
   return { out, begin };
 }
 
-/** A node from its boot to its crash. */
-function makeLives(
+/** Creates the functions that boot a node, call its handlers, validate its state and diff its view. */
+function makeLifecycle(
   program: Program,
   { Fault }: DataTools,
-  { isObject, keys, check, frozen, copied }: Values,
-  { isSame, patchOf }: ReturnType<typeof makeViews>,
+  { isObject, keys, check, frozen: deepFreeze, copied: deepCopy }: ValueTools,
+  { isSame, patchOf }: ReturnType<typeof makeViewDiffer>,
   { out, checkBuiltins }: StepOut & { readonly checkBuiltins: () => void },
 ) {
   const { parse } = JSON;
-  const newborn = { state: null, view: undefined, steps: 0, spent: 0, written: undefined, inspectAt: 0, size: 0 };
-  let shared: object | undefined;
-  const called = (owner: Fields, name: string, whose: string): Callable => {
+  const initialFields = { state: null, view: undefined, steps: 0, spent: 0, written: undefined, inspectAt: 0, size: 0 };
+  let sharedExports: object | undefined;
+  const getFunction = (owner: Fields, name: string, ownerName: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;
-    throw new Fault("missing", `${whose} has no ${name}; it should be a function`);
+    throw new Fault("missing", `${ownerName} has no ${name}; it should be a function`);
   };
-  /** A boot gets a fresh copy of the file, as a process would: nodes share no variables, and a crash loses them. */
-  const born = ([name, args, view, limits]: Recipe, isBoot: boolean): Life => {
+  /** A boot reloads the answer's module, as a process would: nodes share no variables, and a crash loses them. */
+  const createNode = ([name, args, view, limits]: Recipe, isBoot: boolean): NodeInstance => {
     checkBuiltins();
-    const exported = (isBoot ? program.run() : (shared ??= program.run())) as Fields;
-    const protocol = called(exported, name, "the answer")(...args);
+    const exported = (isBoot ? program.run() : (sharedExports ??= program.run())) as Fields;
+    const protocol = getFunction(exported, name, "the answer")(...args);
     if (!isObject(protocol)) throw new Fault("missing", `${name} must return a protocol, with start and onMessage`);
-    const viewOf = view === null ? undefined : called(exported, view, "the answer");
-    return { protocol, viewOf, limits, ...newborn };
+    const viewOf = view === null ? undefined : getFunction(exported, view, "the answer");
+    return { protocol, viewOf, limits, ...initialFields };
   };
-  const handle = (life: Life, line: Line): void => {
-    const { protocol, state } = life;
-    if (line[1] === "state") return void (life.state = line[3]);
-    const handler = called(protocol, line[1], "the protocol");
-    if (line[1] === "start") return void (life.state = handler.call(protocol, line[2], frozen(parse(line[3])), out));
+  const handle = (node: NodeInstance, input: Line): void => {
+    const { protocol, state } = node;
+    if (input[1] === "state") return void (node.state = input[3]);
+    const handler = getFunction(protocol, input[1], "the protocol");
+    if (input[1] === "start")
+      return void (node.state = handler.call(protocol, input[2], deepFreeze(parse(input[3])), out));
     const returned =
-      line[1] === "onTimer"
-        ? handler.call(protocol, state, line[2], out)
-        : handler.call(protocol, state, frozen(line[3]), line[2], out);
+      input[1] === "onTimer"
+        ? handler.call(protocol, state, input[2], out)
+        : handler.call(protocol, state, deepFreeze(input[3]), input[2], out);
     if (!isObject(returned) || returned === state || !isObject(state) || keys(state).length === 0) return;
     if (keys(state).every((field) => field in returned)) {
       throw new Fault("", "returned a new state, which is not used: change the state that the handler is given");
     }
   };
-  /**
-   * Validates the state. That takes longer than a step, so it is done at first, now and then, and while it grows fast.
-   */
-  const inspect = (life: Life): void => {
-    if (life.steps < life.inspectAt) return;
-    const size = check(life.state, "state", life.limits.data);
-    life.inspectAt = life.steps + (size > 2 * life.size ? 1 : life.steps < 44 ? 1 + (life.steps >> 2) : 12);
-    life.size = size;
+  /** Validation is slower than a step, so it runs often only in a node's first steps and while the state grows fast. */
+  const validateState = (node: NodeInstance): void => {
+    if (node.steps < node.inspectAt) return;
+    const size = check(node.state, "state", node.limits.data);
+    node.inspectAt = node.steps + (size > 2 * node.size ? 1 : node.steps < 44 ? 1 + (node.steps >> 2) : 12);
+    node.size = size;
   };
-  const viewChange = (life: Life): Patch | undefined => {
-    if (life.viewOf === undefined) return undefined;
-    const view = life.viewOf(life.state);
-    if (life.view !== undefined && isSame(life.view, view)) return undefined;
-    check(view, "the view", life.limits.data);
-    const patch = patchOf(life.view, view);
-    life.view = copied(view);
+  const viewChange = (node: NodeInstance): Patch | undefined => {
+    if (node.viewOf === undefined) return undefined;
+    const view = node.viewOf(node.state);
+    if (node.view !== undefined && isSame(node.view, view)) return undefined;
+    check(view, "the view", node.limits.data);
+    const patch = patchOf(node.view, view);
+    node.view = deepCopy(view);
     return patch;
   };
-  return { born, handle, inspect, viewChange, copied };
+  return { born: createNode, handle, inspect: validateState, viewChange, copied: deepCopy };
 }
 
 /** Step accounting, failure messages and the observation of steps for feedback. */
-function makeAccounts(program: Program, { told, manner }: Words, { Fault }: DataTools, { out }: StepOut) {
+function makeAccounting(
+  program: Program,
+  { told: formatError, manner: consoleMode }: TextTools,
+  { Fault }: DataTools,
+  { out }: StepOut,
+) {
   const reasonOf = (error: unknown, { stepsInCall }: NodeLimits): string => {
     if (program.left() < 0) {
       return `was stopped after ${stepsInCall} steps (turns of loops, and calls); look for a loop that never ends`;
     }
     if (error instanceof Fault) return error.fault === "" ? error.message : `failed: ${error.message}`;
-    const isFrozen = /read.only|not extensible|(?:Cannot|Unable to) (?:delete|add)/.test(told(error));
-    return `failed with ${told(error)}${isFrozen ? "; messages and saved data are frozen, so copy them first" : ""}`;
+    const isFrozen = /read.only|not extensible|(?:Cannot|Unable to) (?:delete|add)/.test(formatError(error));
+    return `failed with ${formatError(error)}${isFrozen ? "; messages and saved data are frozen, so copy them first" : ""}`;
   };
-  const charge = (life: Life, characters: number): void => {
-    const { stepsInCall, stepsInLife } = life.limits;
-    life.steps += 1;
-    life.spent += stepsInCall - program.left() + (characters >> 2);
-    if (life.spent <= stepsInLife && program.left() >= 0) return;
+  const charge = (node: NodeInstance, characters: number): void => {
+    const { stepsInCall, stepsInLife } = node.limits;
+    node.steps += 1;
+    node.spent += stepsInCall - program.left() + (characters >> 2);
+    if (node.spent <= stepsInLife && program.left() >= 0) return;
     const advice = "look for work, messages or saved data that keep growing";
     throw new Fault("", `was stopped: the node has taken more than ${stepsInLife} steps since it started; ${advice}`);
   };
-  /** Reading variables takes steps, which are refunded. */
-  const look = (life: Life, probe?: Probe): unknown => {
+  /** Collects the instrumented answer's line hits and variables. The steps that this takes are refunded. */
+  const collectCoverage = (node: NodeInstance, probe?: Probe): unknown => {
     const left = program.left();
-    program.grant(life.limits.stepsInCall);
-    const seen = program.lookAtStep?.([life.state, out], probe);
+    program.grant(node.limits.stepsInCall);
+    const seen = program.lookAtStep?.([node.state, out], probe);
     program.grant(left);
     return seen ?? null;
   };
-  /** In the middle of a step, the view may fail. Its steps do not count. */
-  const viewNow = ({ viewOf, state }: Life): unknown => {
+  /** Computes the view in the middle of a handler, where it may throw. The steps that this takes are refunded. */
+  const tryView = ({ viewOf, state }: NodeInstance): unknown => {
     const left = program.left();
     try {
       return viewOf?.(state) ?? null;
@@ -420,70 +446,77 @@ function makeAccounts(program: Program, { told, manner }: Words, { Fault }: Data
       program.grant(left);
     }
   };
-  const observed = (
-    life: Life,
-    shown: { printed: string[]; seen: unknown },
+  const runObserved = (
+    node: NodeInstance,
+    feedback: { printed: string[]; seen: unknown },
     run: () => void,
-    followed?: { readonly count: number },
+    trackedStep?: { readonly count: number },
   ): void => {
-    look(life, followed && (() => ({ effects: followed.count, state: life.state, view: viewNow(life) })));
-    manner.lines = shown.printed;
+    collectCoverage(
+      node,
+      trackedStep && (() => ({ effects: trackedStep.count, state: node.state, view: tryView(node) })),
+    );
+    consoleMode.lines = feedback.printed;
     try {
       run();
     } finally {
-      manner.lines = undefined;
-      shown.seen = look(life);
+      consoleMode.lines = undefined;
+      feedback.seen = collectCoverage(node);
     }
   };
-  return { reasonOf, charge, observed, manner };
+  return { reasonOf, charge, observed: runObserved, manner: consoleMode };
 }
 
-/** Takes the requests for nodes and answers them. */
-function makeNodes(
+/** Creates the request handler, which runs one step of a node and serialises the reply. */
+function makeNodeHandler(
   program: Program,
-  { reasonOf, charge, observed, manner }: ReturnType<typeof makeAccounts>,
+  { reasonOf, charge, observed: runObserved, manner: consoleMode }: ReturnType<typeof makeAccounting>,
   { begin }: StepOut,
-  { born, handle, inspect, viewChange, copied }: ReturnType<typeof makeLives>,
+  { born: createNode, handle, inspect: validateState, viewChange, copied: deepCopy }: ReturnType<typeof makeLifecycle>,
 ): (request: string) => string {
   const { parse, stringify } = JSON;
-  const lives: Life[] = [];
-  /** The inputs at which a handler has queried the host. It is then run again, so its state is copied beforehand. */
-  const asking = new Set<unknown>();
-  const replyTo = ([slot, detail, line, recipe]: NodeRequest): string => {
-    const limits = recipe?.[3] ?? lives[slot]!.limits;
-    const step = begin(limits, line[0]);
-    const input = line[1] === "onMessage" ? (line[3] as Fields | null)?.["kind"] : line[2];
-    const before = recipe === undefined && asking.has(input) ? copied(lives[slot]!.state) : undefined;
-    const shown = detail >= 2 ? { printed: [], seen: null } : undefined;
+  const nodes: NodeInstance[] = [];
+  /**
+   * The message kinds and timers whose handlers have queried the host. A query reruns the handler, so for these inputs
+   * the state is backed up first.
+   */
+  const queryingInputs = new Set<unknown>();
+  const replyTo = ([slot, detail, input, recipe]: NodeRequest): string => {
+    const limits = recipe?.[3] ?? nodes[slot]!.limits;
+    const step = begin(limits, input[0]);
+    const inputKey = input[1] === "onMessage" ? (input[3] as Fields | null)?.["kind"] : input[2];
+    const backup = recipe === undefined && queryingInputs.has(inputKey) ? deepCopy(nodes[slot]!.state) : undefined;
+    const feedback = detail >= 2 ? { printed: [], seen: null } : undefined;
     let fields: string;
     program.grant(limits.stepsInCall);
     try {
-      const life = recipe === undefined ? lives[slot]! : (lives[slot] = born(recipe, line[1] === "start"));
-      step.life = life;
-      if (shown === undefined) handle(life, line);
-      else observed(life, shown, () => handle(life, line), detail === 3 ? step : undefined);
+      const node = recipe === undefined ? nodes[slot]! : (nodes[slot] = createNode(recipe, input[1] === "start"));
+      step.life = node;
+      if (feedback === undefined) handle(node, input);
+      else runObserved(node, feedback, () => handle(node, input), detail === 3 ? step : undefined);
       if (step.asks !== undefined) throw new RangeError("the handler has caught its question");
-      inspect(life);
-      const view = viewChange(life);
-      charge(life, step.effects.length);
+      validateState(node);
+      const view = viewChange(node);
+      charge(node, step.effects.length);
       fields = view === undefined ? "" : `,"view":${stringify(view)}`;
-      if (detail > 0) fields += `,"state":${stringify(life.state)}`;
+      if (detail > 0) fields += `,"state":${stringify(node.state)}`;
     } catch (error) {
       if (step.asks !== undefined) {
-        if (asking.size < 100) asking.add(input);
-        if (before !== undefined) lives[slot]!.state = before;
-        return `{"asks":${step.asks},"isIntact":${before !== undefined || recipe !== undefined}}`;
+        if (queryingInputs.size < 100) queryingInputs.add(inputKey);
+        if (backup !== undefined) nodes[slot]!.state = backup;
+        return `{"asks":${step.asks},"isIntact":${backup !== undefined || recipe !== undefined}}`;
       }
       fields = `,"fault":${stringify(reasonOf(error, limits) + (program.locate?.(error) ?? ""))}`;
     }
     if (step.hasReadClock) fields += ',"hasReadClock":true';
-    if (shown !== undefined) fields += `,"printed":${stringify(shown.printed)},"seen":${stringify(shown.seen)}`;
+    if (feedback !== undefined)
+      fields += `,"printed":${stringify(feedback.printed)},"seen":${stringify(feedback.seen)}`;
     return `{${fields.slice(1)}}${step.effects}`;
   };
   return (request) => {
     // Node steps do not count against the check's budget.
     const left = program.left();
-    manner.isQuiet = true;
+    consoleMode.isQuiet = true;
     const reply = replyTo(parse(request) as NodeRequest);
     program.grant(left);
     return reply;

@@ -1,26 +1,31 @@
 /**
- * The guest: the grader's code inside the answer's realm. It takes a request as text, calls the answer, and returns the
- * reply as text. In a sandbox it is evaluated from its source text, so it must be self-contained; in a notebook it gets
- * the functions that a cell declares. It is not trusted: an answer gains nothing by tampering with it, since a reply
- * only ever counts as the answer's own output.
+ * The guest: the grader's code inside the answer's realm (JavaScript context). It takes a request as text from the
+ * host, where the checks run, calls the answer, and returns the reply as text. In a sandbox the guest is evaluated from
+ * its source text, so it must be self-contained; in a notebook it calls a cell's functions directly. An answer gains
+ * nothing by tampering with the guest, since the host treats every reply as the answer's own output.
  */
 import type { Program } from "../compiler/compile";
 import { nodesHere, nodesSource } from "./guest-nodes";
 
 /** A request to the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {
+  /**
+   * The operation. `copy` loads the answer again, `calls` runs a batch of calls, `handle` calls a protocol's handler,
+   * `grant` resets the step budget, and `look` reads an instrumented answer's line hits and variables.
+   */
   readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant" | "look";
   readonly objectId: number;
   readonly name: string;
   readonly args?: readonly unknown[];
   /** For `call`: whether the arguments must be left as they are. */
   readonly pure?: boolean;
-  /** For `handle`: the index of `out` among the arguments, or -1; and whether the first is a draft of a state. */
+  /** For `handle`: the index of `out` among the arguments, or -1. */
   readonly out?: number;
+  /** For `handle`: whether the first argument is a state that the handler may mutate. */
   readonly draft?: boolean;
   /** The host's answers to this handler's queries so far, in order. */
   readonly told?: readonly unknown[];
-  /** For `grant`: how many steps the answer may take from now on. */
+  /** For `grant`: the new budget of steps (loop iterations and calls). */
   readonly steps?: number;
   /** Whether to mute console output, as in a replay. */
   readonly quiet?: boolean;
@@ -29,7 +34,7 @@ export interface GuestRequest {
 /** One call of a method of `out` by a handler. */
 export type GuestEffect = readonly [method: string, ...args: unknown[]];
 
-/** The guest's reply. */
+/** The guest's reply. `nothing` means that the function returned undefined. */
 export type GuestReply =
   | { readonly kind: "names"; readonly names: readonly string[] }
   | { readonly kind: "value"; readonly value: unknown; readonly nothing?: boolean }
@@ -48,19 +53,22 @@ export type GuestReply =
   | { readonly kind: "printed"; readonly lines: readonly string[] }
   | { readonly kind: "granted" };
 
-/** Creates a guest in the caller's realm, for an answer that is already loaded there. */
-export function guestHere(program: Program, codes: readonly unknown[]): Guest {
-  const words = makeWords();
-  const data = makeData(words, codes);
-  const objects = makeObjects(data, words);
-  const handle = makeHandle(words, data, makeRecorder(data, program), objects);
-  const perform = makePerform(program, words, data, handle, objects);
-  return { console: words.console, answer: makeGuest(words, data, perform, program, nodesHere(program, words, data)) };
+/** Creates a guest in the caller's realm. @param codeArguments the evaluated `Code` arguments, such as callbacks, by id */
+export function guestHere(program: Program, codeArguments: readonly unknown[]): Guest {
+  const textTools = makeTextTools();
+  const data = makeDataTools(textTools, codeArguments);
+  const objects = makeObjectTable(data, textTools);
+  const handle = makeHandlerRunner(textTools, data, makeRecorder(data, program), objects);
+  const handlers = makeRequestHandlers(program, textTools, data, handle, objects);
+  return {
+    console: textTools.console,
+    answer: makeGuest(textTools, data, handlers, program, nodesHere(program, textTools, data)),
+  };
 }
 
 export interface Guest {
   /** The answer's `console`. */
-  readonly console: { readonly [way: string]: (...given: unknown[]) => void };
+  readonly console: { readonly [method: string]: (...callArgs: unknown[]) => void };
   /** Answers a request with a reply, both as text. */
   readonly answer: (request: string) => string;
 }
@@ -68,65 +76,85 @@ export interface Guest {
 /** The guest's source text, assembled from self-contained functions. */
 export const guestSource: string = `((program, codes) => {
   "use strict";
-  const words = (${makeWords.toString()})();
+  const words = (${makeTextTools.toString()})();
   globalThis.console = words.console;
-  const data = (${makeData.toString()})(words, codes);
+  const data = (${makeDataTools.toString()})(words, codes);
   const recorder = (${makeRecorder.toString()})(data, program);
-  const objects = (${makeObjects.toString()})(data, words);
-  const handle = (${makeHandle.toString()})(words, data, recorder, objects);
-  const perform = (${makePerform.toString()})(program, words, data, handle, objects);
+  const objects = (${makeObjectTable.toString()})(data, words);
+  const handle = (${makeHandlerRunner.toString()})(words, data, recorder, objects);
+  const perform = (${makeRequestHandlers.toString()})(program, words, data, handle, objects);
   return (${makeGuest.toString()})(words, data, perform, program, ${nodesSource}(program, words, data));
 })`;
 
 type Fields = { [name: string]: unknown };
-type Words = ReturnType<typeof makeWords>;
-type DataTools = ReturnType<typeof makeData>;
+type TextTools = ReturnType<typeof makeTextTools>;
+type DataTools = ReturnType<typeof makeDataTools>;
 type Recorder = ReturnType<typeof makeRecorder>;
-type Objects = ReturnType<typeof makeObjects>;
-type Perform = { readonly [kind in GuestRequest["kind"]]: (request: GuestRequest) => GuestReply };
+type ObjectTable = ReturnType<typeof makeObjectTable>;
+type RequestHandlers = { readonly [kind in GuestRequest["kind"]]: (request: GuestRequest) => GuestReply };
 
 /** Formats values, and captures the answer's console output. */
-function makeWords() {
+function makeTextTools() {
   const { stringify } = JSON;
   const printed: string[] = [];
-  let unseen = 0;
-  /** While `lines` is set, output goes there. */
-  const manner = { isQuiet: false, lines: undefined as string[] | undefined };
+  let omittedCount = 0;
+  /** The console's mode. While `lines` is set, output goes there, even if the console is muted. */
+  const consoleMode = { isQuiet: false, lines: undefined as string[] | undefined };
   const shorten = (text: string): string => (text.length > 300 ? `${text.slice(0, 299)}…` : text);
-  /** Serializes arguments, to detect mutation. */
-  const texts = (values: readonly unknown[]): readonly unknown[] => values.map((value) => stringify(value));
+  /** Serialises arguments, to detect mutation. */
+  const snapshot = (values: readonly unknown[]): readonly unknown[] => values.map((value) => stringify(value));
   const describe = (value: unknown): string => {
     if (value === undefined) return "nothing";
     if (typeof value === "function") return "a function";
     if (typeof value === "number" || typeof value === "bigint" || typeof value === "symbol") return String(value);
     return shorten(stringify(value) ?? String(value));
   };
-  const told = (error: unknown): string => {
+  /** Formats a thrown value. */
+  const formatError = (error: unknown): string => {
     if (typeof error !== "object" || error === null) return describe(error);
     const { name, message } = error as Fields;
     return shorten(typeof message === "string" ? `${String(name)}: ${message}` : describe(error));
   };
-  const print = (...given: unknown[]): void => {
-    if (manner.isQuiet && manner.lines === undefined) return;
-    const lines = manner.lines ?? printed;
+  const print = (...callArgs: unknown[]): void => {
+    if (consoleMode.isQuiet && consoleMode.lines === undefined) return;
+    const lines = consoleMode.lines ?? printed;
     if (lines.length >= 100) {
-      if (lines === printed) unseen += 1;
+      if (lines === printed) omittedCount += 1;
       return;
     }
     let line = "";
-    for (const item of given) {
+    for (const item of callArgs) {
       if (line !== "") line += " ";
       line += typeof item === "string" ? shorten(item) : describe(item);
     }
     lines[lines.length] = shorten(line);
   };
-  const say = { log: print, info: print, warn: print, error: print, debug: print, table: print, trace: print };
-  const allLines = (): readonly string[] => (unseen === 0 ? printed : [...printed, `… and ${unseen} more`]);
-  return { describe, told, lines: allLines, shorten, texts, manner, console: Object.freeze(say) };
+  const consoleMethods = {
+    log: print,
+    info: print,
+    warn: print,
+    error: print,
+    debug: print,
+    table: print,
+    trace: print,
+  };
+  const allLines = (): readonly string[] => (omittedCount === 0 ? printed : [...printed, `… and ${omittedCount} more`]);
+  return {
+    describe,
+    told: formatError,
+    lines: allLines,
+    shorten,
+    texts: snapshot,
+    manner: consoleMode,
+    console: Object.freeze(consoleMethods),
+  };
 }
 
-/** Validates outgoing plain data and decodes incoming arguments. Also defines the thrown classes `Fault` and `Asks`. */
-function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
+/**
+ * Creates `plain`, which validates outgoing plain data, and `received`, which decodes arguments. A `Fault` is thrown
+ * for an error of the answer, and an `Asks` to abort a handler that needs a value from the host.
+ */
+function makeDataTools({ describe, shorten }: TextTools, codeArguments: readonly unknown[]) {
   const [{ keys, getPrototypeOf }, { isArray }, { isFinite }] = [Object, Array, Number];
   let characters = 0;
   class Fault {
@@ -135,12 +163,12 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
       readonly message: string,
     ) {}
   }
-  class Asks {
+  class HostQuery {
     constructor(readonly asks: readonly unknown[]) {}
   }
-  const anyData = "null, a boolean, a finite number, a string, or an array or object of these";
-  const noClass = "plain data: use an array for a Set, and an object literal for a Map or a class";
-  const wrong = (path: string, what: string, allowed = anyData): never => {
+  const plainDataText = "null, a boolean, a finite number, a string, or an array or object of these";
+  const classAdvice = "plain data: use an array for a Set, and an object literal for a Map or a class";
+  const reject = (path: string, what: string, allowed = plainDataText): never => {
     throw new Fault("not plain data", `${shorten(path)} is ${what}; it must be ${allowed}`);
   };
   const checkFields = (value: object, path: string, depth: number): void => {
@@ -148,57 +176,57 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
       for (let index = 0; index < value.length; index++) check(value[index], `${path}[${index}]`, depth + 1);
       return;
     }
-    const above = getPrototypeOf(value) as object | null;
+    const prototype = getPrototypeOf(value) as object | null;
     // A plain object's prototype, in any realm, has no prototype itself.
-    if (above !== null && getPrototypeOf(above) !== null)
-      wrong(path, "an object of a class, a Map or the like", noClass);
+    if (prototype !== null && getPrototypeOf(prototype) !== null)
+      reject(path, "an object of a class, a Map or the like", classAdvice);
     for (const field of keys(value)) check((value as Fields)[field], `${path}.${field}`, depth + 1);
   };
   const check = (value: unknown, path: string, depth: number): void => {
     if (value === null || typeof value === "boolean") return;
     if (typeof value === "string") {
-      // Check the size before serializing, which takes memory.
+      // Check the size before serialising, which takes memory.
       characters += value.length;
       if (characters <= 8_000_000) return;
       throw new Fault("not plain data", `${path} makes this more than 8,000,000 characters long`);
     }
     if (typeof value === "number" && isFinite(value)) return;
-    if (typeof value !== "object") return wrong(path, describe(value));
-    if (depth > 200) wrong(path, "too deep, or contains itself");
+    if (typeof value !== "object") return reject(path, describe(value));
+    if (depth > 200) reject(path, "too deep, or contains itself");
     if (typeof (value as Fields)["then"] === "function") {
-      wrong(path, "a promise (everything happens at once, without async)");
+      reject(path, "a promise (everything happens at once, without async)");
     }
     checkFields(value, path, depth);
   };
-  const plain = (value: unknown, path: string): unknown => {
+  const expectPlain = (value: unknown, path: string): unknown => {
     characters = 0;
     if (value !== undefined) check(value, path, 0);
     return value;
   };
   /** Resolves the placeholders for code and undefined in arguments. */
-  const received = (value: unknown): unknown => {
+  const decode = (value: unknown): unknown => {
     if (typeof value !== "object" || value === null) return value;
     const fields = value as Fields;
-    if (typeof fields["$defined"] === "number") return codes[fields["$defined"]];
+    if (typeof fields["$defined"] === "number") return codeArguments[fields["$defined"]];
     if (fields["$undefined"] === true) return undefined;
-    for (const field of keys(fields)) fields[field] = received(fields[field]);
+    for (const field of keys(fields)) fields[field] = decode(fields[field]);
     return fields;
   };
-  return { Fault, Asks, plain, received };
+  return { Fault, Asks: HostQuery, plain: expectPlain, received: decode };
 }
 
 /** The `out` of a handler: it records effects, and queries the host for the clock, choices and guards. */
-function makeRecorder({ Fault, Asks, plain }: DataTools, program: Program) {
+function makeRecorder({ Fault, Asks: HostQuery, plain: expectPlain }: DataTools, program: Program) {
   const { parse, stringify } = JSON;
-  return (said: readonly unknown[], effects: GuestEffect[]): object => {
-    let asked = 0;
-    const ask = (...asks: unknown[]): unknown => {
-      asked += 1;
-      if (asked > said.length) throw new Asks(asks);
-      return said[asked - 1];
+  return (queryResults: readonly unknown[], effects: GuestEffect[]): object => {
+    let queryCount = 0;
+    const queryHost = (...asks: unknown[]): unknown => {
+      queryCount += 1;
+      if (queryCount > queryResults.length) throw new HostQuery(asks);
+      return queryResults[queryCount - 1];
     };
-    const note = (...effect: [string, ...unknown[]]): void => {
-      for (let index = 1; index < effect.length; index++) plain(effect[index], `what is given to ${effect[0]}`);
+    const addEffect = (...effect: [string, ...unknown[]]): void => {
+      for (let index = 1; index < effect.length; index++) expectPlain(effect[index], `what is given to ${effect[0]}`);
       if (effects.length >= 100_000) throw new Fault("out of time", "the handler asks for more than 100,000 things");
       // Copy the effect now: the handler may mutate it later.
       const text = stringify(effect);
@@ -207,29 +235,29 @@ function makeRecorder({ Fault, Asks, plain }: DataTools, program: Program) {
     };
     return Object.freeze({
       get localTime() {
-        return ask("localTime");
+        return queryHost("localTime");
       },
-      send: (to: unknown, message: unknown) => note("send", to, message),
-      setTimer: (timer: unknown, after: unknown) => note("setTimer", timer, after),
-      cancelTimer: (timer: unknown) => note("cancelTimer", timer),
-      save: (saved: unknown) => note("save", saved),
-      invoke: (operation: unknown) => note("invoke", operation),
-      complete: (result: unknown) => note("complete", result),
-      guard: (name: unknown, condition: unknown) => ask("guard", String(name), condition === true),
-      choose: (options: readonly unknown[]) => options[ask("choose", options.length) as number],
+      send: (to: unknown, message: unknown) => addEffect("send", to, message),
+      setTimer: (timer: unknown, after: unknown) => addEffect("setTimer", timer, after),
+      cancelTimer: (timer: unknown) => addEffect("cancelTimer", timer),
+      save: (saved: unknown) => addEffect("save", saved),
+      invoke: (operation: unknown) => addEffect("invoke", operation),
+      complete: (result: unknown) => addEffect("complete", result),
+      guard: (name: unknown, condition: unknown) => queryHost("guard", String(name), condition === true),
+      choose: (options: readonly unknown[]) => options[queryHost("choose", options.length) as number],
     });
   };
 }
 
 /** The table of the answer's exports and created objects, by id. */
-function makeObjects({ Fault, Asks }: DataTools, { told, texts }: Words) {
+function makeObjectTable({ Fault, Asks: HostQuery }: DataTools, { told: formatError, texts: snapshot }: TextTools) {
   const plainPrototype = Object.prototype as unknown as Fields;
   const objects: unknown[] = [undefined];
   const find = (objectId: number, name: string): unknown => {
     if (name === "") return objects[objectId];
-    const found = (objects[objectId] as Fields)[name];
+    const member = (objects[objectId] as Fields)[name];
     // Members inherited from `Object.prototype` are not exports.
-    return found === plainPrototype[name] ? undefined : found;
+    return member === plainPrototype[name] ? undefined : member;
   };
   const missing = (name: string, what: string) =>
     new Fault("missing", `the answer has no ${name}; it should be ${what}`);
@@ -239,55 +267,55 @@ function makeObjects({ Fault, Asks }: DataTools, { told, texts }: Words) {
     try {
       return Reflect.apply(callee as () => unknown, objects[objectId], args);
     } catch (error) {
-      if (error instanceof Fault || error instanceof Asks) throw error;
-      throw new Fault("threw", `${name || "the answer"} threw ${told(error)}`);
+      if (error instanceof Fault || error instanceof HostQuery) throw error;
+      throw new Fault("threw", `${name || "the answer"} threw ${formatError(error)}`);
     }
   };
   /** @throws Fault with the index of the first mutated argument */
   const expectUnchanged = (before: readonly unknown[], args: readonly unknown[]): void => {
-    const after = texts(args);
-    const changed = before.findIndex((text, index) => text !== after[index]);
-    if (changed >= 0) throw new Fault("changed an argument", String(changed));
+    const after = snapshot(args);
+    const changedIndex = before.findIndex((text, index) => text !== after[index]);
+    if (changedIndex >= 0) throw new Fault("changed an argument", String(changedIndex));
   };
   return { objects, find, missing, run, expectUnchanged };
 }
 
 /** Runs one of the answer's handlers, and returns its effects and new state. */
-function makeHandle(
-  { texts }: Words,
-  { plain, received }: DataTools,
+function makeHandlerRunner(
+  { texts: snapshot }: TextTools,
+  { plain: expectPlain, received: decode }: DataTools,
   recorder: Recorder,
-  kept: Objects,
-): Perform["handle"] {
-  const { run, expectUnchanged } = kept;
+  objectTable: ObjectTable,
+): RequestHandlers["handle"] {
+  const { run, expectUnchanged } = objectTable;
   return (request) => {
     const effects: GuestEffect[] = [];
     const args = (request.args ?? []) as unknown[];
     const first = request.draft === true ? 1 : 0;
-    for (let index = first; index < args.length; index++) args[index] = received(args[index]);
+    for (let index = first; index < args.length; index++) args[index] = decode(args[index]);
     const { out = -1 } = request;
     // A handler must not mutate messages. They are compared, not frozen: in a cell, a write to a frozen object fails
     // silently.
     const messages = args.map((argument, index) => (index < first || index === out ? null : argument));
-    const before = texts(messages);
+    const before = snapshot(messages);
     if (out >= 0) args[out] = recorder(request.told ?? [], effects);
-    const value = plain(run(request, args), `what ${request.name} returned`);
+    const value = expectPlain(run(request, args), `what ${request.name} returned`);
     expectUnchanged(before, messages);
-    const state = request.draft === true ? plain(args[0], "the state") : null;
+    const state = request.draft === true ? expectPlain(args[0], "the state") : null;
     return { kind: "handled", value, nothing: value === undefined, state, effects };
   };
 }
 
 /** The handler for each kind of request. */
-function makePerform(
+function makeRequestHandlers(
   program: Program,
-  { describe, told, texts }: Words,
-  { Fault, plain, received }: DataTools,
-  handle: Perform["handle"],
-  { objects, find, missing, run, expectUnchanged }: Objects,
-): Perform {
+  { describe, told: formatError, texts: snapshot }: TextTools,
+  { Fault, plain: expectPlain, received: decode }: DataTools,
+  handle: RequestHandlers["handle"],
+  { objects, find, missing, run, expectUnchanged }: ObjectTable,
+): RequestHandlers {
   const { keys } = Object;
-  const argumentsOf = ({ args = [] }: GuestRequest): unknown[] => args.map((argument) => received(argument));
+  const argumentsOf = ({ args = [] }: GuestRequest): unknown[] => args.map((argument) => decode(argument));
   return {
     grant({ steps = 0 }) {
       program.grant(steps);
@@ -297,8 +325,8 @@ function makePerform(
       try {
         objects[0] = program.run();
       } catch (error) {
-        const where = program.locate?.(error) ?? "";
-        throw new Fault("does not load", `the answer threw ${told(error)} when it was loaded${where}`);
+        const location = program.locate?.(error) ?? "";
+        throw new Fault("does not load", `the answer threw ${formatError(error)} when it was loaded${location}`);
       }
       return { kind: "names", names: keys(objects[0] as object).filter((name) => name !== "__esModule") };
     },
@@ -311,22 +339,22 @@ function makePerform(
     value({ objectId, name }) {
       const value = find(objectId, name);
       if (value === undefined || typeof value === "function") throw missing(name, "a value");
-      return { kind: "value", value: plain(value, name) };
+      return { kind: "value", value: expectPlain(value, name) };
     },
     call(request) {
       const args = argumentsOf(request);
-      const before = request.pure === true ? texts(args) : [];
-      const value = plain(run(request, args), `what ${request.name || "the answer"} returned`);
+      const before = request.pure === true ? snapshot(args) : [];
+      const value = expectPlain(run(request, args), `what ${request.name || "the answer"} returned`);
       expectUnchanged(before, args);
       return { kind: "value", value };
     },
     calls({ objectId, args = [] }) {
       const values = args.map((call) => {
-        const [name, ...given] = received(call) as [string, ...unknown[]];
-        return run({ kind: "call", objectId, name }, given) ?? null;
+        const [name, ...callArgs] = decode(call) as [string, ...unknown[]];
+        return run({ kind: "call", objectId, name }, callArgs) ?? null;
       });
       // Read the results only now, to expose one that a later call has mutated.
-      return { kind: "value", value: plain(values, "what the answer returned") };
+      return { kind: "value", value: expectPlain(values, "what the answer returned") };
     },
     create(request) {
       const value = run(request, argumentsOf(request));
@@ -340,28 +368,28 @@ function makePerform(
   };
 }
 
-/** Takes requests and answers them. It never throws, except on stack overflow. */
+/** Creates the guest's entry point, which dispatches requests. It never throws, except on stack overflow. */
 function makeGuest(
-  words: Words,
+  textTools: TextTools,
   data: DataTools,
-  perform: Perform,
+  handlers: RequestHandlers,
   program: Program,
   nodes: (text: string) => string,
 ): (text: string) => string {
-  const { told, lines, manner } = words;
-  const { Fault, Asks } = data;
+  const { told: formatError, lines, manner: consoleMode } = textTools;
+  const { Fault, Asks: HostQuery } = data;
   const { parse, stringify } = JSON;
   const replyTo = (text: string): string => {
     try {
       const request = parse(text) as GuestRequest;
-      manner.isQuiet = request.quiet === true;
+      consoleMode.isQuiet = request.quiet === true;
       // Charge steps for the size of the request.
       program.spend(100 + text.length);
-      return stringify(perform[request.kind](request));
+      return stringify(handlers[request.kind](request));
     } catch (error) {
-      if (error instanceof Asks) return stringify({ kind: "asks", asks: error.asks });
+      if (error instanceof HostQuery) return stringify({ kind: "asks", asks: error.asks });
       if (error instanceof Fault) return stringify({ kind: "fault", fault: error.fault, message: error.message });
-      return stringify({ kind: "fault", fault: "threw", message: `the answer threw ${told(error)}` });
+      return stringify({ kind: "fault", fault: "threw", message: `the answer threw ${formatError(error)}` });
     }
   };
   return (text) => {

@@ -5,17 +5,17 @@ import { TakesTooLong } from "./realm";
 
 /**
  * The same exercise, with a time limit on each of its checks.
- * @param limited runs one check under its limit
+ * @param runWithTimeout runs one check under its limit
  * @param onUnfinished receives the name of an aborted check, and why: "took longer than 10 s". Discard its result
  */
 export function withLimits(
   exercise: Exercise,
-  limited: <Result>(run: () => Result) => Result,
-  onUnfinished: (name: string, why: string) => void,
+  runWithTimeout: <Result>(run: () => Result) => Result,
+  onUnfinished: (name: string, reason: string) => void,
 ): Exercise {
-  function reporting<Result>(name: string, run: () => Result): Result {
+  function runAndReport<Result>(name: string, run: () => Result): Result {
     try {
-      return limited(run);
+      return runWithTimeout(run);
     } catch (error) {
       if (error instanceof TakesTooLong || error instanceof OutOfMemory) onUnfinished(name, error.message);
       throw error;
@@ -23,21 +23,21 @@ export function withLimits(
   }
   const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
     ...check,
-    ...(check.smallCase && { smallCase: withinLimit(check.smallCase, limited) }),
-    ...(check.again && { again: (answer, kept) => limited(() => check.again!(answer, kept)) }),
-    ...(check.largeCase && { largeCase: (answer) => reporting(check.name, () => check.largeCase!(answer)) }),
-    run: (answer, setting) => reporting(check.name, () => check.run(answer, setting)),
+    ...(check.smallCase && { smallCase: limitSmallCase(check.smallCase, runWithTimeout) }),
+    ...(check.again && { again: (answer, stored) => runWithTimeout(() => check.again!(answer, stored)) }),
+    ...(check.largeCase && { largeCase: (answer) => runAndReport(check.name, () => check.largeCase!(answer)) }),
+    run: (answer, setting) => runAndReport(check.name, () => check.run(answer, setting)),
   }));
   return { ...exercise, checks };
 }
 
-/** A small case that takes too long shows nothing: its check has been judged already. */
-function withinLimit(smallCase: SmallCase, limited: (run: () => Outcome) => Outcome): SmallCase {
+/** A small case only improves the feedback of a check that has already failed, so its timeout is ignored. */
+function limitSmallCase(smallCase: SmallCase, runWithTimeout: (run: () => Outcome) => Outcome): SmallCase {
   return {
     ...smallCase,
     run(answer) {
       try {
-        limited(() => {
+        runWithTimeout(() => {
           smallCase.run(answer);
           return { passed: true, message: "as expected" };
         });

@@ -1,9 +1,9 @@
-/** The channel between the checks and a guest: only strings go in and out. */
+/** The channel between the checks and the guest, the grader's code beside the answer. Only strings go in and out. */
 
-/** The realm that holds an answer and its guest. */
+/** A connection to the realm (JavaScript context) that holds an answer and its guest. */
 export interface Place {
   /** Sends a request to the guest and returns its reply. @throws AnswerError */
   send(request: string): string;
-  /** Evaluates a check's expression in the realm. @returns its id in the guest */
+  /** Evaluates an expression, such as a callback, in the realm. @returns the id by which requests refer to its value */
   define(source: string): number;
 }

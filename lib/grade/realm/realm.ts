@@ -1,13 +1,13 @@
 /**
- * A realm that an answer is sandboxed in: a `vm` context into which and out of which only strings go.
+ * Runs an answer in a realm: an isolated `vm` context that only strings enter and leave.
  *
  * Its defences, each against a known sandbox escape:
- * - the global object has no prototype of ours, and no object or function of ours ever enters;
+ * - the global object has no host prototype, and no host object or function ever enters;
  * - errors carry no stack: writing a stack calls into Node's own code, which an answer could hook
- *   (`prepareStackTrace`) or make run out of stack, to catch an error of ours with all that it references;
- * - there are no promises: the bundler turns `async` and `import()` into calls of a `Promise` that says why there is
- *   none, so that nothing runs later and nothing is loaded;
- * - text cannot become code, and what comes back is believed to be a string and nothing else.
+ *   (`prepareStackTrace`) or make overflow the stack, to catch a host error with all that it references;
+ * - there are no promises: the compiler turns `async` and `import()` into calls of a stub `Promise` that throws an
+ *   explanation, so that nothing runs later and nothing is loaded;
+ * - `eval` and `new Function` are disabled, and a reply is accepted only if it is a string.
  *
  * A `vm` context is not a security boundary: to grade untrusted answers, also put the process into a sandbox.
  */
@@ -24,16 +24,16 @@ import { withCleanUp } from "../../step/interrupt";
 
 /** How an answer is sandboxed. */
 export interface RealmOptions {
-  /** How many steps the answer may take in one check. */
+  /** The answer's budget of steps (loop iterations and calls) for one check. */
   readonly steps?: number;
-  /** How long one request may take, in milliseconds, where no `withTimeLimit` is around it. Default 20,000. */
+  /** The timeout of one request, unless an enclosing `withTimeLimit` applies. Default 20,000. */
   readonly millisecondsMax?: number;
   /** How long a reply may be, in characters. Default 8,000,000. */
   readonly replyMax?: number;
 }
 
 /** Locks down the realm's globals, before any of the answer's code runs. */
-const lockSource = `"use strict"; (() => {
+const lockdownSource = `"use strict"; (() => {
   const refuse = (what, reason) => function () { throw new TypeError(what + " is not available in an answer: " + reason); };
   const fix = (target, name, value) =>
     Object.defineProperty(target, name, { value, writable: false, configurable: false, enumerable: false });
@@ -70,48 +70,47 @@ const lockSource = `"use strict"; (() => {
 })();`;
 
 /** The `vm` context that enforces time limits. It holds only the body that is running. */
-let bench: { readonly place: Context; readonly runBody: Script } | undefined;
-let limited = false;
+let timeoutRunner: { readonly place: Context; readonly runBody: Script } | undefined;
+let isLimitActive = false;
 
 /**
- * Thrown when a check exceeds its wall-clock limit. This says nothing of the answer, whose steps are counted: the
- * machine may have been busy. Only work inside built-ins is uncounted, such as a regular expression that backtracks.
+ * Thrown when a check exceeds its wall-clock limit. This is no verdict on the answer, since the machine may have been
+ * busy. The step budget catches endless work, except inside built-ins, such as a regular expression that backtracks.
  */
 export class TakesTooLong extends Error {
   override readonly name = "TakesTooLong";
 }
 
 /**
- * Runs `body` and stops it, wherever in it the time goes, when it has taken longer than it may. Inside of another
- * limit it runs under that one.
- * @param millisecondsMax from 1
+ * Runs `body`, and interrupts it after the timeout. In a nested call, only the outer timeout applies.
+ * @param timeoutMs from 1
  * @throws TakesTooLong, and whatever `body` throws
  */
-export function withTimeLimit<Result>(millisecondsMax: number, body: () => Result): Result {
-  if (limited) return body();
-  bench ??= { place: createContext(Object.create(null) as object), runBody: new Script("body()") };
-  const { place, runBody } = bench;
+export function withTimeLimit<Result>(timeoutMs: number, body: () => Result): Result {
+  if (isLimitActive) return body();
+  timeoutRunner ??= { place: createContext(Object.create(null) as object), runBody: new Script("body()") };
+  const { place: context, runBody } = timeoutRunner;
   let result: { readonly value: Result } | undefined;
   // `result` and `thrown` distinguish a body that throws from one that times out.
   let thrown: { readonly error: unknown } | undefined;
-  place["body"] = (): void => {
+  context["body"] = (): void => {
     try {
       result = { value: body() };
     } catch (error) {
       thrown = { error };
     }
   };
-  limited = true;
+  isLimitActive = true;
   try {
     withCleanUp(
-      () => runBody.runInContext(place, { timeout: millisecondsMax, displayErrors: false }),
+      () => runBody.runInContext(context, { timeout: timeoutMs, displayErrors: false }),
       () => {
-        limited = false;
-        place["body"] = undefined;
+        isLimitActive = false;
+        context["body"] = undefined;
       },
     );
   } catch {
-    throw new TakesTooLong(tookLonger(millisecondsMax));
+    throw new TakesTooLong(tookLonger(timeoutMs));
   }
   if (thrown) throw thrown.error;
   return result!.value;
@@ -119,7 +118,7 @@ export function withTimeLimit<Result>(millisecondsMax: number, body: () => Resul
 
 /**
  * Loads an answer into a realm of its own.
- * @param script an expression that makes a `Program`. Only the compiler may make it
+ * @param script an expression that evaluates to a `Program`. It must come from `compileAnswer`
  * @throws AnswerError when it fails or does not end while it is loaded
  */
 export function realmAnswer(script: string, options: RealmOptions = {}): JudgedAnswer {
@@ -127,7 +126,7 @@ export function realmAnswer(script: string, options: RealmOptions = {}): JudgedA
 }
 
 /**
- * Opens a realm. The answer does not run yet: the guest's first request that needs it runs it.
+ * Creates a realm with the guest (guest.ts), which handles requests in it. The answer is not loaded until requested.
  * @throws AnswerError with the fault `does not load` when the script has a syntax error
  */
 function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): Place {
@@ -136,20 +135,20 @@ function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }:
     codeGeneration: { strings: false, wasm: false },
     microtaskMode: "afterEvaluate",
   });
-  evaluate(lockSource, context);
-  const codes = evaluate("[]", context);
+  evaluate(lockdownSource, context);
+  const codeArguments = evaluate("[]", context);
   const program = evaluate(`(${script}\n)`, context);
-  const make = evaluate(`(${guestSource})`, context) as (...given: unknown[]) => unknown;
+  const createGuest = evaluate(`(${guestSource})`, context) as (...args: unknown[]) => unknown;
   // Both arguments were created in the realm, so no host object leaks in.
-  const request = make(program, codes) as (text: string) => unknown;
-  let defined = 0;
+  const guest = createGuest(program, codeArguments) as (text: string) => unknown;
+  let codeCount = 0;
   return {
-    send: (text) => withTimeLimit(millisecondsMax, () => reply(request, text, replyMax)),
+    send: (text) => withTimeLimit(millisecondsMax, () => callGuest(guest, text, replyMax)),
     define(source) {
       const add = evaluate(`(function (codes, index) { codes[index] = ${source}; })`, context);
-      (add as (list: unknown, index: number) => void)(codes, defined);
-      defined += 1;
-      return defined - 1;
+      (add as (list: unknown, index: number) => void)(codeArguments, codeCount);
+      codeCount += 1;
+      return codeCount - 1;
     },
   };
 }
@@ -166,19 +165,22 @@ function evaluate(source: string, context: Context): unknown {
 }
 
 /**
- * Calls the guest. Its result is only tested with `typeof`, and its errors are ignored: any other access could run its
- * code here.
+ * Calls the guest. Its result is only tested with `typeof`, and its errors are never inspected, because any other
+ * access could run the answer's code through a getter or proxy.
  */
-function reply(request: (text: string) => unknown, text: string, replyMax: number): string {
-  let said: unknown;
+function callGuest(guest: (text: string) => unknown, text: string, maxLength: number): string {
+  let replyText: unknown;
   try {
-    said = request(text);
+    replyText = guest(text);
   } catch {
     throw new AnswerError("threw", "the answer ran out of stack, or broke what it runs on");
   }
-  if (typeof said !== "string") throw new AnswerError("not plain data", "the answer broke what it runs on");
-  if (said.length > replyMax) {
-    throw new AnswerError("not plain data", `the answer returned ${said.length} characters; the limit is ${replyMax}`);
+  if (typeof replyText !== "string") throw new AnswerError("not plain data", "the answer broke what it runs on");
+  if (replyText.length > maxLength) {
+    throw new AnswerError(
+      "not plain data",
+      `the answer returned ${replyText.length} characters; the limit is ${maxLength}`,
+    );
   }
-  return said;
+  return replyText;
 }

@@ -4,30 +4,32 @@
  */
 import { withCleanUp } from "../step/interrupt";
 
-let isOn = false;
-let isUnread = false;
+let usesCountLimitsOnly = false;
+let skipsExplanations = false;
 
 /** Calls `run` with searches limited only by counts of steps and states. */
 export function countedOnly<Result>(run: () => Result): Result {
-  const before = isOn;
-  isOn = true;
-  return withCleanUp(run, () => (isOn = before));
+  const previous = usesCountLimitsOnly;
+  usesCountLimitsOnly = true;
+  return withCleanUp(run, () => (usesCountLimitsOnly = previous));
 }
 
-export const isCountedOnly = (): boolean => isOn;
+/** Whether the caller runs inside `countedOnly`, where time and memory limits must not end a search. */
+export const isCountedOnly = (): boolean => usesCountLimitsOnly;
 
 /**
- * Calls `run` without minimising the failing parts of histories. The verdicts are the same. Grading uses it because
- * many runs fail and only one is shown.
+ * Calls `run` with only minimal effort spent on shrinking linearizability violations. The verdicts are the same.
+ * Grading uses this because many runs fail and only one is shown. It has an effect only inside `countedOnly`.
  */
 export function unread<Result>(run: () => Result): Result {
-  isUnread = true;
-  return withCleanUp(run, () => (isUnread = false));
+  skipsExplanations = true;
+  return withCleanUp(run, () => (skipsExplanations = false));
 }
 
-export const isExplanationRead = (): boolean => !(isOn && isUnread);
+/** Whether a violation's explanation may be shown to someone, so that shrinking the violation is worth its cost. */
+export const isExplanationRead = (): boolean => !(usesCountLimitsOnly && skipsExplanations);
 
-/** A search did not fit into this machine's memory. This says nothing of what was searched. */
+/** Thrown when a search does not fit into this machine's memory. The searched protocol may be correct or not. */
 export class OutOfMemory extends Error {
   override readonly name = "OutOfMemory";
 }

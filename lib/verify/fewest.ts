@@ -1,14 +1,13 @@
 /**
- * Delta debugging: leaves out as much as can be left out, of a history, a schedule or a list of faults.
+ * Delta debugging: shrinks a failing history, schedule or list of faults by removing the items that are not needed.
  *
  * Source: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE TSE 28(2), 2002: ddmin.
  */
 
 /**
- * A part of `items` that still fails and from which nothing more can be left out, as far as `fails` knows. Many items
- * are left out at a time first, the earliest first.
- * @param fails of the items that remain; it holds for all of them
- * @param effort asked before each attempt; when it is spent, what remains is the answer
+ * Returns a small subset of `items` that still fails. Tries to remove large chunks first, the earliest first.
+ * @param fails whether a subset still fails; must be true of the whole list
+ * @param effort the budget, checked before each attempt; once it is spent, the smallest subset so far is returned
  */
 export function fewest<Item>(
   items: readonly Item[],
@@ -16,13 +15,13 @@ export function fewest<Item>(
   effort: { readonly isSpent: boolean } = { isSpent: false },
 ): readonly Item[] {
   let remaining = items;
-  for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    const round = remaining;
-    for (let start = 0; start < round.length; start += size) {
+  for (let chunkSize = items.length; chunkSize >= 1; chunkSize = chunkSize === 1 ? 0 : Math.ceil(chunkSize / 2)) {
+    const itemsAtRoundStart = remaining;
+    for (let start = 0; start < itemsAtRoundStart.length; start += chunkSize) {
       if (effort.isSpent) return remaining;
-      const left = new Set(round.slice(start, start + size));
-      const fewer = remaining.filter((item) => !left.has(item));
-      if (fails(fewer)) remaining = fewer;
+      const removed = new Set(itemsAtRoundStart.slice(start, start + chunkSize));
+      const candidate = remaining.filter((item) => !removed.has(item));
+      if (fails(candidate)) remaining = candidate;
     }
   }
   return remaining;

@@ -1,6 +1,7 @@
 /**
- * The faults that a run has left. A budget is an interned list of counters, one for each bound that is neither 0 nor
- * infinite. A cost is the interned list of counters that one event decrements.
+ * Tracks how many more faults (and timer firings) the model checker may use in a run. A budget is a list of counters,
+ * one for each bound that is neither 0 nor infinite. A cost is the list of counters that one event decrements. Both are
+ * interned, and passed around as integer ids.
  */
 import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -19,7 +20,7 @@ export const refused = -1;
 export class Budgets {
   /** The budget that a run begins with. */
   readonly initial: number;
-  /** Whether anything is counted at all. */
+  /** Whether any bound needs a counter. */
   readonly isCounting: boolean;
   private readonly counters = new Map<string, number>();
   private readonly rows = new Sequences();
@@ -32,20 +33,20 @@ export class Budgets {
     /** The number of nodes that can crash. Scripted clients come after them, and never crash. */
     private readonly mortal = nodes.length,
   ) {
-    const start: number[] = [];
+    const initialCounts: number[] = [];
     for (const [fault, bound] of Object.entries(bounds) as [Bounded, Bound][]) {
-      const named: [string, number][] =
+      const namedBounds: [string, number][] =
         typeof bound === "number"
           ? [[fault, bound]]
-          : Object.entries(bound).map(([node, most]) => [`${fault} ${node}`, most]);
-      for (const [name, most] of named) {
-        if (most === Infinity || most === 0) continue;
-        this.counters.set(name, start.length);
-        start.push(most);
+          : Object.entries(bound).map(([node, maxCount]) => [`${fault} ${node}`, maxCount]);
+      for (const [name, maxCount] of namedBounds) {
+        if (maxCount === Infinity || maxCount === 0) continue;
+        this.counters.set(name, initialCounts.length);
+        initialCounts.push(maxCount);
       }
     }
-    this.isCounting = start.length > 0;
-    this.initial = this.rows.intern(start);
+    this.isCounting = initialCounts.length > 0;
+    this.initial = this.rows.intern(initialCounts);
   }
 
   /** Whether the fault may happen to the node in some run. */
@@ -63,7 +64,7 @@ export class Budgets {
   cost(faults: readonly Bounded[], node: number): number {
     if (!faults.every((fault) => this.allows(fault, node))) return refused;
     const counters = faults.map((fault) => this.counter(fault, node)).filter((counter) => counter !== undefined);
-    return this.costs.intern(counters.toSorted((one, other) => one - other));
+    return this.costs.intern(counters.toSorted((a, b) => a - b));
   }
 
   private counter(fault: Bounded, node: number): number | undefined {
@@ -73,12 +74,12 @@ export class Budgets {
   /** The budget after paying the cost, or `refused`. */
   spend(budget: number, cost: number): number {
     if (cost === free) return budget;
-    const remembered = this.spent.get(budget, cost);
+    const cached = this.spent.get(budget, cost);
     // `refused` is cached as −2, since −1 means a cache miss.
-    if (remembered !== -1) return remembered === -2 ? refused : remembered;
-    const left = [...this.rows.items(budget)];
-    for (const counter of this.costs.items(cost)) left[counter]! -= 1;
-    const result = left.some((count) => count < 0) ? refused : this.rows.intern(left);
+    if (cached !== -1) return cached === -2 ? refused : cached;
+    const remaining = [...this.rows.items(budget)];
+    for (const counter of this.costs.items(cost)) remaining[counter]! -= 1;
+    const result = remaining.some((count) => count < 0) ? refused : this.rows.intern(remaining);
     this.spent.set(budget, cost, result === refused ? -2 : result);
     return result;
   }

@@ -1,6 +1,6 @@
 /**
- * The tables that the nodes of one exploration share. They intern (assign numbers to) values, messages, inboxes,
- * timers, budgets, histories and bundles of effects, and memoise handler calls.
+ * The tables that the nodes of one exploration share. They intern (assign integer ids to) values, messages, inboxes,
+ * timers, fault budgets, histories and bundles of effects, and memoise handler calls.
  */
 import { canonical } from "../../model/data";
 import type { Data, Envelope, NodeId, Operation } from "../../protocol";
@@ -15,13 +15,13 @@ import { Values } from "./values";
 
 /** A step's external effects: sends and history events. */
 export interface Bundle {
-  /** Receiver indices and message numbers, alternating. */
+  /** Receiver indices and message ids, alternating. */
   readonly sends: readonly number[];
-  /** Numbers of events of the history. */
+  /** The ids of history events: invocations and completions of operations. */
   readonly events: readonly number[];
 }
 
-/** The number of the empty bundle. */
+/** The id of the empty bundle. */
 export const noEffects = 0;
 
 export class Catalogue {
@@ -33,7 +33,7 @@ export class Catalogue {
   readonly handlers: Handlers;
   readonly bundles: Bundle[] = [{ sends: [], events: [] }];
   private readonly bundleNumbers = new Map<string, number>([["|", noEffects]]);
-  /** A message is its sender and its contents; its receiver is the node in whose inbox it is. */
+  /** Messages, as pairs of a sender and contents. The receiver is implied by the inbox that holds the message. */
   private readonly messages = new Pairs();
   private readonly places: ReadonlyMap<NodeId, number>;
 
@@ -45,9 +45,10 @@ export class Catalogue {
     this.histories = new Histories(nodes);
     const orderMatters = nodes.some((_, node) => this.budgets.allows("crashes", node));
     this.handlers = new Handlers(this.values, setting, orderMatters);
-    this.places = new Map(nodes.map((node, place) => [node, place]));
+    this.places = new Map(nodes.map((node, index) => [node, index]));
   }
 
+  /** Interns a message, given its sender's index and the id of its contents. */
   message(from: number, contents: number): number {
     return this.messages.intern(from, contents);
   }
@@ -89,14 +90,14 @@ export class Catalogue {
   }
 
   private receiver(call: HandlerCall, to: NodeId): number {
-    const place = this.places.get(to);
-    if (place !== undefined) return place;
+    const index = this.places.get(to);
+    if (index !== undefined) return index;
     const names = this.setting.nodes.join(", ");
     throw this.handlers.error(call, `called send(${to}): there is no node of that name; the nodes are ${names}`);
   }
 }
 
-/** An operation begins or returns. */
+/** The invocation or completion of a client's operation. */
 interface OperationEvent {
   readonly kind: "invoke" | "complete";
   /** The client's index among the nodes. */
@@ -105,20 +106,20 @@ interface OperationEvent {
   readonly data: Data;
 }
 
-interface Entry extends Operation {
+interface HistoryEntry extends Operation {
   readonly node: number;
 }
 
 interface History {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly HistoryEntry[];
   readonly time: number;
 }
 
 /**
- * The operations of clients so far, as part of the state. Only one thing about time matters to a consistency checker:
- * which operation had returned before which was invoked. So time here counts the alternations between invoking and
- * returning: all invocations without a return between them happen at one even time, all returns without an invocation
- * between them at one odd time. Histories that no checker could distinguish are then equal.
+ * Interns histories of client operations, which are part of the explored state. A consistency checker only needs to
+ * know which operation had returned before which was invoked. So time here counts the alternations between invoking and
+ * returning: consecutive invocations share one even time, and consecutive returns one odd time. Histories that no
+ * checker could distinguish are then equal.
  */
 class Histories {
   private readonly histories: History[] = [];
@@ -136,51 +137,51 @@ class Histories {
     return this.histories[history]!.entries;
   }
 
-  /** The number of an event. */
+  /** Interns an event, and returns its id. */
   event(event: OperationEvent): number {
     const key = `${event.kind} ${event.node} ${canonical(event.data)}`;
-    let number = this.eventNumbers.get(key);
-    if (number === undefined) {
-      number = this.events.push(event) - 1;
-      this.eventNumbers.set(key, number);
+    let id = this.eventNumbers.get(key);
+    if (id === undefined) {
+      id = this.events.push(event) - 1;
+      this.eventNumbers.set(key, id);
     }
-    return number;
+    return id;
   }
 
   /** The history after an event, or −1 if a client completes an operation without having begun one. */
   extend(history: number, event: number): number {
-    const remembered = this.after.get(history, event);
-    if (remembered >= 0) return remembered;
+    const cached = this.after.get(history, event);
+    if (cached >= 0) return cached;
     const { kind, node, data } = this.events[event]!;
     const extended =
       kind === "invoke"
         ? this.invoke(this.histories[history]!, node, data)
-        : complete(this.histories[history]!, node, data);
+        : completeOperation(this.histories[history]!, node, data);
     if (!extended) return -1;
-    const number = this.intern(extended);
-    this.after.set(history, event, number);
-    return number;
+    const id = this.intern(extended);
+    this.after.set(history, event, id);
+    return id;
   }
 
   private invoke(history: History, node: number, operation: Data): History {
     const time = history.time + (history.time % 2);
-    const entry: Entry = { client: this.nodes[node]!, node, operation, invoked: time };
+    const entry: HistoryEntry = { client: this.nodes[node]!, node, operation, invoked: time };
     // Operations invoked at one time are sorted by client; those of one client keep their order.
-    const place = history.entries.findIndex((other) => other.invoked === time && other.node > node);
-    const entries = history.entries.toSpliced(place < 0 ? history.entries.length : place, 0, entry);
+    const index = history.entries.findIndex((other) => other.invoked === time && other.node > node);
+    const entries = history.entries.toSpliced(index < 0 ? history.entries.length : index, 0, entry);
     return { entries, time };
   }
 
-  /** The history with everything renamed: `nodeOf` gives a client's new index. */
+  /** The history with its node names permuted, for symmetry reduction. `nodeOf` gives a client's new index. */
   renamed(history: number, nodeOf: (node: number) => number, rename: (data: Data) => Data): number {
     const { entries, time } = this.histories[history]!;
     const renamed = entries.map((entry) => {
       const node = nodeOf(entry.node);
       const { result, ...rest } = entry;
-      const copy: Entry = { ...rest, node, client: this.nodes[node]!, operation: rename(entry.operation) };
+      const copy: HistoryEntry = { ...rest, node, client: this.nodes[node]!, operation: rename(entry.operation) };
       return result === undefined ? copy : { ...copy, result: rename(result) };
     });
-    renamed.sort((one, other) => one.invoked - other.invoked || one.node - other.node);
+    renamed.sort((a, b) => a.invoked - b.invoked || a.node - b.node);
     return this.intern({ entries: renamed, time });
   }
 
@@ -195,19 +196,19 @@ class Histories {
         entry.result === undefined ? "" : canonical(entry.result),
       ]),
     ]);
-    let number = this.numbers.get(key);
-    if (number === undefined) {
-      number = this.histories.push(history) - 1;
-      this.numbers.set(key, number);
+    let id = this.numbers.get(key);
+    if (id === undefined) {
+      id = this.histories.push(history) - 1;
+      this.numbers.set(key, id);
     }
-    return number;
+    return id;
   }
 }
 
-/** The operation that the client began last returns. */
-function complete(history: History, node: number, result: Data): History | undefined {
-  const place = history.entries.findLastIndex((entry) => entry.node === node && entry.returned === undefined);
-  if (place < 0) return undefined;
+/** Completes the client's latest pending operation. Undefined if the client has none. */
+function completeOperation(history: History, node: number, result: Data): History | undefined {
+  const index = history.entries.findLastIndex((entry) => entry.node === node && entry.returned === undefined);
+  if (index < 0) return undefined;
   const time = history.time + (1 - (history.time % 2));
-  return { entries: history.entries.with(place, { ...history.entries[place]!, result, returned: time }), time };
+  return { entries: history.entries.with(index, { ...history.entries[index]!, result, returned: time }), time };
 }

@@ -1,6 +1,6 @@
 /**
- * A node's part of a state, as one number: its cell. A cell is a slot and an inbox; a slot is what the node remembers
- * (its state, unless it is down, and what it saved) and its timers.
+ * Interns one node's share of a model checker state as a single integer, called a cell (unrelated to a notebook's
+ * cells). A cell is a pair of a slot and an inbox. A slot holds the node's state, its saved data and its timers.
  */
 import type { Data } from "../../model/data";
 import type { Effect } from "../../step";
@@ -8,17 +8,18 @@ import type { Network, Time } from "./options";
 import { PairMap, Pairs, Sequences } from "./tables";
 import type { Values } from "./values";
 
-/** The parts of a slot, each by its number. `state` is `down` while the node is down. */
+/** A node's state, saved data and timers, as interned ids. */
 export interface Slot {
   readonly state: number;
   readonly saved: number;
   readonly timers: number;
 }
 
+/** The value of `Slot.state` while the node is crashed. */
 export const down = -1;
 
-/** The tables that the parts of a cell are numbered in. */
-interface Catalogue {
+/** The tables that intern the parts of a cell. */
+interface InternTables {
   readonly values: Values;
   readonly timers: Timers;
   readonly inboxes: Inboxes;
@@ -31,20 +32,27 @@ export class Cells {
   private readonly received = new PairMap();
   private readonly agedCells = new PairMap();
   private readonly ages = new Pairs();
-  /** A cache of each cell's state, which properties read in every explored state. */
+  /** A cache of each cell's node state as data, which properties read in every explored state. */
   readonly shown: (Data | undefined)[] = [];
 
-  constructor(private readonly catalogue: Catalogue) {}
+  constructor(private readonly catalogue: InternTables) {}
 
+  /** Interns a slot, and returns its id. */
   slot({ state, saved, timers }: Slot): number {
     return this.slots.intern(this.lives.intern(state, saved), timers);
   }
 
+  /** Decodes a slot's id. */
   parts(slot: number): Slot {
-    const life = this.slots.left(slot);
-    return { state: this.lives.left(life), saved: this.lives.right(life), timers: this.slots.right(slot) };
+    const stateAndSaved = this.slots.left(slot);
+    return {
+      state: this.lives.left(stateAndSaved),
+      saved: this.lives.right(stateAndSaved),
+      timers: this.slots.right(slot),
+    };
   }
 
+  /** Interns a cell, and returns its id. */
   cell(slot: number, inbox: number): number {
     return this.cells.intern(slot, inbox);
   }
@@ -71,16 +79,16 @@ export class Cells {
 
   /** The node's state as data, null while it is down. */
   state(cell: number): Data {
-    const known = this.shown[cell];
-    if (known !== undefined) return known;
+    const cached = this.shown[cell];
+    if (cached !== undefined) return cached;
     const { state } = this.partsOf(cell);
     return (this.shown[cell] = state === down ? null : this.catalogue.values.value(state));
   }
 
   /** The cell with one more message in its inbox. */
   receive(cell: number, message: number): number {
-    const remembered = this.received.get(cell, message);
-    if (remembered >= 0) return remembered;
+    const cached = this.received.get(cell, message);
+    if (cached >= 0) return cached;
     const after = this.cells.intern(this.cells.left(cell), this.catalogue.inboxes.add(this.cells.right(cell), message));
     this.received.set(cell, message, after);
     return after;
@@ -91,15 +99,15 @@ export class Cells {
     return this.cells.intern(this.cells.left(cell), emptyInbox);
   }
 
-  /** The cell after time has passed. */
-  aged(cell: number, leastMs: number, mostMs: number): number {
-    const age = this.ages.intern(leastMs, mostMs);
-    const remembered = this.agedCells.get(cell, age);
-    if (remembered >= 0) return remembered;
+  /** The cell with its timers advanced by an elapsed time in the given range. */
+  aged(cell: number, minElapsedMs: number, maxElapsedMs: number): number {
+    const elapsedRange = this.ages.intern(minElapsedMs, maxElapsedMs);
+    const cached = this.agedCells.get(cell, elapsedRange);
+    if (cached >= 0) return cached;
     const parts = this.partsOf(cell);
-    const timers = this.catalogue.timers.aged(parts.timers, leastMs, mostMs);
+    const timers = this.catalogue.timers.aged(parts.timers, minElapsedMs, maxElapsedMs);
     const aged = this.cells.intern(this.slot({ ...parts, timers }), this.inbox(cell));
-    this.agedCells.set(cell, age, aged);
+    this.agedCells.set(cell, elapsedRange, aged);
     return aged;
   }
 }
@@ -107,47 +115,45 @@ export class Cells {
 export const emptyInbox = 0;
 
 /**
- * Interns inboxes, the messages in flight to a node. An inbox is a list of message numbers in a normal form, so that
- * equivalent inboxes get the same number. The three networks differ only in that form and in what may arrive next.
+ * Interns inboxes, the messages in flight to a node. An inbox is a list of message ids in a normal form, so that
+ * equivalent inboxes get the same id. The kinds of network differ only in that form and in what may arrive next.
  */
 export class Inboxes {
   private readonly lists = new Sequences();
   private readonly added = new PairMap();
   private readonly removed = new PairMap();
 
-  /** @param senderOf the sender of a message, by the message's number */
+  /** @param senderOf the sender of a message, by the message's id */
   constructor(
     readonly network: Network,
     private readonly senderOf: (message: number) => number,
   ) {}
 
-  /** The messages on their way, in the normal form. */
+  /** The inbox's messages, in the normal form. */
   contents(inbox: number): readonly number[] {
     return this.lists.items(inbox);
   }
 
-  /** The inbox that holds these messages; those of one sender in the order in which they were sent. */
+  /** Interns an inbox. Each sender's messages must be listed in the order in which they were sent. */
   of(messages: readonly number[]): number {
     return messages.reduce((inbox, message) => this.add(inbox, message), emptyInbox);
   }
 
   add(inbox: number, message: number): number {
-    const remembered = this.added.get(inbox, message);
-    if (remembered >= 0) return remembered;
+    const cached = this.added.get(inbox, message);
+    if (cached >= 0) return cached;
     const before = this.contents(inbox);
     let after = before;
     if (this.network !== "persistent" || !before.includes(message)) {
-      const place = before.findIndex((other) => this.comesBefore(message, other));
-      after = before.toSpliced(place < 0 ? before.length : place, 0, message);
+      const index = before.findIndex((other) => this.comesBefore(message, other));
+      after = before.toSpliced(index < 0 ? before.length : index, 0, message);
     }
-    const number = this.lists.intern(after);
-    this.added.set(inbox, message, number);
-    return number;
+    const id = this.lists.intern(after);
+    this.added.set(inbox, message, id);
+    return id;
   }
 
-  /**
-   * The inbox's sort order: by number; on ordered links by sender, so that the messages of one sender keep their order.
-   */
+  /** The inbox's sort order: by id, or on ordered links by sender, so that each sender's messages keep their order. */
   private comesBefore(message: number, other: number): boolean {
     if (this.network === "ordered") return this.senderOf(message) < this.senderOf(other);
     return message < other;
@@ -155,25 +161,26 @@ export class Inboxes {
 
   /** The inbox after one copy of `message`, which must be among `next`, has arrived or is lost. */
   remove(inbox: number, message: number): number {
-    const remembered = this.removed.get(inbox, message);
-    if (remembered >= 0) return remembered;
+    const cached = this.removed.get(inbox, message);
+    if (cached >= 0) return cached;
     const before = this.contents(inbox);
-    const number = this.lists.intern(before.toSpliced(before.indexOf(message), 1));
-    this.removed.set(inbox, message, number);
-    return number;
+    const id = this.lists.intern(before.toSpliced(before.indexOf(message), 1));
+    this.removed.set(inbox, message, id);
+    return id;
   }
 
   /** The messages that may arrive next, each once. */
   next(inbox: number): readonly number[] {
     const contents = this.contents(inbox);
     if (this.network === "persistent") return contents;
-    if (this.network === "unordered") return contents.filter((message, place) => message !== contents[place - 1]);
+    if (this.network === "unordered") return contents.filter((message, index) => message !== contents[index - 1]);
     return contents.filter(
-      (message, place) => place === 0 || this.senderOf(message) !== this.senderOf(contents[place - 1]!),
+      (message, index) => index === 0 || this.senderOf(message) !== this.senderOf(contents[index - 1]!),
     );
   }
 }
 
+/** A timer that has been set and has not fired yet. */
 export interface SetTimer {
   readonly name: string;
   /** The range of the remaining time; 0 and Infinity if time is asynchronous. */
@@ -182,9 +189,9 @@ export interface SetTimer {
 }
 
 /**
- * The timers that a node has set. In asynchronous time only their names matter. In synchronous time each has a range
- * of what is left until it fires, and time passes for all nodes alike: when a timer fires after something between
- * `least` and `most` milliseconds, every other timer has that much less to go.
+ * Interns the set of a node's pending timers. In asynchronous time only their names matter. In synchronous time each
+ * has a range of remaining time, and time passes equally for all nodes: when a timer fires, the range of time that may
+ * have elapsed is subtracted from every other timer.
  */
 export class Timers {
   readonly none: number;
@@ -197,13 +204,13 @@ export class Timers {
     this.none = this.values.intern({});
   }
 
-  /** The timers, by name. */
+  /** Decodes the id of a set of timers into a list, sorted by name. */
   of(timers: number): readonly SetTimer[] {
     let list = this.lists.get(timers);
     if (!list) {
       const record = this.values.value(timers) as { readonly [name: string]: readonly [number, number] | true };
-      list = Object.entries(record).map(([name, left]) =>
-        left === true ? { name, minMs: 0, maxMs: Infinity } : { name, minMs: left[0], maxMs: left[1] },
+      list = Object.entries(record).map(([name, remaining]) =>
+        remaining === true ? { name, minMs: 0, maxMs: Infinity } : { name, minMs: remaining[0], maxMs: remaining[1] },
       );
       this.lists.set(timers, list);
     }
@@ -229,12 +236,12 @@ export class Timers {
     return this.values.intern(record);
   }
 
-  /** The timers after time has passed: at least `leastMs`, at most `mostMs`. */
-  aged(timers: number, leastMs: number, mostMs: number): number {
-    if (timers === this.none || mostMs === 0) return timers;
+  /** The timers after an elapsed time in the given range. */
+  aged(timers: number, minElapsedMs: number, maxElapsedMs: number): number {
+    if (timers === this.none || maxElapsedMs === 0) return timers;
     const record: { [name: string]: Data } = {};
     for (const { name, minMs, maxMs } of this.of(timers)) {
-      record[name] = [Math.max(0, minMs - mostMs), maxMs - leastMs];
+      record[name] = [Math.max(0, minMs - maxElapsedMs), maxMs - minElapsedMs];
     }
     return this.values.intern(record);
   }

@@ -14,7 +14,15 @@ import type { FaultBounds } from "../../options/fault-bounds";
 import type { ExploreOptions, Network, Time } from "./options";
 import { protocolOptions, settingOf } from "./options";
 
-/** An assumption that a card can make. */
+/**
+ * An assumption of a contract card. The less obvious ones:
+ * - `time`: time is synchronous.
+ * - `spared nodes`: certain nodes never crash.
+ * - `crashed for good`: crashed nodes never restart.
+ * - `restarts`: crashed nodes restart.
+ * - `saves`: saved data survives a crash.
+ * - `order`: links preserve the order of messages.
+ */
 export type Assumption =
   | "time"
   | "no crashes"
@@ -26,7 +34,7 @@ export type Assumption =
   | "no duplication"
   | "order";
 
-/** How to run a contract card. Everything else is as for `explore`. */
+/** The options of `checkContract`. The inherited ones are as for `explore`. */
 export interface ContractOptions extends Omit<
   ExploreOptions,
   "protocol" | "time" | "network" | "faults" | "knockedOut"
@@ -34,8 +42,8 @@ export interface ContractOptions extends Omit<
   /** The assumptions to switch off, one at a time. Default: all that the card makes. */
   readonly switchOff?: readonly Assumption[];
   /**
-   * How many of each fault may happen in a run, where it may happen at all. Default 1 of each. If the card spares
-   * nodes, `crashes` is for each of the others.
+   * The maximum number of faults of each allowed kind in a run. Default 1 of each. If the card exempts some nodes from
+   * crashes (`spared`), `crashes` applies to each of the other nodes.
    */
   readonly bounds?: { readonly crashes?: number; readonly drops?: number; readonly duplicates?: number };
 }
@@ -52,6 +60,7 @@ export interface SwitchedOff {
 export interface ContractReport {
   /** Whether every property held under the card's own assumptions. */
   readonly holds: boolean;
+  /** The exploration under all of the card's assumptions. */
   readonly own: Exploration;
   readonly switchedOff: readonly SwitchedOff[];
   toString(): string;
@@ -73,61 +82,64 @@ const boundOptions = { crashes: unchecked, drops: unchecked, duplicates: uncheck
   NonNullable<ContractOptions["bounds"]>
 >;
 /** The options that the card determines. */
-const decided: readonly string[] = ["protocol", "time", "network", "faults", "knockedOut"];
-const knownOptions = ["switchOff", "bounds", ...protocolOptions.filter((name) => !decided.includes(name))];
+const optionsSetByCard: readonly string[] = ["protocol", "time", "network", "faults", "knockedOut"];
+const knownOptions = ["switchOff", "bounds", ...protocolOptions.filter((name) => !optionsSetByCard.includes(name))];
 
 const defaultLimits = { milliseconds: 20_000 };
 
 /**
- * Runs a protocol's contract card.
+ * Model-checks a protocol under the assumptions of its contract card, and then without each assumption in turn.
  *
  * A card's failures and links become bounded faults: a crash, its restart, a lost message, a duplicate. Where links may
  * do everything and time is asynchronous, the network is the persistent one, which contains all of that without bound.
  * @throws RangeError where the protocol has no card, or `switchOff` names what the card does not assume
  */
 export function checkContract(protocol: ExploreOptions["protocol"], options: ContractOptions = {}): ContractReport {
-  const { assumed, run } = readContract(protocol, options);
-  const own = run();
-  const switchedOff = (options.switchOff ?? assumed).map((assumption) => ({
+  const { assumed: assumptions, run } = readContract(protocol, options);
+  const baseline = run();
+  const switchedOff = (options.switchOff ?? assumptions).map((assumption) => ({
     assumption,
     text: without[assumption],
     exploration: run(assumption),
   }));
-  return new PrintedContract(own, switchedOff);
+  return new PrintedContract(baseline, switchedOff);
 }
 
-/** A card that can be run as it is, or with something switched off. */
+/** A validated contract card with its assumptions, ready to be explored. */
 export interface ReadContract {
   readonly card: Contract;
   readonly assumed: readonly Assumption[];
-  /** @param knockedOut guards to disable as well */
+  /** Explores the protocol, optionally without the assumption `off` and without the guards in `knockedOut`. */
   run(this: void, off?: Assumption, knockedOut?: readonly string[]): Exploration;
 }
 
-/** @throws RangeError as `checkContract` does */
+/**
+ * Validates the options, and prepares the protocol's contract card for exploration.
+ * @throws RangeError as `checkContract` does
+ */
 export function readContract(protocol: ExploreOptions["protocol"], options: ContractOptions): ReadContract {
   refuseUnknown("", options, knownOptions);
   readOptions(boundOptions, options.bounds ?? {}, "bounds");
   const { switchOff, bounds, ...rest } = options;
   const { card, nodes } = cardOf({ protocol, ...rest });
-  const most: Bounds = { crashes: 1, drops: 1, duplicates: 1, ...bounds };
-  const assumed = assumptionsOf(card);
+  const faultLimits: Bounds = { crashes: 1, drops: 1, duplicates: 1, ...bounds };
+  const assumptions = assumptionsOf(card);
   for (const assumption of switchOff ?? []) {
-    if (assumed.includes(assumption)) continue;
-    throw new RangeError(`switchOff names "${assumption}"; the card assumes ${assumed.join(", ") || "nothing"}`);
+    if (assumptions.includes(assumption)) continue;
+    throw new RangeError(`switchOff names "${assumption}"; the card assumes ${assumptions.join(", ") || "nothing"}`);
   }
   return {
     card,
-    assumed,
+    assumed: assumptions,
     run(off, knockedOut = []) {
       // Without a guard, a handler may throw: that is reported like a violation.
-      const weakened = knockedOut.length > 0 ? ({ knockedOut, onFailure: "report" } as const) : {};
+      const knockOutOptions = knockedOut.length > 0 ? ({ knockedOut, onFailure: "report" } as const) : {};
       return explore({
         limits: defaultLimits,
         ...rest,
         protocol,
-        ...conditionsOf(card, nodes, most, off),
-        ...weakened,
+        ...conditionsOf(card, nodes, faultLimits, off),
+        ...knockOutOptions,
       });
     },
   };
@@ -141,18 +153,19 @@ function cardOf(options: ExploreOptions): { card: Contract; nodes: readonly Node
 }
 
 function assumptionsOf({ time, failures, spared = [], links }: Contract): readonly Assumption[] {
-  const found: Assumption[] = [];
-  if (time === "synchronous") found.push("time");
-  if (failures === "none" || failures === "omission") found.push("no crashes");
-  if (failures === "stop") found.push("crashed for good");
-  if (failures === "recovery") found.push("restarts", "saves");
-  if (spared.length > 0 && !found.includes("no crashes")) found.push("spared nodes");
-  if (!links.loss) found.push("no loss");
-  if (!links.duplication) found.push("no duplication");
-  if (!links.reordering) found.push("order");
-  return found;
+  const assumptions: Assumption[] = [];
+  if (time === "synchronous") assumptions.push("time");
+  if (failures === "none" || failures === "omission") assumptions.push("no crashes");
+  if (failures === "stop") assumptions.push("crashed for good");
+  if (failures === "recovery") assumptions.push("restarts", "saves");
+  if (spared.length > 0 && !assumptions.includes("no crashes")) assumptions.push("spared nodes");
+  if (!links.loss) assumptions.push("no loss");
+  if (!links.duplication) assumptions.push("no duplication");
+  if (!links.reordering) assumptions.push("order");
+  return assumptions;
 }
 
+/** For each assumption, a clause that describes its absence. */
 export const without: { readonly [assumption in Assumption]: string } = {
   time: "if time is asynchronous",
   "no crashes": "if a node may crash",
@@ -166,7 +179,7 @@ export const without: { readonly [assumption in Assumption]: string } = {
 };
 
 /** The exploration options for the card's assumptions, with `off` switched off. */
-function conditionsOf(card: Contract, nodes: readonly NodeId[], most: Bounds, off?: Assumption): Conditions {
+function conditionsOf(card: Contract, nodes: readonly NodeId[], faultLimits: Bounds, off?: Assumption): Conditions {
   const { failures, spared = [], links } = card;
   const time: Time = card.time === "synchronous" && off !== "time" ? "synchronous" : "asynchronous";
   const mayCrash = failures === "stop" || failures === "recovery" || off === "no crashes";
@@ -176,21 +189,21 @@ function conditionsOf(card: Contract, nodes: readonly NodeId[], most: Bounds, of
   const mayReorder = links.reordering || off === "order";
   const crashes =
     spared.length === 0 || off === "spared nodes"
-      ? most.crashes
-      : Object.fromEntries(nodes.filter((node) => !spared.includes(node)).map((node) => [node, most.crashes]));
-  const crashing: FaultBounds = {
+      ? faultLimits.crashes
+      : Object.fromEntries(nodes.filter((node) => !spared.includes(node)).map((node) => [node, faultLimits.crashes]));
+  const crashFaults: FaultBounds = {
     ...(mayCrash ? { crashes } : {}),
     ...(mayCrash && mayRestart ? { restarts: crashes } : {}),
     ...(off === "saves" ? { lostSaves: crashes } : {}),
   };
   if (time === "asynchronous" && mayLose && mayDuplicate && mayReorder) {
-    return { time, network: "persistent", faults: crashing };
+    return { time, network: "persistent", faults: crashFaults };
   }
-  const losing: FaultBounds = {
-    ...(mayLose ? { drops: most.drops } : {}),
-    ...(mayDuplicate ? { duplicates: most.duplicates } : {}),
+  const linkFaults: FaultBounds = {
+    ...(mayLose ? { drops: faultLimits.drops } : {}),
+    ...(mayDuplicate ? { duplicates: faultLimits.duplicates } : {}),
   };
-  return { time, network: mayReorder ? "unordered" : "ordered", faults: { ...crashing, ...losing } };
+  return { time, network: mayReorder ? "unordered" : "ordered", faults: { ...crashFaults, ...linkFaults } };
 }
 
 class PrintedContract extends Printed implements ContractReport {
@@ -206,19 +219,19 @@ class PrintedContract extends Printed implements ContractReport {
   }
 
   override toString(): string {
-    const own = [`Under its own assumptions: ${this.own.subject}`, `  ${fateOf(this.own)}`];
-    const others = this.switchedOff.flatMap(({ text, exploration }) => [
+    const baselineLines = [`Under its own assumptions: ${this.own.subject}`, `  ${summariseResult(this.own)}`];
+    const switchedOffLines = this.switchedOff.flatMap(({ text, exploration }) => [
       `${text[0]!.toUpperCase()}${text.slice(1)}`,
-      `  ${fateOf(exploration)}`,
+      `  ${summariseResult(exploration)}`,
     ]);
-    return [...own, ...others, ...this.own.remarks.map(remarkLine)].join("\n");
+    return [...baselineLines, ...switchedOffLines, ...this.own.remarks.map(remarkLine)].join("\n");
   }
 }
 
 /** A one-line result: the first violated property, or that none is violated. */
-function fateOf(exploration: Exploration): string {
-  const dead = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
-  if (dead) return `✗ "${dead.property}" is ${dead.text}`;
+function summariseResult(exploration: Exploration): string {
+  const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
+  if (violatedVerdict) return `✗ "${violatedVerdict.property}" is ${violatedVerdict.text}`;
   if (exploration.failure) return `✗ ${exploration.failure.error.message}`;
   if (exploration.holds) return `✓ all properties hold: ${howFar(exploration)}`;
   return `? no violation ${exploration.complete ? "within the bounds" : "so far"}: ${howFar(exploration)}`;

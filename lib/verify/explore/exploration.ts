@@ -8,11 +8,11 @@ import type { WayOn } from "./graph";
 import { counted, grouped } from "./limits";
 import type { Stop } from "./limits";
 
-/** A property that is evaluated on the current row: the state that the search is visiting. */
+/** A property that is evaluated on the state that the search is currently visiting. */
 export interface CheckedProperty {
   readonly kind: Property["kind"];
   readonly name: string;
-  /** True, or a sentence that says what is wrong (empty where the property gave none). */
+  /** Returns true if the property holds, or else its failure message (empty if it gave none). */
   judge(): true | string;
 }
 
@@ -21,15 +21,15 @@ export interface CheckedProperty {
  * simulation's run.
  */
 export interface Counterexample extends Traced {
-  /** The property that it is about. */
+  /** The name of the property that the run violates or witnesses. */
   readonly property: string;
-  /** What is wrong at its end: the property, and what it says about it. */
+  /** The conclusion at the end of the run: the property's name and its message. */
   readonly sentence: string;
-  /** How many steps it has: messages handled, timers fired, and faults. */
+  /** The number of steps: messages handled, timers fired, and faults. */
   readonly steps: number;
-  /** The run in words, a line for each step. */
+  /** A description of the run, with one line per step. */
   readonly lines: readonly string[];
-  /** If a goal is unreachable: the steps of one continuation, until nothing changes any more. Otherwise empty. */
+  /** If a goal (`canAlwaysReach`, `sometimes`) is unreachable: the steps of one continuation. Otherwise empty. */
   readonly linesAfter: readonly string[];
   /**
    * If a goal is unreachable: why nothing leads to it at the end of `linesAfter`. A line for each node says what it
@@ -51,7 +51,7 @@ export interface Verdict {
   readonly outcome: "held" | "violated" | "unknown";
   /** For example `holds in all 412,331 states`. */
   readonly text: string;
-  /** A run that violates the property, or one that shows what `sometimes` happens. */
+  /** A run that violates the property or, for a `sometimes` property, one that satisfies it. */
   readonly run?: Counterexample;
   /** Where a `sometimes` never happens: a run without faults that shows what happens instead, in its `linesAfter`. */
   readonly instead?: Counterexample;
@@ -60,13 +60,13 @@ export interface Verdict {
 /** A handler that threw, or that broke a rule for handlers. */
 export interface ExplorationFailure {
   readonly error: HandlerError;
-  /** The run that leads there; missing where a handler is not deterministic, so that no run can be repeated. */
+  /** The run that leads to the failure. Absent if a handler is not deterministic, so that no run can be repeated. */
   readonly run?: Counterexample;
 }
 
 /** The result of `explore`. */
 export interface Exploration {
-  /** Whether every property held, in every run that the bounds allow. Where one is unknown, this is false. */
+  /** Whether every property held in every run within the bounds. False if any verdict is unknown. */
   readonly holds: boolean;
   /** Whether everything that can be reached within `within`, `firings` and `faults` was explored. */
   readonly complete: boolean;
@@ -88,16 +88,16 @@ export interface Exploration {
    * ended the search, the depth of that violation.
    */
   readonly depth: number;
-  /** Distinct states from which no step is possible. */
+  /** The number of distinct states from which no step is possible. */
   readonly deadEnds: number;
-  /** Distinct states from which no steps were taken, because they are not `within`. */
+  /** The number of distinct states that were not expanded, because the option `within` excludes them. */
   readonly leftOut: number;
   /** The number of handler calls; for a plain model, of calls of `next`. */
   readonly handlerRuns: number;
   readonly milliseconds: number;
   /** The names that `knockedOut` can disable: the guards that handlers reached, and `save` if anything was saved. */
   readonly guards: readonly string[];
-  /** What was explored, in words. */
+  /** A one-line summary of what was explored: protocols, nodes, timing model and faults. */
   readonly subject: string;
   /** Advice on raising a default limit that ended the search, and on disabled guards that were never reached. */
   readonly advice?: string;
@@ -111,7 +111,7 @@ export interface Exploration {
 /** An exploration without its derived fields. */
 export type Found = Omit<Exploration, "holds" | "complete" | "replay" | "counterexample">;
 
-const marks = { held: "✓", violated: "✗", unknown: "?" } as const;
+const outcomeSymbols = { held: "✓", violated: "✗", unknown: "?" } as const;
 
 /** A base class that makes `console.log` and notebook output use `toString`. */
 export abstract class Printed {
@@ -120,19 +120,19 @@ export abstract class Printed {
   }
 }
 
-function shownRun({ counterexample, verdicts }: Partial<Exploration>): Counterexample | undefined {
+function runToShow({ counterexample, verdicts }: Partial<Exploration>): Counterexample | undefined {
   return counterexample ?? verdicts?.find(({ instead }) => instead)?.instead;
 }
 
 class PrintedExploration extends Printed {
   get violation(): Exploration["violation"] {
-    const run = shownRun(this as Partial<Exploration>);
+    const run = runToShow(this as Partial<Exploration>);
     return run && { property: run.property, what: run.sentence };
   }
 
   get replay(): string {
     const { holds } = this as Partial<Exploration>;
-    const run = shownRun(this as Partial<Exploration>);
+    const run = runToShow(this as Partial<Exploration>);
     if (run) return run.toString();
     return holds === true ? "There is nothing to replay: all properties hold." : "There is no run to replay.";
   }
@@ -141,7 +141,7 @@ class PrintedExploration extends Printed {
     const lines = [this.subject, ...this.verdicts.map(verdictLine)];
     if (this.verdicts.length === 0) lines.push(`  ${howFar(this)}`);
     if (this.failure) lines.push(`✗ ${this.failure.error.message}`);
-    const run = shownRun(this);
+    const run = runToShow(this);
     // Without a heading, the run would seem to belong to the verdict above it.
     if (run && !this.failure && run.property !== this.verdicts.at(-1)!.property)
       lines.push(`Why "${run.property}" fails:`);
@@ -159,19 +159,19 @@ class PrintedExploration extends Printed {
   }
 }
 
-export function explorationOf(found: Found): Exploration {
-  const complete = found.stoppedBy === undefined && found.failure === undefined;
-  const holds = complete && found.verdicts.every((verdict) => verdict.outcome === "held");
-  const violated = found.verdicts.find((verdict) => verdict.outcome === "violated" && verdict.run);
-  const counterexample = found.failure?.run ?? violated?.run;
-  return Object.assign(new PrintedExploration(), { holds, complete }, found, counterexample ? { counterexample } : {});
+export function explorationOf(fields: Found): Exploration {
+  const complete = fields.stoppedBy === undefined && fields.failure === undefined;
+  const holds = complete && fields.verdicts.every((verdict) => verdict.outcome === "held");
+  const violated = fields.verdicts.find((verdict) => verdict.outcome === "violated" && verdict.run);
+  const counterexample = fields.failure?.run ?? violated?.run;
+  return Object.assign(new PrintedExploration(), { holds, complete }, fields, counterexample ? { counterexample } : {});
 }
 
 /** The property and message that a run demonstrates. */
 export interface Conclusion {
   readonly property: string;
   readonly sentence: string;
-  /** `violation` marks the last event; `fail` adds the event of a handler that threw; `shown` adds nothing. */
+  /** The event added to the trace: a `violation`, a handler's failure (`fail`), or none for a witness (`shown`). */
   readonly kind: "violation" | "fail" | "shown";
   readonly error?: HandlerError;
   /** The goal that is never reached. It is evaluated at the end of the continuation, to report what is missing. */
@@ -182,11 +182,11 @@ export interface Conclusion {
 export interface Sequel {
   readonly lines: readonly string[];
   readonly end: WayOn["end"];
-  /** Why the nodes get no further. */
+  /** For each node, a sentence on why it makes no more progress. */
   readonly reasons: readonly string[];
 }
 
-const lastWords: { readonly [end in WayOn["end"]]: string } = {
+const endingTexts: { readonly [end in WayOn["end"]]: string } = {
   over: "After this, nothing can change.",
   "only faults": "After this, only another fault can change anything.",
   again: "After this, the same steps can repeat for ever.",
@@ -206,24 +206,24 @@ export class PrintedRun extends Printed implements Counterexample {
   private readonly end: WayOn["end"] | undefined;
   private readonly mark: string;
 
-  /** The run's last state must be the current row. */
+  /** The run's last state must be loaded in the checker, because the conclusion's goal is evaluated on it. */
   constructor(
     traced: Traced,
     conclusion: Conclusion,
     readonly lines: readonly string[],
     readonly steps: number,
-    sequel: Sequel | undefined,
+    continuation: Sequel | undefined,
     /** Descriptions of the messages sent at the first boots, which do not count as steps. */
     private readonly opening: readonly string[] = [],
   ) {
     super();
-    const missing = conclusion.goal?.judge() ?? true;
-    this.linesAfter = sequel?.lines ?? [];
+    const goalResult = conclusion.goal?.judge() ?? true;
+    this.linesAfter = continuation?.lines ?? [];
     this.reasons = [
-      ...(sequel?.reasons ?? []),
-      ...(missing === true || missing === "" ? [] : [`Still missing: ${missing}`]),
+      ...(continuation?.reasons ?? []),
+      ...(goalResult === true || goalResult === "" ? [] : [`Still missing: ${goalResult}`]),
     ];
-    this.end = sequel?.end;
+    this.end = continuation?.end;
     this.mark = conclusion.kind === "shown" ? "✓" : "✗";
     this.trace = traced.trace;
     this.protocols = traced.protocols;
@@ -237,14 +237,16 @@ export class PrintedRun extends Printed implements Counterexample {
     const { lines, linesAfter, end, mark } = this;
     const width = String(lines.length + linesAfter.length).length;
     const margin = "".padStart(width + 4);
-    const numbered = [...lines, ...linesAfter].map((line, place) => `  ${String(place + 1).padStart(width)}. ${line}`);
+    const numberedLines = [...lines, ...linesAfter].map(
+      (line, index) => `  ${String(index + 1).padStart(width)}. ${line}`,
+    );
     return [
       ...this.opening.map((line) => `${margin}${line}`),
-      ...numbered.slice(0, lines.length),
+      ...numberedLines.slice(0, lines.length),
       `${margin}${mark} ${this.sentence}`,
       ...(linesAfter.length > 0 ? [`${margin}What can still happen, for example:`] : []),
-      ...numbered.slice(lines.length),
-      ...(end === undefined ? [] : [`${margin}${lastWords[end]}`]),
+      ...numberedLines.slice(lines.length),
+      ...(end === undefined ? [] : [`${margin}${endingTexts[end]}`]),
       ...this.reasons.map((reason) => `${margin}- ${reason}`),
     ].join("\n");
   }
@@ -258,25 +260,25 @@ export function withConclusion(
   node: string | undefined,
 ): readonly TraceEvent[] {
   if (conclusion.kind === "shown") return events;
-  const place = events.findLastIndex((event) => event.at <= at) + 1;
-  const mark: TraceEvent = {
+  const index = events.findLastIndex((event) => event.at <= at) + 1;
+  const conclusionEvent: TraceEvent = {
     kind: conclusion.kind,
     at,
     what: conclusion.sentence,
     ...(node === undefined ? {} : { node }),
   };
-  return events.toSpliced(place, 0, mark);
+  return events.toSpliced(index, 0, conclusionEvent);
 }
 
 function verdictLine({ property, outcome, text }: Verdict): string {
-  return `${marks[outcome]} ${property}: ${text}`;
+  return `${outcomeSymbols[outcome]} ${property}: ${text}`;
 }
 
-/** How far an exploration went, in words. */
-export function howFar(found: Pick<Found, "distinct" | "depth" | "stoppedBy">): string {
-  const states = counted(found.distinct, "state");
-  if (found.stoppedBy === undefined) return `checked all ${states}`;
-  return `checked ${states} up to depth ${found.depth}, then ${stopText[found.stoppedBy]}`;
+/** Describes how many states an exploration checked, and why it stopped early if it did. */
+export function howFar(fields: Pick<Found, "distinct" | "depth" | "stoppedBy">): string {
+  const states = counted(fields.distinct, "state");
+  if (fields.stoppedBy === undefined) return `checked all ${states}`;
+  return `checked ${states} up to depth ${fields.depth}, then ${stopText[fields.stoppedBy]}`;
 }
 
 export const stopText: { readonly [stop in Stop]: string } = {

@@ -1,10 +1,9 @@
 /**
- * `explore`: the model checker. It tries everything that a protocol can do, in every order, within the bounds that it
- * is given.
+ * `explore`: the model checker. It tries everything that a protocol can do, in every order, within given bounds.
  *
- * Where `simulate` draws one run, `explore` takes them all: each message that is on its way may arrive next, each
- * timer may fire, each node may crash, as far as the options allow. Every distinct state is judged by the properties.
- * Breadth first, the first counterexample that it finds is a shortest one.
+ * `simulate` samples one random run, whereas `explore` covers all runs: any message in flight may arrive next, any
+ * timer may fire and any node may crash, as far as the options allow. The properties are checked in every distinct
+ * state. In a breadth-first search, the first counterexample found is a shortest one.
  */
 import type { ProtocolOrProtocols } from "../../model/node-states";
 import { noProperty } from "../../options/remarks";
@@ -21,7 +20,8 @@ import type { Subject } from "./subject";
 
 const sliceMs = 40;
 
-let unfinished: (() => Exploration) | undefined;
+/** Builds the partial result of the latest search. Set from the search's start until it finishes. */
+let getPartialResult: (() => Exploration) | undefined;
 
 /**
  * Explores a protocol, or a plain model, and judges its properties.
@@ -33,24 +33,24 @@ let unfinished: (() => Exploration) | undefined;
  * const exploration = explore({ protocol: ring, properties: ring.contract!.safety });
  * [exploration.holds, exploration.complete]; // → [true, true]
  */
-export function explore<Given extends ProtocolOrProtocols>(options: ExploreOptions<Given>): Exploration;
+export function explore<Protocols extends ProtocolOrProtocols>(options: ExploreOptions<Protocols>): Exploration;
 export function explore<State extends Fields>(options: ExploreModelOptions<State>): Exploration;
 export function explore(options: unknown): Exploration {
-  const search = searchOf(options);
+  const search = createSearch(options);
   search.run();
   return resultOf(search);
 }
 
 /**
- * As `explore`, in slices of about 40 ms, between which other things can happen: an AbortSignal, a timer, an
- * interrupt of the cell that waits for it.
+ * Like `explore`, but yields to the event loop about every 40 ms, so that an AbortSignal, a timer or an interrupt of
+ * the waiting cell can take effect.
  */
-export function exploreInSlices<Given extends ProtocolOrProtocols>(
-  options: ExploreOptions<Given>,
+export function exploreInSlices<Protocols extends ProtocolOrProtocols>(
+  options: ExploreOptions<Protocols>,
 ): Promise<Exploration>;
 export function exploreInSlices<State extends Fields>(options: ExploreModelOptions<State>): Promise<Exploration>;
 export async function exploreInSlices(options: unknown): Promise<Exploration> {
-  const search = searchOf(options);
+  const search = createSearch(options);
   while (!search.finished) {
     search.run(sliceMs);
     await new Promise((resolve) => setImmediate(resolve));
@@ -63,28 +63,28 @@ export async function exploreInSlices(options: unknown): Promise<Exploration> {
  * last exploration finished.
  */
 export function interruptedExploration(): Exploration | undefined {
-  return unfinished?.();
+  return getPartialResult?.();
 }
 
-function searchOf(given: unknown): Search {
-  const options = given as ExploreOptions | ExploreModelOptions<Fields>;
+function createSearch(rawOptions: unknown): Search {
+  const options = rawOptions as ExploreOptions | ExploreModelOptions<Fields>;
   const search = new Search("model" in options ? new ModelSubject(options) : new ProtocolSubject(options));
-  unfinished = () => {
+  getPartialResult = () => {
     search.stop ??= "interrupt";
-    const partial = report(search, { isInterrupted: true });
-    unfinished = () => partial;
+    const partial = buildExploration(search, { isInterrupted: true });
+    getPartialResult = () => partial;
     return partial;
   };
   return search;
 }
 
 function resultOf(search: Search): Exploration {
-  unfinished = undefined;
+  getPartialResult = undefined;
   const { failure, stop, subject } = search;
-  if (!failure) return report(search, { onOptions: subject.advice(stop === undefined) });
+  if (!failure) return buildExploration(search, { onOptions: subject.advice(stop === undefined) });
   if (!(failure.error instanceof HandlerError)) throw failure.error;
-  if (subject.setting.onFailure === "report") return report(search, {});
-  const { error, run } = failedRun(search, failure.error);
+  if (subject.setting.onFailure === "report") return buildExploration(search, {});
+  const { error, run } = reconstructFailure(search, failure.error);
   throw Object.assign(error, run === undefined ? {} : { run });
 }
 
@@ -92,25 +92,25 @@ function resultOf(search: Search): Exploration {
  * A handler's failure, with the run that leads to it if the protocol is deterministic. With symmetry, the search met
  * the failure in a canonical state, whose node names may differ from the run's.
  */
-function failedRun(search: Search, met: HandlerError): ExplorationFailure {
+function reconstructFailure(search: Search, originalError: HandlerError): ExplorationFailure {
   const { subject } = search;
   const { state } = search.failure!;
-  if (state === undefined) return { error: met };
+  if (state === undefined) return { error: originalError };
   const path = search.pathTo(state);
-  let error = met;
+  let error = originalError;
   try {
     const run = subject.run(path, () => {
-      if (subject.canonicalise && path.length > 0) error = failureHere(subject) ?? met;
+      if (subject.canonicalise && path.length > 0) error = findHandlerError(subject) ?? originalError;
       return { property: "no handler fails", sentence: error.message, kind: "fail", error };
     });
     return { error, run };
   } catch {
-    return { error: met };
+    return { error: originalError };
   }
 }
 
-/** The failure of a handler that a step from the current row meets, if one does. */
-function failureHere(subject: Subject): HandlerError | undefined {
+/** Tries every step from the currently loaded state, and returns the first handler error, if any. */
+function findHandlerError(subject: Subject): HandlerError | undefined {
   try {
     subject.expand({ arrive: () => subject.states.add() });
   } catch (error) {
@@ -120,13 +120,13 @@ function failureHere(subject: Subject): HandlerError | undefined {
   return undefined;
 }
 
-/** `isInterrupted`: the search was stopped in the middle of whatever it was doing. */
-function report(
+/** Builds a search's result. `isInterrupted` means that the search may have been stopped in the middle of a step. */
+function buildExploration(
   search: Search,
-  { onOptions, isInterrupted = false }: { onOptions?: string | undefined; isInterrupted?: boolean },
+  { onOptions: optionsAdvice, isInterrupted = false }: { onOptions?: string | undefined; isInterrupted?: boolean },
 ): Exploration {
   const { subject, stop, failure } = search;
-  const advice = [adviceOn(stop, subject.setting.limits), onOptions].filter(Boolean).join("\n");
+  const advice = [adviceOn(stop, subject.setting.limits), optionsAdvice].filter(Boolean).join("\n");
   const counts = {
     distinct: search.distinct,
     generated: search.generated,
@@ -140,14 +140,16 @@ function report(
   };
   const verdicts = subject.properties.map((property, index): Verdict => {
     const finding = search.findings[index];
-    const found =
-      finding === undefined ? withoutFinding(search, property) : withFinding(search, property, finding, isInterrupted);
-    return { property: property.name, kind: property.kind, ...found };
+    const verdictFields =
+      finding === undefined
+        ? verdictWithoutFinding(search, property)
+        : verdictFromFinding(search, property, finding, isInterrupted);
+    return { property: property.name, kind: property.kind, ...verdictFields };
   });
   return explorationOf({
     ...(stop === undefined ? {} : { stoppedBy: stop }),
     verdicts,
-    ...(failure?.error instanceof HandlerError ? { failure: failedRun(search, failure.error) } : {}),
+    ...(failure?.error instanceof HandlerError ? { failure: reconstructFailure(search, failure.error) } : {}),
     ...counts,
     remarks: remarksOn(search),
     ...(advice === "" ? {} : { advice }),
@@ -155,15 +157,24 @@ function report(
 }
 
 function remarksOn(search: Search): readonly string[] {
-  const { subject, stop, failure, generated, distinct, deadEnds, isAllLeftOut, isBoundVague } = search;
-  const remarks = [...subject.remarks(stop === undefined && !failure && !isAllLeftOut)];
+  const {
+    subject,
+    stop,
+    failure,
+    generated,
+    distinct,
+    deadEnds,
+    isAllLeftOut: withinExcludesAll,
+    isBoundVague: withinReturnedUndefined,
+  } = search;
+  const remarks = [...subject.remarks(stop === undefined && !failure && !withinExcludesAll)];
   if (subject.properties.length === 0) remarks.push(noProperty);
-  if (isAllLeftOut) {
+  if (withinExcludesAll) {
     remarks.push(
       "`within` is false from the beginning, so no step was taken. Return true for the states to go on from.",
     );
   }
-  if (isBoundVague) {
+  if (withinReturnedUndefined) {
     remarks.push("`within` returned undefined for some states, and no step was taken from them. Return true or false.");
   }
   if (subject instanceof ModelSubject && deadEnds === distinct && generated === distinct) {
@@ -172,72 +183,88 @@ function remarksOn(search: Search): readonly string[] {
   return remarks;
 }
 
-type Judged = Omit<Verdict, "property" | "kind">;
+type VerdictFields = Omit<Verdict, "property" | "kind">;
 
 /**
  * The verdict if a deciding state was found, in which an `always` fails, a `sometimes` holds, or a goal is out of
  * reach.
  */
-function withFinding(search: Search, property: CheckedProperty, state: number, isInterrupted: boolean): Judged {
+function verdictFromFinding(
+  search: Search,
+  property: CheckedProperty,
+  state: number,
+  isInterrupted: boolean,
+): VerdictFields {
   const path = search.pathTo(state);
-  const stuck = property.kind === "canAlwaysReach" ? search.stuck(property, state) : undefined;
-  const after = `after ${counted(path.length - 1, "step")}`;
-  const judged: Judged =
+  const diagnosis = property.kind === "canAlwaysReach" ? search.stuck(property, state) : undefined;
+  const stepsText = `after ${counted(path.length - 1, "step")}`;
+  const verdictFields: VerdictFields =
     property.kind === "sometimes"
-      ? { outcome: "held", text: `happens ${after}` }
-      : { outcome: "violated", text: `violated ${after}` };
+      ? { outcome: "held", text: `happens ${stepsText}` }
+      : { outcome: "violated", text: `violated ${stepsText}` };
   try {
-    return { ...judged, run: search.subject.run(path, () => conclusionOf(property, stuck), stuck?.wayOn) };
+    return {
+      ...verdictFields,
+      run: search.subject.run(path, () => conclusionOf(property, diagnosis), diagnosis?.wayOn),
+    };
   } catch (error) {
     // An interrupted exploration may be unable to reconstruct the run.
-    if (isInterrupted) return judged;
+    if (isInterrupted) return verdictFields;
     throw error;
   }
 }
 
-/** The conclusion about a property. The current row must be the run's last state. */
-function conclusionOf(checked: CheckedProperty, stuck: Stuck | undefined): Conclusion {
-  const property = checked.name;
-  if (checked.kind === "sometimes") return { property, sentence: `reached: ${property}`, kind: "shown" };
-  if (stuck) {
-    const how = stuck.isSavedByFaults ? "can only be reached after another fault" : "can no longer be reached";
-    return { property, sentence: `from here this ${how}: ${property}`, kind: "violation", goal: checked };
+/** The conclusion about a property. The run's last state must be the one currently loaded. */
+function conclusionOf(checkedProperty: CheckedProperty, diagnosis: Stuck | undefined): Conclusion {
+  const property = checkedProperty.name;
+  if (checkedProperty.kind === "sometimes") return { property, sentence: `reached: ${property}`, kind: "shown" };
+  if (diagnosis) {
+    const reachabilityText = diagnosis.isSavedByFaults
+      ? "can only be reached after another fault"
+      : "can no longer be reached";
+    return {
+      property,
+      sentence: `from here this ${reachabilityText}: ${property}`,
+      kind: "violation",
+      goal: checkedProperty,
+    };
   }
-  const verdict = checked.judge();
+  const verdict = checkedProperty.judge();
   const sentence = verdict === true || verdict === "" ? property : `${property}: ${verdict}`;
   return { property, sentence, kind: "violation" };
 }
 
-const soFar = { always: "no violation so far", sometimes: "not reached so far", canAlwaysReach: "unknown" };
+const undecidedTexts = { always: "no violation so far", sometimes: "not reached so far", canAlwaysReach: "unknown" };
 
 /**
  * The verdict if no deciding state was found. Beyond `within` and `firings`, and beyond where the search stopped,
  * nothing is known.
  */
-function withoutFinding(search: Search, goal: CheckedProperty): Judged {
+function verdictWithoutFinding(search: Search, goal: CheckedProperty): VerdictFields {
   const { distinct, stop, subject } = search;
   const { kind, name: property } = goal;
   if (stop !== undefined || search.failure) {
     const why = stop === undefined ? "a handler failed" : stopText[stop];
-    const text = `${soFar[kind]}: checked ${counted(distinct, "state")} up to depth ${search.reached}, then ${why}`;
+    const text = `${undecidedTexts[kind]}: checked ${counted(distinct, "state")} up to depth ${search.reached}, then ${why}`;
     return { outcome: "unknown", text };
   }
   if (search.isAllLeftOut) return { outcome: "unknown", text: "unknown: `within` leaves out every step" };
   const isBounded = search.leftOut + search.heldBack > 0;
-  const all = distinct === 1 ? "the only state" : `all ${counted(distinct, "state")}`;
-  if (kind === "always") return { outcome: "held", text: `holds in ${all}${isBounded ? " within the bounds" : ""}` };
+  const statesText = distinct === 1 ? "the only state" : `all ${counted(distinct, "state")}`;
+  if (kind === "always")
+    return { outcome: "held", text: `holds in ${statesText}${isBounded ? " within the bounds" : ""}` };
   if (kind === "sometimes") {
-    if (isBounded) return { outcome: "unknown", text: `not reached within the bounds: checked ${all}` };
+    if (isBounded) return { outcome: "unknown", text: `not reached within the bounds: checked ${statesText}` };
     const conclusion = {
       property,
       sentence: `in no run does this happen: ${property}`,
       kind: "violation",
       goal,
     } as const;
-    const instead = subject.run([0], () => conclusion, subject.usualWayOn(0));
-    return { outcome: "violated", text: `never happens: checked ${all}`, instead };
+    const typicalRun = subject.run([0], () => conclusion, subject.usualWayOn(0));
+    return { outcome: "violated", text: `never happens: checked ${statesText}`, instead: typicalRun };
   }
-  if (!isBounded) return { outcome: "held", text: `can be reached from ${all}` };
-  const text = `unknown: no run gets stuck within the bounds, but some end at them; checked ${all}`;
+  if (!isBounded) return { outcome: "held", text: `can be reached from ${statesText}` };
+  const text = `unknown: no run gets stuck within the bounds, but some end at them; checked ${statesText}`;
   return { outcome: "unknown", text };
 }

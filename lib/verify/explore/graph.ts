@@ -1,19 +1,19 @@
 /**
- * The state graph, stored only for `canAlwaysReach`. A backward search from all goal states finds the states that
- * cannot reach a goal.
+ * The model checker's state graph, stored only for `canAlwaysReach` properties. A backward search from all goal states
+ * (those that satisfy the property) finds the states that cannot reach a goal.
  */
 import { Integers } from "./tables";
 
-/** Bit 0 of a state's marks: not all of its steps are known. */
-const open = 1;
+/** Bit 0 of a state's flags: some of its outgoing edges are unknown. */
+const incompleteFlag = 1;
 
 /** One continuation from a state that cannot reach a goal. It shows what can still happen. */
 export interface WayOn {
   /** The states that follow the stuck state. */
   readonly states: readonly number[];
   /**
-   * `over`: nothing more can happen. `only faults`: nothing but a fault can. `again`: what happened can happen again,
-   * without end. `more`: it was not followed to its end.
+   * How the continuation ends. `over`: no step is possible. `only faults`: only a fault is possible. `again`: it has
+   * entered a cycle. `more`: it was cut off at a length limit.
    */
   readonly end: "over" | "only faults" | "again" | "more";
 }
@@ -26,7 +26,7 @@ export class Graph {
 
   /** Adds a state whose steps are not known yet. Bit n of `goals` is set if the n-th goal holds in it. */
   add(goals: number): void {
-    this.marks.push((goals << 1) | open);
+    this.marks.push((goals << 1) | incompleteFlag);
     this.starts.push(0);
     this.ends.push(0);
   }
@@ -46,12 +46,12 @@ export class Graph {
   /** Ends the list of edges from `state`. `complete` is false if some steps were not taken. */
   end(state: number, complete: boolean): void {
     this.ends.put(state, this.targets.size);
-    if (complete) this.marks.put(state, this.marks.at(state) & ~open);
+    if (complete) this.marks.put(state, this.marks.at(state) & ~incompleteFlag);
   }
 
   /**
-   * The first state from which no goal of the property can be reached, or −1. A state with steps that are not known
-   * is taken to reach it.
+   * The first state from which the property's goal is unreachable, or −1. A state with unknown edges is assumed to
+   * reach the goal.
    */
   firstBlocked(property: number): number {
     return this.reaching(property, false).indexOf(0);
@@ -67,20 +67,20 @@ export class Graph {
     const size = this.marks.size;
     const { offsets, sources } = this.reversed(withFaults);
     const reaches = new Uint8Array(size);
-    const waiting = new Integers();
-    const goal = (1 << (property + 1)) | open;
+    const worklist = new Integers();
+    const goalMask = (1 << (property + 1)) | incompleteFlag;
     for (let state = 0; state < size; state++) {
-      if ((this.marks.at(state) & goal) === 0) continue;
+      if ((this.marks.at(state) & goalMask) === 0) continue;
       reaches[state] = 1;
-      waiting.push(state);
+      worklist.push(state);
     }
-    while (waiting.size > 0) {
-      const state = waiting.pop();
+    while (worklist.size > 0) {
+      const state = worklist.pop();
       for (let index = offsets[state]!; index < offsets[state + 1]!; index++) {
         const source = sources[index]!;
         if (reaches[source] === 1) continue;
         reaches[source] = 1;
-        waiting.push(source);
+        worklist.push(source);
       }
     }
     return reaches;
@@ -88,40 +88,40 @@ export class Graph {
 
   /** The shortest path to a state with no fault-free step; if there is none, a path into a cycle. */
   wayOn(from: number): WayOn {
-    const before = new Map<number, number>([[from, from]]);
-    for (const state of before.keys()) {
+    const parents = new Map<number, number>([[from, from]]);
+    for (const state of parents.keys()) {
       const next = this.next(state);
       const steps = next.filter((target) => target >= 0);
       if (steps.length === 0) {
         const states: number[] = [];
-        for (let at = state; at !== from; at = before.get(at)!) states.push(at);
+        for (let current = state; current !== from; current = parents.get(current)!) states.push(current);
         return { states: states.toReversed(), end: next.length === 0 ? "over" : "only faults" };
       }
-      for (const target of steps) if (!before.has(target)) before.set(target, state);
+      for (const target of steps) if (!parents.has(target)) parents.set(target, state);
     }
-    return { states: this.round(from, [...before.keys()]), end: "again" };
+    return { states: this.round(from, [...parents.keys()]), end: "again" };
   }
 
-  /** Follows steps until a state repeats, always taking the successor that comes first in `found`. */
-  private round(from: number, found: readonly number[]): readonly number[] {
-    const places = new Map(found.map((state, place) => [state, place]));
-    const way = new Set<number>();
-    for (let at = from; ;) {
-      const reached = this.next(at).flatMap((target) => places.get(target) ?? []);
-      at = found[Math.min(...reached)]!;
-      if (way.has(at) || at === from) return [...way, at];
-      way.add(at);
+  /** Follows steps until a state repeats, always taking the successor that comes first in `discoveryOrder`. */
+  private round(from: number, discoveryOrder: readonly number[]): readonly number[] {
+    const rankByState = new Map(discoveryOrder.map((state, rank) => [state, rank]));
+    const path = new Set<number>();
+    for (let current = from; ;) {
+      const successorRanks = this.next(current).flatMap((target) => rankByState.get(target) ?? []);
+      current = discoveryOrder[Math.min(...successorRanks)]!;
+      if (path.has(current) || current === from) return [...path, current];
+      path.add(current);
     }
   }
 
   /** The state's successors, without self-loops. */
   private next(state: number): readonly number[] {
-    const found: number[] = [];
+    const successors: number[] = [];
     for (let edge = this.starts.at(state); edge < this.ends.at(state); edge++) {
       const target = this.targets.at(edge);
-      if (target !== state && ~target !== state) found.push(target);
+      if (target !== state && ~target !== state) successors.push(target);
     }
-    return found;
+    return successors;
   }
 
   /** Each state's predecessors: `sources` from `offsets[state]` to before `offsets[state + 1]`. */
@@ -136,12 +136,12 @@ export class Graph {
     return { offsets, sources };
   }
 
-  private forEachEdge(withFaults: boolean, use: (source: number, target: number) => void): void {
+  private forEachEdge(withFaults: boolean, visit: (source: number, target: number) => void): void {
     for (let source = 0; source < this.marks.size; source++) {
       for (let edge = this.starts.at(source); edge < this.ends.at(source); edge++) {
         const target = this.targets.at(edge);
-        if (target >= 0) use(source, target);
-        else if (withFaults) use(source, ~target);
+        if (target >= 0) visit(source, target);
+        else if (withFaults) visit(source, ~target);
       }
     }
   }

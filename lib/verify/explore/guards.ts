@@ -1,4 +1,4 @@
-/** Disables (knocks out) guards, and validates their names. */
+/** Disables ("knocks out") guards, the named conditions that handlers mark with `out.guard`, and validates names. */
 import { formerGuardNames } from "../../aliases/guards";
 import { OptionError } from "../../options/errors";
 import { nearest } from "../../options/nearest";
@@ -10,25 +10,29 @@ import { Refusal } from "../../step";
 type AnyOut = Out<Data, string, Data>;
 
 /**
- * The protocol without these guards, for a simulation; `save` stands for every save. `explore` has `knockedOut` for it.
+ * Returns a copy of the protocol in which the named guards always pass, for a simulation. The name `save` disables
+ * every save. With `explore`, use the option `knockedOut` instead.
  * @example
  * const careless = withoutGuards(raft({ members: 3 }), ["votes once per term"]);
  * simulate({ protocol: careless, untilMs: 100 }).nodes; // → ["A", "B", "C"]
  */
-export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards: Iterable<string>): Given {
+export function withoutGuards<GuardedProtocol extends AnyProtocol>(
+  protocol: GuardedProtocol,
+  guards: Iterable<string>,
+): GuardedProtocol {
   const names = guardNames("guards", guards);
   if (names.size === 0) return protocol;
   checkHandlers("protocol", protocol);
-  const reached = new Set<string>();
+  const reachedGuards = new Set<string>();
   const isKnockedOut = (guard: string): boolean => {
-    if (!reached.has(guard)) {
+    if (!reachedGuards.has(guard)) {
       const typo = typoFor(guard, names);
       if (typo !== undefined) throw new Refusal(`guard, but withoutGuards names ${typo}`);
-      reached.add(guard).add(formerGuardNames.get(guard) ?? guard);
+      reachedGuards.add(guard).add(formerGuardNames.get(guard) ?? guard);
     }
     return namesGuard(names, guard);
   };
-  const weakened = (out: AnyOut): AnyOut =>
+  const wrapOut = (out: AnyOut): AnyOut =>
     Object.create(out, {
       guard: { value: (name: string, condition: boolean) => out.guard(name, isKnockedOut(name) || condition) },
       save: { value: (saved: Data) => void (isKnockedOut("save") || out.save(saved)) },
@@ -36,24 +40,27 @@ export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards
       localTime: { get: () => out.localTime },
     }) as AnyOut;
   const { onTimer } = protocol;
-  const without: Given = {
+  const weakenedProtocol: GuardedProtocol = {
     ...protocol,
-    start: (self, saved, out) => protocol.start(self, saved, weakened(out)),
-    onMessage: (state, message, from, out) => protocol.onMessage(state, message, from, weakened(out)),
-    ...(onTimer ? { onTimer: (state, timer, out) => onTimer.call(protocol, state, timer, weakened(out)) } : {}),
+    start: (self, saved, out) => protocol.start(self, saved, wrapOut(out)),
+    onMessage: (state, message, from, out) => protocol.onMessage(state, message, from, wrapOut(out)),
+    ...(onTimer ? { onTimer: (state, timer, out) => onTimer.call(protocol, state, timer, wrapOut(out)) } : {}),
   };
-  weakenings.set(without.onMessage, { inner: protocol, names, reached });
-  return without;
+  weakenings.set(weakenedProtocol.onMessage, { inner: protocol, names, reached: reachedGuards });
+  return weakenedProtocol;
 }
 
-/** @throws OptionError for one name instead of a list, which would be taken character by character */
-export function guardNames(option: string, given: Iterable<string>): ReadonlySet<string> {
-  if (typeof given !== "string" || given === "") return new Set(given);
-  throw new OptionError(option, given, `a list of names: ["${given}"]`);
+/**
+ * Converts an option's list of guard names to a set.
+ * @throws OptionError for one name instead of a list, which would be taken character by character
+ */
+export function guardNames(option: string, names: Iterable<string>): ReadonlySet<string> {
+  if (typeof names !== "string" || names === "") return new Set(names);
+  throw new OptionError(option, names, `a list of names: ["${names}"]`);
 }
 
-/** The guards that never had another name. */
-const otherNames: readonly string[] = [
+/** The library's guards that have no legacy name. */
+const neverRenamedGuards: readonly string[] = [
   "a new server catches up first",
   "commits an entry of its own term before it changes the members",
   "confirms only rounds of the current term",
@@ -75,14 +82,14 @@ const otherNames: readonly string[] = [
 ];
 
 /** All guards of the library's protocols, and `save`, which stands for every save. */
-export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuardNames.keys(), ...otherNames]);
+export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuardNames.keys(), ...neverRenamedGuards]);
 
-/** The library's guards, including their former names. */
+/** The current and legacy names of the library's guards. */
 export const everGiven: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
 
 /**
- * Says which of the names to knock out is a typo for this guard of the library's. The guard would stay in force,
- * unnoticed, and so look useless.
+ * Returns a "did you mean" message if a name in `knockedOut` is a misspelling of this library guard. Otherwise the
+ * guard would stay enabled unnoticed, and so seem unnecessary.
  */
 export function typoFor(guard: string, knockedOut: Iterable<string>): string | undefined {
   if (!libraryGuards.has(guard) || guard === "save") return undefined;
@@ -96,27 +103,30 @@ export function typoFor(guard: string, knockedOut: Iterable<string>): string | u
  */
 export function remarkOnUnmet(
   knockedOut: Iterable<string>,
-  met: readonly string[],
+  reachedGuards: readonly string[],
   isComplete: boolean,
 ): string | undefined {
-  const unmet = [...knockedOut].filter(
-    (name) => name !== "save" && !met.some((guard) => namesGuard(new Set([name]), guard)),
+  const unreachedNames = [...knockedOut].filter(
+    (name) => name !== "save" && !reachedGuards.some((guard) => namesGuard(new Set([name]), guard)),
   );
-  const areLibrarys = met.some((guard) => guard !== "save") && met.every((guard) => libraryGuards.has(guard));
-  for (const name of unmet.filter((each) => !everGiven.has(each))) {
-    const meant = nearest(name, met);
-    if (!areLibrarys && !(isComplete && meant !== undefined)) continue;
-    const known = `the handlers reach only ${met.map((guard) => `"${guard}"`).join(", ")}`;
-    throw new RangeError(`knockedOut names "${name}"; ${meant === undefined ? known : `did you mean "${meant}"?`}`);
+  const areAllLibraryGuards =
+    reachedGuards.some((guard) => guard !== "save") && reachedGuards.every((guard) => libraryGuards.has(guard));
+  for (const name of unreachedNames.filter((candidate) => !everGiven.has(candidate))) {
+    const suggestion = nearest(name, reachedGuards);
+    if (!areAllLibraryGuards && !(isComplete && suggestion !== undefined)) continue;
+    const reachedText = `the handlers reach only ${reachedGuards.map((guard) => `"${guard}"`).join(", ")}`;
+    throw new RangeError(
+      `knockedOut names "${name}"; ${suggestion === undefined ? reachedText : `did you mean "${suggestion}"?`}`,
+    );
   }
-  if (unmet.length === 0) return undefined;
-  const names = unmet.map((name) => `"${name}"`).join(", ");
+  if (unreachedNames.length === 0) return undefined;
+  const names = unreachedNames.map((name) => `"${name}"`).join(", ");
   return `No handler reached ${names} within these bounds, so nothing changed without it.`;
 }
 
-/** Whether a guard is among these, by its name or by the one that it had before. */
+/** Whether `names` contains the guard's current or legacy name. */
 export function namesGuard(names: { has(name: string): boolean }, guard: string): boolean {
   if (names.has(guard)) return true;
-  const former = formerGuardNames.get(guard);
-  return former !== undefined && names.has(former);
+  const legacyName = formerGuardNames.get(guard);
+  return legacyName !== undefined && names.has(legacyName);
 }

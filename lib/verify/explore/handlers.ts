@@ -1,6 +1,6 @@
 /**
- * Memoised handler calls: each runs once per distinct state and input of a node. A handler that reads the clock,
- * mutates its input or is nondeterministic is reported.
+ * Memoised handler calls for the model checker: a handler runs once per distinct state and input of a node. A handler
+ * that reads the clock, mutates its input or is nondeterministic is reported.
  */
 import { canonical, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -16,13 +16,13 @@ import type { Setting } from "./options";
 import { PairMap } from "./tables";
 import type { Values } from "./values";
 
-/** One way in which a handler's run can end. */
+/** The result of a handler call for one sequence of `out.choose` choices. */
 export interface Outcome {
-  /** The number of the node's new state. */
+  /** The interned id of the node's new state. */
   readonly state: number;
   readonly effects: readonly Effect[];
   readonly choices: readonly number[];
-  /** Where the node crashes within the step: how many of the effects take place. */
+  /** If the node crashes during the step: the number of effects that happen before the crash. */
   readonly effectsKept?: number;
   /** Whether that crash also loses what the node has saved. */
   readonly savedLost?: boolean;
@@ -31,18 +31,18 @@ export interface Outcome {
 /** The arguments of a handler call. */
 export interface HandlerCall {
   readonly node: number;
-  /** The number of the node's state; for a start, the number of null. */
+  /** The interned id of the node's state; for a start, the id of null. */
   readonly state: number;
   readonly input: Input;
 }
 
-/** The determinism check repeats this many first calls, and afterwards one in `sampled`. */
-const checkedAtFirst = 3000;
-const sampled = 16;
+/** The determinism check repeats this many first calls, and afterwards one in `checkInterval`. */
+const initialCheckCount = 3000;
+const checkInterval = 16;
 /** The maximum number of calls that are repeated at the end of the search. */
-const checkedAtLast = 256;
+const maxFinalChecks = 256;
 
-/** A recorder that notes the names of the guards that it meets. */
+/** A recorder of a handler's effects that also collects the names of the guards reached. */
 class GuardRecorder extends Recorder {
   constructor(
     environment: Environment,
@@ -61,11 +61,11 @@ class GuardRecorder extends Recorder {
     super.save(saved);
   }
 
-  inspectLocal(run: (...given: never[]) => unknown): void {
-    const { outside } = readFunction(run);
-    if (outside.length === 0) return;
+  inspectLocal(run: (...args: never[]) => unknown): void {
+    const { outside: outerVariables } = readFunction(run);
+    if (outerVariables.length === 0) return;
     this.remark(
-      `runs may have been left out: a function of node.local writes to \`${outside.join("`, `")}\`, and the checker's ` +
+      `runs may have been left out: a function of node.local writes to \`${outerVariables.join("`, `")}\`, and the checker's ` +
         "replays skip that function. Return the value instead: const value = yield* node.local(…).",
     );
   }
@@ -74,12 +74,13 @@ class GuardRecorder extends Recorder {
 export class Handlers {
   /** The number of handler calls that missed the cache. */
   runs = 0;
-  /** The guards that handlers have met, by name, and `save` if anything was saved. */
+  /** The names of the guards that handlers have reached, and `save` if anything was saved. */
   readonly guards = new Set<string>();
   /** Warnings about handler code that had no effect. */
   readonly remarks = new Remarks();
-  /** Whether a message has arrived or a timer has fired; and whether that changed a state, a disk or the history. */
+  /** Whether any message or timer has been handled. */
   hasReacted = false;
+  /** Whether handling a message or timer has ever changed a state, a disk or the history. */
   hasChanged = false;
   private readonly known: PairMap[];
   private readonly outcomes: (readonly Outcome[])[] = [];
@@ -102,24 +103,24 @@ export class Handlers {
   }
 
   /**
-   * Every outcome of a call.
-   * @param inputNumber names `call.input`, distinct for distinct inputs
-   * @throws HandlerError where the handler throws or breaks a rule for handlers
+   * Returns every outcome of a call.
+   * @param inputId a cache key for `call.input`, distinct for distinct inputs
+   * @throws HandlerError if the handler throws or breaks a rule for handlers
    */
-  run(call: HandlerCall, inputNumber: number): readonly Outcome[] {
-    const remembered = this.known[call.node]!.get(call.state, inputNumber);
-    if (remembered >= 0) return this.outcomes[remembered]!;
+  run(call: HandlerCall, inputId: number): readonly Outcome[] {
+    const cachedIndex = this.known[call.node]!.get(call.state, inputId);
+    if (cachedIndex >= 0) return this.outcomes[cachedIndex]!;
     const outcomes = this.runOnce(call, false, this.hidden[call.node]);
     this.runs++;
     if (!this.hasChanged && call.input.kind !== "start") this.noteReaction(call, outcomes);
-    if (this.runs <= checkedAtFirst || this.runs % sampled === 0) {
+    if (this.runs <= initialCheckCount || this.runs % checkInterval === 0) {
       this.runAgain(call, outcomes);
       this.onLearned?.(call, outcomes);
     }
-    const number = this.outcomes.push(outcomes) - 1;
-    this.known[call.node]!.set(call.state, inputNumber, number);
+    const callIndex = this.outcomes.push(outcomes) - 1;
+    this.known[call.node]!.set(call.state, inputId, callIndex);
     this.calls.push(call);
-    this.sample(call, number);
+    this.sample(call, callIndex);
     return outcomes;
   }
 
@@ -132,22 +133,22 @@ export class Handlers {
   }
 
   /** Runs the handler for every sequence of choices, in lexicographic order. */
-  runOnce(call: HandlerCall, reversed: boolean, hidden?: HiddenState): readonly Outcome[] {
-    const found: Outcome[] = [];
+  runOnce(call: HandlerCall, reversed: boolean, hiddenStateCheck?: HiddenState): readonly Outcome[] {
+    const outcomes: Outcome[] = [];
     let prefix: readonly number[] | undefined = [];
     while (prefix !== undefined) {
-      const given: readonly number[] = prefix;
-      const widths: number[] = [];
-      const choose = (options: number): number => {
-        widths.push(options);
-        return given[widths.length - 1] ?? 0;
+      const fixedChoices: readonly number[] = prefix;
+      const optionCounts: number[] = [];
+      const choose = (optionCount: number): number => {
+        optionCounts.push(optionCount);
+        return fixedChoices[optionCounts.length - 1] ?? 0;
       };
       const recorder = this.recorder(call, choose);
-      const state = this.perform(recorder, call, reversed, hidden);
-      found.push({ state, effects: recorder.effects, choices: recorder.choices });
-      prefix = following(recorder.choices, widths);
+      const state = this.perform(recorder, call, reversed, hiddenStateCheck);
+      outcomes.push({ state, effects: recorder.effects, choices: recorder.choices });
+      prefix = nextChoices(recorder.choices, optionCounts);
     }
-    return found;
+    return outcomes;
   }
 
   private recorder(call: HandlerCall, choose: (options: number) => number): GuardRecorder {
@@ -160,26 +161,28 @@ export class Handlers {
     return new GuardRecorder({ localTime, choose, knockedOut, remark, withdrawRemark }, this.guards);
   }
 
-  private perform(recorder: Recorder, call: HandlerCall, reversed: boolean, hidden?: HiddenState): number {
+  private perform(recorder: Recorder, call: HandlerCall, reversed: boolean, hiddenStateCheck?: HiddenState): number {
     const { node } = call;
-    const given = this.values.value(call.state);
-    const draft = reversed ? reversedFields(given) : thawedCopy(given);
+    const state = this.values.value(call.state);
+    const draft = reversed ? reversedFields(state) : thawedCopy(state);
     const input = reversed ? reversedInput(call.input) : call.input;
-    const guards = this.guards.size;
-    const after = recorder.perform(this.setting.protocols[node]!, this.setting.nodes[node]!, draft, input, true);
-    if (this.guards.size > guards) this.refuseTypos([...this.guards].slice(guards));
+    const previousGuardCount = this.guards.size;
+    const nextState = recorder.perform(this.setting.protocols[node]!, this.setting.nodes[node]!, draft, input, true);
+    if (this.guards.size > previousGuardCount) this.refuseTypos([...this.guards].slice(previousGuardCount));
     try {
-      const number = this.values.intern(after, "state");
-      hidden?.add(number, after);
-      return number;
+      const stateId = this.values.intern(nextState, "state");
+      hiddenStateCheck?.add(stateId, nextState);
+      return stateId;
     } catch (error) {
       if (!(error instanceof PlainDataError)) throw error;
       throw this.error(call, `left something in its state that is not plain data: ${error.message}`, error);
     }
   }
 
-  private refuseTypos(met: readonly string[]): void {
-    const typo = met.map((guard) => typoFor(guard, this.setting.knockedOut)).find((found) => found !== undefined);
+  private refuseTypos(newGuards: readonly string[]): void {
+    const typo = newGuards
+      .map((guard) => typoFor(guard, this.setting.knockedOut))
+      .find((message) => message !== undefined);
     if (typo !== undefined) throw new RangeError(`knockedOut names ${typo}`);
   }
 
@@ -193,8 +196,8 @@ export class Handlers {
   private runAgain(call: HandlerCall, expected: readonly Outcome[]): void {
     const reversed = this.runOnce(call, true);
     if (this.same(expected, reversed)) return;
-    // Field order is the cause only if each order repeats its own outcome. With a counter outside the state, it does
-    // not.
+    // Rule out nondeterminism, such as a counter outside the state, before blaming field order: each order must
+    // reproduce its own outcome.
     for (const isReversed of [false, false, true, true]) {
       this.refuseChance(call, isReversed ? reversed : expected, isReversed);
     }
@@ -206,24 +209,26 @@ export class Handlers {
   }
 
   private refuseChance(call: HandlerCall, expected: readonly Outcome[], reversed = false): void {
-    const again = this.runOnce(call, reversed);
-    if (this.same(expected, again, true)) return;
-    const which = expected.findIndex((outcome, index) => !this.same([outcome], again.slice(index, index + 1), true));
+    const repeatedOutcomes = this.runOnce(call, reversed);
+    if (this.same(expected, repeatedOutcomes, true)) return;
+    const mismatchIndex = expected.findIndex(
+      (outcome, index) => !this.same([outcome], repeatedOutcomes.slice(index, index + 1), true),
+    );
     throw this.error(
       call,
-      `is not deterministic: run twice on the same state it gave ${this.describe(expected[which])} and then ` +
-        `${this.describe(again[which])}. Chance is out.choose; everything that a handler remembers must be in its state`,
+      `is not deterministic: run twice on the same state it gave ${this.describe(expected[mismatchIndex])} and then ` +
+        `${this.describe(repeatedOutcomes[mismatchIndex])}. Chance is out.choose; everything that a handler remembers must be in its state`,
     );
   }
 
-  private same(left: readonly Outcome[], right: readonly Outcome[], strictly = this.orderMatters): boolean {
+  private same(left: readonly Outcome[], right: readonly Outcome[], orderMatters = this.orderMatters): boolean {
     return (
       left.length === right.length &&
       left.every((outcome, index) => {
         const other = right[index]!;
         return (
           outcome.state === other.state &&
-          effectsText(outcome.effects, strictly) === effectsText(other.effects, strictly)
+          effectsText(outcome.effects, orderMatters) === effectsText(other.effects, orderMatters)
         );
       })
     );
@@ -238,9 +243,9 @@ export class Handlers {
   private sample(call: HandlerCall, outcomes: number): void {
     if (this.runs % this.sampleEvery !== 0) return;
     this.samples.push({ call, outcomes });
-    if (this.samples.length < checkedAtLast) return;
-    const kept = this.samples.filter((_, index) => index % 2 === 1);
-    this.samples.splice(0, this.samples.length, ...kept);
+    if (this.samples.length < maxFinalChecks) return;
+    const thinnedSamples = this.samples.filter((_, index) => index % 2 === 1);
+    this.samples.splice(0, this.samples.length, ...thinnedSamples);
     this.sampleEvery *= 2;
   }
 
@@ -253,34 +258,34 @@ export class Handlers {
   checkHiddenState(): void {
     const { members, protocols } = this.setting;
     const steps = members.map((): LocalStep[] => []);
-    for (const [number, call] of this.calls.entries()) {
-      for (const outcome of this.outcomes[number]!) {
+    for (const [callIndex, call] of this.calls.entries()) {
+      for (const outcome of this.outcomes[callIndex]!) {
         const repeat = (state: Data): Data | undefined => this.repeat(call, outcome, state);
         steps[call.node]?.push({ before: call.state, input: call.input, after: outcome.state, repeat });
       }
     }
-    const reported = new Set<string>();
-    for (const [node, own] of steps.entries()) {
+    const reportedProtocols = new Set<string>();
+    for (const [node, nodeSteps] of steps.entries()) {
       const { name } = protocols[node]!;
-      const remark = reported.has(name) ? undefined : this.hidden[node]!.remarkOn(own);
+      const remark = reportedProtocols.has(name) ? undefined : this.hidden[node]!.remarkOn(nodeSteps);
       if (remark === undefined) continue;
-      reported.add(name);
+      reportedProtocols.add(name);
       this.remarks.add(`${name}: ${remark}`);
     }
   }
 
   private repeat(call: HandlerCall, expected: Outcome, state: Data): Data | undefined {
-    let chosen = 0;
-    const recorder = this.recorder(call, () => expected.choices[chosen++] ?? 0);
+    let choiceIndex = 0;
+    const recorder = this.recorder(call, () => expected.choices[choiceIndex++] ?? 0);
     try {
-      const after = recorder.perform(
+      const nextState = recorder.perform(
         this.setting.protocols[call.node]!,
         this.setting.nodes[call.node]!,
         state,
         call.input,
       );
-      const outcome = { state: this.values.intern(after), effects: recorder.effects, choices: recorder.choices };
-      return this.same([expected], [outcome]) ? after : undefined;
+      const outcome = { state: this.values.intern(nextState), effects: recorder.effects, choices: recorder.choices };
+      return this.same([expected], [outcome]) ? nextState : undefined;
     } catch (error) {
       if (error instanceof HandlerError || error instanceof PlainDataError) return undefined;
       throw error;
@@ -289,16 +294,16 @@ export class Handlers {
 }
 
 /** The next sequence of choices in lexicographic order, up to where it differs from this one. */
-function following(choices: readonly number[], widths: readonly number[]): readonly number[] | undefined {
+function nextChoices(choices: readonly number[], optionCounts: readonly number[]): readonly number[] | undefined {
   for (let index = choices.length - 1; index >= 0; index--) {
-    if (choices[index]! + 1 < widths[index]!) return [...choices.slice(0, index), choices[index]! + 1];
+    if (choices[index]! + 1 < optionCounts[index]!) return [...choices.slice(0, index), choices[index]! + 1];
   }
   return undefined;
 }
 
-function effectsText(effects: readonly Effect[], strictly: boolean): string {
+function effectsText(effects: readonly Effect[], orderMatters: boolean): string {
   const texts = effects.map((effect) => canonical(effect));
-  return (strictly ? texts : texts.toSorted()).join(";");
+  return (orderMatters ? texts : texts.toSorted()).join(";");
 }
 
 function reversedInput(input: Input): Input {

@@ -1,7 +1,8 @@
 /**
- * Finds behaviour that depends on more than the data in a node's state. The checker gives each handler a fresh copy of that
- * data. The simulator keeps the state itself, with its shared objects, frozen parts and waiting generators. After a
- * search, steps are repeated the simulator's way, and a different result becomes a remark.
+ * Finds behaviour that depends on more than the data in a node's state. The model checker gives each handler a fresh
+ * copy of that data, whereas the simulator reuses the state object, with its aliases, frozen parts and suspended
+ * generators. After a search, steps are repeated as the simulator would run them, and a different result causes a
+ * warning (a remark).
  */
 import { cloneDraft } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -9,12 +10,12 @@ import { ownFields } from "../../model/own-fields";
 import { handlerName } from "../../step";
 import type { Input } from "../../step";
 
-/** One outcome of one handler call. States are given by their numbers. */
+/** One outcome of one handler call. `before` and `after` are the interned ids of the node's states. */
 export interface LocalStep {
   readonly before: number;
   readonly input: Input;
   readonly after: number;
-  /** Repeats the step on this very state. Gives the next state, or undefined if the outcome is not the same. */
+  /** Repeats the step on this state object, uncopied. Returns the next state, or undefined if the outcome differs. */
   repeat(state: Data): Data | undefined;
 }
 
@@ -42,25 +43,28 @@ export const aliasAdvice = (aliases: readonly string[]): string =>
   `${aliases.slice(0, 3).join(", and also ")} are one object, which the checker treats as two. ` +
   "Store it once, and refer to it by a key or an index";
 
-/** The most handler runs for each node: to follow shared objects, and to repeat a sample of its histories. */
-const aliasRunsMax = 200_000;
-const sampleRunsMax = 400;
+/** Limits on handler calls per node: for following aliased objects, and for replaying sampled sequences of steps. */
+const maxAliasRuns = 200_000;
+const maxSampleRuns = 400;
 
 /** The hidden-state check for one node. */
 export class HiddenState {
-  /** States as handlers left them, one for each way in which a state shares objects. */
+  /** The states with aliases that handlers produced, one for each distinct state and pattern of aliasing. */
   private readonly aliased = new Map<string, readonly [number: number, state: Data]>();
 
   /** Called with each state that a handler produces. */
-  add(number: number, state: Data): void {
+  add(stateId: number, state: Data): void {
     if (!hasAlias(state)) return;
-    const key = `${number} ${aliasesIn(state).join()}`;
-    if (!this.aliased.has(key)) this.aliased.set(key, [number, state]);
+    const key = `${stateId} ${aliasesIn(state).join()}`;
+    if (!this.aliased.has(key)) this.aliased.set(key, [stateId, state]);
   }
 
-  /** @param steps all of the node's steps, in the order in which the search found them */
+  /**
+   * Returns a warning if any step behaves differently when its state is not copied.
+   * @param steps all of the node's steps, in the order in which the search found them
+   */
   remarkOn(steps: readonly LocalStep[]): string | undefined {
-    return this.followAliases(steps) ?? sampleHistories(steps);
+    return this.followAliases(steps) ?? replaySampledPaths(steps);
   }
 
   private followAliases(steps: readonly LocalStep[]): string | undefined {
@@ -69,12 +73,12 @@ export class HiddenState {
     for (const step of steps) if (!stepsFrom.get(step.before)?.push(step)) stepsFrom.set(step.before, [step]);
     let runs = 0;
     // The loop also visits the entries that it adds.
-    for (const [number, state] of this.aliased.values()) {
-      if (runs > aliasRunsMax + steps.length) return `runs may have been left out: ${aliasAdvice(aliasesIn(state))}.`;
-      for (const step of stepsFrom.get(number) ?? []) {
+    for (const [stateId, state] of this.aliased.values()) {
+      if (runs > maxAliasRuns + steps.length) return `runs may have been left out: ${aliasAdvice(aliasesIn(state))}.`;
+      for (const step of stepsFrom.get(stateId) ?? []) {
         runs++;
         const next = step.repeat(cloneDraft(state));
-        if (next === undefined) return `${leftOut(step)} ${aliasAdvice(aliasesIn(state))}.`;
+        if (next === undefined) return `${describeMismatch(step)} ${aliasAdvice(aliasesIn(state))}.`;
         this.add(step.after, next);
       }
     }
@@ -82,43 +86,41 @@ export class HiddenState {
   }
 }
 
-const leftOut = ({ input }: LocalStep): string =>
+const describeMismatch = ({ input }: LocalStep): string =>
   `runs were left out, because ${handlerName(input)} has another outcome in a simulation.`;
 
-function sampleHistories(steps: readonly LocalStep[]): string | undefined {
+function replaySampledPaths(steps: readonly LocalStep[]): string | undefined {
   const firstStepTo = new Map<number, LocalStep>();
   for (const step of steps) if (!firstStepTo.has(step.after)) firstStepTo.set(step.after, step);
-  const repeated = new Set<LocalStep>();
-  for (let count = 1, runs = 0; count <= steps.length && runs < sampleRunsMax; count++) {
+  const replayedSteps = new Set<LocalStep>();
+  for (let count = 1, runs = 0; count <= steps.length && runs < maxSampleRuns; count++) {
     // A large prime stride spreads the sample over the whole search.
     const last = steps[(count * 15_485_863) % steps.length]!;
-    if (repeated.has(last)) continue;
-    const history = [last];
-    for (
-      let step: LocalStep | undefined = last;
-      step && step.input.kind !== "start" && history.length <= sampleRunsMax;
-    ) {
+    if (replayedSteps.has(last)) continue;
+    const path = [last];
+    for (let step: LocalStep | undefined = last; step && step.input.kind !== "start" && path.length <= maxSampleRuns;) {
       step = firstStepTo.get(step.before);
-      if (step) history.push(step);
+      if (step) path.push(step);
     }
-    runs += history.length;
-    // With symmetry, a state may have been reached only under other names.
-    if (history.at(-1)!.input.kind !== "start") continue;
-    for (const step of history) repeated.add(step);
-    const differing = firstDiffering(history.toReversed());
-    if (differing)
+    runs += path.length;
+    // With symmetry reduction, the path may be incomplete: a state may have been reached only by permuting names.
+    if (path.at(-1)!.input.kind !== "start") continue;
+    for (const step of path) replayedSteps.add(step);
+    const mismatch = findFirstMismatch(path.toReversed());
+    if (mismatch)
       return (
-        `${leftOut(differing)} The checker keeps only the data in a state: not the order of fields, not that a stored ` +
+        `${describeMismatch(mismatch)} The checker keeps only the data in a state: not the order of fields, not that a stored ` +
         "message is frozen, and no link to a variable outside. Sort keys, and store copies."
       );
   }
   return undefined;
 }
 
-function firstDiffering([start, ...rest]: readonly LocalStep[]): LocalStep | undefined {
+function findFirstMismatch([start, ...rest]: readonly LocalStep[]): LocalStep | undefined {
   let state = start!.repeat(null);
   if (state === undefined) return start;
-  // Working on a copy protects the user's constants. Only sequential code needs the state itself, for its variables.
+  // A copy protects the user's constants from mutation. Only a node written as a generator needs the original state
+  // object, which is linked to its local variables.
   const isInPlace = ownFields(state) !== state && !hasAlias([state, start!.repeat(null) ?? null]);
   for (const step of rest) {
     state = step.repeat(isInPlace ? state : cloneDraft(state));

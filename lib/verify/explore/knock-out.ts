@@ -12,9 +12,9 @@ import { remarkLine } from "../../options/remarks";
 import type { ExploreOptions } from "./options";
 import { protocolOptions } from "./options";
 
-/** What is explored, and which guards are knocked out. */
+/** The options of `knockOut`: those of `explore`, and the guards to disable. */
 export interface KnockOutOptions extends ExploreOptions {
-  /** The guards to knock out, one at a time; `save` stands for every save. Default: all that the handlers meet. */
+  /** The guards to disable, one at a time; `save` stands for every save. Default: all that the handlers reach. */
   readonly guards?: readonly string[];
 }
 
@@ -29,34 +29,35 @@ export interface KnockedOut {
 export interface KnockOutReport {
   /** The exploration with all guards enabled. */
   readonly intact: Exploration;
+  /** One result for each disabled guard. */
   readonly without: readonly KnockedOut[];
   toString(): string;
 }
 
 /**
- * Knocks out one guard after the other.
- * @throws RangeError where `guards` names one that is not the library's, and that no handler meets within these bounds
+ * Explores a protocol with each of its guards (`out.guard`) disabled in turn, to show why each guard is needed.
+ * @throws RangeError if a name in `guards` is neither a library guard nor reached by a handler within the bounds
  */
 export function knockOut(options: KnockOutOptions): KnockOutReport {
   refuseUnknown("", options, ["guards", ...protocolOptions]);
   const { guards, ...rest } = options;
   const intact = explore(rest);
-  const unknown = guards?.find((guard) => !isMet(guard, intact) && !everGiven.has(guard));
-  if (unknown !== undefined) {
-    const met = intact.guards.map((guard) => `"${guard}"`).join(", ");
+  const unknownGuard = guards?.find((guard) => !isGuardReached(guard, intact) && !everGiven.has(guard));
+  if (unknownGuard !== undefined) {
+    const reachedText = intact.guards.map((guard) => `"${guard}"`).join(", ");
     throw new RangeError(
-      `guards names "${unknown}"; within these bounds the handlers reach ${met === "" ? "no guard" : `only ${met}`}`,
+      `guards names "${unknownGuard}"; within these bounds the handlers reach ${reachedText === "" ? "no guard" : `only ${reachedText}`}`,
     );
   }
-  const without = (guards ?? intact.guards).map((guard) => ({
+  const results = (guards ?? intact.guards).map((guard) => ({
     guard,
     exploration: explore({ onFailure: "report", ...rest, knockedOut: [...(rest.knockedOut ?? []), guard] }),
   }));
-  return new PrintedKnockOut(intact, without);
+  return new PrintedKnockOut(intact, results);
 }
 
-const isMet = (guard: string, { guards }: Exploration): boolean =>
-  guards.some((met) => namesGuard(new Set([guard]), met));
+const isGuardReached = (guard: string, { guards }: Exploration): boolean =>
+  guards.some((reachedGuard) => namesGuard(new Set([guard]), reachedGuard));
 
 class PrintedKnockOut extends Printed implements KnockOutReport {
   constructor(
@@ -68,26 +69,28 @@ class PrintedKnockOut extends Printed implements KnockOutReport {
 
   override toString(): string {
     const lines = this.without.map(({ guard, exploration }) => {
-      const outcome = isMet(guard, this.intact) ? disaster(exploration) : "no handler reaches it within these bounds.";
+      const outcome = isGuardReached(guard, this.intact)
+        ? describeOutcome(exploration)
+        : "no handler reaches it within these bounds.";
       return `Without "${guard}": ${outcome}`;
     });
-    return [this.intact.subject, ...caveats(this.intact), ...lines].join("\n");
+    return [this.intact.subject, ...caveatsOf(this.intact), ...lines].join("\n");
   }
 }
 
-/** A failure without a guard says little unless the protocol passes with it. */
-function caveats(intact: Exploration): readonly string[] {
+/** Warnings about the exploration with all guards. Unless that passes, a failure without a guard proves little. */
+function caveatsOf(intact: Exploration): readonly string[] {
   const remarks = intact.remarks.map(remarkLine);
-  if (intact.violation) return [`✗ With all guards in place: ${disaster(intact)}`, ...remarks];
-  return intact.complete ? remarks : [`? With all guards in place: ${disaster(intact)}`, ...remarks];
+  if (intact.violation) return [`✗ With all guards in place: ${describeOutcome(intact)}`, ...remarks];
+  return intact.complete ? remarks : [`? With all guards in place: ${describeOutcome(intact)}`, ...remarks];
 }
 
-function disaster(exploration: Exploration): string {
+function describeOutcome(exploration: Exploration): string {
   const { counterexample } = exploration;
   if (counterexample)
     return `"${counterexample.property}" is violated after ${counted(counterexample.steps, "step")}\n${String(counterexample)}`;
-  const dead = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
-  if (dead) return `"${dead.property}" ${dead.text}.`;
+  const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
+  if (violatedVerdict) return `"${violatedVerdict.property}" ${violatedVerdict.text}.`;
   if (exploration.complete)
     return `no violation within these bounds (${howFar(exploration)}). So why is this guard there?`;
   return `no violation so far (${howFar(exploration)}).`;

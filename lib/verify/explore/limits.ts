@@ -14,47 +14,48 @@ import { noticeInterrupt } from "../../step/interrupt";
 export type Stop = "violation" | "states" | "depth" | "time" | "memory" | "interrupt";
 
 /** Beyond this share of V8's heap, the garbage collector thrashes, and then the process dies. */
-const heapShare = 0.75;
+const maxHeapShare = 0.75;
 /** The part of the heap limit that V8 reserves for the young generation. It grew with V8 13 (Node 24). */
 const nurseryBytes = (Number.parseInt(process.versions.v8, 10) < 13 ? 48 : 192) * 2 ** 20;
-/** Asking how much memory is used takes some twenty microseconds. */
-const memoryEveryMs = 20;
-const progressEveryMs = 250;
-const quietAtFirstMs = 1000;
+/** The interval between memory checks, each of which takes about twenty microseconds. */
+const memoryCheckIntervalMs = 20;
+const progressIntervalMs = 250;
+const progressDelayMs = 1000;
 
 /**
  * Default limits. No protocol of the course is deeper than a few hundred steps, so a search beyond them is probably
  * infinite.
  */
-const depthMax = 10_000;
-const statesMax = 20_000_000;
+const defaultMaxDepth = 10_000;
+const defaultMaxStates = 20_000_000;
 /** The state limit during grading. It must end the search before memory runs out. */
-const judgedStatesMax = 1_000_000;
+const maxGradingStates = 1_000_000;
 
 /** The limits with their defaults. A depth-first path may visit every state, so it has no default depth limit. */
 export function limitsOf({ limits, order }: SearchSetting): Limits {
   const {
-    states = isCountedOnly() ? judgedStatesMax : statesMax,
-    depth = order === "depth-first" ? undefined : depthMax,
+    states = isCountedOnly() ? maxGradingStates : defaultMaxStates,
+    depth = order === "depth-first" ? undefined : defaultMaxDepth,
   } = limits;
   return { ...limits, states, ...(depth === undefined ? {} : { depth }) };
 }
 
 /** Advice for an exploration that a default limit has ended. */
-export function adviceOn(stop: Stop | undefined, given: Limits): string | undefined {
-  const endless = "If this never ends, bound it: with `firings`, `within`, or a counter that stops.";
-  if (stop === "depth" && given.depth === undefined) {
-    return `Not all states were seen: there are more beyond ${grouped(depthMax)} steps. ${endless} Otherwise set \`limits: { depth: … }\` higher.`;
+export function adviceOn(stop: Stop | undefined, userLimits: Limits): string | undefined {
+  const boundingAdvice = "If this never ends, bound it: with `firings`, `within`, or a counter that stops.";
+  if (stop === "depth" && userLimits.depth === undefined) {
+    return `Not all states were seen: there are more beyond ${grouped(defaultMaxDepth)} steps. ${boundingAdvice} Otherwise set \`limits: { depth: … }\` higher.`;
   }
-  if (stop === "states" && given.states === undefined) {
-    return `Not all states were seen: there are more than ${grouped(isCountedOnly() ? judgedStatesMax : statesMax)}. ${endless} Otherwise set \`limits: { states: … }\` higher.`;
+  if (stop === "states" && userLimits.states === undefined) {
+    return `Not all states were seen: there are more than ${grouped(isCountedOnly() ? maxGradingStates : defaultMaxStates)}. ${boundingAdvice} Otherwise set \`limits: { states: … }\` higher.`;
   }
-  if (stop === "memory" && given.megabytes === undefined) {
-    return `Not all states were seen: they do not fit into memory. ${endless} Otherwise set \`limits: { megabytes: … }\`, and node's own \`--max-old-space-size\`.`;
+  if (stop === "memory" && userLimits.megabytes === undefined) {
+    return `Not all states were seen: they do not fit into memory. ${boundingAdvice} Otherwise set \`limits: { megabytes: … }\`, and node's own \`--max-old-space-size\`.`;
   }
   return undefined;
 }
 
+/** Monitors a search's time and memory against its limits, and reports its progress. */
 export class Gauge {
   private startedMs = performance.now();
   private spentMs = 0;
@@ -72,10 +73,10 @@ export class Gauge {
     const machineBytes = 0.8 * totalmem();
     this.bytesMax = limits.megabytes === undefined ? Math.min(3e9, machineBytes) : limits.megabytes * 1e6;
     const heapBytes = getHeapStatistics().heap_size_limit;
-    this.heapBytesMax = heapShare * Math.max(heapBytes - nurseryBytes, heapBytes / 8);
+    this.heapBytesMax = maxHeapShare * Math.max(heapBytes - nurseryBytes, heapBytes / 8);
   }
 
-  /** Restarts the stopwatch after a pause between two slices. */
+  /** Restarts the stopwatch when a paused search continues. */
   resume(): void {
     this.startedMs = performance.now();
   }
@@ -97,7 +98,7 @@ export class Gauge {
     const milliseconds = this.milliseconds;
     if (milliseconds >= (this.limits.milliseconds ?? Infinity) && !isCountedOnly()) return "time";
     if (milliseconds < this.nextMemoryMs) return undefined;
-    this.nextMemoryMs = milliseconds + memoryEveryMs;
+    this.nextMemoryMs = milliseconds + memoryCheckIntervalMs;
     return this.isFull() ? "memory" : undefined;
   }
 
@@ -106,13 +107,13 @@ export class Gauge {
     return rss > this.bytesMax || heapUsed > this.heapBytesMax;
   }
 
-  /** Reports progress, at most every `progressEveryMs`. */
+  /** Reports progress, at most every `progressIntervalMs`. */
   report(progress: () => Omit<Progress, "milliseconds">): void {
     const milliseconds = this.milliseconds;
     if (milliseconds < this.nextProgressMs) return;
-    this.nextProgressMs = milliseconds + progressEveryMs;
+    this.nextProgressMs = milliseconds + progressIntervalMs;
     if (this.onProgress) this.onProgress({ ...progress(), milliseconds });
-    else if (milliseconds > quietAtFirstMs) this.print(progress());
+    else if (milliseconds > progressDelayMs) this.print(progress());
   }
 
   private print({ distinct, waiting, depth }: Omit<Progress, "milliseconds">): void {
@@ -127,12 +128,12 @@ export class Gauge {
   }
 }
 
-/** `1 state`, `412,331 states`. */
-export function counted(count: number, one: string): string {
-  return `${grouped(count)} ${plural(count, one)}`;
+/** Formats a count with its noun: `1 state`, `412,331 states`. */
+export function counted(count: number, singular: string): string {
+  return `${grouped(count)} ${plural(count, singular)}`;
 }
 
-/** A whole number with a comma between thousands. */
+/** Formats an integer with commas as thousands separators. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }

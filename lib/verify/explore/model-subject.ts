@@ -1,6 +1,7 @@
 /**
- * A plain model as the subject of an exploration. Its states are rows of integers, with a column for each field. A
- * field that `next` leaves unchanged is the same object as before, and need not be interned again.
+ * Adapts a plain model (initial states and a `next` function, without nodes) to the model checker's search. A state is
+ * encoded as a row of interned ids, with a column for each field; the current row is the state being visited. A field
+ * that `next` leaves unchanged is the same object as before, and need not be interned again.
  */
 import { canonical, frozenCopy, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -28,13 +29,13 @@ class ModelError extends Error {
 }
 
 /** A `next` that yields more steps than this for one state is assumed never to end. */
-const stepsMax = 100_000;
+const maxStepsPerState = 100_000;
 /** The number of yielded steps between checks of the time limit. */
-const clockEvery = 16;
+const timeCheckInterval = 16;
 
-/** The determinism check expands this many first states twice, and afterwards one in `sampled`. */
-const checkedAtFirst = 300;
-const sampled = 512;
+/** The determinism check expands this many first states twice, and afterwards one in `checkInterval`. */
+const initialCheckCount = 300;
+const checkInterval = 512;
 
 export class ModelSubject extends Subject {
   readonly setting: SearchSetting;
@@ -50,11 +51,11 @@ export class ModelSubject extends Subject {
   readonly fields: readonly string[];
   private readonly model: Model;
   private readonly name: string;
-  /** Exchanges of names under which a sample of the steps must stay the same. */
+  /** The permutations of names with which a sample of the steps is tested for symmetry. */
   private readonly exchanges: readonly Renaming[] = [];
   private readonly row: number[];
   private readonly drafts = new Drafts();
-  /** The search was stopped in the middle of a state's steps: there may be more. */
+  /** Whether the search was stopped before `next` had yielded all steps of the current state. */
   private isCut = false;
   /** The action that led to the current row, and its index among the steps. Valid during a visitor's `arrive`. */
   private action = "";
@@ -70,7 +71,7 @@ export class ModelSubject extends Subject {
     this.fields = Object.keys(first);
     if (this.fields.length === 0) throw new ModelError("initial[0] has no fields; a state is an object with fields");
     this.row = this.fields.map(() => -1);
-    // A tree of states has two columns at least; the second one of a single field stays empty.
+    // `States` needs at least two columns. If the model has only one field, the second column is padding.
     this.states = new States(Math.max(2, this.fields.length));
     this.properties = properties.map((property) => checkedProperty(property, () => property.holds(this.state())));
     this.remarks = () => remarksOnProperties(properties);
@@ -108,7 +109,7 @@ export class ModelSubject extends Subject {
     const draft = this.drafts.of(state);
     this.isCut = false;
     const steps = this.stepsFrom(state, draft, visitor);
-    if (this.runs <= checkedAtFirst || this.runs % sampled === 0) this.checkChance(state, steps, visitor);
+    if (this.runs <= initialCheckCount || this.runs % checkInterval === 0) this.checkChance(state, steps, visitor);
     let choice = 0;
     for (const step of steps) {
       this.requireStep(step);
@@ -121,10 +122,10 @@ export class ModelSubject extends Subject {
     return this.isCut;
   }
 
-  /** The steps from a state. `draft` is what `next` is given: it must leave it as it is. */
+  /** The steps from a state. `next` receives `draft`, a writable copy; throws if `next` modifies that copy. */
   private stepsFrom(state: Fields, draft: Fields, visitor: Visitor): readonly ModelStep<Fields>[] {
     const steps = this.listed(state, draft, visitor);
-    if (isUntouched(draft, state)) return steps;
+    if (isUnmodified(draft, state)) return steps;
     throw new ModelError(
       `next changed the state that it received (${canonical(state)}); return a new one instead: { ...state, x: 1 }`,
     );
@@ -133,18 +134,20 @@ export class ModelSubject extends Subject {
   private listed(state: Fields, draft: Fields, visitor: Visitor): readonly ModelStep<Fields>[] {
     const steps: ModelStep<Fields>[] = [];
     try {
-      const given: unknown = this.model.next(draft);
-      if (Array.isArray(given)) return given as readonly ModelStep<Fields>[];
-      if (typeof (given as Iterable<unknown> | undefined)?.[Symbol.iterator] !== "function") {
-        throw new ModelError(`next returned ${shown(given)}; it must return a list of steps: [{ action, state }]`);
+      const result: unknown = this.model.next(draft);
+      if (Array.isArray(result)) return result as readonly ModelStep<Fields>[];
+      if (typeof (result as Iterable<unknown> | undefined)?.[Symbol.iterator] !== "function") {
+        throw new ModelError(
+          `next returned ${formatValue(result)}; it must return a list of steps: [{ action, state }]`,
+        );
       }
-      for (const step of given as Iterable<ModelStep<Fields>>) {
-        if (steps.push(step) > stepsMax) {
+      for (const step of result as Iterable<ModelStep<Fields>>) {
+        if (steps.push(step) > maxStepsPerState) {
           throw new ModelError(
-            `next gave more than ${stepsMax} steps from the state ${canonical(state)}; they must come to an end`,
+            `next gave more than ${maxStepsPerState} steps from the state ${canonical(state)}; they must come to an end`,
           );
         }
-        this.isCut = steps.length % clockEvery === 0 && visitor.isOver?.() === true;
+        this.isCut = steps.length % timeCheckInterval === 0 && visitor.isOver?.() === true;
         if (this.isCut) break;
       }
       return steps;
@@ -157,19 +160,20 @@ export class ModelSubject extends Subject {
   private requireStep(step: ModelStep<Fields> | undefined): void {
     if (typeof step?.state === "object" && step.state !== null) return;
     const isState = typeof step === "object" && step !== null && this.fields.every((field) => field in step);
-    const what = isState ? `the bare state ${shown(step)}` : shown(step);
-    throw new ModelError(`next returned ${what}; each step must be { action: "what happens", state: { … } }`);
+    const description = isState ? `the bare state ${formatValue(step)}` : formatValue(step);
+    throw new ModelError(`next returned ${description}; each step must be { action: "what happens", state: { … } }`);
   }
 
-  /** Makes the current row that of `state`; `before` is the state of the row that was loaded. */
+  /** Encodes `state` into the current row. Fields identical to those of its predecessor `before` reuse their ids. */
   private write(state: Fields, action: string, before: Fields | undefined): void {
     const { fields, row, states } = this;
     let column = 0;
     for (const field in state) {
       if (field !== fields[column]) return this.writeInOrder(state, action);
       const value = state[field]!;
-      const number = before !== undefined && value === before[field] ? row[column]! : this.number(value, field, action);
-      states.set(column++, number);
+      const valueId =
+        before !== undefined && value === before[field] ? row[column]! : this.number(value, field, action);
+      states.set(column++, valueId);
     }
     if (column !== fields.length) this.writeInOrder(state, action);
     else if (fields.length === 1) states.set(1, 0);
@@ -177,11 +181,14 @@ export class ModelSubject extends Subject {
 
   /** Like `write`, for a state whose fields come in another order than those of the first state. */
   private writeInOrder(state: Fields, action: string): void {
-    const given: unknown = state;
-    const names = typeof given === "object" && given !== null ? Object.keys(given).toSorted() : [];
+    const uncheckedState: unknown = state;
+    const names =
+      typeof uncheckedState === "object" && uncheckedState !== null ? Object.keys(uncheckedState).toSorted() : [];
     if (names.join() !== this.fields.toSorted().join()) {
-      const found = names.length > 0 ? `the fields ${names.join(", ")}` : String(given);
-      throw new ModelError(`${action} leads to a state with ${found}; the fields must be ${this.fields.join(", ")}`);
+      const fieldsText = names.length > 0 ? `the fields ${names.join(", ")}` : String(uncheckedState);
+      throw new ModelError(
+        `${action} leads to a state with ${fieldsText}; the fields must be ${this.fields.join(", ")}`,
+      );
     }
     this.fields.forEach((field, column) => this.states.set(column, this.number(state[field], field, action)));
   }
@@ -198,9 +205,9 @@ export class ModelSubject extends Subject {
   /** Calls `next` again, to check that it is deterministic and symmetric. */
   private checkChance(state: Fields, steps: readonly ModelStep<Fields>[], visitor: Visitor): void {
     if (this.isCut) return;
-    const again = this.stepsFrom(state, this.drafts.of(state), visitor);
+    const repeatedSteps = this.stepsFrom(state, this.drafts.of(state), visitor);
     if (this.isCut) return;
-    if (stepsText(steps) !== stepsText(again)) {
+    if (stepsText(steps) !== stepsText(repeatedSteps)) {
       throw new ModelError(
         `next is not deterministic: called twice with ${canonical(state)}, it returned different steps`,
       );
@@ -208,35 +215,35 @@ export class ModelSubject extends Subject {
     checkSymmetry(this.model, this.exchanges, state, steps);
   }
 
-  /** As a trace, a run has one node, whose timers are the model's actions. */
-  run(path: readonly number[], concludeHere: () => Conclusion, wayOn?: WayOn): Counterexample {
+  /** Builds the counterexample for a path. Its trace has one node, whose timers stand for the model's actions. */
+  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample {
     const { name: node } = this;
-    const { steps, states } = this.follow(path, wayOn, () => ({ timer: this.action, choices: [this.choice] }));
+    const { steps, states } = this.follow(path, continuation, () => ({ timer: this.action, choices: [this.choice] }));
     const last = path.length - 1;
     this.states.load(states[last]!);
-    const conclusion = concludeHere();
+    const conclusion = getConclusion();
     let before: Fields = {};
-    const [beginning, ...lines] = states.map((state, at) => {
+    const [initialLine, ...lines] = states.map((state, at) => {
       this.states.load(state);
       const after = this.state();
       const changed = this.fields.filter((field) => after[field] !== before[field]);
-      const texts = changed.map((field) => `${field} = ${shortened(canonical(after[field]))}`);
+      const texts = changed.map((field) => `${field} = ${shorten(canonical(after[field]))}`);
       before = after;
       return `${at === 0 ? "beginning" : steps[at]!.timer}: ${texts.join(", ") || "nothing changes"}`;
     });
-    const taken = steps.map(({ timer, choices }, at): TraceEvent =>
+    const stepEvents = steps.map(({ timer, choices }, at): TraceEvent =>
       at === 0 ? { kind: "start", at, node, saved: null, choices } : { kind: "timer", at, node, timer, choices },
     );
-    const events = withConclusion(taken, conclusion, last, last > 0 ? node : undefined);
+    const events = withConclusion(stepEvents, conclusion, last, last > 0 ? node : undefined);
     const trace = { nodes: [node], time: "steps", events, origin: `found by explore: ${node}` } as const;
     const traced = { trace, protocols: { [node]: protocolOfModel(node, this.model) } };
-    const told = last > 0 ? lines.slice(0, last) : [beginning!];
+    const runLines = last > 0 ? lines.slice(0, last) : [initialLine!];
     return new PrintedRun(
       traced,
       conclusion,
-      told,
+      runLines,
       last,
-      wayOn && { lines: lines.slice(last), end: wayOn.end, reasons: [] },
+      continuation && { lines: lines.slice(last), end: continuation.end, reasons: [] },
     );
   }
 }
@@ -257,21 +264,23 @@ function protocolOfModel(name: string, model: Model<Fields>): AnyProtocol {
 
 function checkModel({ initial, next }: Partial<Model<Fields>>): void {
   if (!Array.isArray(initial))
-    throw new ModelError(`initial is ${shown(initial)}; it must be a list of states: [{ … }]`);
+    throw new ModelError(`initial is ${formatValue(initial)}; it must be a list of states: [{ … }]`);
   if (initial.length === 0) throw new ModelError("initial is empty; it must have at least one state");
-  const wrong = initial.findIndex((state: unknown) => typeof state !== "object" || state === null);
-  if (wrong >= 0)
-    throw new ModelError(`initial[${wrong}] is ${shown(initial[wrong])}; it must be an object with fields`);
+  const invalidIndex = initial.findIndex((state: unknown) => typeof state !== "object" || state === null);
+  if (invalidIndex >= 0)
+    throw new ModelError(
+      `initial[${invalidIndex}] is ${formatValue(initial[invalidIndex])}; it must be an object with fields`,
+    );
   if (typeof next !== "function")
-    throw new ModelError(`next is ${shown(next)}; it must be a function: (state) => steps`);
+    throw new ModelError(`next is ${formatValue(next)}; it must be a function: (state) => steps`);
 }
 
 /** Formats a value for an error message. */
-function shown(value: unknown): string {
-  return shortened(typeof value === "function" ? "a function" : (JSON.stringify(value) ?? String(value)));
+function formatValue(value: unknown): string {
+  return shorten(typeof value === "function" ? "a function" : (JSON.stringify(value) ?? String(value)));
 }
 
-function shortened(text: string): string {
+function shorten(text: string): string {
   return truncate(text, 200);
 }
 
@@ -279,13 +288,13 @@ function stepsText(steps: readonly ModelStep<Fields>[]): string {
   try {
     return steps.map(({ action, state }) => `${action} ${canonical(state)}`).join("\n");
   } catch {
-    // Not plain data: the step itself will say so.
+    // A state that is not plain data is reported later, when it is interned.
     return "";
   }
 }
 
 /** The size of the cache of copies. Most states share most of their fields. */
-const copiesMax = 4096;
+const maxCachedCopies = 4096;
 
 /**
  * Writable copies of states for a model's `next`, so that a write can be detected. A write to a frozen state would fail
@@ -294,7 +303,7 @@ const copiesMax = 4096;
 class Drafts {
   private readonly copies = new Map<Data, Data>();
 
-  /** The same as `state`, but not frozen. */
+  /** A writable copy of `state`. */
   of(state: Fields): { [field: string]: Data } {
     const draft: { [field: string]: Data } = {};
     for (const field in state) draft[field] = this.copyOf(state[field]!);
@@ -305,7 +314,7 @@ class Drafts {
     if (typeof value !== "object" || value === null) return value;
     let copy = this.copies.get(value);
     if (copy === undefined) {
-      if (this.copies.size >= copiesMax) this.copies.clear();
+      if (this.copies.size >= maxCachedCopies) this.copies.clear();
       copy = thawedCopy(value);
       this.copies.set(value, copy);
     }
@@ -314,29 +323,32 @@ class Drafts {
 }
 
 /** Whether nothing has been written to a draft of `value`. */
-function isUntouched(draft: Data | undefined, value: Data): boolean {
+function isUnmodified(draft: Data | undefined, value: Data): boolean {
   if (typeof value !== "object" || value === null || typeof draft !== "object" || draft === null)
     return draft === value;
-  const written = draft as { readonly [field: string]: Data };
-  const given = value as { readonly [field: string]: Data };
+  const draftFields = draft as { readonly [field: string]: Data };
+  const originalFields = value as { readonly [field: string]: Data };
   if (Array.isArray(value)) {
     if (!Array.isArray(draft) || draft.length !== value.length) return false;
-    return value.every((item: Data, index) => isUntouched(draft[index] as Data, item));
+    return value.every((item: Data, index) => isUnmodified(draft[index] as Data, item));
   }
-  let fields = 0;
-  for (const field in given) {
-    if (!isUntouched(written[field], given[field]!)) return false;
-    fields++;
+  let fieldCount = 0;
+  for (const field in originalFields) {
+    if (!isUnmodified(draftFields[field], originalFields[field]!)) return false;
+    fieldCount++;
   }
-  for (const _ in written) fields--;
-  return fields === 0;
+  for (const _ in draftFields) fieldCount--;
+  return fieldCount === 0;
 }
 
-/** Roles of names in a fingerprint; those in the n-th group are `others` + n. */
-const self = 1;
-const others = 2;
+/**
+ * The numbers hashed in place of names: `selfRole` for the name whose use is being hashed, and `firstGroupRole` + n for
+ * the other names of symmetry group n.
+ */
+const selfRole = 1;
+const firstGroupRole = 2;
 
-/** Interchangeable names: wherever they stand in a state, they are exchanged. */
+/** Symmetry reduction for a plain model: hashes and permutes interchangeable names wherever they occur in a state. */
 class ExchangeableNames implements Exchangeable {
   private readonly names: readonly string[];
   private readonly groupOf = new Map<string, number>();
@@ -345,28 +357,28 @@ class ExchangeableNames implements Exchangeable {
   constructor(private readonly subject: ModelSubject) {
     const groups = subject.setting.symmetry;
     this.names = groups.flat();
-    groups.forEach((group, number) => group.forEach((name) => this.groupOf.set(name, number)));
+    groups.forEach((group, groupIndex) => group.forEach((name) => this.groupOf.set(name, groupIndex)));
   }
 
   weight(name: string): number {
-    const place = this.names.indexOf(name);
+    const nameIndex = this.names.indexOf(name);
     let sum = 0;
     for (let column = 0; column < this.subject.fields.length; column++) {
-      sum = (sum + mix(column, this.part(this.subject.states.get(column), name, place))) | 0;
+      sum = (sum + mix(column, this.part(this.subject.states.get(column), name, nameIndex))) | 0;
     }
     return sum;
   }
 
-  private part(value: number, name: string, place: number): number {
-    const known = this.parts.get(value, place);
-    if (known >= 0) return known;
-    const part = fingerprint(this.subject.values.value(value), (text) => {
-      if (text === name) return self;
+  private part(value: number, name: string, nameIndex: number): number {
+    const cached = this.parts.get(value, nameIndex);
+    if (cached >= 0) return cached;
+    const hash = fingerprint(this.subject.values.value(value), (text) => {
+      if (text === name) return selfRole;
       const group = this.groupOf.get(text);
-      return group === undefined ? undefined : others + group;
+      return group === undefined ? undefined : firstGroupRole + group;
     });
-    this.parts.set(value, place, part);
-    return part;
+    this.parts.set(value, nameIndex, hash);
+    return hash;
   }
 
   renamedRow(renaming: Renaming): readonly number[] {
@@ -377,9 +389,9 @@ class ExchangeableNames implements Exchangeable {
   }
 }
 
-const usual = "Keep a set of names as a record ({ a: true }), whose order does not matter";
+const defaultSymmetryAdvice = "Keep a set of names as a record ({ a: true }), whose order does not matter";
 
-/** From a state with names exchanged, the same steps must be possible, with names exchanged. */
+/** Checks that `next` is symmetric: permuting the names in a state must permute its successors in the same way. */
 function checkSymmetry(
   model: Model,
   generators: readonly Renaming[],
@@ -389,12 +401,12 @@ function checkSymmetry(
   for (const renaming of generators) {
     const { names } = renaming;
     const expected = steps.map((step) => canonical(renameIn(step.state as Data, names)));
-    const found = [...model.next(renameIn(state, names) as Fields)].map((step) => canonical(step.state));
-    if ([...new Set(expected)].toSorted().join("\n") === [...new Set(found)].toSorted().join("\n")) continue;
-    const exchange = [...names].map(([from, other]) => `${from} becomes ${other}`).join(", ");
+    const actual = [...model.next(renameIn(state, names) as Fields)].map((step) => canonical(step.state));
+    if ([...new Set(expected)].toSorted().join("\n") === [...new Set(actual)].toSorted().join("\n")) continue;
+    const renamingText = [...names].map(([from, other]) => `${from} becomes ${other}`).join(", ");
     throw new ModelError(
-      `next is not symmetric, although symmetry says that these names are interchangeable: if ${exchange}, it has ` +
-        `different steps from ${canonical(state)}. ${symmetryAdvice([state, ...steps.map((step) => step.state)], renaming, usual)}`,
+      `next is not symmetric, although symmetry says that these names are interchangeable: if ${renamingText}, it has ` +
+        `different steps from ${canonical(state)}. ${symmetryAdvice([state, ...steps.map((step) => step.state)], renaming, defaultSymmetryAdvice)}`,
     );
   }
 }

@@ -1,6 +1,7 @@
 /**
- * The possible moves of one node, whatever the others do: a message arrives or is lost, a timer fires, the node crashes
- * or starts again. All of it depends on the node's cell alone, so it is worked out once for every distinct cell.
+ * The model checker's possible moves of one node: a message arrives or is lost, a timer fires, the node crashes or
+ * restarts. They depend only on the node's cell, so they are computed once for each distinct cell. A cell is the
+ * interned id of a node's inbox and its slot; a slot is its state, saved data and timers.
  */
 import type { Effect, Input } from "../../step";
 import { free, refused } from "./budgets";
@@ -12,7 +13,10 @@ import type { Slot } from "./cells";
 import type { HandlerCall, Outcome } from "./handlers";
 import { Integers, PairMap } from "./tables";
 
-/** The event that changed a node's cell, as shown in a counterexample. */
+/**
+ * The event of a move, as shown in a counterexample. `stays` means that the message is duplicated, so a copy stays in
+ * flight. `drop` is a loss in the network, and `down` a loss because the receiver has crashed.
+ */
 export type Action =
   | { readonly kind: "deliver"; readonly message: number; readonly stays: boolean; readonly outcome: Outcome }
   | { readonly kind: "timer"; readonly timer: string; readonly outcome: Outcome }
@@ -21,9 +25,11 @@ export type Action =
   | { readonly kind: "drop" | "down"; readonly message: number };
 
 export interface Move {
+  /** The node's cell after the move. */
   readonly cell: number;
-  /** The number of the bundle of external effects. */
+  /** The interned id of the move's sends and history events. */
   readonly effects: number;
+  /** The id of the move's charge to the fault budget: see `Budgets`. */
   readonly cost: number;
   readonly action: Action;
 }
@@ -35,25 +41,25 @@ function isUrgent({ action }: Move): boolean {
 }
 
 /**
- * Whether the move is a fault, which a path to a goal must not rely on. A restart is not a fault, and neither is the
- * loss of a message at a node that is down.
+ * Whether the move is a fault, on which a `canAlwaysReach` property must not rely. A restart is not a fault, and
+ * neither is the loss of a message at a node that is down.
  */
 function isFault({ action }: Move): boolean {
   if (!("outcome" in action)) return action.kind !== "down";
   return action.outcome.effectsKept !== undefined || (action.kind === "deliver" && action.stays);
 }
 
-/** The integers per move in the pool: its cell, its effects, its cost, and 1 if it is a fault. */
+/** The number of integers per move in `NodeMoves.pool`: its cell, its effects, its cost, and 1 if it is a fault. */
 export const moveWidth = 4;
 
 /**
  * The order of moves: of two equally short runs to a state, the one that is easier to explain should be found first.
  */
-function rank(move: Move): number {
+function sortKeyOf(move: Move): number {
   if (isUrgent(move)) return 0;
   const { action } = move;
-  const cut = "outcome" in action && action.outcome.effectsKept !== undefined;
-  return cut ? 2 : 1;
+  const crashesMidStep = "outcome" in action && action.outcome.effectsKept !== undefined;
+  return crashesMidStep ? 2 : 1;
 }
 
 const crashFaults = ({ savedLost }: Outcome): readonly Bounded[] =>
@@ -62,11 +68,11 @@ const crashFaults = ({ savedLost }: Outcome): readonly Bounded[] =>
 const choicesOf = ({ action }: Move): string => ("outcome" in action ? action.outcome.choices.join() : "");
 
 /** Whether an effect outlasts a crash of its node. */
-const isVisible = ({ kind }: Effect): boolean => kind !== "setTimer" && kind !== "cancelTimer";
+const outlastsCrash = ({ kind }: Effect): boolean => kind !== "setTimer" && kind !== "cancelTimer";
 
 export class NodeMoves {
   readonly cells: Cells;
-  /** For each cell: how many moves it has, how many of them are urgent, and the moves, each `moveWidth` numbers. */
+  /** The encoded moves. Each cell has a block: its move count, its `isUrgent` count, then the moves themselves. */
   readonly pool = new Integers();
   private readonly reactions: Reactions;
   private readonly starts = new Integers();
@@ -92,35 +98,35 @@ export class NodeMoves {
 
   private firstStarts(): readonly Move[] {
     const { values, timers } = this.catalogue;
-    const blank = this.cells.slot({ state: down, saved: values.intern(null), timers: timers.none });
-    const found: Move[] = [];
-    for (const reaction of this.reactions.toStart(blank)) {
+    const initialSlot = this.cells.slot({ state: down, saved: values.intern(null), timers: timers.none });
+    const moves: Move[] = [];
+    for (const reaction of this.reactions.toStart(initialSlot)) {
       const { outcome } = reaction;
-      this.add(reaction, emptyInbox, [], { kind: "restart", outcome }, found);
-      if (outcome.effectsKept !== undefined || !outcome.effects.some(isVisible)) continue;
-      // No earlier state exists in which the node could crash before its first effect.
-      const unborn = { slot: blank, effects: noEffects, outcome: { ...outcome, effectsKept: 0 } };
-      this.add(unborn, emptyInbox, [], { kind: "restart", outcome: unborn.outcome }, found);
+      this.add(reaction, emptyInbox, [], { kind: "restart", outcome }, moves);
+      if (outcome.effectsKept !== undefined || !outcome.effects.some(outlastsCrash)) continue;
+      // Add a crash before the first effect explicitly, since there is no earlier state in which the node could crash.
+      const immediateCrash = { slot: initialSlot, effects: noEffects, outcome: { ...outcome, effectsKept: 0 } };
+      this.add(immediateCrash, emptyInbox, [], { kind: "restart", outcome: immediateCrash.outcome }, moves);
     }
-    return found;
+    return moves;
   }
 
-  /** Where in `pool` the cell's moves begin. */
+  /** The offset in `pool` of the block with the cell's moves. */
   start(cell: number): number {
-    const known = cell < this.starts.size ? this.starts.at(cell) : -1;
-    if (known >= 0) return known;
+    const cachedOffset = cell < this.starts.size ? this.starts.at(cell) : -1;
+    if (cachedOffset >= 0) return cachedOffset;
     const start = this.pour(this.moves(cell));
     this.starts.put(cell, start, -1);
     return start;
   }
 
-  /** Where in `pool` the moves begin in which this timer of the cell fires. */
+  /** The offset in `pool` of the block with the moves in which this timer fires. */
   firingStart(cell: number, timer: string): number {
-    const number = this.reactions.timerNumber(timer);
-    const known = this.firingStarts.get(cell, number);
-    if (known >= 0) return known;
+    const timerId = this.reactions.timerNumber(timer);
+    const cachedOffset = this.firingStarts.get(cell, timerId);
+    if (cachedOffset >= 0) return cachedOffset;
     const start = this.pour(this.firings(cell, timer));
-    this.firingStarts.set(cell, number, start);
+    this.firingStarts.set(cell, timerId, start);
     return start;
   }
 
@@ -137,56 +143,63 @@ export class NodeMoves {
     return start;
   }
 
-  /** Every move of a cell, the urgent ones first, always in the same order. In synchronous time without the timers. */
+  /** Every move of a cell in a fixed order, urgent ones first. In synchronous time, timer firings are excluded. */
   moves(cell: number): readonly Move[] {
-    const found = this.cells.isDown(cell) ? this.movesWhileDown(cell) : this.movesWhileUp(cell);
-    const changing = found.filter((move) => move.cell !== cell || move.effects !== noEffects);
-    if (changing.every((move, place) => place === 0 || rank(changing[place - 1]!) <= rank(move))) return changing;
-    return changing.toSorted((one, other) => rank(one) - rank(other));
+    const moves = this.cells.isDown(cell) ? this.movesWhileDown(cell) : this.movesWhileUp(cell);
+    const effectiveMoves = moves.filter((move) => move.cell !== cell || move.effects !== noEffects);
+    if (effectiveMoves.every((move, index) => index === 0 || sortKeyOf(effectiveMoves[index - 1]!) <= sortKeyOf(move)))
+      return effectiveMoves;
+    return effectiveMoves.toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
   }
 
   private movesWhileUp(cell: number): Move[] {
-    const found: Move[] = [];
-    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) this.arrivals(cell, message, found);
+    const moves: Move[] = [];
+    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) this.arrivals(cell, message, moves);
     if (this.catalogue.setting.time === "asynchronous") {
-      for (const { name } of this.cells.timers(cell)) found.push(...this.firings(cell, name));
+      for (const { name } of this.cells.timers(cell)) moves.push(...this.firings(cell, name));
     }
-    this.crashes(cell, found);
-    return found;
+    this.crashes(cell, moves);
+    return moves;
   }
 
   private movesWhileDown(cell: number): Move[] {
-    const found: Move[] = [];
-    if (!this.catalogue.budgets.allows("restarts", this.node)) return found;
+    const moves: Move[] = [];
+    if (!this.catalogue.budgets.allows("restarts", this.node)) return moves;
     for (const reaction of this.reactions.toStart(this.cells.slotOf(cell))) {
       const action: Action = { kind: "restart", outcome: reaction.outcome };
-      this.add(reaction, this.cells.inbox(cell), ["restarts"], action, found);
+      this.add(reaction, this.cells.inbox(cell), ["restarts"], action, moves);
     }
-    if (this.catalogue.setting.network === "persistent") return found;
+    if (this.catalogue.setting.network === "persistent") return moves;
     for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) {
-      found.push(this.loss(cell, message, free, "down"));
+      moves.push(this.loss(cell, message, free, "down"));
     }
-    return found;
+    return moves;
   }
 
-  private arrivals(cell: number, message: number, found: Move[]): void {
+  private arrivals(cell: number, message: number, moves: Move[]): void {
     const { catalogue, cells } = this;
     const reactions = this.reactions.toMessage(cells.slotOf(cell), message);
     const inbox = cells.inbox(cell);
     const persistent = catalogue.setting.network === "persistent";
-    const rest = persistent ? inbox : catalogue.inboxes.remove(inbox, message);
+    const remainingInbox = persistent ? inbox : catalogue.inboxes.remove(inbox, message);
     for (const reaction of reactions) {
-      this.add(reaction, rest, [], { kind: "deliver", message, stays: false, outcome: reaction.outcome }, found);
+      this.add(
+        reaction,
+        remainingInbox,
+        [],
+        { kind: "deliver", message, stays: false, outcome: reaction.outcome },
+        moves,
+      );
     }
     if (persistent) return;
     if (catalogue.budgets.allows("duplicates", this.node)) {
       for (const reaction of reactions) {
         const action: Action = { kind: "deliver", message, stays: true, outcome: reaction.outcome };
-        this.add(reaction, inbox, ["duplicates"], action, found);
+        this.add(reaction, inbox, ["duplicates"], action, moves);
       }
     }
-    const drop = this.cost(["drops"]);
-    if (drop !== refused) found.push(this.loss(cell, message, drop, "drop"));
+    const dropCost = this.cost(["drops"]);
+    if (dropCost !== refused) moves.push(this.loss(cell, message, dropCost, "drop"));
   }
 
   private loss(cell: number, message: number, cost: number, kind: "drop" | "down"): Move {
@@ -201,28 +214,28 @@ export class NodeMoves {
 
   /** The moves in which this timer fires. */
   firings(cell: number, timer: string): readonly Move[] {
-    const found: Move[] = [];
-    if (!this.catalogue.budgets.allows("firings", this.node)) return found;
+    const moves: Move[] = [];
+    if (!this.catalogue.budgets.allows("firings", this.node)) return moves;
     for (const reaction of this.reactions.toTimer(this.cells.slotOf(cell), timer)) {
       const action: Action = { kind: "timer", timer, outcome: reaction.outcome };
-      this.add(reaction, this.cells.inbox(cell), ["firings"], action, found);
+      this.add(reaction, this.cells.inbox(cell), ["firings"], action, moves);
     }
-    return found;
+    return moves;
   }
 
-  private crashes(cell: number, found: Move[]): void {
+  private crashes(cell: number, moves: Move[]): void {
     const { values, timers, budgets } = this.catalogue;
     if (!budgets.allows("crashes", this.node)) return;
     const { saved } = this.cells.partsOf(cell);
-    const stopped: Slot = { state: down, saved, timers: timers.none };
-    found.push(this.crash(stopped, cell, this.cost(["crashes"]), false));
-    const nothing = values.intern(null);
-    if (!budgets.allows("lostSaves", this.node) || saved === nothing) return;
-    found.push(this.crash({ ...stopped, saved: nothing }, cell, this.cost(["crashes", "lostSaves"]), true));
+    const crashedSlot: Slot = { state: down, saved, timers: timers.none };
+    moves.push(this.crash(crashedSlot, cell, this.cost(["crashes"]), false));
+    const nullId = values.intern(null);
+    if (!budgets.allows("lostSaves", this.node) || saved === nullId) return;
+    moves.push(this.crash({ ...crashedSlot, saved: nullId }, cell, this.cost(["crashes", "lostSaves"]), true));
   }
 
-  private crash(stopped: Slot, cell: number, cost: number, savedLost: boolean): Move {
-    const after = this.cells.cell(this.cells.slot(stopped), this.cells.inbox(cell));
+  private crash(crashedSlot: Slot, cell: number, cost: number, savedLost: boolean): Move {
+    const after = this.cells.cell(this.cells.slot(crashedSlot), this.cells.inbox(cell));
     return { cell: after, effects: noEffects, cost, action: { kind: "crash", savedLost } };
   }
 
@@ -232,10 +245,10 @@ export class NodeMoves {
     inbox: number,
     faults: readonly Bounded[],
     action: Action,
-    found: Move[],
+    moves: Move[],
   ): void {
     const cost = this.cost(outcome.effectsKept === undefined ? faults : [...faults, ...crashFaults(outcome)]);
-    if (cost !== refused) found.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
+    if (cost !== refused) moves.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
   }
 
   private cost(faults: readonly Bounded[]): number {
@@ -245,7 +258,7 @@ export class NodeMoves {
 
 interface Reaction {
   readonly slot: number;
-  /** The number of the bundle of external effects. */
+  /** The interned id of the handler's sends and history events. */
   readonly effects: number;
   readonly outcome: Outcome;
 }
@@ -272,12 +285,12 @@ class Reactions {
     });
   }
 
-  /** The timer is cleared before its handler runs. */
+  /** The reactions to a timer, which is cleared before its handler runs. */
   toTimer(slot: number, timer: string): readonly Reaction[] {
     return this.to(slot, 3 * this.timerNumber(timer) + 1, () => ({ kind: "timer", timer }));
   }
 
-  /** A node that is down starts, with what it had saved. */
+  /** The reactions to a start or restart, with the node's saved data. */
   toStart(slot: number): readonly Reaction[] {
     return this.to(slot, 2, () => ({
       kind: "start",
@@ -286,46 +299,46 @@ class Reactions {
   }
 
   timerNumber(timer: string): number {
-    let number = this.timerNumbers.get(timer);
-    if (number === undefined) {
-      number = this.timerNumbers.size;
-      this.timerNumbers.set(timer, number);
+    let timerId = this.timerNumbers.get(timer);
+    if (timerId === undefined) {
+      timerId = this.timerNumbers.size;
+      this.timerNumbers.set(timer, timerId);
     }
-    return number;
+    return timerId;
   }
 
-  private to(slot: number, inputNumber: number, inputOf: () => Input): readonly Reaction[] {
-    const remembered = this.numbers.get(slot, inputNumber);
-    if (remembered >= 0) return this.lists[remembered]!;
-    const list = this.learn(this.cells.parts(slot), inputOf(), inputNumber);
-    this.numbers.set(slot, inputNumber, this.lists.push(list) - 1);
+  private to(slot: number, inputId: number, inputOf: () => Input): readonly Reaction[] {
+    const cachedIndex = this.numbers.get(slot, inputId);
+    if (cachedIndex >= 0) return this.lists[cachedIndex]!;
+    const list = this.learn(this.cells.parts(slot), inputOf(), inputId);
+    this.numbers.set(slot, inputId, this.lists.push(list) - 1);
     return list;
   }
 
-  private learn(given: Slot, input: Input, inputNumber: number): readonly Reaction[] {
+  private learn(slot: Slot, input: Input, inputId: number): readonly Reaction[] {
     const { catalogue, node } = this;
-    const state = input.kind === "start" ? catalogue.values.intern(null) : given.state;
+    const state = input.kind === "start" ? catalogue.values.intern(null) : slot.state;
     const call: HandlerCall = { node, state, input };
     // The cache key of a start must include the saved data, since the state before a start is always null.
-    const number = input.kind === "start" ? 3 * given.saved + 2 : inputNumber;
+    const cacheKey = input.kind === "start" ? 3 * slot.saved + 2 : inputId;
     const before =
-      input.kind === "timer" ? { ...given, timers: catalogue.timers.without(given.timers, input.timer) } : given;
-    const crashes = catalogue.budgets.allows("crashes", node);
-    return catalogue.handlers.run(call, number).flatMap((outcome) => {
-      const whole = this.reaction(call, { ...before, state: outcome.state }, outcome, outcome.effects);
-      return crashes ? [whole, ...this.cutShort(call, before, outcome)] : [whole];
+      input.kind === "timer" ? { ...slot, timers: catalogue.timers.without(slot.timers, input.timer) } : slot;
+    const mayCrash = catalogue.budgets.allows("crashes", node);
+    return catalogue.handlers.run(call, cacheKey).flatMap((outcome) => {
+      const fullReaction = this.reaction(call, { ...before, state: outcome.state }, outcome, outcome.effects);
+      return mayCrash ? [fullReaction, ...this.cutShort(call, before, outcome)] : [fullReaction];
     });
   }
 
   private cutShort(call: HandlerCall, before: Slot, outcome: Outcome): readonly Reaction[] {
     const { values, budgets } = this.catalogue;
-    const nothing = values.intern(null);
+    const nullId = values.intern(null);
     return crashPoints(outcome.effects).flatMap((effectsKept) => {
-      const kept = outcome.effects.slice(0, effectsKept);
-      const crashed = this.reaction(call, { ...before, state: down }, { ...outcome, effectsKept }, kept);
+      const effectsBeforeCrash = outcome.effects.slice(0, effectsKept);
+      const crashed = this.reaction(call, { ...before, state: down }, { ...outcome, effectsKept }, effectsBeforeCrash);
       const parts = this.cells.parts(crashed.slot);
-      if (!budgets.allows("lostSaves", this.node) || parts.saved === nothing) return [crashed];
-      const slot = this.cells.slot({ ...parts, saved: nothing });
+      if (!budgets.allows("lostSaves", this.node) || parts.saved === nullId) return [crashed];
+      const slot = this.cells.slot({ ...parts, saved: nullId });
       return [crashed, { ...crashed, slot, outcome: { ...crashed.outcome, savedLost: true } }];
     });
   }
@@ -344,10 +357,10 @@ class Reactions {
 }
 
 /**
- * After how many effects a crash makes a difference. Timers are lost in any case; a crash before the first effect is
- * a crash before the message came, and one after the last is a crash after the step.
+ * The numbers of effects after which a crash within a step has a distinct outcome. Timers are lost in any case, a crash
+ * before the first effect equals one before the step, and a crash after the last equals one after the step.
  */
 function crashPoints(effects: readonly Effect[]): readonly number[] {
-  const felt = effects.flatMap((effect, index) => (isVisible(effect) ? [index + 1] : []));
-  return felt.slice(0, -1);
+  const lastingEffectEnds = effects.flatMap((effect, index) => (outlastsCrash(effect) ? [index + 1] : []));
+  return lastingEffectEnds.slice(0, -1);
 }

@@ -1,6 +1,6 @@
 /**
- * The options of `explore`. Each is defined once, as a function that reads it: its parameter is the
- * option's type and default, and its body refuses what is not allowed, before anything runs.
+ * The options of `explore`, the model checker. Each is defined once, in a table that gives its type, its default and
+ * its validation, which runs before the search starts.
  */
 import type { Script } from "../../model/clients";
 import { cardProperties } from "../../options/card-properties";
@@ -38,13 +38,13 @@ export type Time = "asynchronous" | "synchronous";
  */
 export type Network = "unordered" | "ordered" | "persistent";
 
-/** Where to stop before everything is explored. The verdict says so. */
+/** Limits that end an exploration early. The verdict reports it if one was reached. */
 export interface Limits {
-  /** Distinct states. Default 20,000,000; `Infinity` for no limit. */
+  /** The maximum number of distinct states. Default 20,000,000; `Infinity` for no limit. */
   readonly states?: number;
-  /** Steps from an initial state. Default 10,000; `Infinity` for no limit, which is also the default depth first. */
+  /** The maximum number of steps from an initial state. Default 10,000, or `Infinity` in a depth-first search. */
   readonly depth?: number;
-  /** Milliseconds of real time. Default: no limit. */
+  /** The time limit, in milliseconds of real time. Default: no limit. */
   readonly milliseconds?: number;
   /** The memory limit of the process, in megabytes. Default 3000. The heap may also use at most 75% of V8's limit. */
   readonly megabytes?: number;
@@ -52,45 +52,52 @@ export interface Limits {
 
 /** The progress of an exploration. */
 export interface Progress {
+  /** The number of distinct states found so far. */
   readonly distinct: number;
+  /** The number of steps taken so far, including those to known states. */
   readonly generated: number;
-  /** Distinct states whose steps have not been taken yet. */
+  /** The number of distinct states that have not been expanded yet. */
   readonly waiting: number;
   readonly depth: number;
   readonly milliseconds: number;
 }
 
-/** Rejects null, as `simulate` does for the same options. In the other options, null means the default. */
-const seesNull = { seesNull: true };
+/** Passes null on to an option's check, which rejects it as `simulate` does. Elsewhere, null means the default. */
+const rejectsNull = { seesNull: true };
 
 /** An option that is one of the allowed strings. The first is the default. */
-function oneOf<Word extends string>(...allowed: readonly Word[]): Option<Word, Word, false> {
+function oneOf<Choice extends string>(...allowed: readonly Choice[]): Option<Choice, Choice, false> {
   return option
-    .any<Word>()
-    .to((word, name) =>
-      allowed.includes(word) ? word : refuse(name, JSON.stringify(word), `one of ${allowed.join(", ")}`),
+    .any<Choice>()
+    .to((choice, name) =>
+      allowed.includes(choice) ? choice : refuse(name, JSON.stringify(choice), `one of ${allowed.join(", ")}`),
     )
     .or(allowed[0]!);
 }
 
-const limit = option
+const limitOption = option
   .any<number>()
   .where((value) => value > 0, "a number above 0")
   .optional();
-const limitOptions = { states: limit, depth: limit, milliseconds: limit, megabytes: limit } satisfies TableFor<Limits>;
+const limitOptions = {
+  states: limitOption,
+  depth: limitOption,
+  milliseconds: limitOption,
+  megabytes: limitOption,
+} satisfies TableFor<Limits>;
 
-const forSearch = {
+const searchOptionTable = {
   /**
    * `breadth-first`, the default, finds a shortest counterexample first. `depth-first` reaches the same states and
    * may find a deep counterexample sooner.
    */
   order: oneOf("breadth-first", "depth-first"),
-  /** `first violation`, the default, or `everything`: go on until every state is known. */
+  /** When to stop: at the `first violation` (the default), or after exploring `everything`. */
   until: oneOf("first violation", "everything"),
-  /** Where to stop before everything is explored. */
-  limits: option.readBy((given: Limits = {}): Limits => {
-    readOptions(limitOptions, given, "limits");
-    return given;
+  /** Limits on states, depth, time and memory, which end the exploration early. */
+  limits: option.readBy((value: Limits = {}): Limits => {
+    readOptions(limitOptions, value, "limits");
+    return value;
   }),
   /**
    * Symmetry reduction: groups of names that can be exchanged without changing anything that matters; states that
@@ -98,14 +105,14 @@ const forSearch = {
    * checked. Keep a set of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
    */
   symmetry: option.readBy(
-    (given: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {
-      if (given === false) return [];
-      if (given === true && !nodes) {
+    (value: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {
+      if (value === false) return [];
+      if (value === true && !nodes) {
         throw new RangeError("symmetry is true; for a plain model it must be lists of interchangeable names");
       }
-      const groups = given === true ? [nodes!] : given;
-      groups.flat().forEach((name, place, all) => {
-        if (all.indexOf(name) !== place) throw new RangeError(`symmetry names ${name} twice`);
+      const groups = value === true ? [nodes!] : value;
+      groups.flat().forEach((name, index, names) => {
+        if (names.indexOf(name) !== index) throw new RangeError(`symmetry names ${name} twice`);
         if (nodes?.includes(name) !== false) return;
         throw new RangeError(`symmetry names the node ${name}; the nodes are ${nodes.join(", ")}`);
       });
@@ -118,75 +125,77 @@ const forSearch = {
    */
   onFailure: oneOf("throw", "report"),
   /** Stops the exploration, with a partial result, between two of `exploreInSlices`'s slices. */
-  signal: option.readBy((given?: AbortSignal): AbortSignal | undefined => given),
+  signal: option.readBy((value?: AbortSignal): AbortSignal | undefined => value),
   /** Called about four times a second. Default: a line on standard error, after a second, if that is a terminal. */
-  onProgress: option.readBy((given?: (progress: Progress) => void): typeof given => given),
+  onProgress: option.readBy((value?: (progress: Progress) => void): typeof value => value),
 };
 
-/** Lists of names that can be exchanged. */
+/** Groups of interchangeable names, for symmetry reduction. */
 export type Groups = readonly (readonly string[])[];
 
 type Scripts = { readonly [client: NodeId]: Script };
 
 /** The parsed options that later options depend on. */
-interface Earlier {
+interface ParsedOptions {
   readonly protocol: ProtocolOrProtocols;
   readonly nodes: readonly NodeId[];
   readonly network: Network;
 }
 
-const forProtocol = {
-  protocol: option.readBy((given?: ProtocolOrProtocols): ProtocolOrProtocols => {
-    if (typeof given !== "object" || given === null) {
-      throw new RangeError(`protocol is ${String(given)}; it must be a protocol, or a record with one for each node`);
+const protocolOptionTable = {
+  protocol: option.readBy((value?: ProtocolOrProtocols): ProtocolOrProtocols => {
+    if (typeof value !== "object" || value === null) {
+      throw new RangeError(`protocol is ${String(value)}; it must be a protocol, or a record with one for each node`);
     }
-    if (isOneProtocol(given)) checkHandlers("protocol", given);
-    return given;
-  }, seesNull),
-  /** How many nodes, or their names. Default: the protocol's members, or the names that `protocol` has. */
-  nodes: option.readBy((given: number | readonly NodeId[] | undefined, { protocol }: Earlier): readonly NodeId[] => {
-    const own = isOneProtocol(protocol) ? protocol.members : Object.keys(protocol);
-    const names = given === undefined ? own : namesOf(given);
-    if (names === undefined) {
-      throw new RangeError(
-        "nodes is missing, and the protocol does not name its members; it must be a number or a list of names",
-      );
-    }
-    if (names.length === 0) throw new RangeError("nodes is empty; it must have at least one name");
-    for (const [place, node] of names.entries()) {
-      if (typeof node !== "string" || node === "" || /^\d+$/.test(node)) {
-        throw new RangeError(`nodes[${place}] is ${JSON.stringify(node)}; it must be a name that is not a number`);
+    if (isOneProtocol(value)) checkHandlers("protocol", value);
+    return value;
+  }, rejectsNull),
+  /** The number of nodes, or their names. Default: the protocol's members, or the keys of a record of protocols. */
+  nodes: option.readBy(
+    (value: number | readonly NodeId[] | undefined, { protocol }: ParsedOptions): readonly NodeId[] => {
+      const defaultNames = isOneProtocol(protocol) ? protocol.members : Object.keys(protocol);
+      const names = value === undefined ? defaultNames : namesOf(value);
+      if (names === undefined) {
+        throw new RangeError(
+          "nodes is missing, and the protocol does not name its members; it must be a number or a list of names",
+        );
       }
-      if (node === "__proto__") throw new RangeError(`nodes[${place}] is __proto__; use any other name`);
-      if (names.indexOf(node) !== place) throw new RangeError(`nodes[${place}] is ${node}, which is there already`);
-    }
-    return names;
-  }),
-  /** Default: the contract card's; a partially synchronous protocol is explored in asynchronous time. */
-  time: option.readBy((given: Time | undefined, earlier: Earlier): Time => {
-    const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
+      if (names.length === 0) throw new RangeError("nodes is empty; it must have at least one name");
+      for (const [index, node] of names.entries()) {
+        if (typeof node !== "string" || node === "" || /^\d+$/.test(node)) {
+          throw new RangeError(`nodes[${index}] is ${JSON.stringify(node)}; it must be a name that is not a number`);
+        }
+        if (node === "__proto__") throw new RangeError(`nodes[${index}] is __proto__; use any other name`);
+        if (names.indexOf(node) !== index) throw new RangeError(`nodes[${index}] is ${node}, which is there already`);
+      }
+      return names;
+    },
+  ),
+  /** The timing model. Default: the contract card's; partial synchrony is explored as asynchronous time. */
+  time: option.readBy((value: Time | undefined, parsed: ParsedOptions): Time => {
+    const cards = protocolsOf(parsed).flatMap((protocol) => protocol.contract ?? []);
     const isSynchronous = cards.length > 0 && cards.every((card) => card.time === "synchronous");
-    return given === undefined && isSynchronous
+    return value === undefined && isSynchronous
       ? "synchronous"
-      : oneOf("asynchronous", "synchronous").read(given!, "time", {});
+      : oneOf("asynchronous", "synchronous").read(value!, "time", {});
   }),
-  /** Default `unordered`. */
+  /** The network's delivery order: see `Network`. Default `unordered`. */
   network: oneOf<Network>("unordered", "ordered", "persistent"),
   /** The maximum number of faults of each kind in a run. `simulate` and `checkSeeds` accept the same bounds. */
-  faults: option.readBy((given: FaultBounds = {}, { nodes, network }: Earlier): FaultBounds => {
-    if (Array.isArray(given)) {
+  faults: option.readBy((value: FaultBounds = {}, { nodes, network }: ParsedOptions): FaultBounds => {
+    if (Array.isArray(value)) {
       throw new RangeError(
         "faults is a list of faults at certain times, which only simulate can play; explore needs how many there may be: { crashes: 1 }",
       );
     }
-    checkFaultBounds(given, nodes);
+    checkFaultBounds(value, nodes);
     for (const fault of ["drops", "duplicates"] as const) {
-      if (network !== "persistent" || (given[fault] ?? 0) === 0) continue;
+      if (network !== "persistent" || (value[fault] ?? 0) === 0) continue;
       throw new RangeError(
-        `faults.${fault} is ${given[fault]}; a persistent network neither loses nor duplicates messages: leave it out`,
+        `faults.${fault} is ${value[fault]}; a persistent network neither loses nor duplicates messages: leave it out`,
       );
     }
-    return given;
+    return value;
   }),
   /**
    * How many timers may fire in one run. A goal that only this bound prevents does not count as a violation. Default:
@@ -197,45 +206,50 @@ const forProtocol = {
    * Clients written as scripts, by name, as for `simulate`. All their random choices are explored; they cannot read the
    * time.
    */
-  clients: option.readBy((given: Scripts = {}, { nodes }: Earlier): Scripts => {
-    checkClients(given, nodes);
-    return given;
-  }, seesNull),
+  clients: option.readBy((value: Scripts = {}, { nodes }: ParsedOptions): Scripts => {
+    checkClients(value, nodes);
+    return value;
+  }, rejectsNull),
   /** Guards (`out.guard`) to disable, by name; `save` stands for every save. Default: none. */
-  knockedOut: option.readBy((given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given)),
-  /** Default: the safety and the liveness of the protocol's contract card. */
-  properties: option.readBy((given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
-    if (given !== undefined) return checkKinds(given);
-    return checkKinds([...new Set(cardProperties(protocolsOf(earlier), (card) => [...card.safety, ...card.liveness]))]);
-  }, seesNull),
-  within: option.readBy((given?: (world: World) => boolean): typeof given => checkWithin(given || undefined)),
+  knockedOut: option.readBy((value: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", value)),
+  /** The properties to check. Default: the safety and liveness properties of the protocol's contract card. */
+  properties: option.readBy((value: readonly Property[] | undefined, parsed: ParsedOptions): readonly Property[] => {
+    if (value !== undefined) return checkPropertyList(value);
+    return checkPropertyList([
+      ...new Set(cardProperties(protocolsOf(parsed), (card) => [...card.safety, ...card.liveness])),
+    ]);
+  }, rejectsNull),
+  within: option.readBy((value?: (world: World) => boolean): typeof value => checkWithin(value || undefined)),
 };
 
-const forModel = {
+const modelOptionTable = {
   model: option.of<Model>(),
   properties: option.readBy(
-    (given: readonly ModelProperty<Fields>[] = []): typeof given => checkKinds(given),
-    seesNull,
+    (value: readonly ModelProperty<Fields>[] = []): typeof value => checkPropertyList(value),
+    rejectsNull,
   ),
-  within: option.readBy((given?: (state: Fields) => boolean): typeof given => checkWithin(given || undefined)),
+  within: option.readBy((value?: (state: Fields) => boolean): typeof value => checkWithin(value || undefined)),
 };
 
 /** The search options, shared by protocols and plain models. */
-export interface SearchOptions extends OptionsOf<typeof forSearch> {}
+export interface SearchOptions extends OptionsOf<typeof searchOptionTable> {}
 
 /** The options of `explore` for a protocol. */
-export interface ExploreOptions<Given extends ProtocolOrProtocols = ProtocolOrProtocols>
-  extends SearchOptions, OptionsOf<Omit<typeof forProtocol, "protocol" | "within">> {
+export interface ExploreOptions<Protocols extends ProtocolOrProtocols = ProtocolOrProtocols>
+  extends SearchOptions, OptionsOf<Omit<typeof protocolOptionTable, "protocol" | "within">> {
   /** One protocol for all nodes, or one for each: clients, coordinators and traitors are protocols of their own. */
-  readonly protocol: Given;
-  /** States where this is false are judged, but no steps are taken from them: `world => highestTerm(world) <= 3`. */
-  readonly within?: (world: WorldOf<Given>) => boolean;
+  readonly protocol: Protocols;
+  /**
+   * Bounds the search: a state where this is false is checked but not expanded. For example,
+   * `world => highestTerm(world) <= 3`.
+   */
+  readonly within?: (world: WorldOf<Protocols>) => boolean;
 }
 
 /** The state of a plain model. */
 export type Fields = { readonly [field: string]: Data };
 
-/** A step of a plain model: what happens, in words, and the state that it leads to. */
+/** A step of a plain model: a description of the action, and the resulting state. */
 export interface ModelStep<State extends Data> {
   readonly action: string;
   readonly state: State;
@@ -247,14 +261,14 @@ export interface Model<State extends Fields = Fields> {
   readonly name?: string;
   readonly initial: readonly State[];
   /**
-   * Every step from `state`, which must stay as it is: build a new one (`{ ...state, x: 1 }`). Must be a pure function.
-   * Keep a set, of messages for example, as a record (`{ ...state.sent, [message]: true }`): however large, it is
-   * stored as its difference from another. Several small fields take less memory and time than one that holds all.
+   * Returns every step from `state`. Must be pure and leave `state` unchanged: build a new one (`{ ...state, x: 1 }`).
+   * Represent a set, of messages for example, as a record (`{ ...state.sent, [message]: true }`), which is stored
+   * compactly however large it is. Several small fields take less memory and time than one large field.
    */
   next(state: State): Iterable<ModelStep<State>>;
 }
 
-/** A claim about a plain model's states; `kind` as in `always`, `sometimes` and `canAlwaysReach`. */
+/** A property of a plain model's states. Its `kind` is `always`, `sometimes` or `canAlwaysReach`. */
 export interface ModelProperty<State> {
   readonly kind: Property["kind"];
   readonly name: string;
@@ -264,54 +278,59 @@ export interface ModelProperty<State> {
 /** The options of `explore` for a plain model. */
 export interface ExploreModelOptions<State extends Fields> extends SearchOptions {
   readonly model: Model<State>;
-  /** Default: none; only the states are counted. */
+  /** The properties to check. Default: none, so the states are only counted. */
   readonly properties?: readonly ModelProperty<State>[];
-  /** States where this is false are judged, but no steps are taken from them. */
+  /** Bounds the search: a state where this is false is checked but not expanded. */
   readonly within?: (state: State) => boolean;
 }
 
-export const protocolOptions = Object.keys({ ...forProtocol, ...forSearch });
+/** The names of all options that `explore` accepts for a protocol. */
+export const protocolOptions = Object.keys({ ...protocolOptionTable, ...searchOptionTable });
 
-/** The options of a search, checked and complete. */
-export type SearchSetting = ConfigOf<typeof forSearch>;
+/** The options of a search, validated and with their defaults. */
+export type SearchSetting = ConfigOf<typeof searchOptionTable>;
 
-/** The options of a protocol's exploration, checked and complete. */
-export interface Setting extends SearchSetting, ConfigOf<typeof forProtocol> {
-  /** `nodes` without the clients that are scripts, which come last. */
+/** The options of a protocol's exploration, validated and with their defaults. */
+export interface Setting extends SearchSetting, ConfigOf<typeof protocolOptionTable> {
+  /** `nodes` without the scripted clients, which come last there. */
   readonly members: readonly NodeId[];
   /** Each node's protocol, in the order of `nodes`. */
   readonly protocols: readonly AnyProtocol[];
 }
 
 export function settingOf(options: ExploreOptions): Setting {
-  const found = readOptions({ ...forProtocol, ...forSearch }, options);
-  const scripts = Object.entries(found.clients).map(([client, script]) => scripted(client, script));
-  const nodes = [...found.nodes, ...Object.keys(found.clients)];
-  return { ...found, members: found.nodes, nodes, protocols: [...protocolsOf(found), ...scripts] };
+  const config = readOptions({ ...protocolOptionTable, ...searchOptionTable }, options);
+  const scripts = Object.entries(config.clients).map(([client, script]) => scripted(client, script));
+  const nodes = [...config.nodes, ...Object.keys(config.clients)];
+  return { ...config, members: config.nodes, nodes, protocols: [...protocolsOf(config), ...scripts] };
 }
 
-export function modelSettingOf(options: ExploreModelOptions<Fields>): SearchSetting & ConfigOf<typeof forModel> {
-  return readOptions({ ...forModel, ...forSearch }, options);
+export function modelSettingOf(
+  options: ExploreModelOptions<Fields>,
+): SearchSetting & ConfigOf<typeof modelOptionTable> {
+  return readOptions({ ...modelOptionTable, ...searchOptionTable }, options);
 }
 
-function checkWithin<Bound>(given?: Bound): Bound | undefined {
-  if (given === undefined || typeof given === "function") return given;
-  throw new OptionError("within", given, "a function that returns true for the states to go on from");
+function checkWithin<Predicate>(value?: Predicate): Predicate | undefined {
+  if (value === undefined || typeof value === "function") return value;
+  throw new OptionError("within", value, "a function that returns true for the states to go on from");
 }
 
-function protocolsOf({ protocol, nodes }: Earlier): readonly AnyProtocol[] {
+function protocolsOf({ protocol, nodes }: ParsedOptions): readonly AnyProtocol[] {
   return nodes.map((node) => {
     if (isOneProtocol(protocol)) return protocol;
-    const found = ownField(protocol, node);
-    if (typeof found !== "object" || found === null || !isOneProtocol(found)) {
-      throw new RangeError(`protocol.${node} is ${String(found)}; it must be a protocol, because nodes names ${node}`);
+    const nodeProtocol = ownField(protocol, node);
+    if (typeof nodeProtocol !== "object" || nodeProtocol === null || !isOneProtocol(nodeProtocol)) {
+      throw new RangeError(
+        `protocol.${node} is ${String(nodeProtocol)}; it must be a protocol, because nodes names ${node}`,
+      );
     }
-    checkHandlers(`protocol.${node}`, found);
-    return found;
+    checkHandlers(`protocol.${node}`, nodeProtocol);
+    return nodeProtocol;
   });
 }
 
-function checkKinds<List extends readonly { readonly kind: string }[]>(properties: List): List {
+function checkPropertyList<List extends readonly { readonly kind: string }[]>(properties: List): List {
   checkProperties(properties);
   if (properties.filter(({ kind }) => kind === "canAlwaysReach").length <= 30) return properties;
   throw new RangeError("properties has more than 30 of the kind canAlwaysReach; the limit is 30");

@@ -1,4 +1,7 @@
-/** The part of `ProtocolSubject` that symmetry reduction and run formatting use: states as rows of integers. */
+/**
+ * The interface through which symmetry reduction and counterexample formatting read the protocol being explored
+ * (`ProtocolSubject`). A state is a row of interned ids: one column per node, and one for data that all nodes share.
+ */
 import type { World } from "../../protocol";
 import type { Catalogue } from "./catalogue";
 import type { CheckedProperty } from "./exploration";
@@ -11,12 +14,17 @@ export interface ProtocolRows {
   readonly setting: Setting;
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
+  /** The user's bound on the search: whether the current state is to be expanded. */
   readonly within: (() => boolean) | undefined;
+  /** A one-line summary of the exploration's options. */
   readonly text: string;
   readonly world: World;
+  /** The tables of interned values, messages, timers and histories. */
   readonly catalogue: Catalogue;
   readonly nodes: readonly NodeMoves[];
+  /** Interns the shared data: pairs of a remaining fault budget and a client history. */
   readonly surroundings: Pairs;
+  /** The index of the column with the shared data. */
   readonly surroundingsColumn: number;
 }
 

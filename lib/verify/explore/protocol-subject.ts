@@ -1,6 +1,10 @@
 /**
- * A protocol as the subject of an exploration. Its nodes and network are rows of integers: a column for each node's
- * cell, and one for what is left of the bounds on faults and for the history.
+ * Adapts a protocol to the model checker's search. A state is encoded as a row of interned ids. Each node has a column
+ * with its cell (its state, saved data, timers and inbox), and a last column holds the remaining fault budget and the
+ * client history. The loaded row is the state being expanded, and the current row the successor being built.
+ *
+ * Moves are read from each node's `pool`, in blocks: the number of moves, the number of urgent ones (which precede all
+ * timers in synchronous time), and then for each move its new cell, its effects, its cost, and 1 if it is a fault.
  */
 import { nothingHappens, remarksOnProperties, remarksOnProtocols, watchGuards } from "../../options/remarks";
 import type { Data, Envelope, NodeId, Operation, World } from "../../protocol";
@@ -24,11 +28,11 @@ import type { Visitor } from "./subject";
 import { Pairs } from "./tables";
 import type { Doing } from "./protocol-rows";
 
-const nothingChanges =
+const noStateChangeRemark =
   "No handler ever changed its node's state. Assign to the state's fields (state.count += 1), not to a copy of them.";
 
 /** The number of nodes that fit in the bit mask that `asleep` returns. */
-const sleepersMax = 30;
+const maxSleepSetNodes = 30;
 
 export class ProtocolSubject extends Subject {
   readonly setting: Setting;
@@ -40,14 +44,14 @@ export class ProtocolSubject extends Subject {
   readonly world: World;
   readonly catalogue: Catalogue;
   readonly nodes: readonly NodeMoves[];
-  /** Pairs of a budget and a history. */
+  /** Interns the data that all nodes share: pairs of a remaining fault budget and a client history. */
   readonly surroundings = new Pairs();
-  /** The column of the surroundings. */
+  /** The index of the column with that shared data. */
   readonly surroundingsColumn: number;
-  /** Whether nodes can crash for good: then what is sent to them is lost. */
+  /** Whether messages to a node that has crashed and cannot restart must be discarded. */
   private readonly forgetful: boolean;
   private readonly synchronous: boolean;
-  /** The move that led to the current row: its node, and its index (`at` in the pool) or its timer. */
+  /** The move that led to the current row: its node, index, pool offset (`at`), previous cell, and timer if any. */
   private readonly doing = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
   /** The outcome of each node's boot, while initial states are generated. */
   private booted: readonly Move[] = [];
@@ -90,28 +94,28 @@ export class ProtocolSubject extends Subject {
   readonly remarks = (isComplete: boolean): readonly string[] => {
     const { protocols, members, properties } = this.setting;
     const { remarks, hasReacted, hasChanged } = this.catalogue.handlers;
-    const isChecked = properties.length > 0;
-    const found = [
-      ...remarksOnProtocols(protocols.slice(0, members.length), isChecked),
+    const hasProperties = properties.length > 0;
+    const allRemarks = [
+      ...remarksOnProtocols(protocols.slice(0, members.length), hasProperties),
       ...remarks,
       ...remarksOnProperties(properties),
     ];
-    if (!isComplete) return found;
-    if (!hasReacted) found.push(nothingHappens);
-    else if (!hasChanged && found.length === 0) found.push(nothingChanges);
-    return [...found, ...this.unmetGuards()];
+    if (!isComplete) return allRemarks;
+    if (!hasReacted) allRemarks.push(nothingHappens);
+    else if (!hasChanged && allRemarks.length === 0) allRemarks.push(noStateChangeRemark);
+    return [...allRemarks, ...this.unmetGuards()];
   };
 
   protected override isSlow(): boolean {
     return this.doings()[0]!.action.kind === "timer";
   }
 
-  run(path: readonly number[], concludeHere: () => Conclusion, wayOn?: WayOn): Counterexample {
+  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample {
     return buildCounterexample(
       this,
-      this.follow(path, wayOn, () => this.doings()),
-      concludeHere,
-      wayOn,
+      this.follow(path, continuation, () => this.doings()),
+      getConclusion,
+      continuation,
     );
   }
 
@@ -127,7 +131,7 @@ export class ProtocolSubject extends Subject {
     this.catalogue.handlers.checkHiddenState();
   }
 
-  /** All nodes boot, before anything else happens; each combination of their choices is an initial state. */
+  /** Visits the initial states. All nodes boot first, and each combination of their choices is an initial state. */
   begin(visitor: Visitor): void {
     for (const [index, boots] of combinations(this.nodes.map((node) => node.boots())).entries()) {
       const state = this.arriveAfter(boots, this.catalogue.budgets.initial, visitor, false);
@@ -153,96 +157,102 @@ export class ProtocolSubject extends Subject {
   }
 
   /**
-   * Reaches the states in which nodes from `first` on have crashed within these boots. They count as one step from the
-   * initial state, so that a run with such a crash is not shorter than one with a crash just after the boot.
+   * Visits the states in which nodes with index `first` or higher have crashed during these boots. Such states count as
+   * one step from the initial state, so that the run is not shorter than one with a crash just after the boot.
    */
   private crashInBoots(boots: readonly Move[], first: number, budget: number, visitor: Visitor): void {
     for (let node = first; node < boots.length; node++) {
       if (!this.catalogue.budgets.affords(budget, "crashes", node)) continue;
       for (const crash of this.nodes[node]!.crashesIn(boots[node]!)) {
-        const left = this.catalogue.budgets.spend(budget, crash.cost);
-        if (left === refused || visitor.isOver?.()) continue;
+        const remainingBudget = this.catalogue.budgets.spend(budget, crash.cost);
+        if (remainingBudget === refused || visitor.isOver?.()) continue;
         const crashed = boots.with(node, crash);
-        this.arriveAfter(crashed, left, visitor, true);
-        this.crashInBoots(crashed, node + 1, left, visitor);
+        this.arriveAfter(crashed, remainingBudget, visitor, true);
+        this.crashInBoots(crashed, node + 1, remainingBudget, visitor);
       }
     }
   }
 
-  expand(visitor: Visitor, asleep = 0): boolean {
-    const { states, nodes, doing } = this;
-    const surroundings = states.get(this.surroundingsColumn);
-    this.budget = this.surroundings.left(surroundings);
-    this.history = this.surroundings.right(surroundings);
-    doing.timer = "";
-    let quiet = true;
-    let skipped = 0;
-    this.sleeping = asleep;
+  expand(visitor: Visitor, sleepSet = 0): boolean {
+    const { states, nodes, doing: currentMove } = this;
+    const budgetAndHistory = states.get(this.surroundingsColumn);
+    this.budget = this.surroundings.left(budgetAndHistory);
+    this.history = this.surroundings.right(budgetAndHistory);
+    currentMove.timer = "";
+    let isQuiescent = true;
+    let skippedCount = 0;
+    this.sleeping = sleepSet;
     for (let node = 0; node < nodes.length; node++) {
-      doing.node = node;
-      doing.cell = states.get(node);
-      const start = nodes[node]!.start(doing.cell);
-      if (node < sleepersMax && (asleep & (1 << node)) !== 0) skipped += this.affordable(nodes[node]!.pool.raw, start);
-      else if (this.take(start, visitor)) quiet = false;
+      currentMove.node = node;
+      currentMove.cell = states.get(node);
+      const start = nodes[node]!.start(currentMove.cell);
+      if (node < maxSleepSetNodes && (sleepSet & (1 << node)) !== 0)
+        skippedCount += this.affordable(nodes[node]!.pool.raw, start);
+      else if (this.take(start, visitor)) isQuiescent = false;
     }
-    if (skipped > 0) visitor.skip?.(skipped);
-    if (this.synchronous && quiet) this.letTimePass(visitor);
-    const isHeldBack = (quiet || !this.synchronous) && this.isHeldBack();
-    const beginning = this.beginnings.get(states.loadedState);
-    if (beginning)
-      for (const boots of beginning.values()) this.crashInBoots(boots, 0, this.catalogue.budgets.initial, visitor);
-    return isHeldBack;
+    if (skippedCount > 0) visitor.skip?.(skippedCount);
+    if (this.synchronous && isQuiescent) this.letTimePass(visitor);
+    const hasBlockedTimer = (isQuiescent || !this.synchronous) && this.isHeldBack();
+    const bootCombinations = this.beginnings.get(states.loadedState);
+    if (bootCombinations)
+      for (const boots of bootCombinations.values())
+        this.crashInBoots(boots, 0, this.catalogue.budgets.initial, visitor);
+    return hasBlockedTimer;
   }
 
   /**
-   * The sleep set: a bit for each earlier or sleeping node whose cell this move has left alone. Its moves lead to known
-   * states, and each followed by this move ends in the same state as this move followed by it. That need not be so
-   * after a fault, a move that a bound counts or one that the history records, nor where all timers depend on each
-   * other.
+   * The new state's sleep set (partial-order reduction): a bit mask of the nodes whose moves can be skipped there. It
+   * contains each node that has a lower index or was already asleep, if the current move left its cell unchanged. That
+   * node's moves commute with the current move, so the search reaches their results in the other order. The set is
+   * empty if moves may not commute: after a fault, a budgeted move or a history event, and in synchronous time.
    */
   override asleep(): number {
     if (this.synchronous || this.booted.length > 0) return 0;
-    const { node, at } = this.doing;
+    const { node, at: offset } = this.doing;
     const pool = this.nodes[node]!.pool.raw;
-    if (pool[at + 2] !== free || pool[at + 3] === 1) return 0;
-    if (this.catalogue.bundles[pool[at + 1]!]!.events.length > 0) return 0;
-    return (((1 << Math.min(node, sleepersMax)) - 1) | this.sleeping) & ~this.states.changedBits;
+    if (pool[offset + 2] !== free || pool[offset + 3] === 1) return 0;
+    if (this.catalogue.bundles[pool[offset + 1]!]!.events.length > 0) return 0;
+    return (((1 << Math.min(node, maxSleepSetNodes)) - 1) | this.sleeping) & ~this.states.changedBits;
   }
 
   /** How many of the moves at `start` of the pool the budget allows. */
   private affordable(pool: Int32Array, start: number): number {
     if (!this.catalogue.budgets.isCounting) return pool[start]!;
     let count = 0;
-    for (let left = pool[start]!, at = start + 2; left > 0; left--, at += moveWidth) {
-      if (this.catalogue.budgets.spend(this.budget, pool[at + 2]!) !== refused) count++;
+    for (
+      let remainingMoves = pool[start]!, offset = start + 2;
+      remainingMoves > 0;
+      remainingMoves--, offset += moveWidth
+    ) {
+      if (this.catalogue.budgets.spend(this.budget, pool[offset + 2]!) !== refused) count++;
     }
     return count;
   }
 
   /** Takes the moves at `start` of the pool; returns whether an urgent one changed anything. */
   private take(start: number, visitor: Visitor): boolean {
-    const { states, nodes, doing } = this;
-    const pool = nodes[doing.node]!.pool.raw;
+    const { states, nodes, doing: currentMove } = this;
+    const pool = nodes[currentMove.node]!.pool.raw;
     const count = pool[start]!;
-    const urgent = pool[start + 1]!;
+    const urgentCount = pool[start + 1]!;
     const before = states.loadedState;
     let changed = false;
-    for (let move = 0, at = start + 2; move < count; move++, at += moveWidth) {
-      doing.move = move;
-      doing.at = at;
-      if (!this.apply(pool[at]!, pool[at + 1]!, pool[at + 2]!)) continue;
-      const after = visitor.arrive(pool[at + 3] === 1);
+    for (let move = 0, offset = start + 2; move < count; move++, offset += moveWidth) {
+      currentMove.move = move;
+      currentMove.at = offset;
+      if (!this.apply(pool[offset]!, pool[offset + 1]!, pool[offset + 2]!)) continue;
+      const after = visitor.arrive(pool[offset + 3] === 1);
       states.restore();
-      if (move < urgent && after !== before) changed = true;
+      if (move < urgentCount && after !== before) changed = true;
     }
     return changed;
   }
 
   /** Applies a move to the current row. Returns false if the budget does not allow it. */
   private apply(cell: number, effects: number, cost: number): boolean {
-    const { states, doing } = this;
+    const { states, doing: currentMove } = this;
     if (cost === free) {
-      states.set(doing.node, cell);
+      states.set(currentMove.node, cell);
       if (effects !== noEffects) {
         const history = this.history;
         this.spread(effects);
@@ -252,11 +262,11 @@ export class ProtocolSubject extends Subject {
       return true;
     }
     const budget = this.budget;
-    const left = this.catalogue.budgets.spend(budget, cost);
-    if (left === refused) return false;
+    const remainingBudget = this.catalogue.budgets.spend(budget, cost);
+    if (remainingBudget === refused) return false;
     const history = this.history;
-    this.budget = left;
-    states.set(doing.node, cell);
+    this.budget = remainingBudget;
+    states.set(currentMove.node, cell);
     this.spread(effects);
     this.forget();
     this.settle();
@@ -305,40 +315,41 @@ export class ProtocolSubject extends Subject {
    * other's maximum. All other timers advance by the same amount.
    */
   private letTimePass(visitor: Visitor): void {
-    const { states, nodes, doing } = this;
+    const { states, nodes, doing: currentMove } = this;
     const cells = nodes.map((_, node) => states.get(node));
-    const mostMs = Math.min(...cells.map((cell, node) => soonest(nodes[node]!.cells.timers(cell))));
+    const maxElapsedMs = Math.min(...cells.map((cell, node) => earliestDeadlineOf(nodes[node]!.cells.timers(cell))));
     for (let node = 0; node < nodes.length; node++) {
       for (const { name, minMs } of nodes[node]!.cells.timers(cells[node]!)) {
-        if (minMs > mostMs) continue;
-        const aged = nodes.map((other, place) => other.cells.aged(cells[place]!, minMs, mostMs));
-        doing.node = node;
-        doing.cell = aged[node]!;
-        doing.timer = name;
-        this.fire(nodes[node]!.firingStart(doing.cell, name), aged, visitor);
+        if (minMs > maxElapsedMs) continue;
+        const agedCells = nodes.map((other, nodeIndex) => other.cells.aged(cells[nodeIndex]!, minMs, maxElapsedMs));
+        currentMove.node = node;
+        currentMove.cell = agedCells[node]!;
+        currentMove.timer = name;
+        this.fire(nodes[node]!.firingStart(currentMove.cell, name), agedCells, visitor);
       }
     }
   }
 
-  private fire(start: number, aged: readonly number[], visitor: Visitor): void {
-    const { states, nodes, doing } = this;
-    const { pool } = nodes[doing.node]!;
+  private fire(start: number, agedCells: readonly number[], visitor: Visitor): void {
+    const { states, nodes, doing: currentMove } = this;
+    const { pool } = nodes[currentMove.node]!;
     const count = pool.at(start);
-    for (let move = 0, at = start + 2; move < count; move++, at += moveWidth) {
-      doing.move = move;
-      aged.forEach((cell, node) => states.set(node, cell));
-      if (this.apply(pool.at(at), pool.at(at + 1), pool.at(at + 2))) visitor.arrive(pool.at(at + 3) === 1);
+    for (let move = 0, offset = start + 2; move < count; move++, offset += moveWidth) {
+      currentMove.move = move;
+      agedCells.forEach((cell, node) => states.set(node, cell));
+      if (this.apply(pool.at(offset), pool.at(offset + 1), pool.at(offset + 2)))
+        visitor.arrive(pool.at(offset + 3) === 1);
       states.restore();
     }
   }
 
-  /** Whether a timer is set that only the bound on firings keeps from firing. */
+  /** Whether a pending timer is blocked only by the bound on firings. */
   private isHeldBack(): boolean {
     if (this.setting.firings === Infinity) return false;
     return this.nodes.some(
-      (node, place) =>
-        !this.catalogue.budgets.affords(this.budget, "firings", place) &&
-        node.cells.timers(this.states.get(place)).length > 0,
+      (node, nodeIndex) =>
+        !this.catalogue.budgets.affords(this.budget, "firings", nodeIndex) &&
+        node.cells.timers(this.states.get(nodeIndex)).length > 0,
     );
   }
 
@@ -368,7 +379,7 @@ export class ProtocolSubject extends Subject {
 
 /** The current row, as properties see it. */
 class RowWorld implements World {
-  /** Nodes with a protocol: a client that is a script has no state to look at. */
+  /** The nodes without the scripted clients, whose states properties cannot read. */
   readonly nodes: readonly NodeId[];
   private readonly places: ReadonlyMap<NodeId, number>;
   /** A cache of each node's in-flight messages, by inbox number. */
@@ -381,71 +392,71 @@ class RowWorld implements World {
   constructor(private readonly subject: ProtocolSubject) {
     const { members, nodes } = subject.setting;
     this.nodes = members;
-    this.places = new Map(members.map((node, place) => [node, place]));
+    this.places = new Map(members.map((node, nodeIndex) => [node, nodeIndex]));
     this.envelopes = nodes.map(() => []);
     this.cells = subject.nodes.map(({ cells }) => cells);
-    this.shown = this.cells.map(({ shown }) => shown);
+    this.shown = this.cells.map(({ shown: stateCache }) => stateCache);
     this.row = subject.states.current;
   }
 
   /** A node's index. Properties usually visit nodes in order, so the next one is tried before the lookup. */
   private place(node: NodeId): number {
-    const place = this.nodes[this.likely] === node ? this.likely : this.placeOf(node);
-    this.likely = place + 1 === this.nodes.length ? 0 : place + 1;
-    return place;
+    const nodeIndex = this.nodes[this.likely] === node ? this.likely : this.placeOf(node);
+    this.likely = nodeIndex + 1 === this.nodes.length ? 0 : nodeIndex + 1;
+    return nodeIndex;
   }
 
   /** A node's index; −1 for a scripted client. */
   private placeOf(node: NodeId): number {
-    const place = this.places.get(node);
-    if (place !== undefined) return place;
+    const nodeIndex = this.places.get(node);
+    if (nodeIndex !== undefined) return nodeIndex;
     if (this.subject.setting.nodes.includes(node)) return -1;
     throw new RangeError(`node is ${node}; the nodes are ${this.nodes.join(", ")}`);
   }
 
   state(node: NodeId): Data {
-    const place = this.place(node);
-    if (place < 0) return null;
-    const cell = this.row[place]!;
-    return this.shown[place]![cell] ?? this.cells[place]!.state(cell);
+    const nodeIndex = this.place(node);
+    if (nodeIndex < 0) return null;
+    const cell = this.row[nodeIndex]!;
+    return this.shown[nodeIndex]![cell] ?? this.cells[nodeIndex]!.state(cell);
   }
 
   saved(node: NodeId): Data {
-    const place = this.place(node);
-    if (place < 0) return null;
-    return this.subject.catalogue.values.value(this.cells[place]!.partsOf(this.row[place]!).saved);
+    const nodeIndex = this.place(node);
+    if (nodeIndex < 0) return null;
+    return this.subject.catalogue.values.value(this.cells[nodeIndex]!.partsOf(this.row[nodeIndex]!).saved);
   }
 
   get messages(): readonly Envelope[] {
-    const found: Envelope[] = [];
-    for (let place = 0; place < this.envelopes.length; place++) {
-      const inbox = this.cells[place]!.inbox(this.row[place]!);
-      const known = (this.envelopes[place]![inbox] ??= this.envelopesOf(place, inbox));
-      for (const envelope of known) found.push(envelope);
+    const messages: Envelope[] = [];
+    for (let nodeIndex = 0; nodeIndex < this.envelopes.length; nodeIndex++) {
+      const inbox = this.cells[nodeIndex]!.inbox(this.row[nodeIndex]!);
+      const inboxEnvelopes = (this.envelopes[nodeIndex]![inbox] ??= this.envelopesOf(nodeIndex, inbox));
+      for (const envelope of inboxEnvelopes) messages.push(envelope);
     }
-    return found;
+    return messages;
   }
 
-  private envelopesOf(place: number, inbox: number): readonly Envelope[] {
+  private envelopesOf(nodeIndex: number, inbox: number): readonly Envelope[] {
     const { catalogue } = this.subject;
-    return catalogue.inboxes.contents(inbox).map((message) => catalogue.envelope(message, place));
+    return catalogue.inboxes.contents(inbox).map((message) => catalogue.envelope(message, nodeIndex));
   }
 
   get history(): readonly Operation[] {
     const { subject } = this;
-    const surroundings = subject.states.get(subject.surroundingsColumn);
-    return subject.catalogue.histories.operations(subject.surroundings.right(surroundings));
+    const budgetAndHistory = subject.states.get(subject.surroundingsColumn);
+    return subject.catalogue.histories.operations(subject.surroundings.right(budgetAndHistory));
   }
 }
 
-function soonest(timers: readonly { readonly maxMs: number }[]): number {
-  return timers.reduce((most, { maxMs }) => Math.min(most, maxMs), Infinity);
+function earliestDeadlineOf(timers: readonly { readonly maxMs: number }[]): number {
+  return timers.reduce((earliest, { maxMs }) => Math.min(earliest, maxMs), Infinity);
 }
 
 /** The Cartesian product of the lists, the first list varying most slowly. */
 function combinations<Item>(lists: readonly (readonly Item[])[]): readonly (readonly Item[])[] {
   return lists.reduce<readonly (readonly Item[])[]>(
-    (found, list) => found.flatMap((start) => list.map((item) => [...start, item])),
+    (prefixes, list) => prefixes.flatMap((start) => list.map((item) => [...start, item])),
     [[]],
   );
 }

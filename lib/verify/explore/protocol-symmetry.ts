@@ -1,4 +1,7 @@
-/** Symmetry reduction for protocols: swapping two nodes swaps their cells, and their names everywhere. */
+/**
+ * Symmetry reduction for protocols. A state of the model checker is a row with one cell per node: the interned id of
+ * its state, saved data, timers and inbox. Swapping two nodes swaps their cells, and their names everywhere.
+ */
 import { canonical, ownField } from "../../model/data";
 import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -12,22 +15,26 @@ import { renameIn } from "./values";
 import type { Renaming } from "./values";
 import type { ProtocolRows } from "./protocol-rows";
 
-/** Roles of names in a fingerprint; those in the n-th group that play no part are `others` + n. */
-const self = 1;
-const owner = 2;
-const others = 3;
+/**
+ * The numbers hashed in place of node names: one for the node being ranked, one for the node that owns the cell, and
+ * `firstGroupRole` + n for the rest of symmetry group n.
+ */
+const selfRole = 1;
+const ownerRole = 2;
+const firstGroupRole = 3;
 
 /**
- * Returns a function that replaces the current row with the canonical representative of its orbit.
+ * Returns a function that replaces the current state with the canonical one among all its permutations.
  * @throws RangeError where a bound on faults names one of the interchangeable nodes
  */
 export function protocolSymmetry(subject: ProtocolRows): () => void {
   const { faults, symmetry: groups } = subject.setting;
   for (const [fault, bound] of Object.entries(faults)) {
-    const named = typeof bound === "object" ? groups.flat().find((node) => Object.hasOwn(bound, node)) : undefined;
-    if (named !== undefined) {
+    const boundedNode =
+      typeof bound === "object" ? groups.flat().find((node) => Object.hasOwn(bound, node)) : undefined;
+    if (boundedNode !== undefined) {
       throw new RangeError(
-        `faults.${fault} names ${named}, although symmetry makes it interchangeable; use a number for all nodes`,
+        `faults.${fault} names ${boundedNode}, although symmetry makes it interchangeable; use a number for all nodes`,
       );
     }
   }
@@ -44,49 +51,51 @@ class ExchangeableNodes implements Exchangeable {
   private readonly renamedSurroundings = new PairMap();
 
   constructor(private readonly subject: ProtocolRows) {
-    subject.setting.symmetry.forEach((group, number) => group.forEach((node) => this.groupOf.set(node, number)));
+    subject.setting.symmetry.forEach((group, groupIndex) =>
+      group.forEach((node) => this.groupOf.set(node, groupIndex)),
+    );
     this.weights = subject.nodes.map(() => new PairMap());
     this.renamedCells = subject.nodes.map(() => new PairMap());
   }
 
   weight(name: NodeId): number {
     const { nodes } = this.subject.catalogue.setting;
-    const place = nodes.indexOf(name);
+    const nameIndex = nodes.indexOf(name);
     let sum = this.partInHistory(name);
     for (let node = 0; node < nodes.length; node++) {
-      const part = this.partInCell(node, this.subject.states.get(node), place);
+      const hash = this.partInCell(node, this.subject.states.get(node), nameIndex);
       const group = this.groupOf.get(nodes[node]!);
-      const whose = node === place ? -1 : group === undefined ? 1000 + node : group;
-      sum = (sum + mix(whose, part)) | 0;
+      const ownerTag = node === nameIndex ? -1 : group === undefined ? 1000 + node : group;
+      sum = (sum + mix(ownerTag, hash)) | 0;
     }
     return sum;
   }
 
-  /** A fingerprint of how the node with index `place` occurs in a cell of `node`. */
-  private partInCell(node: number, cell: number, place: number): number {
-    const known = this.weights[node]!.get(cell, place);
-    if (known >= 0) return known;
+  /** A fingerprint of how the node with index `nameIndex` occurs in a cell of `node`. */
+  private partInCell(node: number, cell: number, nameIndex: number): number {
+    const cached = this.weights[node]!.get(cell, nameIndex);
+    if (cached >= 0) return cached;
     const { catalogue } = this.subject;
-    const name = catalogue.setting.nodes[place]!;
-    const home = catalogue.setting.nodes[node]!;
-    const part = fingerprint(this.contents(node, cell), (text) => {
-      if (text === name) return self;
+    const name = catalogue.setting.nodes[nameIndex]!;
+    const ownerName = catalogue.setting.nodes[node]!;
+    const hash = fingerprint(this.contents(node, cell), (text) => {
+      if (text === name) return selfRole;
       const group = this.groupOf.get(text);
-      return group === undefined ? undefined : text === home ? owner : others + group;
+      return group === undefined ? undefined : text === ownerName ? ownerRole : firstGroupRole + group;
     });
-    this.weights[node]!.set(cell, place, part);
-    return part;
+    this.weights[node]!.set(cell, nameIndex, hash);
+    return hash;
   }
 
   private partInHistory(name: NodeId): number {
-    const { catalogue, surroundings, surroundingsColumn } = this.subject;
-    const history = surroundings.right(this.subject.states.get(surroundingsColumn));
+    const { catalogue, surroundings: budgetHistoryPairs, surroundingsColumn: sharedColumn } = this.subject;
+    const history = budgetHistoryPairs.right(this.subject.states.get(sharedColumn));
     if (history === catalogue.histories.empty) return 0;
-    const text = catalogue.histories.operations(history) as unknown as Data;
-    return fingerprint(text, (word) => {
-      if (word === name) return self;
+    const operations = catalogue.histories.operations(history) as unknown as Data;
+    return fingerprint(operations, (word) => {
+      if (word === name) return selfRole;
       const group = this.groupOf.get(word);
-      return group === undefined ? undefined : others + group;
+      return group === undefined ? undefined : firstGroupRole + group;
     });
   }
 
@@ -97,12 +106,12 @@ class ExchangeableNodes implements Exchangeable {
     const links: { [from: NodeId]: Data } = {};
     for (const message of catalogue.inboxes.contents(cells.inbox(cell))) {
       const { from, message: contents } = catalogue.envelope(message, node);
-      const count = ownField(links, from) as Data[] | undefined;
-      links[from] = [...(count ?? []), contents];
+      const earlierMessages = ownField(links, from) as Data[] | undefined;
+      links[from] = [...(earlierMessages ?? []), contents];
     }
     if (catalogue.setting.network !== "ordered") {
       for (const [from, list] of Object.entries(links))
-        links[from] = countedByShape(list as readonly Data[], this.groupOf);
+        links[from] = sortByFingerprint(list as readonly Data[], this.groupOf);
     }
     const { state, saved, timers } = cells.partsOf(cell);
     const { values } = catalogue;
@@ -110,76 +119,76 @@ class ExchangeableNodes implements Exchangeable {
   }
 
   renamedRow(renaming: Renaming): readonly number[] {
-    const { catalogue, surroundingsColumn } = this.subject;
+    const { catalogue, surroundingsColumn: sharedColumn } = this.subject;
     const row: number[] = [];
     for (const [node, name] of catalogue.setting.nodes.entries()) {
-      const to = renaming.names.get(name);
-      row[to === undefined ? node : catalogue.place(to)] = this.renamedCell(
+      const newName = renaming.names.get(name);
+      row[newName === undefined ? node : catalogue.place(newName)] = this.renamedCell(
         node,
         this.subject.states.get(node),
         renaming,
       );
     }
-    row[surroundingsColumn] = this.renamedHistory(this.subject.states.get(surroundingsColumn), renaming);
+    row[sharedColumn] = this.renamedHistory(this.subject.states.get(sharedColumn), renaming);
     return row;
   }
 
   private renamedCell(node: number, cell: number, renaming: Renaming): number {
-    const known = this.renamedCells[node]!.get(cell, renaming.number);
-    if (known >= 0) return known;
+    const cached = this.renamedCells[node]!.get(cell, renaming.number);
+    if (cached >= 0) return cached;
     const { catalogue, nodes } = this.subject;
-    const home = nodes[node]!.cells;
-    const away = nodes[this.placeOf(node, renaming)]!.cells;
+    const sourceCells = nodes[node]!.cells;
+    const targetCells = nodes[this.placeOf(node, renaming)]!.cells;
     const { values, inboxes } = catalogue;
-    const messages = inboxes.contents(home.inbox(cell)).map((message) => {
+    const messages = inboxes.contents(sourceCells.inbox(cell)).map((message) => {
       const from = this.placeOf(catalogue.sender(message), renaming);
       return catalogue.message(from, values.renamed(catalogue.contents(message), renaming));
     });
-    const { state, saved, timers } = home.partsOf(cell);
-    const slot = away.slot({
+    const { state, saved, timers } = sourceCells.partsOf(cell);
+    const slot = targetCells.slot({
       state: state === down ? down : values.renamed(state, renaming),
       saved: values.renamed(saved, renaming),
       timers: values.renamed(timers, renaming),
     });
-    const renamed = away.cell(slot, inboxes.of(messages));
+    const renamed = targetCells.cell(slot, inboxes.of(messages));
     this.renamedCells[node]!.set(cell, renaming.number, renamed);
     return renamed;
   }
 
   private placeOf(node: number, renaming: Renaming): number {
     const { catalogue } = this.subject;
-    const to = renaming.names.get(catalogue.setting.nodes[node]!);
-    return to === undefined ? node : catalogue.place(to);
+    const newName = renaming.names.get(catalogue.setting.nodes[node]!);
+    return newName === undefined ? node : catalogue.place(newName);
   }
 
-  private renamedHistory(number: number, renaming: Renaming): number {
-    const { catalogue, surroundings } = this.subject;
-    const history = surroundings.right(number);
-    if (history === catalogue.histories.empty) return number;
-    const known = this.renamedSurroundings.get(number, renaming.number);
-    if (known >= 0) return known;
-    const renamed = surroundings.intern(
-      surroundings.left(number),
+  private renamedHistory(budgetAndHistory: number, renaming: Renaming): number {
+    const { catalogue, surroundings: budgetHistoryPairs } = this.subject;
+    const history = budgetHistoryPairs.right(budgetAndHistory);
+    if (history === catalogue.histories.empty) return budgetAndHistory;
+    const cached = this.renamedSurroundings.get(budgetAndHistory, renaming.number);
+    if (cached >= 0) return cached;
+    const renamed = budgetHistoryPairs.intern(
+      budgetHistoryPairs.left(budgetAndHistory),
       catalogue.histories.renamed(
         history,
         (node) => this.placeOf(node, renaming),
         (data) => renameIn(data, renaming.names),
       ),
     );
-    this.renamedSurroundings.set(number, renaming.number, renamed);
+    this.renamedSurroundings.set(budgetAndHistory, renaming.number, renamed);
     return renamed;
   }
 }
 
 /** Sorts a list by a fingerprint that ignores interchangeable names. On a tie, returns only the fingerprints. */
-function countedByShape(list: readonly Data[], groupOf: ReadonlyMap<NodeId, number>): Data {
+function sortByFingerprint(list: readonly Data[], groupOf: ReadonlyMap<NodeId, number>): Data {
   if (list.length < 2) return list;
   const sorted = list.map((item) => ({
     item,
-    shape: fingerprint(item, (text) => (groupOf.has(text) ? others : undefined)),
+    shape: fingerprint(item, (text) => (groupOf.has(text) ? firstGroupRole : undefined)),
   }));
-  sorted.sort((one, other) => one.shape - other.shape);
-  return sorted.some(({ shape }, place) => place > 0 && sorted[place - 1]!.shape === shape)
+  sorted.sort((a, b) => a.shape - b.shape);
+  return sorted.some(({ shape }, index) => index > 0 && sorted[index - 1]!.shape === shape)
     ? sorted.map(({ shape }) => shape)
     : sorted.map(({ item }) => item);
 }
@@ -192,31 +201,31 @@ function checkHandler(
   outcomes: readonly Outcome[],
 ): void {
   const { catalogue } = subject;
-  const strictly = catalogue.handlers.orderMatters;
+  const orderMatters = catalogue.handlers.orderMatters;
   for (const renaming of generators) {
-    const to = renaming.names.get(catalogue.setting.nodes[call.node]!);
+    const newName = renaming.names.get(catalogue.setting.nodes[call.node]!);
     const renamedCall: HandlerCall = {
-      node: to === undefined ? call.node : catalogue.place(to),
+      node: newName === undefined ? call.node : catalogue.place(newName),
       state: catalogue.values.renamed(call.state, renaming),
       input: renamedInput(call.input, renaming),
     };
     const expected = outcomes.map(({ state, effects }) =>
-      outcomeText(catalogue.values.renamed(state, renaming), effects, renaming.names, strictly),
+      outcomeText(catalogue.values.renamed(state, renaming), effects, renaming.names, orderMatters),
     );
-    const found = catalogue.handlers
+    const actual = catalogue.handlers
       .runOnce(renamedCall, false)
-      .map(({ state, effects }) => outcomeText(state, effects, new Map(), strictly));
-    if (expected.toSorted().join("\n") === found.toSorted().join("\n")) continue;
-    const exchange = [...renaming.names].map(([from, other]) => `${from} becomes ${other}`).join(", ");
+      .map(({ state, effects }) => outcomeText(state, effects, new Map(), orderMatters));
+    if (expected.toSorted().join("\n") === actual.toSorted().join("\n")) continue;
+    const renamingText = [...renaming.names].map(([from, other]) => `${from} becomes ${other}`).join(", ");
     const effects = outcomes.flatMap((outcome) => outcome.effects as unknown as readonly Data[]);
-    const seen = [catalogue.values.value(call.state), call.input as unknown as Data, ...effects];
-    const usual =
+    const involvedValues = [catalogue.values.value(call.state), call.input as unknown as Data, ...effects];
+    const defaultAdvice =
       "Keep a set of nodes as a record ({ A: true }), whose order does not matter, and do not compare names" +
-      (strictly ? "; a node that crashes between two sends also treats them differently" : "");
+      (orderMatters ? "; a node that crashes between two sends also treats them differently" : "");
     throw catalogue.handlers.error(
       call,
-      `is not symmetric, although symmetry says that these nodes are interchangeable: if ${exchange}, it does something ` +
-        `else. ${symmetryAdvice(seen, renaming, usual)}`,
+      `is not symmetric, although symmetry says that these nodes are interchangeable: if ${renamingText}, it does something ` +
+        `else. ${symmetryAdvice(involvedValues, renaming, defaultAdvice)}`,
     );
   }
 }
@@ -233,8 +242,8 @@ function outcomeText(
   state: number,
   effects: readonly Effect[],
   names: ReadonlyMap<string, string>,
-  strictly: boolean,
+  orderMatters: boolean,
 ): string {
   const texts = effects.map((effect) => canonical(renameIn(effect as unknown as Data, names)));
-  return `${state} ${(strictly ? texts : texts.toSorted()).join(" ")}`;
+  return `${state} ${(orderMatters ? texts : texts.toSorted()).join(" ")}`;
 }

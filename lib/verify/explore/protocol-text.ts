@@ -17,81 +17,87 @@ import type { Doing, ProtocolRows } from "./protocol-rows";
 import { failedEvent, TraceBuilder } from "./trace-builder";
 import { counted } from "../../text/plural";
 
-/** Builds the counterexample for a path, whose last part is the continuation `wayOn`. */
+/**
+ * Builds the counterexample for a path.
+ * @param getConclusion called while the state that decides the property is loaded
+ * @param continuation the end of the path that follows that state, and shows what can still happen
+ */
 export function buildCounterexample(
   subject: ProtocolRows,
   { steps, states }: Path<readonly Doing[]>,
-  concludeHere: () => Conclusion,
-  wayOn: WayOn | undefined,
+  getConclusion: () => Conclusion,
+  continuation: WayOn | undefined,
 ): Counterexample {
   const { nodes, protocols, knockedOut, network, properties } = subject.setting;
   const builder = new TraceBuilder(subject);
   const { events } = builder;
   const lines: string[] = [];
-  // First boots are no numbered steps. Those that send a message are listed before step 1.
-  const opening: string[] = [];
-  // No node can restart in step 1, so these are first boots with crashes in them. They replace those of step 0.
+  // Initial boots are not numbered as steps. Those that send a message are listed before step 1.
+  const bootLines: string[] = [];
+  // No node can restart in step 1, so a "restart" there means initial boots with a crash. They replace step 0.
   const crashesInBoot = steps[1]?.[0]!.action.kind === "restart";
   for (const [at, state] of states.entries()) {
     if (crashesInBoot && at === 0) continue;
     subject.states.load(state);
-    for (const doing of steps[at]!) {
-      const { action } = doing;
+    for (const nodeAction of steps[at]!) {
+      const { action } = nodeAction;
       const from = events.length;
       const step = crashesInBoot && at === 1 ? 0 : at;
-      builder.add(doing, step);
-      const added = events.slice(from).filter(({ kind }) => kind !== "duplicate");
-      const line = describeAction(added, action.kind === "deliver" && action.stays);
-      if (step > 0 || isInterrupted(doing)) lines.push(line);
-      else if (added.some(({ kind }) => kind === "send")) opening.push(line);
+      builder.add(nodeAction, step);
+      const newEvents = events.slice(from).filter(({ kind }) => kind !== "duplicate");
+      const line = describeAction(newEvents, action.kind === "deliver" && action.stays);
+      if (step > 0 || crashesMidStep(nodeAction)) lines.push(line);
+      else if (newEvents.some(({ kind }) => kind === "send")) bootLines.push(line);
     }
     if (at === 1) lines.push(lines.splice(0).join("; "));
     builder.reconcile(at);
   }
-  const after = wayOn?.states.length ?? 0;
-  const last = states.length - after - 1;
+  const continuationLength = continuation?.states.length ?? 0;
+  const last = states.length - continuationLength - 1;
   if (last >= 0) subject.states.load(states[last]!);
-  const conclusion = concludeHere();
+  const conclusion = getConclusion();
   const { error } = conclusion;
   const at = error ? last + 1 : last;
   if (error) events.push(failedEvent(error, at, builder.idOf(error)));
   if (error && at > 0) lines.push(error.message);
-  const node = error?.node ?? (at === 0 ? undefined : nodes[(steps[at]!.find(isInterrupted) ?? steps[at]![0]!).node]);
+  const node = error?.node ?? (at === 0 ? undefined : nodes[(steps[at]!.find(crashesMidStep) ?? steps[at]![0]!).node]);
   const origin = `found by explore: ${subject.text}`;
   const traced: Traced = {
     trace: { nodes, time: "steps", events: withConclusion(events, conclusion, at, node), origin },
-    protocols: Object.fromEntries(nodes.map((name, place) => [name, withoutGuards(protocols[place]!, knockedOut)])),
+    protocols: Object.fromEntries(
+      nodes.map((name, nodeIndex) => [name, withoutGuards(protocols[nodeIndex]!, knockedOut)]),
+    ),
     watched: properties,
     isOrdered: network === "ordered",
   };
-  if (last >= 0) confirm(subject, traced, states.at(-1)!);
-  const sequel = wayOn && {
+  if (last >= 0) assertReplayMatches(subject, traced, states.at(-1)!);
+  const continuationText = continuation && {
     lines: lines.slice(at),
-    end: wayOn.end,
-    reasons: nodes.map((_, place) => reasonOf(subject, place, builder, wayOn.end)),
+    end: continuation.end,
+    reasons: nodes.map((_, nodeIndex) => explainStuckNode(subject, nodeIndex, builder, continuation.end)),
   };
-  return new PrintedRun(traced, conclusion, lines.slice(0, at), at, sequel, opening);
+  return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, bootLines);
 }
 
-const isInterrupted = ({ action }: Doing): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
+const crashesMidStep = ({ action }: Doing): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
 
-/** Why a node gets no further in the current row: what can still happen to it, and what it has missed. */
-function reasonOf(subject: ProtocolRows, place: number, builder: TraceBuilder, end: WayOn["end"]): string {
+/** Explains why a node is stuck in the loaded state: what can still happen to it, and which messages it missed. */
+function explainStuckNode(subject: ProtocolRows, nodeIndex: number, builder: TraceBuilder, end: WayOn["end"]): string {
   const { setting, catalogue, states } = subject;
-  const name = setting.nodes[place]!;
-  const { cells } = subject.nodes[place]!;
-  const cell = states.get(place);
+  const name = setting.nodes[nodeIndex]!;
+  const { cells } = subject.nodes[nodeIndex]!;
+  const cell = states.get(nodeIndex);
   const isOver = end === "over" || end === "only faults";
   if (cells.isDown(cell)) return `${name} is down${isOver ? ", and cannot restart" : ""}.`;
   const timers = cells.timers(cell).map((timer) => `its timer ${timer.name}`);
-  const coming = catalogue.inboxes.next(cells.inbox(cell)).map((message) => {
-    const envelope = catalogue.envelope(message, place);
+  const incomingMessages = catalogue.inboxes.next(cells.inbox(cell)).map((message) => {
+    const envelope = catalogue.envelope(message, nodeIndex);
     return `${messageText(envelope.message)} from ${envelope.from}`;
   });
-  const left = [...timers, ...coming];
+  const pendingInputs = [...timers, ...incomingMessages];
   const sentences = [`${name} has no timer, and no message is on its way to it`];
-  if (left.length > 0)
-    sentences[0] = `${name} has only ${briefList(left)} left${isOver ? ", which cannot change anything" : ""}`;
+  if (pendingInputs.length > 0)
+    sentences[0] = `${name} has only ${briefList(pendingInputs)} left${isOver ? ", which cannot change anything" : ""}`;
   const lost = builder.events.flatMap((event) =>
     event.kind === "lose" && event.to === name ? messageWithStep(event) : [],
   );
@@ -99,8 +105,9 @@ function reasonOf(subject: ProtocolRows, place: number, builder: TraceBuilder, e
   if (lost.length > 0) sentences.push(`It missed ${briefList(lost)}`);
   if (ignored.length > 0) sentences.push(`It ignored ${briefList(ignored)}`);
   const state = cells.state(cell);
-  const isScript = place >= setting.members.length;
-  if (!isScript) sentences.push(`Its state is ${dataText(viewOf(setting.protocols[place], state).fields ?? state)}`);
+  const isScript = nodeIndex >= setting.members.length;
+  if (!isScript)
+    sentences.push(`Its state is ${dataText(viewOf(setting.protocols[nodeIndex], state).fields ?? state)}`);
   return `${sentences.join(". ")}.`;
 }
 
@@ -109,12 +116,14 @@ const messageWithStep = ({ message, from, at }: DeliverEvent | LoseEvent): strin
 
 /** `a, b and c`, or `a, b and 7 more`. */
 function briefList(items: readonly string[]): string {
-  const shown = items.length > 3 ? [...items.slice(0, 2), `${items.length - 2} more`] : items;
-  return shown.length === 1 ? shown[0]! : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)!}`;
+  const listedItems = items.length > 3 ? [...items.slice(0, 2), `${items.length - 2} more`] : items;
+  return listedItems.length === 1
+    ? listedItems[0]!
+    : `${listedItems.slice(0, -1).join(", ")} and ${listedItems.at(-1)!}`;
 }
 
-/** Plays a run again from its trace alone, and compares where each node ends. */
-function confirm({ states, world }: ProtocolRows, run: Traced, last: number): void {
+/** Replays a run from its trace alone, and throws if a node ends in another state than in the search. */
+function assertReplayMatches({ states, world }: ProtocolRows, run: Traced, last: number): void {
   states.load(last);
   const replayed = snapshots(run);
   for (const node of world.nodes) {
@@ -137,7 +146,7 @@ export function describe(setting: Setting): string {
   const parts = [`${names}, ${counted(count, "node")}`, `${setting.time} time`];
   parts.push(`${setting.network} network`);
   for (const [fault, bound] of Object.entries(setting.faults) as [keyof FaultBounds, Bound | undefined][]) {
-    if (bound !== undefined && bound !== 0) parts.push(boundText(bound, faultWords[fault]));
+    if (bound !== undefined && bound !== 0) parts.push(boundText(bound, faultNouns[fault]));
   }
   if (setting.firings !== Infinity) parts.push(countText(setting.firings, ["timer firing", "timer firings"]));
   if (setting.knockedOut.size > 0)
@@ -146,9 +155,9 @@ export function describe(setting: Setting): string {
   return parts.join("; ");
 }
 
-type Word = readonly [one: string, many: string];
+type NounForms = readonly [one: string, many: string];
 
-const faultWords: { readonly [fault in keyof Required<FaultBounds>]: Word } = {
+const faultNouns: { readonly [fault in keyof Required<FaultBounds>]: NounForms } = {
   crashes: ["crash", "crashes"],
   restarts: ["restart", "restarts"],
   lostSaves: ["lost save", "lost saves"],
@@ -156,14 +165,14 @@ const faultWords: { readonly [fault in keyof Required<FaultBounds>]: Word } = {
   duplicates: ["duplicate", "duplicates"],
 };
 
-function boundText(bound: Bound, word: Word): string {
-  if (typeof bound === "number") return countText(bound, word);
+function boundText(bound: Bound, noun: NounForms): string {
+  if (typeof bound === "number") return countText(bound, noun);
   return Object.entries(bound)
-    .map(([node, most]) => `${countText(most, word)} of ${node}`)
+    .map(([node, maxCount]) => `${countText(maxCount, noun)} of ${node}`)
     .join(", ");
 }
 
-function countText(most: number, [one, many]: Word): string {
-  if (most === Infinity) return `any number of ${many}`;
-  return `at most ${counted(most, one, many)}`;
+function countText(maxCount: number, [singular, plural]: NounForms): string {
+  if (maxCount === Infinity) return `any number of ${plural}`;
+  return `at most ${counted(maxCount, singular, plural)}`;
 }

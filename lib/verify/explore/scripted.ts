@@ -1,6 +1,7 @@
 /**
- * A client's script as a protocol. A generator cannot be copied, so the client's state is the log of its inputs, and
- * the script is replayed from that log for each event. All its random choices are explored, as for a handler.
+ * Wraps a client's script (a generator) as a protocol, for the model checker. A generator cannot be copied, so the
+ * client's state is the log of its inputs, and the script is replayed from that log for each event. All its random
+ * choices are explored, as for a handler.
  */
 import { isReply, scriptContext } from "../../model/clients";
 import type { Random, Script, ScriptCommand } from "../../model/clients";
@@ -13,17 +14,17 @@ type ScriptedState = {
   /** The random choices so far. */
   drawn: number[];
   /** The kind of command that the script waits on; null once it has ended. */
-  waitsFor: Pause["kind"] | null;
+  waitsFor: WaitCommand["kind"] | null;
 };
 
 type ScriptOut = Out<Data, string, Data>;
 /** A command that suspends the script. */
-type Pause = Exclude<ScriptCommand, { readonly kind: "send" }>;
+type WaitCommand = Exclude<ScriptCommand, { readonly kind: "send" }>;
 
 /** A script that sends this many messages without waiting is assumed to be in an infinite loop. */
-const sendsInARowMax = 1000;
+const maxConsecutiveSends = 1000;
 
-/** The client `self` as a protocol, for a host that runs no scripts. It cannot read `client.nowMs`. */
+/** Wraps the script of the client `self` as a protocol, so it can run as a node. It cannot read `client.nowMs`. */
 export function scripted(self: NodeId, script: Script): AnyProtocol {
   return {
     name: "client",
@@ -36,10 +37,10 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
       const state = data as unknown as ScriptedState;
       if (state.waitsFor === null || state.waitsFor === "sleep") return;
       const run = new ScriptRun(self, script, state, out);
-      const { pause } = run;
-      if (pause?.kind === "call") {
-        if (!isReply(pause, message, from)) return;
-        out.complete(pause.result ? pause.result(message) : message);
+      const { pause: wait } = run;
+      if (wait?.kind === "call") {
+        if (!isReply(wait, message, from)) return;
+        out.complete(wait.result ? wait.result(message) : message);
       }
       out.cancelTimer("wait");
       run.hear(message);
@@ -51,10 +52,10 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
   };
 }
 
-/** A script that has been run up to the state that it is given. */
+/** A running script. The constructor replays the state's log, which brings the script to its current wait. */
 class ScriptRun {
   /** The command that the script waits on now. */
-  pause: Pause | undefined;
+  pause: WaitCommand | undefined;
   private readonly generator: ReturnType<Script>;
   private draws = 0;
 
@@ -70,77 +71,78 @@ class ScriptRun {
     this.generator = script(
       scriptContext(
         self,
-        chanceOf((options) => this.draw(options)),
+        exhaustiveRandom((optionCount) => this.draw(optionCount)),
         now,
       ),
     );
     if (state.waitsFor === null) return;
     this.pause = this.next(null, false);
-    for (const answer of state.heard) this.pause = this.next(answer, false);
+    for (const waitResult of state.heard) this.pause = this.next(waitResult, false);
   }
 
   /** Logs the result of a wait, and resumes the script. */
-  hear(answer: Data): void {
-    this.state.heard.push(answer);
-    this.goOn(answer);
+  hear(waitResult: Data): void {
+    this.state.heard.push(waitResult);
+    this.goOn(waitResult);
   }
 
   /** Runs the script until it waits again, and executes its commands. */
-  goOn(answer: Data): void {
-    this.pause = this.next(answer, true);
+  goOn(waitResult: Data): void {
+    this.pause = this.next(waitResult, true);
     this.state.waitsFor = this.pause?.kind ?? null;
     if (this.pause) this.begin(this.pause);
   }
 
-  private next(answer: Data, isNew: boolean): Pause | undefined {
-    let given = answer;
-    for (let sends = 0; sends < sendsInARowMax; sends++) {
-      const { done, value } = this.generator.next(given);
+  private next(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
+    let input = waitResult;
+    for (let sends = 0; sends < maxConsecutiveSends; sends++) {
+      const { done, value } = this.generator.next(input);
       if (done) return undefined;
       const command = value as ScriptCommand | undefined;
       if (command?.kind !== "send") return command;
-      if (isNew) this.out.send(command.to, command.message);
-      given = null;
+      if (shouldSend) this.out.send(command.to, command.message);
+      input = null;
     }
-    throw new RangeError(`sent ${sendsInARowMax} messages without a wait: yield client.sleep(…) between them`);
+    throw new RangeError(`sent ${maxConsecutiveSends} messages without a wait: yield client.sleep(…) between them`);
   }
 
-  private begin(pause: Pause): void {
+  private begin(wait: WaitCommand): void {
     const { out } = this;
-    if (pause.kind === "call") {
-      out.invoke(pause.operation ?? pause.request);
-      out.send(pause.to, pause.request);
-    } else if (pause.kind !== "sleep" && pause.kind !== "receive") {
+    if (wait.kind === "call") {
+      out.invoke(wait.operation ?? wait.request);
+      out.send(wait.to, wait.request);
+    } else if (wait.kind !== "sleep" && wait.kind !== "receive") {
       const allowed = "client.call(…), client.send(…), client.receive() or client.sleep(…)";
-      throw new OptionError("what it yielded", pause, allowed);
+      throw new OptionError("what it yielded", wait, allowed);
     }
-    const ms = pause.kind === "sleep" ? pause.ms : (pause.timeoutMs ?? 1000);
+    const ms = wait.kind === "sleep" ? wait.ms : (wait.timeoutMs ?? 1000);
     out.setTimer("wait", [ms, ms]);
   }
 
-  private draw(options: number): number {
-    const { drawn } = this.state;
-    if (this.draws === drawn.length) drawn.push(this.out.choose(Array.from({ length: options }, (_, index) => index)));
-    return drawn[this.draws++]!;
+  private draw(optionCount: number): number {
+    const { drawn: choices } = this.state;
+    if (this.draws === choices.length)
+      choices.push(this.out.choose(Array.from({ length: optionCount }, (_, index) => index)));
+    return choices[this.draws++]!;
   }
 }
 
 /** A `Random` whose possible results are all explored. */
-function chanceOf(draw: (options: number) => number): Random {
-  const refuse = (name: string) => (): never => {
+function exhaustiveRandom(choose: (optionCount: number) => number): Random {
+  const unsupported = (name: string) => (): never => {
     throw new Error(
       `used client.random.${name}, which has endlessly many results; explore can try index, pick, chance and shuffled`,
     );
   };
   return {
-    next: refuse("next"),
-    between: refuse("between"),
-    index: draw,
-    chance: (probability) => probability >= 1 || (probability > 0 && draw(2) === 0),
-    pick: (list) => list[draw(list.length)]!,
+    next: unsupported("next"),
+    between: unsupported("between"),
+    index: choose,
+    chance: (probability) => probability >= 1 || (probability > 0 && choose(2) === 0),
+    pick: (list) => list[choose(list.length)]!,
     shuffled(list) {
       const rest = [...list];
-      return list.map(() => rest.splice(draw(rest.length), 1)[0]!);
+      return list.map(() => rest.splice(choose(rest.length), 1)[0]!);
     },
   };
 }

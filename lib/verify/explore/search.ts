@@ -1,6 +1,7 @@
 /**
- * The search: from the initial states to everything that can be reached, breadth first or depth first, while every
- * new state is judged. It can stop at any time, and then says how far it went.
+ * The model checker's search loop. It visits all reachable states, breadth first or depth first, and checks the
+ * properties in each new one. It can be stopped at any time with a partial result. States are identified by integers,
+ * and a goal is the condition of a `canAlwaysReach` property.
  */
 import { noticeInterrupt } from "../../step/interrupt";
 import { watchingMachine } from "../../step/machine";
@@ -15,36 +16,43 @@ import type { CheckedProperty } from "./exploration";
 
 /** The diagnosis of a state that cannot reach a goal. */
 export interface Stuck {
+  /** An example of how the run can continue from the state. */
   readonly wayOn: WayOn;
+  /** Whether the goal would be reachable if more faults happened. */
   readonly isSavedByFaults: boolean;
 }
 
-const clockEvery = 64;
+/** The number of expanded states between checks of the time and memory limits. */
+const limitCheckInterval = 64;
 
 export class Search implements Visitor {
+  /** The number of steps taken, including those to known states. */
   generated = 0;
-  /** Steps from the beginning to the states that are being expanded; of a depth-first search, the most so far. */
+  /** The depth of the states being expanded; in a depth-first search, the greatest depth so far. */
   depth = 0;
   stop: Stop | undefined;
   /** The error thrown in a step from `state`: −1 while initial states are generated, undefined outside any step. */
   failure: { readonly error: unknown; readonly state: number | undefined } | undefined;
-  /** States from which no step is possible at all. */
+  /** The number of states from which no step is possible. */
   deadEnds = 0;
   /** The number of states that were not expanded because `within` excludes them. */
   leftOut = 0;
   /** The number of states in which only the bound on timer firings prevented a step. */
   heldBack = 0;
-  /** Whether `within` has returned undefined. */
+  /** Whether the user's `within` predicate has ever returned undefined instead of a boolean. */
   isBoundVague = false;
   finished = false;
   readonly gauge: Gauge;
-  /** For each property, the state where an `always` fails, a `sometimes` holds, or from which a goal is out of reach. */
+  /** For each property, the state where an `always` fails, a `sometimes` holds, or a goal is unreachable. */
   readonly findings: (number | undefined)[];
   /** Each state's parent in the search tree; −1 for an initial state. */
   readonly parents = new Integers(1024);
   private readonly depths: Integers | undefined;
   private readonly stack: Integers | undefined;
-  /** Each state's sleep set. Used only if all states are expanded in order, and edges are not needed. */
+  /**
+   * Each state's sleep set: the nodes whose moves are redundant there (partial-order reduction). Used only if all
+   * states are expanded in order, and edges are not needed.
+   */
   private readonly asleep: Integers | undefined;
   private readonly graph: Graph | undefined;
   private readonly goals: readonly CheckedProperty[];
@@ -81,7 +89,7 @@ export class Search implements Visitor {
     try {
       watchingMachine(() => this.explore(this.gauge.milliseconds + sliceMs));
     } catch (error) {
-      // An interrupt is no failure: the search stays as it is, for `interruptedExploration`.
+      // Rethrow an interrupt instead of recording a failure, so that `interruptedExploration` can report the search.
       noticeInterrupt();
       this.fail(error);
     } finally {
@@ -92,7 +100,7 @@ export class Search implements Visitor {
 
   private fail(error: unknown): void {
     this.finished = true;
-    // A typed array that cannot grow: the process has no more memory to give.
+    // A typed array could not grow, so the process is out of memory.
     if (error instanceof RangeError && /allocation failed|Invalid typed array length/.test(error.message)) {
       this.stop = "memory";
       return;
@@ -110,7 +118,7 @@ export class Search implements Visitor {
       const state = this.choose();
       if (state < 0) break;
       this.expand(state);
-      if (++this.expanded % clockEvery === 0 && this.look() >= untilMs) return;
+      if (++this.expanded % limitCheckInterval === 0 && this.look() >= untilMs) return;
     }
     this.finished = true;
     if (this.stop !== "violation") this.judgeGoals();
@@ -160,11 +168,11 @@ export class Search implements Visitor {
       return;
     }
     this.graph?.begin(state);
-    const generated = this.generated;
-    const heldBack = subject.expand(this, this.asleep?.at(state) ?? 0);
-    if (heldBack) this.heldBack++;
-    else if (this.generated === generated) this.deadEnds++;
-    this.graph?.end(state, !heldBack);
+    const generatedBefore = this.generated;
+    const hasOmittedSteps = subject.expand(this, this.asleep?.at(state) ?? 0);
+    if (hasOmittedSteps) this.heldBack++;
+    else if (this.generated === generatedBefore) this.deadEnds++;
+    this.graph?.end(state, !hasOmittedSteps);
   }
 
   /**
@@ -172,19 +180,19 @@ export class Search implements Visitor {
    * `world.state(node)?.isReady` may well be undefined.
    */
   private isWithin(state: number): boolean {
-    const answer: unknown = this.subject.within!();
-    if (typeof answer === "boolean") return answer;
-    if (answer instanceof Promise || (answer === undefined && this.parents.at(state) < 0)) {
-      const what = answer === undefined ? "undefined" : "a promise";
+    const result: unknown = this.subject.within!();
+    if (typeof result === "boolean") return result;
+    if (result instanceof Promise || (result === undefined && this.parents.at(state) < 0)) {
+      const description = result === undefined ? "undefined" : "a promise";
       throw new RangeError(
-        `within returned ${what}; it must return true or false: (world) => … without braces, or with return`,
+        `within returned ${description}; it must return true or false: (world) => … without braces, or with return`,
       );
     }
-    if (answer === undefined) this.isBoundVague = true;
-    return Boolean(answer);
+    if (result === undefined) this.isBoundVague = true;
+    return Boolean(result);
   }
 
-  /** Whether `within` has left out every state at the beginning, so that no step was taken. */
+  /** Whether `within` excluded every initial state, so that no step was taken. */
   get isAllLeftOut(): boolean {
     return this.leftOut === this.distinct && this.leftOut > 0;
   }
@@ -202,6 +210,7 @@ export class Search implements Visitor {
     return gauge.milliseconds;
   }
 
+  /** Called for each generated state. Records it, and returns its id. */
   arrive(byFault = false): number {
     this.subject.canonicalise?.();
     this.generated++;
@@ -285,7 +294,7 @@ export class Search implements Visitor {
   /** The path from an initial state to `state`. */
   pathTo(state: number): readonly number[] {
     const path: number[] = [];
-    for (let at = state; at >= 0; at = this.parents.at(at)) path.push(at);
+    for (let ancestor = state; ancestor >= 0; ancestor = this.parents.at(ancestor)) path.push(ancestor);
     return path.toReversed();
   }
 }

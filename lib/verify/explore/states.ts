@@ -1,37 +1,37 @@
 /**
- * The set of states that have been seen. A state is a row of integers, one for each column; it is stored as a binary
- * tree whose inner nodes are numbered pairs, so that two states which differ in one column share all the rest. A
- * state then costs eight bytes and a hash table entry, however many columns it has, and looking up a neighbour
- * costs one small table for each level of the tree (tree compression: Laarman, van de Pol and Weber, "Parallel
- * recursive state compression for free", SPIN 2011).
+ * The model checker's set of visited states. A state is a row of integers. It is stored as a binary tree whose inner
+ * nodes are interned pairs, so that two states which differ in one column share all the rest. A state then costs eight
+ * bytes and a hash table entry, however many columns it has, and finding a successor costs one look-up per level of the
+ * tree (tree compression: Laarman, van de Pol and Weber, "Parallel recursive state compression for free", SPIN 2011).
  */
 import { Integers, Pairs } from "./tables";
 
 export class States {
-  /** The row that is being worked on, and above it the numbers of its inner nodes. */
+  /** The row being read and modified, followed by the ids of its inner tree nodes. */
   readonly current: Int32Array;
   /** The row that was loaded last, with its inner nodes. */
   private readonly loaded: Int32Array;
-  /** For each inner node, the number whose two halves are in `loaded`. */
+  /** For each inner node, the id of the pair that is currently decoded into `loaded`. */
   private readonly opened: Int32Array;
+  /** For each inner node, the indices of its two children in a row. */
   private readonly left: Int32Array;
   private readonly right: Int32Array;
   private readonly tables: Pairs[] = [];
   /** Inner nodes above each column, lowest first, the root last. */
   private readonly above: Int32Array[];
-  /** Inner nodes whose numbers must be found anew, while a row is added. */
+  /** Flags for the inner nodes that must be interned again while a row is added. */
   private readonly stale: Uint8Array;
   private readonly changed = new Integers();
 
   /** @param width how many columns a state has, at least 2 */
   constructor(readonly width: number) {
-    const inner = width - 1;
-    this.current = new Int32Array(width + inner).fill(-1);
-    this.loaded = new Int32Array(width + inner).fill(-1);
-    this.opened = new Int32Array(inner).fill(-1);
-    this.left = new Int32Array(inner);
-    this.right = new Int32Array(inner);
-    this.stale = new Uint8Array(inner);
+    const innerNodeCount = width - 1;
+    this.current = new Int32Array(width + innerNodeCount).fill(-1);
+    this.loaded = new Int32Array(width + innerNodeCount).fill(-1);
+    this.opened = new Int32Array(innerNodeCount).fill(-1);
+    this.left = new Int32Array(innerNodeCount);
+    this.right = new Int32Array(innerNodeCount);
+    this.stale = new Uint8Array(innerNodeCount);
     const paths: number[][] = Array.from({ length: width }, () => []);
     this.grow(0, width, paths);
     this.above = paths.map((path) => Int32Array.from(path));
@@ -41,11 +41,11 @@ export class States {
   private grow(from: number, to: number, paths: number[][]): number {
     if (to - from === 1) return from;
     const middle = (from + to) >> 1;
-    const leftPlace = this.grow(from, middle, paths);
-    const rightPlace = this.grow(middle, to, paths);
+    const leftIndex = this.grow(from, middle, paths);
+    const rightIndex = this.grow(middle, to, paths);
     const node = this.tables.length;
-    this.left[node] = leftPlace;
-    this.right[node] = rightPlace;
+    this.left[node] = leftIndex;
+    this.right[node] = rightIndex;
     this.tables.push(new Pairs());
     for (let column = from; column < to; column++) paths[column]!.push(node);
     return this.width + node;
@@ -58,17 +58,17 @@ export class States {
 
   /** Makes `state` the current row. */
   load(state: number): void {
-    const { loaded, current, opened, left, right, width } = this;
+    const { loaded, current, opened: decodedIds, left, right, width } = this;
     this.restore();
     loaded[2 * width - 2] = state;
     // States that are loaded one after the other have most of their tree in common.
     for (let node = width - 2; node >= 0; node--) {
-      const number = loaded[width + node]!;
-      if (opened[node] === number) continue;
-      opened[node] = number;
+      const id = loaded[width + node]!;
+      if (decodedIds[node] === id) continue;
+      decodedIds[node] = id;
       const table = this.tables[node]!;
-      current[left[node]!] = loaded[left[node]!] = table.left(number);
-      current[right[node]!] = loaded[right[node]!] = table.right(number);
+      current[left[node]!] = loaded[left[node]!] = table.left(id);
+      current[right[node]!] = loaded[right[node]!] = table.right(id);
     }
   }
 
@@ -90,7 +90,7 @@ export class States {
     this.changed.push(column);
   }
 
-  /** Adds the current row and returns its number: the next free one if it is new. */
+  /** Adds the current row, and returns its state id. New states get consecutive ids. */
   add(): number {
     return this.changed.size === 1 ? this.addClimbing(this.changed.at(0)) : this.addMerging();
   }
@@ -99,16 +99,15 @@ export class States {
   private addClimbing(column: number): number {
     const { loaded, left, right, tables, width } = this;
     const path = this.above[column]!;
-    let place = column;
-    let number = this.current[column]!;
+    let rowIndex = column;
+    let id = this.current[column]!;
     for (let step = 0; step < path.length; step++) {
       const node = path[step]!;
       const table = tables[node]!;
-      number =
-        left[node] === place ? table.intern(number, loaded[right[node]!]!) : table.intern(loaded[left[node]!]!, number);
-      place = width + node;
+      id = left[node] === rowIndex ? table.intern(id, loaded[right[node]!]!) : table.intern(loaded[left[node]!]!, id);
+      rowIndex = width + node;
     }
-    return number;
+    return id;
   }
 
   private addMerging(): number {
@@ -118,19 +117,19 @@ export class States {
       for (let step = 0; step < path.length && stale[path[step]!] === 0; step++) stale[path[step]!] = 1;
     }
     for (let node = 0; node < stale.length; node++) {
-      const place = width + node;
-      current[place] =
-        stale[node] === 0 ? loaded[place]! : tables[node]!.intern(current[left[node]!]!, current[right[node]!]!);
+      const rowIndex = width + node;
+      current[rowIndex] =
+        stale[node] === 0 ? loaded[rowIndex]! : tables[node]!.intern(current[left[node]!]!, current[right[node]!]!);
       stale[node] = 0;
     }
     return current[2 * width - 2]!;
   }
 
-  /** Takes back every change since `load`. */
+  /** Undoes every change since `load`. */
   restore(): void {
-    const { current, loaded, changed } = this;
-    while (changed.size > 0) {
-      const column = changed.pop();
+    const { current, loaded, changed: changedColumns } = this;
+    while (changedColumns.size > 0) {
+      const column = changedColumns.pop();
       current[column] = loaded[column]!;
     }
   }

@@ -1,6 +1,7 @@
 /**
- * The subject of an exploration: a transition system whose states are rows of integers, and which can describe its
- * runs. Protocols and plain models are the two kinds.
+ * The subject of an exploration: the transition system that the model checker searches, either a protocol or a plain
+ * model. Its states are encoded as rows of integers. The loaded row is the state being expanded, and the current row is
+ * a working copy that each step turns into a successor.
  */
 import { noVerdictText } from "../../options/common";
 import type { Property } from "../../protocol";
@@ -12,7 +13,7 @@ import type { States } from "./states";
 /** Receives every state that is reached. */
 export interface Visitor {
   /**
-   * The current row of the subject's `states` has been reached from the row that was loaded. Returns its number.
+   * Called when the current row holds an initial state or a successor. Returns that state's id.
    * @param byFault whether the step is a fault. Default false.
    */
   arrive(byFault?: boolean): number;
@@ -23,13 +24,13 @@ export interface Visitor {
 }
 
 /** The maximum length of an example continuation. */
-const usualStepsMax = 40;
+const maxContinuationSteps = 40;
 
 export abstract class Subject {
   abstract readonly setting: SearchSetting;
   abstract readonly states: States;
   abstract readonly properties: readonly CheckedProperty[];
-  /** Whether steps are taken from the current row. */
+  /** The user's bound on the search: whether the current row is to be expanded. */
   abstract readonly within: (() => boolean) | undefined;
   /** Replaces the current row with the canonical representative of its symmetry class. */
   abstract readonly canonicalise: (() => void) | undefined;
@@ -37,22 +38,23 @@ export abstract class Subject {
   abstract readonly text: string;
   /** The number of calls of the user's code so far, without repeats. */
   abstract readonly runs: number;
-  /** The guards that have been met. */
+  /** The names of the guards that handlers have reached. */
   abstract readonly guards: readonly string[];
 
-  /** Reaches every initial state. */
+  /** Calls the visitor for every initial state. */
   abstract begin(visitor: Visitor): void;
 
   /**
-   * Reaches every state that follows the row that is loaded.
-   * @param asleep what `asleep` said when this state was first reached; these steps are only counted
-   * @returns whether a bound on timer firings held something back
+   * Calls the visitor for every successor of the loaded row.
+   * @param sleepSet the state's sleep set, from the method `asleep`; its steps are counted but not taken
+   * @returns whether steps were omitted, for example because of the bound on timer firings
    */
-  abstract expand(visitor: Visitor, asleep?: number): boolean;
+  abstract expand(visitor: Visitor, sleepSet?: number): boolean;
 
   /**
-   * In a visitor's `arrive` at a new state: which of its steps a breadth-first search will have taken already, in the
-   * other order, when it comes to this state (sleep sets: Godefroid, "Partial-order methods", LNCS 1032, 1996).
+   * The sleep set of a new state, valid during a visitor's `arrive`: a bit mask of the nodes whose steps can be skipped
+   * there, because a breadth-first search reaches their results in another order (Godefroid, "Partial-order methods",
+   * LNCS 1032, 1996).
    */
   asleep(): number {
     return 0;
@@ -69,18 +71,17 @@ export abstract class Subject {
     return undefined;
   }
 
-  /** Why a verdict may mean less than it seems to. @param isComplete whether everything was explored */
+  /** Warnings that weaken the verdicts. `isComplete` says whether all states were explored. */
   abstract readonly remarks: (isComplete: boolean) => readonly string[];
 
   /**
-   * The run that visits the states of `path`, or, with symmetry, those that they stand for.
-   * @param concludeHere is called when the last of them is the current row, so that it can name the nodes of this very
-   * run
-   * @param wayOn the continuation after the path
+   * Builds the counterexample that visits the states of `path` or, with symmetry reduction, permutations of them.
+   * @param getConclusion called while the path's last state is the current row, so that it uses this run's node names
+   * @param continuation further states, which show what can still happen after the path
    */
-  abstract run(path: readonly number[], concludeHere: () => Conclusion, wayOn?: WayOn): Counterexample;
+  abstract run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample;
 
-  /** Whether the step that led to the current row is one that usually waits for all others. */
+  /** Whether the step that led to the current row typically happens after all others, as a timeout does. */
   protected isSlow(): boolean {
     return false;
   }
@@ -88,51 +89,55 @@ export abstract class Subject {
   /** A typical continuation from a state: no faults, and timers fire only when nothing else can happen. */
   usualWayOn(from: number): WayOn {
     const states: number[] = [];
-    for (let at = from; states.length < usualStepsMax;) {
+    for (let current = from; states.length < maxContinuationSteps;) {
       const steps: { readonly state: number; readonly byFault: boolean; readonly isSlow: boolean }[] = [];
       const arrive = (byFault = false): number => {
         this.canonicalise?.();
         const state = this.states.add();
-        if (state !== at) steps.push({ state, byFault, isSlow: this.isSlow() });
+        if (state !== current) steps.push({ state, byFault, isSlow: this.isSlow() });
         return state;
       };
-      this.states.load(at);
+      this.states.load(current);
       this.expand({ arrive });
-      const usual = steps.filter(({ byFault }) => !byFault).toSorted((one, other) => +one.isSlow - +other.isSlow);
-      if (usual.length === 0) return { states, end: steps.length === 0 ? "over" : "only faults" };
-      const next = usual.find(({ state }) => state !== from && !states.includes(state));
-      if (!next) return { states: [...states, usual[0]!.state], end: "again" };
-      states.push((at = next.state));
+      const faultFreeSteps = steps.filter(({ byFault }) => !byFault).toSorted((a, b) => +a.isSlow - +b.isSlow);
+      if (faultFreeSteps.length === 0) return { states, end: steps.length === 0 ? "over" : "only faults" };
+      const next = faultFreeSteps.find(({ state }) => state !== from && !states.includes(state));
+      if (!next) return { states: [...states, faultFreeSteps[0]!.state], end: "again" };
+      states.push((current = next.state));
     }
     return { states, end: "more" };
   }
 
   /**
    * Reconstructs the steps of a path. The search stores only each state's parent, so each step is found by expanding
-   * the parent again. The continuation `wayOn` uses no faults.
-   * @param stepHere the step that led to the current row
+   * the parent again. The continuation uses no faults.
+   * @param getCurrentStep the step that led to the current row
    */
-  protected follow<Step>(path: readonly number[], wayOn: WayOn | undefined, stepHere: () => Step): Path<Step> {
+  protected follow<Step>(
+    path: readonly number[],
+    continuation: WayOn | undefined,
+    getCurrentStep: () => Step,
+  ): Path<Step> {
     const steps: Step[] = [];
     const states: number[] = [];
-    for (const [place, target] of [...path, ...(wayOn?.states ?? [])].entries()) {
+    for (const [index, target] of [...path, ...(continuation?.states ?? [])].entries()) {
       const arrive = (byFault = false): number => {
         const state = this.states.add();
-        if (states.length > place || (byFault && place >= path.length)) return state;
+        if (states.length > index || (byFault && index >= path.length)) return state;
         this.canonicalise?.();
         if (this.states.add() !== target) return state;
         states.push(state);
-        steps.push(stepHere());
+        steps.push(getCurrentStep());
         return state;
       };
-      if (place === 0) this.begin({ arrive });
+      if (index === 0) this.begin({ arrive });
       else {
-        this.states.load(states[place - 1]!);
+        this.states.load(states[index - 1]!);
         this.expand({ arrive });
       }
-      if (states.length > place) continue;
+      if (states.length > index) continue;
       throw new Error(
-        `step ${place} had a different result when it was repeated: the explored code is not a pure function`,
+        `step ${index} had a different result when it was repeated: the explored code is not a pure function`,
       );
     }
     return { steps, states };
@@ -146,7 +151,7 @@ export interface Path<Step> {
   readonly states: readonly number[];
 }
 
-/** A property threw. */
+/** Thrown when a property's predicate throws, or returns neither a boolean nor a string. */
 class PropertyError extends Error {
   override readonly name = "PropertyError";
 }

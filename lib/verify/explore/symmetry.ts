@@ -9,7 +9,7 @@ import type { Data } from "../../model/data";
 import type { Subject } from "./subject";
 import type { Renaming } from "./values";
 
-/** The operations that symmetry reduction needs on a subject's current row. */
+/** The operations that symmetry reduction needs on the current row: the visited state, encoded as integers. */
 export interface Exchangeable {
   /** A hash of the name's role in the current row. Permuting other names does not change it. */
   weight(name: string): number;
@@ -17,19 +17,19 @@ export interface Exchangeable {
   renamedRow(renaming: Renaming): readonly number[];
 }
 
-/** Makes and numbers renamings. */
+/** Creates and caches renamings (permutations of names), each with a unique id. */
 class Renamings {
   private readonly known = new Map<string, Renaming>();
 
   /** The renaming that takes `from[n]` to `to[n]`. */
   of(from: readonly string[], to: readonly string[]): Renaming {
     const key = from
-      .map((name, place) => `${name}>${to[place]!}`)
+      .map((name, index) => `${name}>${to[index]!}`)
       .toSorted()
       .join();
     let renaming = this.known.get(key);
     if (!renaming) {
-      renaming = { number: this.known.size, names: new Map(from.map((name, place) => [name, to[place]!])) };
+      renaming = { number: this.known.size, names: new Map(from.map((name, index) => [name, to[index]!])) };
       this.known.set(key, renaming);
     }
     return renaming;
@@ -37,28 +37,29 @@ class Renamings {
 
   /** A swap of the first two names and a rotation by one. Together they generate every permutation of the group. */
   generators(group: readonly string[]): readonly Renaming[] {
-    const exchange = this.of(group.slice(0, 2), [group[1]!, group[0]!]);
-    return group.length === 2 ? [exchange] : [exchange, this.of(group, [...group.slice(1), group[0]!])];
+    const swap = this.of(group.slice(0, 2), [group[1]!, group[0]!]);
+    return group.length === 2 ? [swap] : [swap, this.of(group, [...group.slice(1), group[0]!])];
   }
 
   /** Every permutation of the group; for a large group, only the swaps of two names. */
   all(group: readonly string[]): readonly Renaming[] {
-    if (group.length <= allOrdersMax) {
-      return arrange(group.map((name) => [name]))
+    if (group.length <= maxExhaustiveGroupSize) {
+      return distinctOrders(group.map((name) => [name]))
         .slice(1)
         .map((order) => this.of(group, order));
     }
-    return group.flatMap((one, place) => group.slice(place + 1).map((other) => this.of([one, other], [other, one])));
+    return group.flatMap((name, index) => group.slice(index + 1).map((other) => this.of([name, other], [other, name])));
   }
 }
 
 /**
- * The properties' symmetry is tested thoroughly on this many first rows, then with the generators on one in `sampled`.
+ * The properties' symmetry is tested thoroughly on this many first states. Afterwards, one state in `checkInterval` is
+ * tested, with just a swap and a rotation of the names.
  */
-const checkedAtFirst = 500;
-const sampled = 256;
-/** Larger groups have too many orders to try them all. */
-const allOrdersMax = 4;
+const initialCheckCount = 500;
+const checkInterval = 256;
+/** The size of the largest group for which the symmetry test tries every permutation. */
+const maxExhaustiveGroupSize = 4;
 
 export class Canonicaliser {
   /** Renamings that together generate every permutation. */
@@ -79,20 +80,20 @@ export class Canonicaliser {
 
   /** @throws RangeError if a property or `within` gives a different result once the names are permuted */
   private requireSymmetric(): void {
-    const isEarly = this.rows++ < checkedAtFirst;
-    if (!isEarly && this.rows % sampled !== 0) return;
+    const isEarly = this.rows++ < initialCheckCount;
+    if (!isEarly && this.rows % checkInterval !== 0) return;
     const { states, properties, within } = this.subject;
-    const judges = properties.map((each) => ({ name: each.name, holds: () => each.judge() === true }));
-    if (within) judges.push({ name: "within", holds: within });
+    const predicates = properties.map((property) => ({ name: property.name, holds: () => property.judge() === true }));
+    if (within) predicates.push({ name: "within", holds: within });
     const row = Array.from({ length: states.width }, (_, column) => states.get(column));
-    const before = judges.map((judge) => judge.holds());
+    const originalResults = predicates.map((predicate) => predicate.holds());
     for (const renaming of isEarly ? this.everyExchange : this.generators) {
       this.write(this.names.renamedRow(renaming));
-      const different = judges.find((judge, place) => judge.holds() !== before[place]);
+      const asymmetricPredicate = predicates.find((predicate, index) => predicate.holds() !== originalResults[index]);
       this.write(row);
-      if (!different) continue;
+      if (!asymmetricPredicate) continue;
       throw new RangeError(
-        `symmetry says that ${this.called} are interchangeable, but "${different.name}" tells them apart: leave symmetry ` +
+        `symmetry says that ${this.called} are interchangeable, but "${asymmetricPredicate.name}" tells them apart: leave symmetry ` +
           `out, or write a property that treats all ${this.called} alike`,
       );
     }
@@ -106,7 +107,7 @@ export class Canonicaliser {
     for (const group of this.subject.setting.symmetry) {
       names.push(...group);
       for (const block of this.blocks(group)) {
-        const orders = arrange(this.twins(block));
+        const orders = distinctOrders(this.twins(block));
         arrangements = arrangements.flatMap((start) => orders.map((order) => [...start, ...order]));
       }
     }
@@ -115,11 +116,11 @@ export class Canonicaliser {
 
   /** The group's names in the order of their weights; names of equal weight are one block. */
   private blocks(group: readonly string[]): readonly (readonly string[])[] {
-    const weighed = group.map((name) => ({ name, weight: this.names.weight(name) }));
-    weighed.sort((one, other) => one.weight - other.weight);
+    const weightedNames = group.map((name) => ({ name, weight: this.names.weight(name) }));
+    weightedNames.sort((a, b) => a.weight - b.weight);
     const blocks: string[][] = [];
-    weighed.forEach(({ name, weight }, place) => {
-      if (place > 0 && weighed[place - 1]!.weight === weight) blocks.at(-1)!.push(name);
+    weightedNames.forEach(({ name, weight }, index) => {
+      if (index > 0 && weightedNames[index - 1]!.weight === weight) blocks.at(-1)!.push(name);
       else blocks.push([name]);
     });
     return blocks;
@@ -136,18 +137,18 @@ export class Canonicaliser {
     return classes;
   }
 
-  private areTwins(one: string, other: string): boolean {
-    const row = this.names.renamedRow(this.renamings.of([one, other], [other, one]));
+  private areTwins(name: string, other: string): boolean {
+    const row = this.names.renamedRow(this.renamings.of([name, other], [other, name]));
     return row.every((entry, column) => entry === this.subject.states.get(column));
   }
 
   private least(arrangements: readonly (readonly string[])[], names: readonly string[]): readonly number[] {
-    let least: readonly number[] | undefined;
+    let smallest: readonly number[] | undefined;
     for (const arrangement of arrangements) {
       const row = this.names.renamedRow(this.renamings.of(arrangement, names));
-      if (!least || comesBefore(row, least)) least = row;
+      if (!smallest || comesBefore(row, smallest)) smallest = row;
     }
-    return least!;
+    return smallest!;
   }
 
   private write(row: readonly number[]): void {
@@ -156,17 +157,17 @@ export class Canonicaliser {
 }
 
 function comesBefore(row: readonly number[], other: readonly number[]): boolean {
-  const place = row.findIndex((entry, column) => entry !== other[column]);
-  return place >= 0 && row[place]! < other[place]!;
+  const index = row.findIndex((entry, column) => entry !== other[column]);
+  return index >= 0 && row[index]! < other[index]!;
 }
 
 /** All orders of the names, treating the names of one class as indistinguishable. */
-function arrange(classes: readonly (readonly string[])[]): readonly (readonly string[])[] {
+function distinctOrders(classes: readonly (readonly string[])[]): readonly (readonly string[])[] {
   if (classes.every((names) => names.length === 0)) return [[]];
-  return classes.flatMap((names, place) => {
+  return classes.flatMap((names, index) => {
     if (names.length === 0) return [];
-    const rest = classes.with(place, names.slice(1));
-    return arrange(rest).map((order) => [names[0]!, ...order]);
+    const rest = classes.with(index, names.slice(1));
+    return distinctOrders(rest).map((order) => [names[0]!, ...order]);
   });
 }
 
@@ -203,24 +204,24 @@ export function mix(left: number, right: number): number {
   return (hash ^ (hash >>> 12)) & 0x7fffffff;
 }
 
-/** Advice for a symmetry error: `usual`, unless a name occurs inside a longer string, where it is not renamed. */
-export function symmetryAdvice(values: readonly Data[], { names }: Renaming, usual: string): string {
-  const texts = values.flatMap(textsOf);
+/** Advice for a symmetry error. It points out any name inside a longer string, where renaming cannot reach it. */
+export function symmetryAdvice(values: readonly Data[], { names }: Renaming, defaultAdvice: string): string {
+  const texts = values.flatMap(stringsIn);
   for (const name of names.keys()) {
-    const within = texts.find((text) => text !== name && text.split(/[^\p{L}\p{N}]+/u).includes(name));
-    if (within === undefined) continue;
+    const containingText = texts.find((text) => text !== name && text.split(/[^\p{L}\p{N}]+/u).includes(name));
+    if (containingText === undefined) continue;
     return (
-      `The text "${within}" has the name ${name} in it, and only a text that is just a name is exchanged. ` +
+      `The text "${containingText}" has the name ${name} in it, and only a text that is just a name is exchanged. ` +
       `Keep the name apart from the rest, for example as { kind: "…", of: "${name}" }`
     );
   }
-  return usual;
+  return defaultAdvice;
 }
 
 /** Every string in a value, including field names. */
-function textsOf(value: Data): readonly string[] {
+function stringsIn(value: Data): readonly string[] {
   if (typeof value === "string") return [value];
   if (typeof value !== "object" || value === null) return [];
   const fields = Array.isArray(value) ? [] : Object.keys(value);
-  return [...fields, ...Object.values(value as object).flatMap((item: Data) => textsOf(item))];
+  return [...fields, ...Object.values(value as object).flatMap((item: Data) => stringsIn(item))];
 }

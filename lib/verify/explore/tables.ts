@@ -1,79 +1,79 @@
 /**
- * Hash tables on typed arrays: they intern pairs of integers as small integers, and map a pair to an
- * integer. Everything that the checker remembers is named by such integers, so that a state is a few numbers, equal
- * things are equal numbers, and ten million states fit into memory.
+ * Compact tables on typed arrays for the model checker. They intern pairs and sequences of integers: equal ones get the
+ * same small integer id. The checker stores all its data as such ids, so that a state is a few numbers, and ten million
+ * states fit into memory.
  */
 
-const firstCapacity = 64;
+const initialCapacity = 64;
 
-function scramble(left: number, right: number): number {
+function hashPair(left: number, right: number): number {
   let hash = Math.imul(left, 0x9e3779b1) ^ Math.imul(right ^ 0x5bd1e995, 0x85ebca6b);
   hash ^= hash >>> 15;
   hash = Math.imul(hash, 0x2c1b3c6d);
   return hash ^ (hash >>> 13);
 }
 
-/** Numbers pairs of integers in the order in which they are first seen: 0, 1, 2, … */
+/** Interns pairs of integers, with ids in the order in which they are first seen: 0, 1, 2, … */
 export class Pairs {
   /** How many distinct pairs have been seen. */
   size = 0;
   /** The pairs in a flat array: pair n is at 2n and 2n + 1. */
-  private pairs: Int32Array = new Int32Array(2 * firstCapacity);
+  private pairs: Int32Array = new Int32Array(2 * initialCapacity);
   /**
-   * Open addressing with linear probing. A slot is 0 where it is empty. Otherwise its bits within `mask` are a number
-   * plus one, and the others are those of the pair's hash: so most slots of other pairs are passed without a look at them.
+   * Open addressing with linear probing. An empty slot is 0. Otherwise, its bits within `mask` hold a pair's id plus
+   * one, and the higher bits come from the pair's hash, so that most mismatches are rejected without reading the pair.
    */
-  private slots: Int32Array = new Int32Array(2 * firstCapacity);
-  private mask = 2 * firstCapacity - 1;
+  private slots: Int32Array = new Int32Array(2 * initialCapacity);
+  private mask = 2 * initialCapacity - 1;
 
-  /** The pair's number, a new one if it has not been seen before. */
+  /** The pair's id, which is new if the pair has not been seen before. */
   intern(left: number, right: number): number {
-    const found = this.find(left, right);
-    return found < 0 ? this.add(left, right, ~found) : found;
+    const idOrSlot = this.find(left, right);
+    return idOrSlot < 0 ? this.add(left, right, ~idOrSlot) : idOrSlot;
   }
 
-  /** The pair's number; or, below 0, the complement of the slot that it would take. */
+  /** The pair's id or, if the pair is absent, the bitwise complement (negative) of the slot that it would take. */
   find(left: number, right: number): number {
     const { pairs, slots, mask } = this;
-    const hash = scramble(left, right);
+    const hash = hashPair(left, right);
     for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
       const entry = slots[slot]!;
       if (entry === 0) return ~slot;
       if (((entry ^ hash) & ~mask) !== 0) continue;
-      const number = (entry & mask) - 1;
-      if (pairs[2 * number] === left && pairs[2 * number + 1] === right) return number;
+      const id = (entry & mask) - 1;
+      if (pairs[2 * id] === left && pairs[2 * id + 1] === right) return id;
     }
   }
 
-  left(number: number): number {
-    return this.pairs[2 * number]!;
+  left(id: number): number {
+    return this.pairs[2 * id]!;
   }
 
-  right(number: number): number {
-    return this.pairs[2 * number + 1]!;
+  right(id: number): number {
+    return this.pairs[2 * id + 1]!;
   }
 
   private add(left: number, right: number, slot: number): number {
-    const number = this.size;
-    if (2 * number === this.pairs.length) this.pairs = grown(this.pairs, 2 * this.pairs.length);
-    this.pairs[2 * number] = left;
-    this.pairs[2 * number + 1] = right;
-    this.slots[slot] = (scramble(left, right) & ~this.mask) | (number + 1);
-    this.size = number + 1;
-    // Half full at most: a look-up then rarely needs a second probe.
+    const id = this.size;
+    if (2 * id === this.pairs.length) this.pairs = copyWithCapacity(this.pairs, 2 * this.pairs.length);
+    this.pairs[2 * id] = left;
+    this.pairs[2 * id + 1] = right;
+    this.slots[slot] = (hashPair(left, right) & ~this.mask) | (id + 1);
+    this.size = id + 1;
+    // The table stays at most half full, so that a look-up rarely needs a second probe.
     if (2 * this.size > this.mask) this.widen();
-    return number;
+    return id;
   }
 
   private widen(): void {
     const mask = 2 * this.mask + 1;
     const slots = new Int32Array(mask + 1);
     const { pairs, size } = this;
-    for (let number = 0; number < size; number++) {
-      const hash = scramble(pairs[2 * number]!, pairs[2 * number + 1]!);
+    for (let id = 0; id < size; id++) {
+      const hash = hashPair(pairs[2 * id]!, pairs[2 * id + 1]!);
       let slot = hash & mask;
       while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = (hash & ~mask) | (number + 1);
+      slots[slot] = (hash & ~mask) | (id + 1);
     }
     this.slots = slots;
     this.mask = mask;
@@ -91,7 +91,7 @@ export class PairMap {
     return key < 0 ? -1 : this.values.at(key);
   }
 
-  /** Remembers `value` for a pair that has none yet. */
+  /** Stores `value` for a pair that has none yet. */
   set(left: number, right: number, value: number): void {
     this.values.put(this.keys.intern(left, right), value);
   }
@@ -102,7 +102,7 @@ export class Integers {
   size = 0;
   private items: Int32Array;
 
-  constructor(capacity = firstCapacity) {
+  constructor(capacity = initialCapacity) {
     this.items = new Int32Array(capacity);
   }
 
@@ -112,7 +112,7 @@ export class Integers {
   }
 
   push(item: number): void {
-    if (this.size === this.items.length) this.items = grown(this.items, 2 * this.size);
+    if (this.size === this.items.length) this.items = copyWithCapacity(this.items, 2 * this.size);
     this.items[this.size++] = item;
   }
 
@@ -132,29 +132,29 @@ export class Integers {
   }
 }
 
-function grown(items: Int32Array, capacity: number): Int32Array {
+function copyWithCapacity(items: Int32Array, capacity: number): Int32Array {
   const larger = new Int32Array(capacity);
   larger.set(items);
   return larger;
 }
 
-/** Numbers sequences of integers in the order in which they are first seen; the empty one is 0. */
+/** Interns sequences of integers. The empty sequence has id 0. */
 export class Sequences {
-  /** A sequence is a chain of pairs: all but its last item, and its last item. Number 0 is the empty chain. */
+  /** Each sequence as a pair: the id of the sequence without its last item, and that item. */
   private readonly chains = new Pairs();
   private readonly lists: (readonly number[])[] = [[]];
 
   intern(items: readonly number[]): number {
     let chain = 0;
     for (const item of items) chain = this.chains.intern(chain, item) + 1;
-    for (let known = this.lists.length; known <= chain; known++) {
-      const shorter = this.lists[this.chains.left(known - 1)]!;
-      this.lists.push([...shorter, this.chains.right(known - 1)]);
+    for (let nextId = this.lists.length; nextId <= chain; nextId++) {
+      const prefix = this.lists[this.chains.left(nextId - 1)]!;
+      this.lists.push([...prefix, this.chains.right(nextId - 1)]);
     }
     return chain;
   }
 
-  items(number: number): readonly number[] {
-    return this.lists[number]!;
+  items(id: number): readonly number[] {
+    return this.lists[id]!;
   }
 }

@@ -5,13 +5,13 @@ import type { DeliverEvent, TraceEvent } from "../../trace/trace";
 import type { Outcome } from "./handlers";
 import type { Doing, ProtocolRows } from "./protocol-rows";
 
-/** The event of a handler's run that ends with an error. Nothing of it took place: it has no state after it. */
+/** The trace event of a handler call that threw. None of the call's effects happen, and it has no resulting state. */
 export function failedEvent(error: HandlerError, at: number, id: number): TraceEvent {
   const { input, node } = error;
-  const handled = { at, node, effectsKept: 0 };
-  if (input.kind === "start") return { kind: "start", ...handled, saved: input.saved };
-  if (input.kind === "timer") return { kind: "timer", ...handled, timer: input.timer };
-  return { kind: "deliver", ...handled, id, from: input.from, message: input.message };
+  const commonFields = { at, node, effectsKept: 0 };
+  if (input.kind === "start") return { kind: "start", ...commonFields, saved: input.saved };
+  if (input.kind === "timer") return { kind: "timer", ...commonFields, timer: input.timer };
+  return { kind: "deliver", ...commonFields, id, from: input.from, message: input.message };
 }
 
 /** Turns the checker's actions into trace events, and numbers their messages and operations. */
@@ -19,9 +19,9 @@ export class TraceBuilder {
   readonly events: TraceEvent[] = [];
   /** The deliveries that had no effect and changed no state. */
   readonly ignored: DeliverEvent[] = [];
-  /** The number of each node's state before the step being added. */
+  /** The interned id of each node's state before the step being added. */
   private statesBefore: readonly number[] = [];
-  /** For each node, the ids of messages on their way to it, oldest first, by the message's number. */
+  /** For each node and interned message, the trace ids of the copies in flight to that node, oldest first. */
   private readonly inFlight: Map<number, number[]>[];
   private readonly arrived = new Set<number>();
   /** The sent messages by id, with their fields in the order in which the sender wrote them. */
@@ -63,15 +63,15 @@ export class TraceBuilder {
   /** Each node's saved data, as of the steps added so far. */
   private readonly savedBefore = new Map<number, Data>();
 
-  private deliver(node: number, message: number, stays: boolean, outcome: Outcome, at: number): void {
+  private deliver(node: number, message: number, isDuplicated: boolean, outcome: Outcome, at: number): void {
     const { from, to } = this.subject.catalogue.envelope(message, node);
     const persistent = this.subject.setting.network === "persistent";
     const ids = this.ids(node, message);
     const id = ids[0]!;
     const contents = this.sent.get(id)!;
-    if (stays || this.arrived.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
+    if (isDuplicated || this.arrived.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
     if (persistent) this.arrived.add(id);
-    else if (!stays) ids.shift();
+    else if (!isDuplicated) ids.shift();
     const event: DeliverEvent = {
       kind: "deliver",
       node: to,
@@ -102,9 +102,9 @@ export class TraceBuilder {
   }
 
   private ids(node: number, message: number): number[] {
-    const known = this.inFlight[node]!;
-    if (!known.has(message)) known.set(message, []);
-    return known.get(message)!;
+    const idsByMessage = this.inFlight[node]!;
+    if (!idsByMessage.has(message)) idsByMessage.set(message, []);
+    return idsByMessage.get(message)!;
   }
 
   /** Records a handler's effects, and the crash that interrupted them, if any. */
@@ -152,19 +152,19 @@ export class TraceBuilder {
     const { catalogue, nodes, states } = this.subject;
     this.statesBefore = nodes.map(({ cells }, node) => cells.partsOf(states.get(node)).state);
     if (catalogue.setting.network === "persistent") return;
-    for (const [node, known] of this.inFlight.entries()) {
+    for (const [node, idsByMessage] of this.inFlight.entries()) {
       const inbox = catalogue.inboxes.contents(nodes[node]!.cells.inbox(states.get(node)));
-      for (const [message, ids] of known) {
+      for (const [message, ids] of idsByMessage) {
         const { from, to } = catalogue.envelope(message, node);
-        const left = inbox.filter((other) => other === message).length;
-        for (const id of ids.splice(0, ids.length - left)) {
+        const remainingCopies = inbox.filter((other) => other === message).length;
+        for (const id of ids.splice(0, ids.length - remainingCopies)) {
           this.events.push({ kind: "lose", at, id, from, to, message: this.sent.get(id)!, why: "down" });
         }
       }
     }
   }
 
-  /** The id of a message that is on its way, for an event that is added from outside. */
+  /** The trace id of the in-flight message whose handler threw; 0 if the input was not a message. */
   idOf(error: HandlerError): number {
     if (error.input.kind !== "message") return 0;
     const { nodes } = this.subject.setting;

@@ -1,24 +1,27 @@
 /**
- * Interns plain data as small integers. Equal data (by canonical form: the order of an object's fields does not count)
- * has one number, and a number has one frozen value with its fields sorted.
+ * Interns plain data as small integer ids, for the model checker. Equal data has the same id, whatever the order of an
+ * object's fields, and each id maps back to one frozen value with its fields sorted.
+ *
+ * A container is stored as a chain: a linked list of interned pairs, each of the previous link and one item's id. A set
+ * is a record whose values are all `true`.
  */
 import { canonical } from "../../model/data";
 import type { Data } from "../../model/data";
 import { Integers, PairMap, Pairs } from "./tables";
 
 /** Thrown internally for a value that is not plain data. `intern` turns it into an error with the value's path. */
-const notPlain = new Error("not plain data");
+const notPlainError = new Error("not plain data");
 
 /** This many sets are stored as objects. Later ones are rebuilt from their chains, which take a tenth of the memory. */
-const setsKept = 20_000;
+const maxStoredSets = 20_000;
 /** The size of the cache of rebuilt sets. */
-const setsAtHand = 1000;
-/** Where the chain of a set begins. */
-const setStart = -3;
+const maxCachedSets = 1000;
+/** The tag in the first link of a set's chain. Arrays have -1, and other objects -2. */
+const setTag = -3;
 
 /** The fields of an object, in one order of insertion. */
 interface Shape {
-  /** Where the chain of an object of these fields begins: the same for every order of insertion. */
+  /** The first link in the chain of an object with these fields. It is the same for every order of insertion. */
   readonly start: number;
   readonly sortedFields: readonly string[];
   /** For each sorted field, its index in this order of insertion. */
@@ -47,17 +50,17 @@ class ShapeNode {
   }
 }
 
-/** A renaming of strings, with a number that names it. */
+/** A permutation of names, for symmetry reduction. `number` is its unique id, used in cache keys. */
 export interface Renaming {
   readonly number: number;
   readonly names: ReadonlyMap<string, string>;
 }
 
 export class Values {
-  /** The value of each number; undefined for a set that is made from its chain. */
+  /** The value of each id; undefined for a set that is rebuilt from its chain on demand. */
   private readonly known: (Data | undefined)[] = [];
   private readonly primitives = new Map<string | number | boolean | null, number>();
-  /** A container is a chain of pairs: a start that names its kind, then the numbers of what it holds. */
+  /** The links of all chains. A chain's first link identifies the kind of container. */
   private readonly chains = new Pairs();
   private readonly numberOfChain = new Integers();
   private readonly shapeStarts = new Map<string, number>();
@@ -73,23 +76,23 @@ export class Values {
     return this.known.length;
   }
 
-  value(number: number): Data {
-    const known = this.known[number];
-    return known === undefined ? this.setOf(number) : known;
+  value(id: number): Data {
+    const storedValue = this.known[id];
+    return storedValue === undefined ? this.setOf(id) : storedValue;
   }
 
   /**
-   * The number of a value.
+   * Interns a value, and returns its id.
    * @param path how an error names the value
    * @throws PlainDataError where the value holds something that is not plain data
    */
   intern(value: unknown, path = "value"): number {
-    const height = this.stack.size;
+    const stackSize = this.stack.size;
     try {
       return this.number(value, 0);
     } catch (error) {
-      this.stack.size = height;
-      if (error === notPlain) canonical(value, path);
+      this.stack.size = stackSize;
+      if (error === notPlainError) canonical(value, path);
       throw error;
     }
   }
@@ -98,22 +101,22 @@ export class Values {
     switch (typeof value) {
       case "object":
         if (value === null) return this.primitive(null);
-        if (depth > 200) throw notPlain;
+        if (depth > 200) throw notPlainError;
         return Array.isArray(value) ? this.array(value, depth) : this.object(value as Record<string, unknown>, depth);
       case "number":
-        if (!Number.isFinite(value)) throw notPlain;
+        if (!Number.isFinite(value)) throw notPlainError;
         return this.primitive(value === 0 ? 0 : value);
       case "string":
       case "boolean":
         return this.primitive(value);
       default:
-        throw notPlain;
+        throw notPlainError;
     }
   }
 
   private primitive(value: string | number | boolean | null): number {
-    const number = this.primitives.get(value);
-    if (number !== undefined) return number;
+    const id = this.primitives.get(value);
+    if (id !== undefined) return id;
     this.primitives.set(value, this.known.length);
     return this.known.push(value) - 1;
   }
@@ -122,9 +125,10 @@ export class Values {
     const base = this.stack.size;
     for (let index = 0; index < value.length; index++) this.stack.push(this.number(value[index], depth + 1));
     let chain = this.chains.intern(-1, 0);
-    for (let place = base; place < this.stack.size; place++) chain = this.chains.intern(chain, this.stack.at(place));
-    const number = this.ofChain(chain);
-    const result = number >= 0 ? number : this.create(chain, this.valuesFrom(base));
+    for (let position = base; position < this.stack.size; position++)
+      chain = this.chains.intern(chain, this.stack.at(position));
+    const id = this.ofChain(chain);
+    const result = id >= 0 ? id : this.create(chain, this.valuesFrom(base));
     this.stack.size = base;
     return result;
   }
@@ -140,37 +144,38 @@ export class Values {
     }
     const shape = node.shape ?? this.describe(node);
     let chain = shape.start;
-    const { places } = shape;
-    for (let index = 0; index < places.length; index++) {
-      chain = this.chains.intern(chain, this.stack.at(base + places[index]!));
+    const { places: insertionIndices } = shape;
+    for (let index = 0; index < insertionIndices.length; index++) {
+      chain = this.chains.intern(chain, this.stack.at(base + insertionIndices[index]!));
     }
-    let number = this.ofChain(chain);
-    if (number < 0) {
-      if (Object.hasOwn(value, "__proto__")) throw notPlain;
+    let id = this.ofChain(chain);
+    if (id < 0) {
+      if (Object.hasOwn(value, "__proto__")) throw notPlainError;
       const items = this.valuesFrom(base);
       const copy: { [field: string]: Data } = {};
-      shape.sortedFields.forEach((field, index) => (copy[field] = items[places[index]!]!));
-      number = this.create(chain, copy);
+      shape.sortedFields.forEach((field, index) => (copy[field] = items[insertionIndices[index]!]!));
+      id = this.create(chain, copy);
     }
     this.stack.size = base;
-    return number;
+    return id;
   }
 
   /**
-   * A record in which everything is `true` is a set. Its chain is made of its names, in the order in which they were
-   * first seen: one more name mostly makes the chain one longer, and no two sets need a shape of their own.
+   * Interns a set. Its chain lists its members in the order in which they were first interned, so adding a member
+   * usually adds just one link, and sets need no `Shape`.
    */
   private set(value: Record<string, unknown>): number {
     const base = this.stack.size;
     for (const name in value) this.stack.push(this.primitive(name));
     this.stack.raw.subarray(base, this.stack.size).sort();
-    let chain = this.chains.intern(setStart, 0);
-    for (let place = base; place < this.stack.size; place++) chain = this.chains.intern(chain, this.stack.at(place));
+    let chain = this.chains.intern(setTag, 0);
+    for (let position = base; position < this.stack.size; position++)
+      chain = this.chains.intern(chain, this.stack.at(position));
     this.stack.size = base;
-    const number = this.ofChain(chain);
-    if (number >= 0) return number;
-    if (Object.hasOwn(value, "__proto__")) throw notPlain;
-    if (this.sets++ < setsKept) return this.create(chain, this.namesOf(chain));
+    const id = this.ofChain(chain);
+    if (id >= 0) return id;
+    if (Object.hasOwn(value, "__proto__")) throw notPlainError;
+    if (this.sets++ < maxStoredSets) return this.create(chain, this.namesOf(chain));
     this.known.push(undefined);
     this.numberOfChain.put(chain, this.known.length - 1, -1);
     this.chainOfSet.put(this.known.length - 1, chain);
@@ -180,20 +185,20 @@ export class Values {
   /** The set of a chain, with its names sorted. */
   private namesOf(chain: number): Data {
     const names: string[] = [];
-    for (let at = chain; this.chains.left(at) !== setStart; at = this.chains.left(at)) {
-      names.push(this.known[this.chains.right(at)] as string);
+    for (let link = chain; this.chains.left(link) !== setTag; link = this.chains.left(link)) {
+      names.push(this.known[this.chains.right(link)] as string);
     }
     const set: { [name: string]: true } = {};
     for (const name of names.toSorted()) set[name] = true;
     return Object.freeze(set);
   }
 
-  private setOf(number: number): Data {
-    const ready = this.atHand.get(number);
-    if (ready !== undefined) return ready;
-    if (this.atHand.size >= setsAtHand) this.atHand.clear();
-    const set = this.namesOf(this.chainOfSet.at(number));
-    this.atHand.set(number, set);
+  private setOf(id: number): Data {
+    const cached = this.atHand.get(id);
+    if (cached !== undefined) return cached;
+    if (this.atHand.size >= maxCachedSets) this.atHand.clear();
+    const set = this.namesOf(this.chainOfSet.at(id));
+    this.atHand.set(id, set);
     return set;
   }
 
@@ -215,22 +220,22 @@ export class Values {
 
   private valuesFrom(base: number): Data[] {
     const items: Data[] = [];
-    for (let place = base; place < this.stack.size; place++) items.push(this.value(this.stack.at(place)));
+    for (let position = base; position < this.stack.size; position++) items.push(this.value(this.stack.at(position)));
     return items;
   }
 
   private create(chain: number, value: Data): number {
-    const number = this.known.push(Object.freeze(value)) - 1;
-    this.numberOfChain.put(chain, number, -1);
-    return number;
+    const id = this.known.push(Object.freeze(value)) - 1;
+    this.numberOfChain.put(chain, id, -1);
+    return id;
   }
 
-  /** The number of the same value with every name renamed: strings and fields that are exactly such a name. */
-  renamed(number: number, renaming: Renaming): number {
-    const remembered = this.renamings.get(number, renaming.number);
-    if (remembered >= 0) return remembered;
-    const renamed = this.intern(renameIn(this.value(number), renaming.names));
-    this.renamings.set(number, renaming.number, renamed);
+  /** The id of the value after the renaming is applied to its strings and field names. Only whole strings match. */
+  renamed(id: number, renaming: Renaming): number {
+    const cached = this.renamings.get(id, renaming.number);
+    if (cached >= 0) return cached;
+    const renamed = this.intern(renameIn(this.value(id), renaming.names));
+    this.renamings.set(id, renaming.number, renamed);
     return renamed;
   }
 }
@@ -248,11 +253,11 @@ function isSet(value: Record<string, unknown>): boolean {
 function requirePlain(value: object): void {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) return;
-  // An object literal of another realm: a notebook's cells have an Object of their own.
-  if (Object.getPrototypeOf(prototype) !== null) throw notPlain;
+  // Also accept an object literal of another realm, since a notebook's cells have their own `Object.prototype`.
+  if (Object.getPrototypeOf(prototype) !== null) throw notPlainError;
 }
 
-/** `value` with every string and every field that `names` lists exchanged. */
+/** A copy of `value` in which every string and field name that is a key of `names` is replaced by its new name. */
 export function renameIn(value: Data, names: ReadonlyMap<string, string>): Data {
   if (typeof value === "string") return names.get(value) ?? value;
   if (typeof value !== "object" || value === null) return value;

@@ -5,7 +5,7 @@ import { comesBefore } from "./events";
 import { fieldsOf } from "./operations";
 import { describeAccess } from "./register";
 
-/** A read or a write, in the vocabulary of `model.ts`. */
+/** A read or a write of one key. A deletion counts as a write of null. */
 export interface Access {
   /** The operation's index in the history. */
   readonly index: number;
@@ -16,23 +16,30 @@ export interface Access {
   readonly value: string;
 }
 
-const kinds = ["read", "get", "write", "put", "delete"];
+const accessKinds = ["read", "get", "write", "put", "delete"];
 
 /** Whether an operation is a read or a write and nothing else. */
 export function isAccess({ operation }: Operation): boolean {
   const { kind } = operation as { readonly kind?: Data };
-  return typeof kind === "string" && kinds.includes(kind);
+  return typeof kind === "string" && accessKinds.includes(kind);
 }
 
-/** The accesses of a history. Reads that never returned or did not say what they read are left out: they saw nothing. */
-export function accessesOf(check: string, history: readonly Operation[], judged: readonly number[]): readonly Access[] {
-  return judged.flatMap((index): readonly Access[] => {
+/**
+ * The reads and writes at the given indices of a history. Reads that never returned or have no result are left out.
+ * @param checkerName the caller's name, for error messages
+ */
+export function accessesOf(
+  checkerName: string,
+  history: readonly Operation[],
+  indices: readonly number[],
+): readonly Access[] {
+  return indices.flatMap((index): readonly Access[] => {
     const operation = history[index]!;
-    const { kind, key = null, value = null } = fieldsOf(check, operation.operation, kinds);
+    const { kind, key = null, value = null } = fieldsOf(checkerName, operation.operation, accessKinds);
     const isWrite = kind !== "read" && kind !== "get";
     if (!isWrite && (operation.returned === undefined || operation.result === undefined)) return [];
-    const seen: Data = isWrite ? (kind === "delete" ? null : value) : operation.result!;
-    return [{ index, operation, isWrite, key: canonical(key), value: canonical(seen) }];
+    const accessedValue: Data = isWrite ? (kind === "delete" ? null : value) : operation.result!;
+    return [{ index, operation, isWrite, key: canonical(key), value: canonical(accessedValue) }];
   });
 }
 
@@ -49,12 +56,13 @@ export function isEarlier(first: Access, second: Access): boolean {
   return (first.operation.returned ?? Infinity) < second.operation.invoked;
 }
 
-/** The writes that a read may have read from; `initial` stands for none, where the value was there at the beginning. */
+/** The write that a read got its value from, or `"initial"` if it read the key's initial value. */
 export type Source = Access | "initial";
 
+/** Every source that could explain the read: the writes of the same key and value, and a matching initial value. */
 export function sourcesOf(read: Access, writes: readonly Access[], initial: Data): readonly Source[] {
-  const found = writes.filter(({ key, value }) => key === read.key && value === read.value);
-  return canonical(initial) === read.value ? [...found, "initial"] : found;
+  const matchingWrites = writes.filter(({ key, value }) => key === read.key && value === read.value);
+  return canonical(initial) === read.value ? [...matchingWrites, "initial"] : matchingWrites;
 }
 
 /** Describes an access, as the words that follow its client's name. */

@@ -1,5 +1,6 @@
 /** Bit sets in `Int32Array`s, and a cheap allocator for such arrays. */
 
+/** Whether bit number `slot` is set, in the bit set that begins at array index `start`. */
 export function has(bits: Int32Array, start: number, slot: number): boolean {
   return (bits[start + (slot >>> 5)]! & (1 << (slot & 31))) !== 0;
 }
@@ -14,18 +15,19 @@ export function unset(bits: Int32Array, start: number, slot: number): void {
 
 const blockBytes = 2 ** 16;
 let block = new ArrayBuffer(0);
-let used = 0;
+let usedBytes = 0;
 
 /** An array of `count` zeros. Short arrays share a buffer, since allocating one costs more than a small search. */
 export function integers(count: number): Int32Array {
   if (count <= 16 || 4 * count > blockBytes / 8) return new Int32Array(count);
-  if (used + 4 * count > block.byteLength) [block, used] = [new ArrayBuffer(blockBytes), 0];
-  used += 4 * count;
-  return new Int32Array(block, used - 4 * count, count);
+  if (usedBytes + 4 * count > block.byteLength) [block, usedBytes] = [new ArrayBuffer(blockBytes), 0];
+  usedBytes += 4 * count;
+  return new Int32Array(block, usedBytes - 4 * count, count);
 }
 
+/** Copies a list into an `Int32Array`. */
 export function integersOf(items: readonly number[]): Int32Array {
-  const row = integers(items.length);
-  for (let place = 0; place < items.length; place++) row[place] = items[place]!;
-  return row;
+  const array = integers(items.length);
+  for (let index = 0; index < items.length; index++) array[index] = items[index]!;
+  return array;
 }

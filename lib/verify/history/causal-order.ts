@@ -1,8 +1,8 @@
 /**
- * Whether reads and writes fit a causal order, given which write each read read from.
+ * Checks whether reads and writes fit a causal order, given the write that each read got its value from.
  *
- * What an operation may depend on comes before it: what its client did before, what it read, and whatever these depend
- * on. Each variant of causal consistency is the absence of a few patterns in that order.
+ * In the causal order, an operation follows its client's earlier operations and the write that it read, transitively.
+ * Each variant of causal consistency is the absence of a few patterns in that order.
  *
  * Source: Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency", POPL 2017, table 3 and section 5.
  */
@@ -10,38 +10,40 @@ import { inSession } from "./accesses";
 import type { Access, Source } from "./accesses";
 
 /**
- * `weak`: no read misses what it depends on. `memory`: besides, each client sees all writes in one order (Ahamad and
- * others, "Causal memory", Distributed Computing 9, 1995). `convergent`: besides `weak`, all clients see writes of one
- * key in one order.
+ * A definition of causal consistency.
+ * - `weak`: no read returns a value that was overwritten causally before the read.
+ * - `memory`: `weak`, and each client sees all writes in one order (Ahamad and others, "Causal memory", Distributed
+ * Computing 9, 1995).
+ * - `convergent`: `weak`, and all clients see the writes of a key in the same order.
  */
 export type CausalVariant = "weak" | "memory" | "convergent";
 
-/** A read that missed something: it read from `source` although `missed` came after that, and before the read. */
+/** A stale read: it read from `source`, although the write `missed` is causally between `source` and the read. */
 export interface Missed {
   readonly read: Access;
   readonly source: Source;
   readonly missed: Access;
 }
 
-/** `undefined`: everything fits. `"cycle"`: something would have to come before itself. */
+/** A causality violation: a stale read, or `"cycle"` if an operation must precede itself. Undefined: no violation. */
 export type CausalFault = Missed | "cycle" | undefined;
 
 /** A binary relation, stored as a bit matrix. */
 class Relation {
   readonly #bits: Uint32Array;
-  readonly #words: number;
+  readonly #wordsPerRow: number;
 
   constructor(readonly size: number) {
-    this.#words = Math.ceil(size / 32);
-    this.#bits = new Uint32Array(size * this.#words);
+    this.#wordsPerRow = Math.ceil(size / 32);
+    this.#bits = new Uint32Array(size * this.#wordsPerRow);
   }
 
   has(from: number, to: number): boolean {
-    return (this.#bits[from * this.#words + (to >>> 5)]! & (1 << (to & 31))) !== 0;
+    return (this.#bits[from * this.#wordsPerRow + (to >>> 5)]! & (1 << (to & 31))) !== 0;
   }
 
   add(from: number, to: number): void {
-    this.#bits[from * this.#words + (to >>> 5)]! |= 1 << (to & 31);
+    this.#bits[from * this.#wordsPerRow + (to >>> 5)]! |= 1 << (to & 31);
   }
 
   copy(): Relation {
@@ -55,8 +57,8 @@ class Relation {
     for (let via = 0; via < this.size; via++) {
       for (let from = 0; from < this.size; from++) {
         if (!this.has(from, via)) continue;
-        for (let word = 0; word < this.#words; word++) {
-          this.#bits[from * this.#words + word]! |= this.#bits[via * this.#words + word]!;
+        for (let word = 0; word < this.#wordsPerRow; word++) {
+          this.#bits[from * this.#wordsPerRow + word]! |= this.#bits[via * this.#wordsPerRow + word]!;
         }
       }
     }
@@ -64,81 +66,98 @@ class Relation {
   }
 
   get hasCycle(): boolean {
-    for (let each = 0; each < this.size; each++) if (this.has(each, each)) return true;
+    for (let element = 0; element < this.size; element++) if (this.has(element, element)) return true;
     return false;
   }
 }
 
-/** @param sources for each read, what it read from */
+/**
+ * Finds a violation of the given variant of causal consistency, if there is one.
+ * @param sources for each read, the write that it got its value from
+ */
 export function causalFault(
   accesses: readonly Access[],
   sources: ReadonlyMap<Access, Source>,
   variant: CausalVariant,
 ): CausalFault {
-  const numbers = new Map(accesses.map((access, number) => [access, number]));
-  const causal = new Relation(accesses.length);
+  const indexByAccess = new Map(accesses.map((access, index) => [access, index]));
+  const causalOrder = new Relation(accesses.length);
   for (const [from, first] of accesses.entries()) {
-    for (const [to, second] of accesses.entries()) if (inSession(first, second)) causal.add(from, to);
+    for (const [to, second] of accesses.entries()) if (inSession(first, second)) causalOrder.add(from, to);
   }
   for (const [read, source] of sources) {
-    if (source !== "initial") causal.add(numbers.get(source)!, numbers.get(read)!);
+    if (source !== "initial") causalOrder.add(indexByAccess.get(source)!, indexByAccess.get(read)!);
   }
-  if (causal.close().hasCycle) return "cycle";
-  const reads = [...sources].map(([read, source]): Reading => {
-    const at = numbers.get(read)!;
-    const from = source === "initial" ? -1 : numbers.get(source)!;
-    const others = accesses.flatMap((access, number) =>
-      access.isWrite && access.key === read.key && number !== from ? [number] : [],
+  if (causalOrder.close().hasCycle) return "cycle";
+  const reads = [...sources].map(([read, source]): IndexedRead => {
+    const readIndex = indexByAccess.get(read)!;
+    const from = source === "initial" ? -1 : indexByAccess.get(source)!;
+    const otherWrites = accesses.flatMap((access, index) =>
+      access.isWrite && access.key === read.key && index !== from ? [index] : [],
     );
-    return { at, from, others };
+    return { at: readIndex, from, others: otherWrites };
   });
-  for (const { at, from, others } of reads) {
-    const missed = others.find((other) => causal.has(other, at) && (from < 0 || causal.has(from, other)));
+  for (const { at: readIndex, from, others: otherWrites } of reads) {
+    const missed = otherWrites.find(
+      (other) => causalOrder.has(other, readIndex) && (from < 0 || causalOrder.has(from, other)),
+    );
     if (missed === undefined) continue;
-    const read = accesses[at]!;
+    const read = accesses[readIndex]!;
     return { read, source: sources.get(read)!, missed: accesses[missed]! };
   }
   if (variant === "weak") return undefined;
-  return variant === "convergent" ? conflictCycle(causal, reads) : clientCycle(accesses, causal, reads);
+  return variant === "convergent"
+    ? findWriteOrderCycle(causalOrder, reads)
+    : findClientOrderCycle(accesses, causalOrder, reads);
 }
 
-/** A read, the write that it read from (-1: none), and the other writes of its key. */
-interface Reading {
+/** Indices into the accesses: a read, the write that it read from (-1: none), and the other writes of its key. */
+interface IndexedRead {
   readonly at: number;
   readonly from: number;
   readonly others: readonly number[];
 }
 
-/** All clients must agree that a write which came before a read came before the write that was read. */
-function conflictCycle(causal: Relation, reads: readonly Reading[]): CausalFault {
-  const order = causal.copy();
-  for (const { at, from, others } of reads) {
-    if (from >= 0) for (const other of others) if (causal.has(other, at)) order.add(other, from);
+/**
+ * Checks the `convergent` variant: in one order shared by all clients, every other write of the key that causally
+ * precedes a read must precede the write that was read.
+ */
+function findWriteOrderCycle(causalOrder: Relation, reads: readonly IndexedRead[]): CausalFault {
+  const order = causalOrder.copy();
+  for (const { at: readIndex, from: sourceIndex, others: otherWrites } of reads) {
+    if (sourceIndex >= 0)
+      for (const other of otherWrites) if (causalOrder.has(other, readIndex)) order.add(other, sourceIndex);
   }
   return order.close().hasCycle ? "cycle" : undefined;
 }
 
-/** Each client by itself must have one order in which all that it depends on could have happened. */
-function clientCycle(accesses: readonly Access[], causal: Relation, reads: readonly Reading[]): CausalFault {
+/** Checks the `memory` variant: for each client, one order of its causal past must explain all of its reads. */
+function findClientOrderCycle(
+  accesses: readonly Access[],
+  causalOrder: Relation,
+  reads: readonly IndexedRead[],
+): CausalFault {
   for (const [last, access] of accesses.entries()) {
     if (accesses.some((other) => inSession(access, other))) continue;
-    const isPast = (number: number): boolean => number === last || causal.has(number, last);
+    const isInCausalPast = (index: number): boolean => index === last || causalOrder.has(index, last);
     const order = new Relation(accesses.length);
     for (let from = 0; from < accesses.length; from++) {
-      for (let to = 0; isPast(from) && to < accesses.length; to++) {
-        if (isPast(to) && causal.has(from, to)) order.add(from, to);
+      for (let to = 0; isInCausalPast(from) && to < accesses.length; to++) {
+        if (isInCausalPast(to) && causalOrder.has(from, to)) order.add(from, to);
       }
     }
-    const own = reads.filter(({ at }) => at === last || inSession(accesses[at]!, access));
-    for (let again = true; again;) {
-      again = false;
-      for (const { at, from, others } of own) {
-        for (const other of others) {
-          if (!order.has(other, at)) continue;
+    const clientReads = reads.filter(
+      ({ at: readIndex }) => readIndex === last || inSession(accesses[readIndex]!, access),
+    );
+    for (let hasChanged = true; hasChanged;) {
+      hasChanged = false;
+      for (const { at: readIndex, from, others: otherWrites } of clientReads) {
+        for (const other of otherWrites) {
+          if (!order.has(other, readIndex)) continue;
           if (from < 0) return "cycle";
           if (order.has(other, from)) continue;
           order.add(other, from);
-          again = true;
+          hasChanged = true;
         }
       }
       if (order.close().hasCycle) return "cycle";

@@ -1,4 +1,7 @@
-/** The search over all possible reads-from relations, for when a read's source is ambiguous, and conflict shrinking. */
+/**
+ * The search behind `checkCausal`. Several writes may have written the value that a read returned, so it tries each
+ * assignment of source writes to reads (each "reads-from relation"). This file also shrinks the violations found.
+ */
 import type { Data } from "../../protocol";
 import { sourcesOf } from "./accesses";
 import type { Access, Source } from "./accesses";
@@ -8,6 +11,7 @@ import { explaining } from "./effort";
 import type { Effort } from "./effort";
 import { fewest } from "../fewest";
 
+/** The settings of a search: the consistency variant, each key's initial value, and how many assignments to try. */
 export interface SourceSearch {
   readonly variant: CausalVariant;
   readonly initial: Data;
@@ -15,39 +19,42 @@ export interface SourceSearch {
 }
 
 /** A search with a budget, in which each compared pair of operations costs one step. */
-interface Limited extends SourceSearch {
+interface BudgetedSearch extends SourceSearch {
   readonly effort: Effort;
 }
 
-/** Goes through all ways in which reads may have read from writes. `fits` is undefined where that took too long. */
+/** Searches for a causally consistent reads-from relation. `fits` is undefined if a limit ended the search. */
 export function someSourcesFit(
   accesses: readonly Access[],
-  { variant, initial, triesMax, effort }: Limited,
+  { variant, initial, triesMax, effort }: BudgetedSearch,
 ): { readonly fits: boolean | undefined; readonly tried: number; readonly fault?: CausalFault } {
   const writes = accesses.filter(({ isWrite }) => isWrite);
   const reads = accesses.filter(({ isWrite }) => !isWrite);
-  const possible = reads.map((read) => mostLikelyFirst(read, sourcesOf(read, writes, initial)));
-  if (possible.some((sources) => sources.length === 0)) return { fits: false, tried: 0 };
-  const chosen = possible.map(() => 0);
+  const sourcesByRead = reads.map((read) => sortByLikelihood(read, sourcesOf(read, writes, initial)));
+  if (sourcesByRead.some((sources) => sources.length === 0)) return { fits: false, tried: 0 };
+  const choices = sourcesByRead.map(() => 0);
   let fault: CausalFault;
   for (let tried = 1; ; tried++) {
-    const sources = new Map(reads.map((read, place): [Access, Source] => [read, possible[place]![chosen[place]!]!]));
+    const sources = new Map(
+      reads.map((read, readIndex): [Access, Source] => [read, sourcesByRead[readIndex]![choices[readIndex]!]!]),
+    );
     // A write that never returned has happened only if it was read.
-    const happened = accesses.filter(
+    const effectiveAccesses = accesses.filter(
       (access) => access.operation.returned !== undefined || [...sources.values()].includes(access),
     );
-    fault = causalFault(happened, sources, variant);
-    effort.spend(happened.length * happened.length);
+    fault = causalFault(effectiveAccesses, sources, variant);
+    effort.spend(effectiveAccesses.length * effectiveAccesses.length);
     if (fault === undefined) return { fits: true, tried };
-    let place = 0;
-    while (place < chosen.length && ++chosen[place]! === possible[place]!.length) chosen[place++] = 0;
-    if (place === chosen.length) return { fits: false, tried, fault };
+    let readIndex = 0;
+    while (readIndex < choices.length && ++choices[readIndex]! === sourcesByRead[readIndex]!.length)
+      choices[readIndex++] = 0;
+    if (readIndex === choices.length) return { fits: false, tried, fault };
     if (tried >= triesMax || effort.isSpent) return { fits: undefined, tried };
   }
 }
 
 /** The write that was called last before the read returned is tried first. */
-function mostLikelyFirst(read: Access, sources: readonly Source[]): readonly Source[] {
+function sortByLikelihood(read: Access, sources: readonly Source[]): readonly Source[] {
   const rank = (source: Source): number => {
     if (source === "initial") return -Infinity;
     const { invoked } = source.operation;
@@ -61,7 +68,7 @@ export interface CausalConflict {
   readonly conflict: readonly Access[];
   /** Writes that are there only to show where a value came from. */
   readonly origins: readonly Access[];
-  /** The fault found in the last reads-from relation that was tried. */
+  /** The violation found in the last reads-from relation that was tried. */
   readonly fault: CausalFault;
 }
 
@@ -75,42 +82,46 @@ export function smallestConflict(
   timeLimitMs: number,
 ): CausalConflict {
   const writes = accesses.filter(({ isWrite }) => isWrite);
-  const nowhere = accesses.find((access) => !access.isWrite && sourcesOf(access, writes, search.initial).length === 0);
-  if (nowhere) return { conflict: [nowhere], origins: [], fault: undefined };
-  const effort = explaining(timeLimitMs, shrinkSteps);
-  const limited = { ...search, effort };
-  const fails = (kept: readonly Access[]): boolean => someSourcesFit(among(accesses, kept), limited).fits === false;
+  const readWithoutSource = accesses.find(
+    (access) => !access.isWrite && sourcesOf(access, writes, search.initial).length === 0,
+  );
+  if (readWithoutSource) return { conflict: [readWithoutSource], origins: [], fault: undefined };
+  const effort = explaining(timeLimitMs, maxShrinkSteps);
+  const budgetedSearch = { ...search, effort };
+  const fails = (subset: readonly Access[]): boolean =>
+    someSourcesFit(restrictTo(accesses, subset), budgetedSearch).fits === false;
   const conflict = fewest(accesses, fails, effort);
-  const { fault } = someSourcesFit(among(accesses, conflict), limited);
-  const own = conflict.filter(({ isWrite }) => isWrite);
-  const others = writes.filter((write) => !own.includes(write));
+  const { fault } = someSourcesFit(restrictTo(accesses, conflict), budgetedSearch);
+  const conflictWrites = conflict.filter(({ isWrite }) => isWrite);
+  const otherWrites = writes.filter((write) => !conflictWrites.includes(write));
   const origins = conflict.flatMap((access): readonly Access[] => {
-    if (access.isWrite || sourcesOf(access, own, search.initial).length > 0) return [];
-    return sourcesOf(access, others, search.initial)
+    if (access.isWrite || sourcesOf(access, conflictWrites, search.initial).length > 0) return [];
+    return sourcesOf(access, otherWrites, search.initial)
       .filter((source) => source !== "initial")
       .slice(0, 1);
   });
   return { conflict, origins: [...new Set(origins)], fault };
 }
 
-/** No more steps than these are spent on making the conflict smaller. */
-const shrinkSteps = 16_000_000;
+/** The step budget for shrinking a conflict. */
+const maxShrinkSteps = 16_000_000;
 
-/** Removes the reads outside `kept`, and moves each write outside it to a client of its own. */
-function among(accesses: readonly Access[], kept: readonly Access[]): readonly Access[] {
-  const stay = new Set(kept);
+/** Removes the reads outside `subset`, and moves each write outside it to a client of its own. */
+function restrictTo(accesses: readonly Access[], subset: readonly Access[]): readonly Access[] {
+  const members = new Set(subset);
   return accesses.flatMap((access): readonly Access[] => {
-    if (stay.has(access)) return [access];
+    if (members.has(access)) return [access];
     const operation = { ...access.operation, client: `${access.index} alone` };
     return access.isWrite ? [{ ...access, operation }] : [];
   });
 }
 
-/** A conflict and its origins, as indices into the history. */
+/** The `wrong` and `origins` fields of a verdict: a conflict and the writes that it read, as history indices. */
 export function partOf(
   conflict: readonly Access[],
   origins: readonly Access[],
 ): { readonly wrong: readonly number[]; readonly origins: readonly number[] } {
-  const indices = (of: readonly Access[]): readonly number[] => of.map(({ index }) => index).toSorted((a, b) => a - b);
-  return { wrong: indices([...conflict, ...origins]), origins: indices(origins) };
+  const sortedIndicesOf = (accesses: readonly Access[]): readonly number[] =>
+    accesses.map(({ index }) => index).toSorted((a, b) => a - b);
+  return { wrong: sortedIndicesOf([...conflict, ...origins]), origins: sortedIndicesOf(origins) };
 }

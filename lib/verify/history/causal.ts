@@ -18,7 +18,7 @@ export type CausalVerdict = HistoryVerdict<"causally consistent">;
 
 /** The options of `checkCausal`. */
 export interface CausalOptions extends HistoryOptions {
-  /** Which of the definitions, see `CausalVariant`. Default "memory". */
+  /** The definition of causal consistency to check: see `CausalVariant`. Default "memory". */
   readonly variant?: CausalVariant;
   /** The value of every key before the first write. Default null. */
   readonly initial?: Data;
@@ -33,7 +33,7 @@ export interface CausalOptions extends HistoryOptions {
  * @throws RangeError where an operation is neither a read nor a write, or an option is not allowed
  */
 export function checkCausal(history: readonly Operation[], options: CausalOptions = {}): CausalVerdict {
-  const started = performance.now();
+  const startMs = performance.now();
   const limits = limitsOf(options, ["variant", "initial"]);
   const { variant = "memory", initial = null } = options;
   if (!["weak", "memory", "convergent"].includes(variant)) {
@@ -41,15 +41,15 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
   }
   const accesses = accessesOf("checkCausal", history, judgedOf(history));
   const search = { variant, initial, triesMax: limits.configurationsMax };
-  const effort = untilTime(started + limits.timeLimitMs);
+  const effort = untilTime(startMs + limits.timeLimitMs);
   const { fits, tried } = someSourcesFit(accesses, { ...search, effort });
-  const found = fits ?? "unknown";
+  const isConsistent = fits ?? "unknown";
   return verdictOf({
     checked: "causally consistent",
-    ...(found === true
+    ...(isConsistent === true
       ? { verdict: "causally consistent", why: "every client saw causes before their effects" }
-      : found === false
-        ? violation(history, accesses, search, limits)
+      : isConsistent === false
+        ? reportViolation(history, accesses, search, limits)
         : {
             verdict: "unknown",
             why: "several writes could have caused the same read: let clients write different values",
@@ -58,30 +58,31 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
     explored: tried,
-    ms: performance.now() - started,
+    ms: performance.now() - startMs,
   });
 }
 
-function violation(
+function reportViolation(
   history: readonly Operation[],
   accesses: readonly Access[],
   search: SourceSearch,
   { unit, timeLimitMs }: HistoryLimits,
 ): Pick<CausalVerdict, "verdict" | "why" | "wrong" | "origins"> {
   const { conflict, origins, fault } = smallestConflict(accesses, search, timeLimitMs);
-  return { verdict: "violation", why: whyWrong(history, conflict, fault, unit), ...partOf(conflict, origins) };
+  return { verdict: "violation", why: explainViolation(history, conflict, fault, unit), ...partOf(conflict, origins) };
 }
 
-function whyWrong(
+function explainViolation(
   history: readonly Operation[],
   conflict: readonly Access[],
   fault: CausalFault,
   unit: TimeUnit,
 ): string {
   const last = conflict.at(-1)!;
-  const said = ({ index, operation }: Access): string => `${operation.client} ${describedAccess(history[index]!)}`;
+  const describeWithClient = ({ index, operation }: Access): string =>
+    `${operation.client} ${describedAccess(history[index]!)}`;
   if (conflict.length === 1 && !last.isWrite) {
-    return `${said(last)}${atTime(last.operation.returned!, unit)}, but this value was never written`;
+    return `${describeWithClient(last)}${atTime(last.operation.returned!, unit)}, but this value was never written`;
   }
   if (typeof fault !== "object") {
     return `causes and effects form a cycle: ${clientByClient(
@@ -90,8 +91,8 @@ function whyWrong(
     )}`;
   }
   const { read, missed } = fault;
-  const newer = `${clientOf(history, missed)} ${describedAccess(missed.operation)}`;
-  return `${said(read)}${atTime(read.operation.returned!, unit)}, but that was overwritten: ${newer} causally before this read`;
+  const newerWriteText = `${clientOf(history, missed)} ${describedAccess(missed.operation)}`;
+  return `${describeWithClient(read)}${atTime(read.operation.returned!, unit)}, but that was overwritten: ${newerWriteText} causally before this read`;
 }
 
 function clientOf(history: readonly Operation[], { index }: Access): string {

@@ -1,20 +1,26 @@
 /**
- * Sets of configurations. A configuration is one possible state of the search: the object's state; which pending
- * operations have taken effect, and which may have, unobserved; and which of those that never returned have.
+ * Sets of configurations, for the linearizability search (`forward.ts`). A configuration is one state of that search:
+ * - `state`: the id of the object's state;
+ * - `done`: the pending operations that have taken effect, as a bit set in which each has a position (its slot);
+ * - `optional`: the pending writes that may or may not have taken effect, because they would have been overwritten;
+ * - `spent`: the id of the multiset of never-returning operations that have taken effect.
  *
- * Dominated configurations are pruned. Of two configurations with the same state, one can do whatever the other can if
- * it has the same changes done, the same reads or more, fewer unreturned operations spent, and every write on which
- * they differ is one that it may still count as done or not: the other is dropped.
+ * Dominated configurations are dropped. A dominates B (allows every continuation that B allows) if they have the same
+ * state and the same updates done, A has done at least B's reads and spent no more than B, and every write on which
+ * they differ is optional in A.
  */
 import { integers } from "./bits";
 import type { Multisets } from "./multisets";
 import { enlarged } from "./witness";
 
-/** The field offsets in a row of `Configurations`; the bits `done` follow, one for each slot, and then `optional`. */
+/**
+ * The field offsets in a row of `Configurations`. `node` is the node in the `Witness` tree, which records the order of
+ * operations so far. The `done` bit set is followed by the `optional` bit set.
+ */
 export const field = { state: 0, spent: 1, node: 2, done: 3 } as const;
 
-/** The state of a row that another has replaced. */
-const dropped = -1;
+/** The `state` field of a row that has been dropped. */
+const droppedMarker = -1;
 
 /** Bit masks of slots: `quiet` for read-only operations, `blind` for blind writes, which overwrite any state. */
 export interface Masks {
@@ -23,58 +29,64 @@ export interface Masks {
 }
 
 export class Configurations {
-  /** `stride` numbers each: see `field`. */
+  /** The configurations, as rows of `stride` integers each: see `field`. */
   rows: Int32Array;
-  /** Rows in use, with those that were replaced. */
+  /** The number of rows, including dropped ones. */
   count = 0;
+  /** The number of rows that have not been dropped. */
   alive = 0;
   readonly stride: number;
-  readonly #words: number;
+  readonly #wordCount: number;
   readonly #masks: Masks;
   readonly #multisets: Multisets;
-  #heads: Int32Array = integers(16);
-  #stamps = integers(16);
-  #stamp = 0;
-  #chain: Int32Array = integers(16);
+  /** A chained hash table of rows. A bucket of an older generation counts as empty, which makes `clear` cheap. */
+  #bucketHeads: Int32Array = integers(16);
+  #bucketGenerations = integers(16);
+  #generation = 0;
+  #nextInBucket: Int32Array = integers(16);
 
   /** @param masks must not change between one `clear` and the next */
-  constructor(words: number, masks: Masks, multisets: Multisets) {
-    this.#words = words;
+  constructor(wordCount: number, masks: Masks, multisets: Multisets) {
+    this.#wordCount = wordCount;
     this.#masks = masks;
     this.#multisets = multisets;
-    this.stride = field.done + 2 * words;
+    this.stride = field.done + 2 * wordCount;
     this.rows = integers(16 * this.stride);
   }
 
   clear(): void {
     this.count = 0;
     this.alive = 0;
-    this.#stamp++;
+    this.#generation++;
   }
 
   isDropped(row: number): boolean {
-    return this.rows[row * this.stride] === dropped;
+    return this.rows[row * this.stride] === droppedMarker;
   }
 
   drop(row: number): void {
-    this.rows[row * this.stride] = dropped;
+    this.rows[row * this.stride] = droppedMarker;
     this.alive--;
   }
 
   /** Adds a configuration unless an existing one dominates it. Returns its row, or -1. */
   offer(state: number, spent: number, bits: Int32Array): number {
-    const slot = this.#slotOf(state, bits, 0);
-    for (let row = this.#stamps[slot] === this.#stamp ? this.#heads[slot]! : -1; row >= 0; row = this.#chain[row]!) {
+    const bucket = this.#bucketOf(state, bits, 0);
+    for (
+      let row = this.#bucketGenerations[bucket] === this.#generation ? this.#bucketHeads[bucket]! : -1;
+      row >= 0;
+      row = this.#nextInBucket[row]!
+    ) {
       if (this.rows[row * this.stride] !== state) continue;
-      const compared = this.#compare(row, spent, bits);
-      if (compared > 0) return -1;
-      if (compared < 0) this.drop(row);
+      const dominance = this.#compareDominance(row, spent, bits);
+      if (dominance > 0) return -1;
+      if (dominance < 0) this.drop(row);
     }
-    return this.#append(slot, state, spent, bits);
+    return this.#append(bucket, state, spent, bits);
   }
 
-  #append(slot: number, state: number, spent: number, bits: Int32Array): number {
-    if (this.count === this.#chain.length) this.#chain = enlarged(this.#chain);
+  #append(bucket: number, state: number, spent: number, bits: Int32Array): number {
+    if (this.count === this.#nextInBucket.length) this.#nextInBucket = enlarged(this.#nextInBucket);
     if ((this.count + 1) * this.stride > this.rows.length) this.rows = enlarged(this.rows);
     const row = this.count++;
     this.alive++;
@@ -83,28 +95,30 @@ export class Configurations {
     this.rows[start + field.spent] = spent;
     this.rows[start + field.node] = -1;
     for (let word = 0; word < bits.length; word++) this.rows[start + field.done + word] = bits[word]!;
-    if (this.count > this.#heads.length) this.#rehash();
-    else this.#link(slot, row);
+    if (this.count > this.#bucketHeads.length) this.#rehash();
+    else this.#link(bucket, row);
     return row;
   }
 
   /** 1 if the row dominates the given configuration; -1 if it is dominated by it; otherwise 0. */
-  #compare(row: number, spent: number, bits: Int32Array): number {
+  #compareDominance(row: number, spent: number, bits: Int32Array): number {
     const { rows } = this;
     const { quiet, blind } = this.#masks;
-    const words = this.#words;
+    const wordCount = this.#wordCount;
     const start = row * this.stride;
     let rowLacks = 0;
     let otherLacks = 0;
-    for (let word = 0; word < words; word++) {
+    for (let word = 0; word < wordCount; word++) {
       const rowDone = rows[start + field.done + word]!;
-      const rowOptional = rows[start + field.done + words + word]!;
+      const rowOptional = rows[start + field.done + wordCount + word]!;
       const done = bits[word]!;
-      const optional = bits[words + word]!;
-      const differs = rowDone ^ done;
-      if ((differs & ~(quiet[word]! | blind[word]!)) !== 0) return 0;
-      rowLacks |= (~rowOptional & (optional | differs) & blind[word]!) | (~rowDone & differs & quiet[word]!);
-      otherLacks |= (~optional & (rowOptional | differs) & blind[word]!) | (rowDone & differs & quiet[word]!);
+      const optional = bits[wordCount + word]!;
+      const differingBits = rowDone ^ done;
+      if ((differingBits & ~(quiet[word]! | blind[word]!)) !== 0) return 0;
+      rowLacks |=
+        (~rowOptional & (optional | differingBits) & blind[word]!) | (~rowDone & differingBits & quiet[word]!);
+      otherLacks |=
+        (~optional & (rowOptional | differingBits) & blind[word]!) | (rowDone & differingBits & quiet[word]!);
     }
     const rowSpent = rows[start + field.spent]!;
     if (rowLacks === 0 && this.#multisets.within(rowSpent, spent)) return 1;
@@ -112,30 +126,30 @@ export class Configurations {
   }
 
   /** The hash bucket, from the state and the bits that must be equal for one configuration to dominate another. */
-  #slotOf(state: number, bits: Int32Array, start: number): number {
+  #bucketOf(state: number, bits: Int32Array, start: number): number {
     const { quiet, blind } = this.#masks;
     let hash = Math.imul(state, 0x9e3779b1);
-    for (let word = 0; word < this.#words; word++) {
+    for (let word = 0; word < this.#wordCount; word++) {
       hash = Math.imul(hash ^ (bits[start + word]! & ~(quiet[word]! | blind[word]!)), 0x85ebca6b);
       hash ^= hash >>> 15;
     }
-    return (hash ^ (hash >>> 16)) & (this.#heads.length - 1);
+    return (hash ^ (hash >>> 16)) & (this.#bucketHeads.length - 1);
   }
 
-  #link(slot: number, row: number): void {
-    this.#chain[row] = this.#stamps[slot] === this.#stamp ? this.#heads[slot]! : -1;
-    this.#heads[slot] = row;
-    this.#stamps[slot] = this.#stamp;
+  #link(bucket: number, row: number): void {
+    this.#nextInBucket[row] = this.#bucketGenerations[bucket] === this.#generation ? this.#bucketHeads[bucket]! : -1;
+    this.#bucketHeads[bucket] = row;
+    this.#bucketGenerations[bucket] = this.#generation;
   }
 
   #rehash(): void {
-    this.#heads = integers(this.#heads.length * 4);
-    this.#stamps = integers(this.#heads.length);
-    this.#stamp = 1;
+    this.#bucketHeads = integers(this.#bucketHeads.length * 4);
+    this.#bucketGenerations = integers(this.#bucketHeads.length);
+    this.#generation = 1;
     for (let row = 0; row < this.count; row++) {
       const start = row * this.stride;
       const state = this.rows[start]!;
-      if (state !== dropped) this.#link(this.#slotOf(state, this.rows, start + field.done), row);
+      if (state !== droppedMarker) this.#link(this.#bucketOf(state, this.rows, start + field.done), row);
     }
   }
 }

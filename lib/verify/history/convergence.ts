@@ -1,4 +1,4 @@
-/** Eventual convergence: when nothing is written any more, all clients come to read the same. */
+/** Checks eventual convergence: once the writes have stopped, all clients eventually read the same value. */
 import { canonical, ownField } from "../../model/data";
 import type { Data, NodeId, Operation } from "../../protocol";
 import { accessesOf, describedAccess, sourcesOf } from "./accesses";
@@ -26,52 +26,53 @@ export interface ConvergenceOptions extends HistoryOptions {
  * A write that never returned counts from its call: give it time to settle.
  *
  * Source: Terry and others, "Managing update conflicts in Bayou", SOSP 1995; Vogels, "Eventually consistent", CACM
- * 52(1), 2009. That updates keep coming to an end is an assumption of both.
+ * 52(1), 2009. Both assume that updates eventually stop.
  */
 export function checkConvergence(history: readonly Operation[], options: ConvergenceOptions = {}): ConvergenceVerdict {
-  const started = performance.now();
+  const startMs = performance.now();
   const { unit } = limitsOf(options, ["settleMs", "initial"]);
   const { settleMs = 0, initial = null } = options;
   if (!(settleMs >= 0)) throw new RangeError(`settleMs is ${settleMs}; it must be 0 or more`);
   const accesses = accessesOf("checkConvergence", history, judgedOf(history));
   const writes = accesses.filter(({ isWrite }) => isWrite);
-  const late = accesses.filter(
-    (access) => !access.isWrite && access.operation.invoked > settledAt(access, writes) + settleMs,
+  const settledReads = accesses.filter(
+    (access) => !access.isWrite && access.operation.invoked > lastWriteTimeOf(access, writes) + settleMs,
   );
-  const said = ({ operation }: Access): string =>
+  const describeRead = ({ operation }: Access): string =>
     `${operation.client} ${describedAccess(operation)}${atTime(operation.returned!, unit)}`;
-  const nowhere = late.find((read) => sourcesOf(read, writes, initial).length === 0);
-  const apart = disagreement(late);
-  const found = ((): Pick<ConvergenceVerdict, "verdict" | "why" | "wrong" | "origins"> => {
-    if (nowhere) {
+  const readWithoutSource = settledReads.find((read) => sourcesOf(read, writes, initial).length === 0);
+  const disagreeingReads = findDisagreement(settledReads);
+  const outcome = ((): Pick<ConvergenceVerdict, "verdict" | "why" | "wrong" | "origins"> => {
+    if (readWithoutSource) {
       return {
         verdict: "violation",
-        why: `${said(nowhere)}, but this value was never written`,
-        wrong: [nowhere.index],
+        why: `${describeRead(readWithoutSource)}, but this value was never written`,
+        wrong: [readWithoutSource.index],
       };
     }
-    if (apart) {
-      const origins = originsOf(apart, writes, initial);
-      const wrong = [...apart.map(({ index }) => index), ...origins].toSorted((a, b) => a - b);
-      const why = `after the last write had settled, ${said(apart[0])}, but ${said(apart[1])}`;
+    if (disagreeingReads) {
+      const origins = originsOf(disagreeingReads, writes, initial);
+      const wrong = [...disagreeingReads.map(({ index }) => index), ...origins].toSorted((a, b) => a - b);
+      const why = `after the last write had settled, ${describeRead(disagreeingReads[0])}, but ${describeRead(disagreeingReads[1])}`;
       return { verdict: "violation", why, wrong, origins };
     }
-    if (late.length === 0) return { verdict: "unknown", why: "no client read after the last write had settled" };
-    return { verdict: "convergent", why: `all reads after the last write agree (${late.length})` };
+    if (settledReads.length === 0)
+      return { verdict: "unknown", why: "no client read after the last write had settled" };
+    return { verdict: "convergent", why: `all reads after the last write agree (${settledReads.length})` };
   })();
   return verdictOf({
     checked: "convergent",
-    ...found,
+    ...outcome,
     history,
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
-    explored: late.length,
-    ms: performance.now() - started,
+    explored: settledReads.length,
+    ms: performance.now() - startMs,
   });
 }
 
-/** When the last write of the key had returned; one that never did counts from its call. */
-function settledAt({ key }: Access, writes: readonly Access[]): number {
+/** The time at which the key's last write returned. For a write that never returned, the time of its call counts. */
+function lastWriteTimeOf({ key }: Access, writes: readonly Access[]): number {
   const times = writes
     .filter((write) => write.key === key)
     .map(({ operation }) => operation.returned ?? operation.invoked);
@@ -79,16 +80,17 @@ function settledAt({ key }: Access, writes: readonly Access[]): number {
 }
 
 /** The first two reads of one key that saw different values. */
-function disagreement(reads: readonly Access[]): readonly [Access, Access] | undefined {
-  const first = new Map<string, Access>();
+function findDisagreement(reads: readonly Access[]): readonly [Access, Access] | undefined {
+  const firstReadByKey = new Map<string, Access>();
   for (const read of reads.toSorted((a, b) => a.operation.returned! - b.operation.returned!)) {
-    const other = first.get(read.key);
-    if (other === undefined) first.set(read.key, read);
+    const other = firstReadByKey.get(read.key);
+    if (other === undefined) firstReadByKey.set(read.key, read);
     else if (other.value !== read.value) return [other, read];
   }
   return undefined;
 }
 
+/** The history indices of the writes whose values the reads returned. */
 function originsOf(reads: readonly Access[], writes: readonly Access[], initial: Data): readonly number[] {
   const sources = reads.flatMap((read) => sourcesOf(read, writes, initial).slice(0, 1));
   return sources.flatMap((source) => (source === "initial" ? [] : [source.index])).toSorted((a, b) => a - b);
@@ -103,22 +105,27 @@ export function replicasAgree(replicas: { readonly [node: NodeId]: Data }): true
   const [first, ...others] = Object.entries(replicas);
   for (const [node, data] of others) {
     if (canonical(data) === canonical(first![1])) continue;
-    const [path, left, right] = difference(first![1], data, "");
+    const [path, left, right] = findDifference(first![1], data, "");
     const where = path === "" ? "" : ` at ${path}`;
     return `${first![0]} and ${node} differ${where}: ${left} in ${first![0]}, ${right} in ${node}`;
   }
   return true;
 }
 
-function difference(left: Data | undefined, right: Data | undefined, path: string): readonly [string, string, string] {
+/** The path of the first difference between two values, and the text of each value at that path. */
+function findDifference(
+  left: Data | undefined,
+  right: Data | undefined,
+  path: string,
+): readonly [string, string, string] {
   const isContainer = (data: Data | undefined): boolean => typeof data === "object" && data !== null;
   if (isContainer(left) && isContainer(right) && Array.isArray(left) === Array.isArray(right)) {
-    const [one, other] = [left, right] as readonly { readonly [field: string]: Data }[];
-    for (const field of new Set([...Object.keys(one!), ...Object.keys(other!)])) {
-      const [mine, theirs] = [ownField(one!, field), ownField(other!, field)];
-      if (textOf(mine) === textOf(theirs)) continue;
-      const inner = Array.isArray(left) ? `${path}[${field}]` : `${path}${path === "" ? "" : "."}${field}`;
-      return difference(mine, theirs, inner);
+    const [leftFields, rightFields] = [left, right] as readonly { readonly [field: string]: Data }[];
+    for (const field of new Set([...Object.keys(leftFields!), ...Object.keys(rightFields!)])) {
+      const [leftValue, rightValue] = [ownField(leftFields!, field), ownField(rightFields!, field)];
+      if (textOf(leftValue) === textOf(rightValue)) continue;
+      const fieldPath = Array.isArray(left) ? `${path}[${field}]` : `${path}${path === "" ? "" : "."}${field}`;
+      return findDifference(leftValue, rightValue, fieldPath);
     }
   }
   return [path, textOf(left), textOf(right)];

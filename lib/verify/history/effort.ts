@@ -1,8 +1,8 @@
 /**
- * Search budgets.
+ * Search budgets of the history checkers.
  *
  * Deciding a history is limited by the caller's time limit, after which the verdict is "unknown". Shrinking a violation
- * is limited by a number of steps instead, so that a slow machine, or a busy one, shows the same part as a fast one.
+ * is limited by a number of steps instead, so that slow and fast machines report the same operations.
  */
 import { isCountedOnly } from "../counted";
 import { noticeInterrupt } from "../../step/interrupt";
@@ -17,11 +17,14 @@ export interface Effort {
 }
 
 /** The step budget during grading: about ten seconds on an ordinary machine. */
-const judgedSteps = 30_000_000;
+const maxGradingSteps = 30_000_000;
 
-/** @param deadlineMs a time of `performance.now()`; during grading, a step budget replaces it */
+/**
+ * A budget that lasts until a deadline.
+ * @param deadlineMs a time of `performance.now()`; during grading, a step budget replaces it
+ */
 export function untilTime(deadlineMs: number): Effort {
-  if (isCountedOnly()) return new Steps(judgedSteps);
+  if (isCountedOnly()) return new Steps(maxGradingSteps);
   return {
     get isSpent() {
       noticeInterrupt();
@@ -39,39 +42,39 @@ export const stepsOfAsking = 20;
 const stepsPerMs = 3_000;
 
 /** The minimum budget for explaining a violation, however short the time limit is. */
-const stepsLeast = 100_000;
+const minExplanationSteps = 100_000;
 
-/** The budget for explaining a violation: `most` steps, or as many as fit in the time limit on an ordinary machine. */
-export function explaining(timeLimitMs: number, most: number): Steps {
-  return new Steps(Math.min(most, Math.max(stepsLeast, stepsPerMs * timeLimitMs)));
+/** The budget for explaining a violation: the steps that typically fit in the time limit, up to `maxSteps`. */
+export function explaining(timeLimitMs: number, maxSteps: number): Steps {
+  return new Steps(Math.min(maxSteps, Math.max(minExplanationSteps, stepsPerMs * timeLimitMs)));
 }
 
 /** A budget of steps, which is the same on every machine. */
 export class Steps implements Effort {
-  #left: number;
-  readonly #whole: Effort | undefined;
+  #remaining: number;
+  readonly #parent: Effort | undefined;
 
-  /** @param whole a parent budget, which is charged too, and whose exhaustion also ends this one */
-  constructor(steps: number, whole?: Effort) {
-    this.#left = steps;
-    this.#whole = whole;
+  /** @param parent a parent budget, which is charged too, and whose exhaustion also ends this one */
+  constructor(steps: number, parent?: Effort) {
+    this.#remaining = steps;
+    this.#parent = parent;
   }
 
   get isSpent(): boolean {
-    return this.#left <= 0 || (this.#whole?.isSpent ?? false);
+    return this.#remaining <= 0 || (this.#parent?.isSpent ?? false);
   }
 
   get left(): number {
-    return Math.min(this.#left, this.#whole?.left ?? Infinity);
+    return Math.min(this.#remaining, this.#parent?.left ?? Infinity);
   }
 
   spend(steps: number): void {
-    this.#left -= steps;
-    this.#whole?.spend(steps);
+    this.#remaining -= steps;
+    this.#parent?.spend(steps);
   }
 }
 
-/** A sub-budget: the fraction `part` of what is left, and at most `most` steps. */
-export function share(part: number, whole: Effort, most = Infinity): Steps {
-  return new Steps(Math.min(most, part * whole.left), whole);
+/** A sub-budget: a fraction of the parent's remaining steps, and at most `maxSteps` steps. */
+export function share(fraction: number, parent: Effort, maxSteps = Infinity): Steps {
+  return new Steps(Math.min(maxSteps, fraction * parent.left), parent);
 }

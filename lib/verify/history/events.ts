@@ -1,27 +1,27 @@
 /**
  * A history as a list of calls and returns in the order of time.
  *
- * An operation comes before another where it returned before the other was called. Where both happened at the same
- * moment they count as concurrent, unless one client did both: a clock too coarse to tell is no proof of a mistake.
- * (Such a client's other operations at that moment are compared within a part of the model only, where it has parts.)
+ * An operation precedes another if it returned before the other was called. If the return and the call have the same
+ * time, the operations count as concurrent, since the clock may just be too coarse, unless one client did both. If the
+ * model is partitioned (by key, say), that exception applies only within a partition.
  */
 import type { Data, Operation } from "../../protocol";
 import { integers } from "./bits";
 
 /** The calls and returns of some operations of a history. */
 export interface Events {
-  /** Operation `n` was called: `2 * n`; it returned: `2 * n + 1`. At one moment, calls come before returns. */
+  /** The events: `2 * n` is the call of operation `n`, `2 * n + 1` its return. At equal times, calls come first. */
   readonly codes: Int32Array;
-  /** For each operation, one that the same client finished at the very moment of this call; -1 for none. */
+  /** For each operation, its client's previous operation if that returned at exactly the time of the call, or -1. */
   readonly after: Int32Array;
 }
 
-/** Whether the operation was refused, and therefore certainly had no effect: `model.ts` says how that is recorded. */
+/** Whether the operation's result is `{ kind: "refused" }`, which means that it certainly had no effect. */
 export function wasRefused({ result }: Operation): boolean {
   return typeof result === "object" && result !== null && (result as { kind?: Data }).kind === "refused";
 }
 
-/** Whether `first` must take effect before `second`, which stands later in the history. */
+/** Whether `first` must take effect before `second`. `second` must have the higher index in the history. */
 export function comesBefore(first: Operation, second: Operation): boolean {
   if (first.returned === undefined || first.returned > second.invoked) return false;
   return first.returned < second.invoked || first.client === second.client;
@@ -29,41 +29,43 @@ export function comesBefore(first: Operation, second: Operation): boolean {
 
 /** The events of the operations at `indices`; the result numbers them by their position in `indices`. */
 export function eventsOf(history: readonly Operation[], indices: readonly number[]): Events {
-  const invoked = indices.map((index) => history[index]!.invoked);
-  const returned = indices.map((index) => history[index]!.returned ?? Infinity);
-  const calls = byTime(invoked);
-  const returns = byTime(returned);
-  while (returned[returns.at(-1) ?? -1] === Infinity) returns.pop();
+  const callTimes = indices.map((index) => history[index]!.invoked);
+  const returnTimes = indices.map((index) => history[index]!.returned ?? Infinity);
+  const calls = sortPositionsByTime(callTimes);
+  const returns = sortPositionsByTime(returnTimes);
+  while (returnTimes[returns.at(-1) ?? -1] === Infinity) returns.pop();
   const codes = integers(calls.length + returns.length);
-  for (let place = 0, call = 0, end = 0; place < codes.length; place++) {
+  for (let index = 0, nextCall = 0, nextReturn = 0; index < codes.length; index++) {
     const isCall =
-      end === returns.length || (call < calls.length && invoked[calls[call]!]! <= returned[returns[end]!]!);
-    codes[place] = isCall ? 2 * calls[call++]! : 2 * returns[end++]! + 1;
+      nextReturn === returns.length ||
+      (nextCall < calls.length && callTimes[calls[nextCall]!]! <= returnTimes[returns[nextReturn]!]!);
+    codes[index] = isCall ? 2 * calls[nextCall++]! : 2 * returns[nextReturn++]! + 1;
   }
-  return { codes, after: sameMoment(calls, (position) => history[indices[position]!]!) };
+  return { codes, after: findSameTimePredecessors(calls, (position) => history[indices[position]!]!) };
 }
 
 /** Positions sorted stably by time. It uses insertion sort, since histories are nearly sorted. */
-function byTime(times: readonly number[]): number[] {
+function sortPositionsByTime(times: readonly number[]): number[] {
   const sorted: number[] = [];
   for (let position = 0, moves = 0; position < times.length; position++) {
-    let place = position;
-    for (; place > 0 && times[sorted[place - 1]!]! > times[position]!; place--) sorted[place] = sorted[place - 1]!;
-    sorted[place] = position;
-    moves += position - place;
+    let index = position;
+    for (; index > 0 && times[sorted[index - 1]!]! > times[position]!; index--) sorted[index] = sorted[index - 1]!;
+    sorted[index] = position;
+    moves += position - index;
     if (moves > 16 * times.length) return [...times.keys()].toSorted((a, b) => times[a]! - times[b]! || a - b);
   }
   return sorted;
 }
 
-function sameMoment(calls: readonly number[], at: (position: number) => Operation): Int32Array {
+/** Computes `Events.after`. */
+function findSameTimePredecessors(calls: readonly number[], operationAt: (position: number) => Operation): Int32Array {
   const after = integers(calls.length).fill(-1);
-  const latest = new Map<string, number>();
+  const latestByClient = new Map<string, number>();
   for (const position of calls) {
-    const { client, invoked } = at(position);
-    const before = latest.get(client);
-    if (before !== undefined && at(before).returned === invoked) after[position] = before;
-    if (at(position).returned !== undefined) latest.set(client, position);
+    const { client, invoked } = operationAt(position);
+    const previous = latestByClient.get(client);
+    if (previous !== undefined && operationAt(previous).returned === invoked) after[position] = previous;
+    if (operationAt(position).returned !== undefined) latestByClient.set(client, position);
   }
   return after;
 }

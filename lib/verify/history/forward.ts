@@ -1,17 +1,20 @@
 /**
- * The linearizability search: goes through the calls and returns in the order of time and keeps every configuration
- * that is possible so far. When an operation returns, it must have taken effect: configurations in which it has not are
- * led there by every sequence of operations under way that ends with it ("just in time"). If none is left, there is no
- * order.
+ * The linearizability search. It goes through the calls and returns in the order of time, and tracks every possible
+ * configuration: a state of the object, with the pending operations that have taken effect. When an operation returns,
+ * it must have taken effect, so each configuration in which it has not is extended by every sequence of pending
+ * operations that ends with it ("just in time"). If no configuration is left, there is no linearization.
  *
- * The number of configurations depends on how many operations are under way at once, not on how long the history is.
+ * The number of configurations depends on how many operations are pending at once, not on how long the history is.
  * Source: Wing and Gong, "Testing and verifying concurrent objects", JPDC 17, 1993; Lowe, "Testing for
  * linearizability", CCPE 29(4), 2017, section 5 (just-in-time linearization). Four rules are our own:
- * - An operation that never changes the state takes effect as soon as it can: it cannot block another.
- * - When a write takes effect, each other write under way may have done so just before, unseen. Which of them did is
- *   left open ("optional") until it matters, instead of following every subset of them.
- * - One that never returned takes effect only where it changes the state, and one that does without is preferred.
- * - Unreturned operations that are alike are interchangeable: only how many have been spent is remembered.
+ * - A read-only ("quiet") operation takes effect as soon as it can, since it cannot block another.
+ * - When a blind write (which overwrites any state) takes effect, each other pending one may have done so just before,
+ * unobserved. Those are marked "optional" and decided only when it matters, instead of trying every subset.
+ * - An operation that never returns takes effect ("is spent") only if it changes the state, and configurations that
+ * have spent fewer are preferred.
+ * - Equal never-returning operations form a group (`alike`), of which only the number spent is stored.
+ *
+ * A slot is a pending operation's position in the bit sets. A kind is the id of an operation with its result.
  */
 import { has, set, unset } from "./bits";
 import { Configurations, field } from "./configurations";
@@ -26,127 +29,131 @@ import { Witness } from "./witness";
 
 export type { Limits, Outcome, Problem, Watch } from "./problem";
 
+/** Searches for a linearization. `watch` is called before each event. */
 export function searchForward(problem: Problem, limits: Limits, watch?: Watch): Outcome {
   for (;;) {
-    const outcome = new Forward(problem, limits).run(watch);
+    const outcome = new ForwardSearch(problem, limits).run(watch);
     // An operation that was assumed to be read-only has changed the state, so the search starts again.
     if (outcome.found !== "a mistake") return outcome;
   }
 }
 
-class Forward {
+class ForwardSearch {
   readonly #problem: Problem;
   readonly #limits: Limits;
   readonly #space: StateSpace;
-  readonly #returns: Uint8Array;
+  readonly #willReturn: Uint8Array;
   readonly #pending: PendingOperations;
   readonly #multisets = new Multisets();
   readonly #witness = new Witness();
-  readonly #words: number;
+  readonly #wordCount: number;
   /** The configuration being built: its bits, and the operations that took effect on the way to it. */
   readonly #bits: Int32Array;
   readonly #steps: number[] = [];
-  #now: Configurations;
+  /** The configurations before the current event, those after it, and those still to be expanded. */
+  #current: Configurations;
   #next: Configurations;
-  readonly #work: Configurations;
-  #explored = 0;
-  #returned = 0;
-  #exact = true;
+  readonly #worklist: Configurations;
+  #exploredCount = 0;
+  #returnCount = 0;
+  /** False once a configuration has been discarded because of the beam width. */
+  #isExact = true;
   /** Steps not yet charged to the budget, and whether the budget ran out. */
-  #unspent: number;
+  #unchargedSteps: number;
   #gaveUp = false;
   /** The number of model calls when steps were last counted. */
-  #asked: number;
+  #countedModelCalls: number;
 
   constructor(problem: Problem, limits: Limits) {
     this.#problem = problem;
     this.#limits = limits;
-    this.#unspent = problem.codes.length;
+    this.#unchargedSteps = problem.codes.length;
     this.#space = problem.space;
-    this.#asked = problem.space.asked;
-    this.#returns = new Uint8Array(problem.kinds.length);
-    for (const code of problem.codes) if (code & 1) this.#returns[code >>> 1] = 1;
+    this.#countedModelCalls = problem.space.asked;
+    this.#willReturn = new Uint8Array(problem.kinds.length);
+    for (const code of problem.codes) if (code & 1) this.#willReturn[code >>> 1] = 1;
     this.#pending = new PendingOperations(
       problem.space,
       problem.kinds.length,
-      mostPending(problem.codes, this.#returns),
+      mostPending(problem.codes, this.#willReturn),
     );
-    this.#words = this.#pending.words;
-    this.#bits = new Int32Array(2 * this.#words);
-    this.#now = new Configurations(this.#words, this.#pending, this.#multisets);
-    this.#next = new Configurations(this.#words, this.#pending, this.#multisets);
-    this.#work = new Configurations(this.#words, this.#pending, this.#multisets);
+    this.#wordCount = this.#pending.words;
+    this.#bits = new Int32Array(2 * this.#wordCount);
+    this.#current = new Configurations(this.#wordCount, this.#pending, this.#multisets);
+    this.#next = new Configurations(this.#wordCount, this.#pending, this.#multisets);
+    this.#worklist = new Configurations(this.#wordCount, this.#pending, this.#multisets);
   }
 
   run(watch?: Watch): Outcome {
     const { codes, space, starts } = this.#problem;
     const { mistakes } = space;
-    this.#now.clear();
-    for (const state of starts) this.#now.offer(state, 0, this.#bits);
-    for (let place = 0; place < codes.length; place++) {
-      const code = codes[place]!;
-      watch?.(place, () => this.#states());
-      if (this.#givesUp(1)) return this.#outcome("gave up", -1);
-      if ((code & 1) === 0) this.#call(code >>> 1);
-      const possible = (code & 1) === 0 || this.#return(code >>> 1);
-      if (space.mistakes > mistakes) return this.#outcome("a mistake", -1);
-      if (possible) continue;
-      return this.#outcome(this.#gaveUp ? "gave up" : "no order", place);
+    this.#current.clear();
+    for (const state of starts) this.#current.offer(state, 0, this.#bits);
+    for (let eventIndex = 0; eventIndex < codes.length; eventIndex++) {
+      const code = codes[eventIndex]!;
+      watch?.(eventIndex, () => this.#currentStates());
+      if (this.#shouldGiveUp(1)) return this.#finish("gave up", -1);
+      if ((code & 1) === 0) this.#onCall(code >>> 1);
+      const isPossible = (code & 1) === 0 || this.#onReturn(code >>> 1);
+      if (space.mistakes > mistakes) return this.#finish("a mistake", -1);
+      if (isPossible) continue;
+      return this.#finish(this.#gaveUp ? "gave up" : "no order", eventIndex);
     }
-    return this.#outcome("an order", -1);
+    return this.#finish("an order", -1);
   }
 
   /** Counts steps, and says whether to give up. They are charged in batches, since reading the clock is slow. */
-  #givesUp(steps: number): boolean {
-    const { asked } = this.#space;
-    this.#unspent += steps + stepsOfAsking * (asked - this.#asked);
-    this.#asked = asked;
-    if (this.#unspent < 256) return false;
-    this.#spend();
+  #shouldGiveUp(steps: number): boolean {
+    const { asked: modelCalls } = this.#space;
+    this.#unchargedSteps += steps + stepsOfAsking * (modelCalls - this.#countedModelCalls);
+    this.#countedModelCalls = modelCalls;
+    if (this.#unchargedSteps < 256) return false;
+    this.#chargeBudget();
     return (this.#gaveUp = this.#limits.effort.isSpent);
   }
 
-  #spend(): void {
-    this.#limits.effort.spend(this.#unspent);
-    this.#unspent = 0;
+  #chargeBudget(): void {
+    this.#limits.effort.spend(this.#unchargedSteps);
+    this.#unchargedSteps = 0;
   }
 
-  #outcome(found: Outcome["found"], stuckAt: number): Outcome {
-    this.#spend();
+  #finish(found: Outcome["found"], stuckAt: number): Outcome {
+    this.#chargeBudget();
     // Computed lazily: most callers only ask whether an order exists.
     const order = (): readonly number[] =>
       found === "an order"
-        ? orderOf(this.#witness.path(this.#nodes()[0] ?? -1), this.#problem, this.#pending.alike)
+        ? orderOf(this.#witness.path(this.#witnessNodes()[0] ?? -1), this.#problem, this.#pending.alike)
         : [];
-    return { found, exact: this.#exact, order, stuckAt, returned: this.#returned, explored: this.#explored };
+    return { found, exact: this.#isExact, order, stuckAt, returned: this.#returnCount, explored: this.#exploredCount };
   }
 
-  #states(): readonly number[] {
+  #currentStates(): readonly number[] {
     const states = new Set<number>();
-    const { rows, stride, count } = this.#now;
-    for (let row = 0; row < count; row++) if (!this.#now.isDropped(row)) states.add(rows[row * stride]!);
+    const { rows, stride, count } = this.#current;
+    for (let row = 0; row < count; row++) if (!this.#current.isDropped(row)) states.add(rows[row * stride]!);
     return [...states];
   }
 
-  #nodes(): readonly number[] {
+  #witnessNodes(): readonly number[] {
     const nodes: number[] = [];
-    const { rows, stride, count } = this.#now;
-    for (let row = 0; row < count; row++) if (!this.#now.isDropped(row)) nodes.push(rows[row * stride + field.node]!);
+    const { rows, stride, count } = this.#current;
+    for (let row = 0; row < count; row++)
+      if (!this.#current.isDropped(row)) nodes.push(rows[row * stride + field.node]!);
     return nodes;
   }
 
-  #call(operation: number): void {
+  #onCall(operation: number): void {
     const pending = this.#pending;
     const kind = this.#problem.kinds[operation]!;
     const waitsFor = pending.slotOf(this.#problem.after[operation]!);
-    if (this.#returns[operation] === 0) return pending.enterUnreturned(operation, kind, waitsFor);
+    if (this.#willReturn[operation] === 0) return pending.enterUnreturned(operation, kind, waitsFor);
     const slot = pending.enter(operation, kind, waitsFor);
-    if (pending.isQuiet(slot)) this.#settleSlot(slot);
+    if (pending.isQuiet(slot)) this.#applyReadOnlyEverywhere(slot);
   }
 
   /** Lets an operation that never changes the state take effect in every configuration where it can. */
-  #settleSlot(slot: number): void {
-    const { rows, stride, count } = this.#now;
+  #applyReadOnlyEverywhere(slot: number): void {
+    const { rows, stride, count } = this.#current;
     const kind = this.#pending.kind[slot]!;
     const waitsFor = this.#pending.waitsFor[slot]!;
     for (let row = 0; row < count; row++) {
@@ -159,28 +166,30 @@ class Forward {
   }
 
   /** Advances every configuration until the operation has taken effect. Returns false if none remains. */
-  #return(operation: number): boolean {
+  #onReturn(operation: number): boolean {
     const slot = this.#pending.slotOf(operation);
-    if (!this.#allHave(slot) && !this.#settle(slot)) return false;
-    this.#returned++;
-    for (const freed of this.#pending.leave(slot)) if (this.#pending.isQuiet(freed)) this.#settleSlot(freed);
-    this.#pending.release(slot, (place) => this.#isSpent(place));
-    if (this.#witness.full) this.#collect();
+    if (!this.#clearIfDoneEverywhere(slot) && !this.#advanceUntilDone(slot)) return false;
+    this.#returnCount++;
+    for (const unblockedSlot of this.#pending.leave(slot))
+      if (this.#pending.isQuiet(unblockedSlot)) this.#applyReadOnlyEverywhere(unblockedSlot);
+    this.#pending.release(slot, (groupIndex) => this.#isSpent(groupIndex));
+    if (this.#witness.full) this.#collectGarbage();
     return true;
   }
 
-  #isSpent(place: number): boolean {
-    const { rows, stride, count } = this.#now;
+  /** Whether an operation of this never-returning group has taken effect in any configuration. */
+  #isSpent(groupIndex: number): boolean {
+    const { rows, stride, count } = this.#current;
     for (let row = 0; row < count; row++) {
-      if (this.#now.isDropped(row)) continue;
-      if (this.#multisets.count(rows[row * stride + field.spent]!, place) > 0) return true;
+      if (this.#current.isDropped(row)) continue;
+      if (this.#multisets.count(rows[row * stride + field.spent]!, groupIndex) > 0) return true;
     }
     return false;
   }
 
-  /** The usual case: the operation has taken effect in all configurations, and only its slot is to be cleared. */
-  #allHave(slot: number): boolean {
-    const { rows, stride, count } = this.#now;
+  /** The fast path: if the operation has taken effect in every configuration, clears its bit and returns true. */
+  #clearIfDoneEverywhere(slot: number): boolean {
+    const { rows, stride, count } = this.#current;
     for (let row = 0; row < count; row++) {
       if (rows[row * stride]! >= 0 && !has(rows, row * stride + field.done, slot)) return false;
     }
@@ -188,34 +197,35 @@ class Forward {
     return true;
   }
 
-  #settle(slot: number): boolean {
-    this.#work.clear();
+  /** Extends every configuration until the operation in `slot` has taken effect. Returns false if none remains. */
+  #advanceUntilDone(slot: number): boolean {
+    this.#worklist.clear();
     this.#next.clear();
-    const { rows, stride, count } = this.#now;
+    const { rows, stride, count } = this.#current;
     for (let row = 0; row < count; row++) {
       const start = row * stride;
       if (rows[start]! < 0) continue;
-      this.#load(rows, start);
-      this.#place(rows[start]!, rows[start + field.spent]!, rows[start + field.node]!, slot);
+      this.#loadConfiguration(rows, start);
+      this.#storeConfiguration(rows[start]!, rows[start + field.spent]!, rows[start + field.node]!, slot);
     }
-    const most = 4 * this.#limits.width;
-    const triedNext = this.#pending.slots.length + this.#pending.alike.length;
-    for (let row = 0; row < this.#work.count; row++) {
-      if (this.#givesUp(triedNext)) return false;
-      if (this.#work.alive > most) {
-        this.#exact = false;
+    const maxWorklistSize = 4 * this.#limits.width;
+    const stepsPerExpansion = this.#pending.slots.length + this.#pending.alike.length;
+    for (let row = 0; row < this.#worklist.count; row++) {
+      if (this.#shouldGiveUp(stepsPerExpansion)) return false;
+      if (this.#worklist.alive > maxWorklistSize) {
+        this.#isExact = false;
         break;
       }
-      if (!this.#work.isDropped(row)) this.#expand(row, slot);
+      if (!this.#worklist.isDropped(row)) this.#expand(row, slot);
     }
-    if (this.#next.alive > this.#limits.width) this.#narrow();
-    const before = this.#now;
-    this.#now = this.#next;
-    this.#next = before;
-    return this.#now.alive > 0;
+    if (this.#next.alive > this.#limits.width) this.#trimToBeamWidth();
+    const previous = this.#current;
+    this.#current = this.#next;
+    this.#next = previous;
+    return this.#current.alive > 0;
   }
 
-  #load(rows: Int32Array, start: number): void {
+  #loadConfiguration(rows: Int32Array, start: number): void {
     for (let word = 0; word < this.#bits.length; word++) this.#bits[word] = rows[start + field.done + word]!;
     // Popping costs less than setting the length.
     while (this.#steps.length > 0) this.#steps.pop();
@@ -226,155 +236,160 @@ class Forward {
   }
 
   #isOptional(slot: number): boolean {
-    return has(this.#bits, this.#words, slot);
+    return has(this.#bits, this.#wordCount, slot);
   }
 
-  /** Adds the configuration being built to `#next` if `target` may have taken effect, and to `#work` if it may not. */
-  #place(state: number, spent: number, node: number, target: number): void {
+  /** Adds the new configuration to `#next` if `target` may have taken effect, and to `#worklist` if it may not. */
+  #storeConfiguration(state: number, spent: number, node: number, target: number): void {
     const isDone = this.#isDone(target);
     const isOptional = this.#isOptional(target);
     unset(this.#bits, 0, target);
-    unset(this.#bits, this.#words, target);
+    unset(this.#bits, this.#wordCount, target);
     if (!isDone) {
-      const restored = isOptional && this.#pending.isAwaited(target) ? this.#bits.slice() : undefined;
-      if (restored) this.#revoke();
-      this.#add(this.#work, state, spent, node);
-      if (restored) this.#bits.set(restored);
+      const savedBits = isOptional && this.#pending.isAwaited(target) ? this.#bits.slice() : undefined;
+      if (savedBits) this.#revokeOptional();
+      this.#add(this.#worklist, state, spent, node);
+      if (savedBits) this.#bits.set(savedBits);
     }
     if (isOptional) this.#steps.push(hidden + this.#pending.operation[target]!);
     if (isDone || isOptional) this.#add(this.#next, state, spent, node);
   }
 
-  /** An operation cannot have taken effect if its predecessor is now known not to have. */
-  #revoke(): void {
+  /** Clears the `optional` bit of each operation whose predecessor is now known not to have taken effect. */
+  #revokeOptional(): void {
     const { slots, waitsFor } = this.#pending;
     for (const slot of slots) {
-      const before = waitsFor[slot]!;
-      if (before >= 0 && !this.#isDone(before) && !this.#isOptional(before)) unset(this.#bits, this.#words, slot);
+      const predecessor = waitsFor[slot]!;
+      if (predecessor >= 0 && !this.#isDone(predecessor) && !this.#isOptional(predecessor))
+        unset(this.#bits, this.#wordCount, slot);
     }
   }
 
   #add(configurations: Configurations, state: number, spent: number, node: number): void {
     const row = configurations.offer(state, spent, this.#bits);
     if (row < 0) return;
-    this.#explored++;
+    this.#exploredCount++;
     let last = node;
     for (const step of this.#steps) last = this.#witness.add(last, step);
     configurations.rows[row * configurations.stride + field.node] = last;
   }
 
-  /** Everything that may take effect next in a configuration where `target` has not. */
+  /** Tries every operation that may take effect next, in a configuration where `target` has not yet done so. */
   #expand(row: number, target: number): void {
     const { slots, kind, alike } = this.#pending;
     for (const slot of slots) this.#step(row, kind[slot]!, slot, -1, target);
-    for (let place = 0; place < alike.length; place++) {
-      const spent = this.#work.rows[row * this.#work.stride + field.spent]!;
-      if (this.#multisets.count(spent, place) === alike[place]!.operations.length) continue;
-      this.#step(row, alike[place]!.kind, -1, place, target);
+    for (let groupIndex = 0; groupIndex < alike.length; groupIndex++) {
+      const spent = this.#worklist.rows[row * this.#worklist.stride + field.spent]!;
+      if (this.#multisets.count(spent, groupIndex) === alike[groupIndex]!.operations.length) continue;
+      this.#step(row, alike[groupIndex]!.kind, -1, groupIndex, target);
     }
   }
 
-  /** Applies the operation in `slot`, or one of the unreturned operations in `alike[place]`. */
-  #step(row: number, kind: number, slot: number, place: number, target: number): void {
-    const state = this.#work.rows[row * this.#work.stride]!;
+  /** Applies the operation in `slot` or, if that is -1, a never-returning operation from `alike[groupIndex]`. */
+  #step(row: number, kind: number, slot: number, groupIndex: number, target: number): void {
+    const state = this.#worklist.rows[row * this.#worklist.stride]!;
     const next = this.#space.next(state, kind);
     if (next === impossible) return;
-    if (next >= 0) this.#stepTo(next, row, slot, place, target);
-    else for (const each of this.#space.severalStates(next)) this.#stepTo(each, row, slot, place, target);
+    if (next >= 0) this.#stepTo(next, row, slot, groupIndex, target);
+    else
+      for (const nextState of this.#space.severalStates(next)) this.#stepTo(nextState, row, slot, groupIndex, target);
   }
 
-  #stepTo(state: number, row: number, slot: number, place: number, target: number): void {
-    const { rows, stride } = this.#work;
+  #stepTo(state: number, row: number, slot: number, groupIndex: number, target: number): void {
+    const { rows, stride } = this.#worklist;
     const start = row * stride;
     // An operation that never returned need not take effect at all: it does so only to change something.
     if (slot < 0 && rows[start] === state) return;
-    this.#load(rows, start);
+    this.#loadConfiguration(rows, start);
     if (slot >= 0 && this.#isDone(slot)) return;
     const pending = this.#pending;
-    if (!this.#takeBefore(slot >= 0 ? pending.waitsFor[slot]! : pending.alike[place]!.waitsFor)) return;
+    if (!this.#requirePredecessor(slot >= 0 ? pending.waitsFor[slot]! : pending.alike[groupIndex]!.waitsFor)) return;
     let spent = rows[start + field.spent]!;
     if (slot >= 0) {
       set(this.#bits, 0, slot);
-      unset(this.#bits, this.#words, slot);
-    } else spent = this.#multisets.extend(spent, place);
-    this.#steps.push(slot >= 0 ? pending.operation[slot]! : -1 - place);
-    const overwrites = slot >= 0 ? pending.isBlind(slot) : this.#space.isBlind(pending.alike[place]!.kind);
-    if (overwrites) this.#overwrite(slot);
-    const settled = this.#settleUnchanging(state);
-    if (overwrites && !settled && slot !== target && !this.#enables(state, slot)) return;
-    this.#place(state, spent, rows[start + field.node]!, target);
+      unset(this.#bits, this.#wordCount, slot);
+    } else spent = this.#multisets.extend(spent, groupIndex);
+    this.#steps.push(slot >= 0 ? pending.operation[slot]! : -1 - groupIndex);
+    const overwrites = slot >= 0 ? pending.isBlind(slot) : this.#space.isBlind(pending.alike[groupIndex]!.kind);
+    if (overwrites) this.#markOtherWritesOptional(slot);
+    const hasAppliedRead = this.#applyReadOnly(state);
+    if (overwrites && !hasAppliedRead && slot !== target && !this.#isWriteObservable(state, slot)) return;
+    this.#storeConfiguration(state, spent, rows[start + field.node]!, target);
   }
 
-  /** The client's previous operation must have taken effect. If that was left open, it is now decided. */
-  #takeBefore(slot: number): boolean {
+  /** Whether the client's previous operation, in `slot`, has taken effect. If it was optional, marks it as done. */
+  #requirePredecessor(slot: number): boolean {
     if (slot < 0 || this.#isDone(slot)) return true;
     if (!this.#isOptional(slot)) return false;
-    if (!this.#takeBefore(this.#pending.waitsFor[slot]!)) return false;
+    if (!this.#requirePredecessor(this.#pending.waitsFor[slot]!)) return false;
     set(this.#bits, 0, slot);
-    unset(this.#bits, this.#words, slot);
+    unset(this.#bits, this.#wordCount, slot);
     this.#steps.push(hidden + this.#pending.operation[slot]!);
     return true;
   }
 
-  /** A write takes effect: each other one under way may have done so just before, unseen. */
-  #overwrite(by: number): void {
+  /** After a blind write, marks the other pending ones optional: they may have taken effect just before it. */
+  #markOtherWritesOptional(writeSlot: number): void {
     const { slots, waitsFor } = this.#pending;
     for (const slot of slots) {
       if (!this.#pending.isBlind(slot) || this.#isDone(slot)) continue;
-      const before = waitsFor[slot]!;
-      const possible = before < 0 || (before !== by && (this.#isDone(before) || this.#isOptional(before)));
-      if (possible) set(this.#bits, this.#words, slot);
-      else unset(this.#bits, this.#words, slot);
+      const predecessor = waitsFor[slot]!;
+      const isPossible =
+        predecessor < 0 || (predecessor !== writeSlot && (this.#isDone(predecessor) || this.#isOptional(predecessor)));
+      if (isPossible) set(this.#bits, this.#wordCount, slot);
+      else unset(this.#bits, this.#wordCount, slot);
     }
   }
 
   /** Applies every read-only operation that is possible now. Returns whether there was any. */
-  #settleUnchanging(state: number): boolean {
+  #applyReadOnly(state: number): boolean {
     const { slots, waitsFor, kind, operation } = this.#pending;
-    const before = this.#steps.length;
-    let again = true;
-    while (again) {
-      again = false;
+    const previousStepCount = this.#steps.length;
+    let shouldRepeat = true;
+    while (shouldRepeat) {
+      shouldRepeat = false;
       for (const slot of slots) {
         if (!this.#pending.isQuiet(slot) || this.#isDone(slot)) continue;
         if (this.#space.next(state, kind[slot]!) !== state) continue;
         if (waitsFor[slot]! >= 0 && !this.#isDone(waitsFor[slot]!)) continue;
         set(this.#bits, 0, slot);
         this.#steps.push(operation[slot]!);
-        again = this.#pending.someWait;
+        shouldRepeat = this.#pending.someWait;
       }
     }
-    return this.#steps.length > before;
+    return this.#steps.length > previousStepCount;
   }
 
   /** Whether a non-write, or an operation waiting for this write, can come next. Only then is the write observable. */
-  #enables(state: number, by: number): boolean {
-    if (this.#pending.isAwaited(by)) return true;
+  #isWriteObservable(state: number, writeSlot: number): boolean {
+    if (this.#pending.isAwaited(writeSlot)) return true;
     const { slots, kind, alike } = this.#pending;
     for (const slot of slots) {
       if (this.#pending.isBlind(slot) || this.#isDone(slot)) continue;
       if (this.#space.next(state, kind[slot]!) !== impossible) return true;
     }
-    for (const each of alike) {
-      if (!this.#space.isBlind(each.kind) && this.#space.next(state, each.kind) !== impossible) return true;
+    for (const group of alike) {
+      if (!this.#space.isBlind(group.kind) && this.#space.next(state, group.kind) !== impossible) return true;
     }
     return false;
   }
 
   /** Keeps those configurations that were found first: in them, the fewest operations have taken effect. */
-  #narrow(): void {
-    this.#exact = false;
-    let kept = 0;
+  #trimToBeamWidth(): void {
+    this.#isExact = false;
+    let liveCount = 0;
     for (let row = 0; row < this.#next.count; row++) {
-      if (!this.#next.isDropped(row) && ++kept > this.#limits.width) this.#next.drop(row);
+      if (!this.#next.isDropped(row) && ++liveCount > this.#limits.width) this.#next.drop(row);
     }
   }
 
-  #collect(): void {
-    const moved = this.#witness.collect(this.#nodes());
+  /** Garbage-collects the witness, the tree that records the order of operations behind each configuration. */
+  #collectGarbage(): void {
+    const newIndices = this.#witness.collect(this.#witnessNodes());
     let next = 0;
-    for (let row = 0; row < this.#now.count; row++) {
-      if (!this.#now.isDropped(row)) this.#now.rows[row * this.#now.stride + field.node] = moved[next++]!;
+    for (let row = 0; row < this.#current.count; row++) {
+      if (!this.#current.isDropped(row))
+        this.#current.rows[row * this.#current.stride + field.node] = newIndices[next++]!;
     }
   }
 }

@@ -1,9 +1,9 @@
 /**
  * The sequential consistency search: one order of all operations that preserves each client's order, ignoring times.
  *
- * It is depth first, and memoises failures. A search state (`Place`) is each client's progress and each partition's
- * state. Read-only operations are applied as early as possible, and a branch is pruned if a read needs a value that no
- * remaining operation writes.
+ * The search is depth first, and memoises failures. A search state is each client's progress and the state of each
+ * partition (an independent part of the object, such as a key). Read-only operations are applied as early as possible,
+ * and a branch is pruned if a read needs a value that no remaining operation writes.
  */
 import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
@@ -14,20 +14,27 @@ import type { AnyModel } from "./model";
 import { groupsByPart, spaceOf, withoutUnseen } from "./parts";
 import type { StateSpace } from "./states";
 
-/** Operations, known by their indices in the history, with the states of the parts that they belong to. */
+/** The input of the search. Operations are identified by their indices in the history. */
 export interface Sessions {
   readonly history: readonly Operation[];
   readonly indices: readonly number[];
+  /** The state space of each partition. */
   readonly spaces: readonly StateSpace[];
+  /** Each operation's partition, as an index into `spaces`. */
   readonly partOf: ReadonlyMap<number, number>;
+  /** Each operation's id in its state space. Equal operations with equal results share an id. */
   readonly kindOf: ReadonlyMap<number, number>;
 }
 
-export function sessionsOf(history: readonly Operation[], judged: readonly number[], model: AnyModel): Sessions {
+export function sessionsOf(
+  history: readonly Operation[],
+  checkedIndices: readonly number[],
+  model: AnyModel,
+): Sessions {
   const spaces: StateSpace[] = [];
   const partOf = new Map<number, number>();
   const kindOf = new Map<number, number>();
-  for (const group of groupsByPart(history, judged, model)) {
+  for (const group of groupsByPart(history, checkedIndices, model)) {
     const indices = withoutUnseen(history, group, model);
     const prepared = model.prepare?.(indices.map((index) => history[index]!));
     const { space, kinds } = spaceOf(history, indices, model, prepared?.needsTimes ? undefined : prepared);
@@ -37,7 +44,7 @@ export function sessionsOf(history: readonly Operation[], judged: readonly numbe
     }
     spaces.push(space);
   }
-  return { history, indices: judged.filter((index) => partOf.has(index)), spaces, partOf, kindOf };
+  return { history, indices: checkedIndices.filter((index) => partOf.has(index)), spaces, partOf, kindOf };
 }
 
 export interface InterleaveLimits {
@@ -53,119 +60,134 @@ export interface Interleaving {
 }
 
 /**
- * @param strict the operations that must take effect, in their clients' orders; all others may at any time, or never
- * @param among the operations that there are; default: all
+ * Searches for a sequentially consistent order. Restarts if an operation was wrongly assumed to be read-only.
+ * @param strict the operations that must take effect, in their clients' orders. The others are relaxed: they may take
+ * effect at any time, or never
+ * @param includedIndices the operations to consider; default: all
  */
 export function searchInterleaving(
   sessions: Sessions,
   strict: ReadonlySet<number>,
   limits: InterleaveLimits,
-  among: readonly number[] = sessions.indices,
+  includedIndices: readonly number[] = sessions.indices,
 ): Interleaving {
   for (;;) {
-    const mistakes = mistakesOf(sessions);
-    const found = new Interleave(sessions, strict, limits, among).run();
-    if (mistakesOf(sessions) === mistakes) return found;
+    const mistakes = countWrongAssumptions(sessions);
+    const result = new InterleavingSearch(sessions, strict, limits, includedIndices).run();
+    if (countWrongAssumptions(sessions) === mistakes) return result;
   }
 }
 
-function mistakesOf({ spaces }: Sessions): number {
+/** How many operations were assumed to be read-only and then changed a state. */
+function countWrongAssumptions({ spaces }: Sessions): number {
   return spaces.reduce((sum, { mistakes }) => sum + mistakes, 0);
 }
 
-function askedOf({ spaces }: Sessions): number {
-  return spaces.reduce((sum, { asked }) => sum + asked, 0);
+function countModelCalls({ spaces }: Sessions): number {
+  return spaces.reduce((sum, { asked: modelCalls }) => sum + modelCalls, 0);
 }
 
 /** A frame of the depth-first search: the operations applied to reach it, and the options left to try. */
-interface Place {
+interface SearchFrame {
   readonly states: readonly number[];
   readonly did: readonly number[];
   readonly options: { readonly operation: number; readonly state: number }[];
 }
 
-class Interleave {
+class InterleavingSearch {
   readonly #sessions: Sessions;
   readonly #limits: InterleaveLimits;
   /** Each client's operations in order. An optional operation has a lane of its own. */
   readonly #lanes: readonly (readonly number[])[];
   readonly #strict: ReadonlySet<number>;
-  #left: number;
-  #asked: number;
-  readonly #before = new Map<number, readonly number[]>();
+  #remainingCount: number;
+  #countedModelCalls: number;
+  readonly #predecessors = new Map<number, readonly number[]>();
   readonly #done = new Set<number>();
-  readonly #failed = new Set<string>();
+  readonly #visitedKeys = new Set<string>();
   /** The number of remaining operations that write each value, by partition and value. */
-  readonly #bringers = new Map<string, number>();
-  readonly #leaves = new Map<number, string>();
-  readonly #sees = new Map<number, string>();
+  readonly #writerCounts = new Map<string, number>();
+  readonly #writtenValues = new Map<number, string>();
+  readonly #readValues = new Map<number, string>();
 
-  constructor(sessions: Sessions, strict: ReadonlySet<number>, limits: InterleaveLimits, among: readonly number[]) {
+  constructor(
+    sessions: Sessions,
+    strict: ReadonlySet<number>,
+    limits: InterleaveLimits,
+    includedIndices: readonly number[],
+  ) {
     this.#sessions = sessions;
     this.#limits = limits;
-    this.#asked = askedOf(sessions);
+    this.#countedModelCalls = countModelCalls(sessions);
     const { history } = sessions;
-    const mustBe = (index: number): boolean => strict.has(index) && history[index]!.returned !== undefined;
-    this.#strict = new Set(among.filter(mustBe));
-    this.#left = this.#strict.size;
-    const free = this.#worthTaking(among.filter((index) => !mustBe(index) && !this.#isQuiet(index)));
+    const isRequired = (index: number): boolean => strict.has(index) && history[index]!.returned !== undefined;
+    this.#strict = new Set(includedIndices.filter(isRequired));
+    this.#remainingCount = this.#strict.size;
+    const optionalOperations = this.#withoutUnreadWrites(
+      includedIndices.filter((index) => !isRequired(index) && !this.#isReadOnly(index)),
+    );
     const byCall = (a: number, b: number): number => history[a]!.invoked - history[b]!.invoked || a - b;
     const inOrder = [...this.#strict].toSorted(byCall);
     const clients = [...new Set(inOrder.map((index) => history[index]!.client))];
     const lanes = clients.map((client) => inOrder.filter((index) => history[index]!.client === client));
-    for (const lane of lanes) for (const [place, index] of lane.entries()) this.#follow(index, lane.slice(0, place));
-    for (const index of free) {
-      const own = lanes.find((lane) => history[lane[0]!]!.client === history[index]!.client) ?? [];
+    for (const lane of lanes)
+      for (const [position, index] of lane.entries()) this.#recordPredecessors(index, lane.slice(0, position));
+    for (const index of optionalOperations) {
+      const clientLane = lanes.find((lane) => history[lane[0]!]!.client === history[index]!.client) ?? [];
       // An unreturned operation still follows its client's earlier ones; a relaxed one may come anywhere.
-      this.#follow(index, strict.has(index) ? own.filter((other) => byCall(other, index) < 0) : []);
+      this.#recordPredecessors(index, strict.has(index) ? clientLane.filter((other) => byCall(other, index) < 0) : []);
     }
-    this.#lanes = [...lanes, ...free.map((index) => [index])];
-    for (const index of [...this.#strict, ...free]) this.#note(index);
+    this.#lanes = [...lanes, ...optionalOperations.map((index) => [index])];
+    for (const index of [...this.#strict, ...optionalOperations]) this.#recordValues(index);
   }
 
   /** Removes the optional operations that only write a value that no operation reads. */
-  #worthTaking(free: readonly number[]): readonly number[] {
+  #withoutUnreadWrites(optionalOperations: readonly number[]): readonly number[] {
     const { history, spaces, partOf } = this.#sessions;
-    const seen = new Set<string>();
-    for (const index of [...this.#strict, ...free]) {
+    const readValues = new Set<string>();
+    for (const index of [...this.#strict, ...optionalOperations]) {
       const part = partOf.get(index)!;
       const { operation, result } = history[index]!;
       const values = spaces[part]!.model.values?.sees(operation, result);
-      if (!values) seen.add(`${part}`);
-      for (const value of values ?? []) seen.add(`${part} ${canonical(value)}`);
+      if (!values) readValues.add(`${part}`);
+      for (const value of values ?? []) readValues.add(`${part} ${canonical(value)}`);
     }
-    return free.filter((index) => {
+    return optionalOperations.filter((index) => {
       const part = partOf.get(index)!;
-      const left = spaces[part]!.model.values?.leaves(history[index]!.operation);
-      return left === undefined || seen.has(`${part}`) || seen.has(`${part} ${canonical(left)}`);
+      const writtenValue = spaces[part]!.model.values?.leaves(history[index]!.operation);
+      return (
+        writtenValue === undefined || readValues.has(`${part}`) || readValues.has(`${part} ${canonical(writtenValue)}`)
+      );
     });
   }
 
-  #follow(index: number, earlier: readonly number[]): void {
+  #recordPredecessors(index: number, earlier: readonly number[]): void {
     const { history } = this.#sessions;
-    this.#before.set(
+    this.#predecessors.set(
       index,
       earlier.filter((other) => comesBefore(history[other]!, history[index]!)),
     );
   }
 
   /** Records the value that an operation writes or reads, if the model declares it. */
-  #note(index: number): void {
+  #recordValues(index: number): void {
     const part = this.#sessions.partOf.get(index)!;
     const { values } = this.#sessions.spaces[part]!.model;
     const { operation, result } = this.#sessions.history[index]!;
     if (!values) return;
-    const left = values.leaves(operation);
-    const seen = values.sees(operation, result);
-    if (left !== undefined) {
-      const key = `${part} ${canonical(left)}`;
-      this.#leaves.set(index, key);
-      this.#bringers.set(key, (this.#bringers.get(key) ?? 0) + 1);
-    } else if (!this.#isQuiet(index)) this.#bringers.set(`${part}`, (this.#bringers.get(`${part}`) ?? 0) + 1);
-    if (seen?.length === 1 && this.#isQuiet(index)) this.#sees.set(index, `${part} ${canonical(seen[0])}`);
+    const writtenValue = values.leaves(operation);
+    const readValues = values.sees(operation, result);
+    if (writtenValue !== undefined) {
+      const key = `${part} ${canonical(writtenValue)}`;
+      this.#writtenValues.set(index, key);
+      this.#writerCounts.set(key, (this.#writerCounts.get(key) ?? 0) + 1);
+    } else if (!this.#isReadOnly(index))
+      this.#writerCounts.set(`${part}`, (this.#writerCounts.get(`${part}`) ?? 0) + 1);
+    if (readValues?.length === 1 && this.#isReadOnly(index))
+      this.#readValues.set(index, `${part} ${canonical(readValues[0])}`);
   }
 
-  #isQuiet(index: number): boolean {
+  #isReadOnly(index: number): boolean {
     const { spaces, partOf, kindOf } = this.#sessions;
     return spaces[partOf.get(index)!]!.isQuiet(kindOf.get(index)!);
   }
@@ -173,63 +195,67 @@ class Interleave {
   run(): Interleaving {
     const { configurationsMax, effort } = this.#limits;
     let explored = 0;
-    const path: Place[] = [
-      this.#settle(
+    const path: SearchFrame[] = [
+      this.#buildFrame(
         this.#sessions.spaces.map(({ initial }) => initial),
         [],
       ),
     ];
-    const answer = (found: Interleaving["found"]): Interleaving => {
-      effort.spend((explored & 255) * this.#lanes.length + this.#sessions.indices.length + this.#stepsOfAsking());
-      return { found, order: found === "an order" ? path.flatMap(({ did }) => did) : [], explored };
+    const finish = (found: Interleaving["found"]): Interleaving => {
+      effort.spend((explored & 255) * this.#lanes.length + this.#sessions.indices.length + this.#takeModelCallCost());
+      return {
+        found,
+        order: found === "an order" ? path.flatMap(({ did: appliedOperations }) => appliedOperations) : [],
+        explored,
+      };
     };
     while (path.length > 0) {
-      if (this.#left === 0) return answer("an order");
-      const place = path.at(-1)!;
-      const option = place.options.pop();
+      if (this.#remainingCount === 0) return finish("an order");
+      const frame = path.at(-1)!;
+      const option = frame.options.pop();
       if (option === undefined) {
         for (const index of path.pop()!.did) this.#undo(index);
         continue;
       }
       explored++;
-      if (this.#failed.size > configurationsMax) return answer("too many");
+      if (this.#visitedKeys.size > configurationsMax) return finish("too many");
       if ((explored & 255) === 0) {
-        effort.spend(256 * this.#lanes.length + this.#stepsOfAsking());
-        if (effort.isSpent) return answer("gave up");
+        effort.spend(256 * this.#lanes.length + this.#takeModelCallCost());
+        if (effort.isSpent) return finish("gave up");
       }
-      const states = place.states.with(this.#sessions.partOf.get(option.operation)!, option.state);
-      this.#do(option.operation);
-      const next = this.#settle(states, [option.operation]);
+      const states = frame.states.with(this.#sessions.partOf.get(option.operation)!, option.state);
+      this.#apply(option.operation);
+      const next = this.#buildFrame(states, [option.operation]);
       const key = this.#keyOf(states);
-      if (this.#failed.has(key)) for (const index of next.did) this.#undo(index);
+      if (this.#visitedKeys.has(key)) for (const index of next.did) this.#undo(index);
       else {
-        this.#failed.add(key);
+        this.#visitedKeys.add(key);
         path.push(next);
       }
     }
-    return answer("no order");
+    return finish("no order");
   }
 
   /** The cost of the model calls since the last count. */
-  #stepsOfAsking(): number {
-    const asked = askedOf(this.#sessions);
-    const steps = stepsOfAsking * (asked - this.#asked);
-    this.#asked = asked;
+  #takeModelCallCost(): number {
+    const modelCalls = countModelCalls(this.#sessions);
+    const steps = stepsOfAsking * (modelCalls - this.#countedModelCalls);
+    this.#countedModelCalls = modelCalls;
     return steps;
   }
 
-  #do(index: number): void {
+  #apply(index: number): void {
     this.#done.add(index);
-    if (this.#strict.has(index)) this.#left--;
-    const leaves = this.#leaves.get(index);
-    if (leaves !== undefined) this.#bringers.set(leaves, this.#bringers.get(leaves)! - 1);
+    if (this.#strict.has(index)) this.#remainingCount--;
+    const writtenValue = this.#writtenValues.get(index);
+    if (writtenValue !== undefined) this.#writerCounts.set(writtenValue, this.#writerCounts.get(writtenValue)! - 1);
   }
 
   #undo(index: number): void {
     this.#done.delete(index);
-    if (this.#strict.has(index)) this.#left++;
-    const leaves = this.#leaves.get(index);
-    if (leaves !== undefined) this.#bringers.set(leaves, this.#bringers.get(leaves)! + 1);
+    if (this.#strict.has(index)) this.#remainingCount++;
+    const writtenValue = this.#writtenValues.get(index);
+    if (writtenValue !== undefined) this.#writerCounts.set(writtenValue, this.#writerCounts.get(writtenValue)! + 1);
   }
 
   #keyOf(states: readonly number[]): string {
@@ -238,39 +264,40 @@ class Interleave {
       let first = 0;
       while (first < lane.length && this.#done.has(lane[first]!)) first++;
       key += `;${first}`;
-      for (let place = first + 1; place < lane.length; place++) if (this.#done.has(lane[place]!)) key += `+${place}`;
+      for (let position = first + 1; position < lane.length; position++)
+        if (this.#done.has(lane[position]!)) key += `+${position}`;
     }
     return key;
   }
 
   /** Applies the possible read-only operations, and lists the operations that can come next. */
-  #settle(states: readonly number[], did: readonly number[]): Place {
-    const all = [...did];
-    let options: Place["options"] = [];
-    for (let again = true; again;) {
-      again = false;
+  #buildFrame(states: readonly number[], appliedOperations: readonly number[]): SearchFrame {
+    const allApplied = [...appliedOperations];
+    let options: SearchFrame["options"] = [];
+    for (let hasChanged = true; hasChanged;) {
+      hasChanged = false;
       options = [];
-      for (const index of this.#available()) {
+      for (const index of this.#enabledOperations()) {
         const part = this.#sessions.partOf.get(index)!;
         const next = this.#sessions.spaces[part]!.allNext(states[part]!, this.#sessions.kindOf.get(index)!);
-        if (this.#isQuiet(index)) {
+        if (this.#isReadOnly(index)) {
           if (!next.includes(states[part]!)) {
-            if (this.#isHopeless(index, part)) return { states, did: all, options: [] };
+            if (this.#isUnsatisfiableRead(index, part)) return { states, did: allApplied, options: [] };
             continue;
           }
-          this.#do(index);
-          all.push(index);
-          again = true;
+          this.#apply(index);
+          allApplied.push(index);
+          hasChanged = true;
         } else
           for (const state of next)
-            if (this.#matters(index, state, states[part]!)) options.push({ operation: index, state });
+            if (this.#isWorthApplying(index, state, states[part]!)) options.push({ operation: index, state });
       }
     }
     // Options are popped from the end, so the earliest call, which is the most likely, is tried first.
     const { history } = this.#sessions;
     return {
       states,
-      did: all,
+      did: allApplied,
       options: options.toSorted((a, b) => this.#rank(b.operation, history) - this.#rank(a.operation, history)),
     };
   }
@@ -279,26 +306,28 @@ class Interleave {
     return history[index]!.returned === undefined ? Infinity : history[index]!.invoked;
   }
 
-  #available(): readonly number[] {
-    const found: number[] = [];
+  #enabledOperations(): readonly number[] {
+    const available: number[] = [];
     for (const lane of this.#lanes) {
       for (const index of lane) {
         if (this.#done.has(index)) continue;
-        if (this.#before.get(index)!.every((other) => this.#done.has(other))) found.push(index);
+        if (this.#predecessors.get(index)!.every((other) => this.#done.has(other))) available.push(index);
         else break;
       }
     }
-    return found;
+    return available;
   }
 
   /** An optional operation is applied only if it changes the state. */
-  #matters(index: number, state: number, before: number): boolean {
-    return state !== before || this.#strict.has(index);
+  #isWorthApplying(index: number, state: number, previousState: number): boolean {
+    return state !== previousState || this.#strict.has(index);
   }
 
   /** Whether a read needs a value that no remaining operation writes. */
-  #isHopeless(index: number, part: number): boolean {
-    const sees = this.#sees.get(index);
-    return sees !== undefined && !this.#bringers.has(`${part}`) && (this.#bringers.get(sees) ?? 0) === 0;
+  #isUnsatisfiableRead(index: number, part: number): boolean {
+    const readValue = this.#readValues.get(index);
+    return (
+      readValue !== undefined && !this.#writerCounts.has(`${part}`) && (this.#writerCounts.get(readValue) ?? 0) === 0
+    );
   }
 }

@@ -1,4 +1,4 @@
-/** Whether a history is linearizable: as if each operation had taken effect at one moment between its call and return. */
+/** Checks linearizability: each operation must appear to take effect at one moment between its call and return. */
 import type { Operation } from "../../protocol";
 import { isExplanationRead } from "../counted";
 import { explaining, untilTime } from "./effort";
@@ -19,7 +19,7 @@ import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
 import { whyTwice, whyWrong } from "./why";
 
-const keyValue = models.keyValue();
+const defaultModel = models.keyValue();
 
 /** Whether a history is linearizable, and if not, which part of it is wrong. */
 export type LinearizabilityVerdict = HistoryVerdict<"linearizable">;
@@ -38,55 +38,57 @@ export type LinearizabilityVerdict = HistoryVerdict<"linearizable">;
  */
 export function checkLinearizable(
   history: readonly Operation[],
-  model: HistoryModel = keyValue,
+  model: HistoryModel = defaultModel,
   options: HistoryOptions = {},
 ): LinearizabilityVerdict {
-  const started = performance.now();
+  const startMs = performance.now();
   const limits = limitsOf(options);
   const { timeLimitMs, configurationsMax, unit } = limits;
-  const judged = judgedOf(history);
+  const checkedIndices = judgedOf(history);
   // A limit on configurations applies only to the full search, so setting it skips the fast path.
-  const guessed = options.configurationsMax === undefined ? guessOrders(history, judged, model) : undefined;
-  const parts = guessed ? [] : partsOf(history, judged, model);
-  const search = searchParts(parts, configurationsMax, started + timeLimitMs);
-  const { stuck } = search;
-  const found = stuck
-    ? violation({ history, model, unit, timeLimitMs, ...stuck })
-    : withoutViolation(history, guessed?.orders ?? ordersOf(parts, search), search, limits);
+  const fastPathResult =
+    options.configurationsMax === undefined ? guessOrders(history, checkedIndices, model) : undefined;
+  const parts = fastPathResult ? [] : partsOf(history, checkedIndices, model);
+  const search = searchParts(parts, configurationsMax, startMs + timeLimitMs);
+  const { stuck: failure } = search;
+  const outcome = failure
+    ? reportViolation({ history, model, unit, timeLimitMs, ...failure })
+    : reportSuccessOrUnknown(history, fastPathResult?.orders ?? ordersOf(parts, search), search, limits);
   return verdictOf({
     checked: "linearizable",
-    ...found,
+    ...outcome,
     remark: remarkOnModel(parts),
     history,
     describe: (index) => described(model, history[index]!),
-    operations: judged.length,
-    explored: guessed?.explored ?? search.explored,
-    ms: performance.now() - started,
+    operations: checkedIndices.length,
+    explored: fastPathResult?.explored ?? search.explored,
+    ms: performance.now() - startMs,
   });
 }
 
+/** The result of searching each part of a history. Parts, such as the keys of a store, are independent. */
 export interface PartsSearch {
-  /** The order of each part where one was found. */
+  /** The linearization of each part for which one was found. */
   readonly orders: ReadonlyMap<Part, readonly number[]>;
-  /** A part that no order explains, and where that showed. */
+  /** A part without a linearization, the index of the event at which its search failed, and the beam width used. */
   readonly stuck: { readonly part: Part; readonly stuckAt: number; readonly width: number } | undefined;
   readonly outOfTime: boolean;
   readonly explored: number;
 }
 
 /** Increasing beam widths. A narrow search usually finds an existing order long before an exhaustive one ends. */
-function widths(configurationsMax: number): readonly number[] {
-  const found: number[] = [];
-  for (let width = 512; width < configurationsMax; width *= 32) found.push(width);
-  return [...found, configurationsMax];
+function beamWidths(configurationsMax: number): readonly number[] {
+  const narrowWidths: number[] = [];
+  for (let width = 512; width < configurationsMax; width *= 32) narrowWidths.push(width);
+  return [...narrowWidths, configurationsMax];
 }
 
-/** Judges the parts one by one, the hard ones again with more width after all have been seen once. */
+/** Searches every part for a linearization, then retries the undecided parts with increasing beam widths. */
 export function searchParts(parts: readonly Part[], configurationsMax: number, deadlineMs: number): PartsSearch {
   const orders = new Map<Part, readonly number[]>();
   let explored = 0;
   let outOfTime = false;
-  for (const width of widths(configurationsMax)) {
+  for (const width of beamWidths(configurationsMax)) {
     for (const part of parts) {
       if (orders.has(part)) continue;
       const outcome: Outcome = searchForward(part.problem, { width, effort: untilTime(deadlineMs) });
@@ -101,7 +103,7 @@ export function searchParts(parts: readonly Part[], configurationsMax: number, d
   return { orders, stuck: undefined, outOfTime, explored };
 }
 
-type Found = Pick<LinearizabilityVerdict, "verdict" | "why" | "linearization" | "wrong" | "origins">;
+type VerdictFields = Pick<LinearizabilityVerdict, "verdict" | "why" | "linearization" | "wrong" | "origins">;
 
 type Orders = readonly (readonly number[])[];
 
@@ -110,18 +112,18 @@ function ordersOf(parts: readonly Part[], { orders }: PartsSearch): Orders | und
   return orders.size === parts.length ? parts.map((part) => part.restore(orders.get(part)!)) : undefined;
 }
 
-function withoutViolation(
+function reportSuccessOrUnknown(
   history: readonly Operation[],
   orders: Orders | undefined,
   search: PartsSearch,
   limits: HistoryLimits,
-): Found {
+): VerdictFields {
   if (!orders) return { verdict: "unknown", why: whyUnknown(search.outOfTime, limits) };
   const why = "one order of the operations explains every result";
   return { verdict: "linearizable", why, linearization: mergeOrders(history, orders) };
 }
 
-interface Stuck {
+interface FailedSearch {
   readonly history: readonly Operation[];
   readonly model: HistoryModel;
   readonly unit: TimeUnit;
@@ -131,26 +133,27 @@ interface Stuck {
   readonly width: number;
 }
 
-/** The minimum beam width for shrinking: relaxing operations widens the search. */
-const shrinkWidth = 4096;
+/** The minimum beam width for shrinking, which makes operations optional and so needs more configurations. */
+const minShrinkWidth = 4096;
 
 /** The step budget for shrinking a violation. */
-const shrinkSteps = 12_000_000;
+const maxShrinkSteps = 12_000_000;
 
-function violation(stuck: Stuck): Found {
-  const { part, stuckAt, width, timeLimitMs } = stuck;
-  const effort = explaining(isExplanationRead() ? timeLimitMs : 0, shrinkSteps);
-  const limits = { width: Math.max(width, shrinkWidth), effort };
-  const wrong = smallestWrong(part.problem, stuckAt, limits);
-  const twice = whyTwice({ ...stuck, wrong });
-  if (twice) return { verdict: "violation", why: twice.why, wrong: twice.operations, origins: [] };
-  const why = whyWrong({ ...stuck, wrong }, limits.width);
-  const inHistory = (operations: readonly number[]): readonly number[] =>
-    operations.map((each) => part.indices[each]!).toSorted((a, b) => a - b);
+function reportViolation(failure: FailedSearch): VerdictFields {
+  const { part, stuckAt, width, timeLimitMs } = failure;
+  const effort = explaining(isExplanationRead() ? timeLimitMs : 0, maxShrinkSteps);
+  const limits = { width: Math.max(width, minShrinkWidth), effort };
+  const shrunkViolation = smallestWrong(part.problem, stuckAt, limits);
+  const repeatedAppend = whyTwice({ ...failure, wrong: shrunkViolation });
+  if (repeatedAppend)
+    return { verdict: "violation", why: repeatedAppend.why, wrong: repeatedAppend.operations, origins: [] };
+  const why = whyWrong({ ...failure, wrong: shrunkViolation }, limits.width);
+  const toHistoryIndices = (operations: readonly number[]): readonly number[] =>
+    operations.map((operation) => part.indices[operation]!).toSorted((a, b) => a - b);
   return {
     verdict: "violation",
     why,
-    wrong: inHistory([...wrong.conflict, ...wrong.origins]),
-    origins: inHistory(wrong.origins),
+    wrong: toHistoryIndices([...shrunkViolation.conflict, ...shrunkViolation.origins]),
+    origins: toHistoryIndices(shrunkViolation.origins),
   };
 }

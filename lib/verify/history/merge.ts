@@ -1,4 +1,4 @@
-/** One order for the whole history from the orders of its parts. */
+/** Merges the linearizations of a history's independent parts (a store's keys, say) into one for the whole history. */
 import type { Operation } from "../../protocol";
 import { eventsOf } from "./events";
 
@@ -9,39 +9,45 @@ import { eventsOf } from "./events";
  */
 export function mergeOrders(history: readonly Operation[], orders: readonly (readonly number[])[]): readonly number[] {
   if (orders.length === 1) return orders[0]!;
-  const parts = new Map(orders.flatMap((order, part) => order.map((each) => [each, part] as const)));
-  const points = new Map<number, number>();
+  const partByOperation = new Map(
+    orders.flatMap((order, part) => order.map((operation) => [operation, part] as const)),
+  );
+  const effectTimes = new Map<number, number>();
   for (const order of orders) {
-    let point = -Infinity;
-    for (const each of order) points.set(each, (point = Math.max(point, history[each]!.invoked)));
+    let effectTime = -Infinity;
+    for (const operation of order)
+      effectTimes.set(operation, (effectTime = Math.max(effectTime, history[operation]!.invoked)));
   }
-  const all = orders.flat().toSorted((a, b) => a - b);
-  const { after } = eventsOf(history, all);
-  const before = new Map(all.map((each, place) => [each, after[place]! < 0 ? -1 : all[after[place]!]!]));
+  const indices = orders.flat().toSorted((a, b) => a - b);
+  const { after } = eventsOf(history, indices);
+  const predecessors = new Map(
+    indices.map((operation, position) => [operation, after[position]! < 0 ? -1 : indices[after[position]!]!]),
+  );
   // Sorting is stable, so that each part keeps its order.
-  const sorted = orders.flat().toSorted((a, b) => points.get(a)! - points.get(b)!);
+  const sorted = orders.flat().toSorted((a, b) => effectTimes.get(a)! - effectTimes.get(b)!);
   const merged: number[] = [];
   for (let start = 0, end = 0; start < sorted.length; start = end) {
-    while (end < sorted.length && points.get(sorted[end]!) === points.get(sorted[start]!)) end++;
-    merged.push(...sameMoment(sorted.slice(start, end), parts, before));
+    while (end < sorted.length && effectTimes.get(sorted[end]!) === effectTimes.get(sorted[start]!)) end++;
+    merged.push(...orderSimultaneous(sorted.slice(start, end), partByOperation, predecessors));
   }
   return merged;
 }
 
-/** At one moment, what a client did just before another operation comes before it, whichever parts the two are in. */
-function sameMoment(
+/** Orders operations that take effect at the same time, preserving both each part's order and each client's. */
+function orderSimultaneous(
   group: readonly number[],
-  parts: ReadonlyMap<number, number>,
-  before: ReadonlyMap<number, number>,
+  partByOperation: ReadonlyMap<number, number>,
+  predecessors: ReadonlyMap<number, number>,
 ): readonly number[] {
   if (group.length === 1) return group;
   const waiting = new Set(group);
   const merged: number[] = [];
   while (waiting.size > 0) {
     const heads = new Map<number, number>();
-    for (const each of waiting) if (!heads.has(parts.get(each)!)) heads.set(parts.get(each)!, each);
+    for (const operation of waiting)
+      if (!heads.has(partByOperation.get(operation)!)) heads.set(partByOperation.get(operation)!, operation);
     const [first] = heads.values();
-    const chosen = [...heads.values()].find((each) => !waiting.has(before.get(each)!)) ?? first!;
+    const chosen = [...heads.values()].find((operation) => !waiting.has(predecessors.get(operation)!)) ?? first!;
     waiting.delete(chosen);
     merged.push(chosen);
   }

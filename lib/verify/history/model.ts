@@ -8,13 +8,13 @@
  * | operation | result |
  * |---|---|
  * | `{ kind: "read", key? }`, also `"get"` | the value; null where nothing was written |
- * | `{ kind: "write", key?, value }`, also `"put"` | not looked at |
- * | `{ kind: "delete", key? }` | not looked at |
- * | `{ kind: "append", key?, value }` (texts) | not looked at |
+ * | `{ kind: "write", key?, value }`, also `"put"` | ignored |
+ * | `{ kind: "delete", key? }` | ignored |
+ * | `{ kind: "append", key?, value }` (texts) | ignored |
  * | `{ kind: "compareAndSet", key?, expected, value }` | whether it replaced `expected` by `value` |
- * | `{ kind: "increment", by? }` | the new count, or null: not looked at |
- * | `{ kind: "enqueue", value }`, `{ kind: "dequeue" }` | not looked at; the value taken, null where empty |
- * | `{ kind: "add", value }`, `{ kind: "remove", value }` | whether the set changed, or null: not looked at |
+ * | `{ kind: "increment", by? }` | the new count, or null: ignored |
+ * | `{ kind: "enqueue", value }`, `{ kind: "dequeue" }` | ignored; the value taken, null where empty |
+ * | `{ kind: "add", value }`, `{ kind: "remove", value }` | whether the set changed, or null: ignored |
  * | `{ kind: "contains", value }`, `{ kind: "members" }` | whether it is in; the members in any order |
  * | `{ kind: "transfer", from, to, amount }`, with `"get"` of a key | whether there was enough money |
  * | `{ kind: "acquire" }`, `{ kind: "release" }` | whether it was done, or a fencing token that grows; null: done |
@@ -30,8 +30,8 @@ export interface ModelBase<State extends Data, Op extends Data> {
   readonly name?: string;
   readonly initial: State;
   /**
-   * Which part an operation belongs to, where parts do not influence each other (a store's keys): they are judged one
-   * by one, which is much faster. Null means that it touches them all. Default: everything is one part.
+   * The partition that an operation belongs to, such as its key in a store. Partitions must be independent: they are
+   * checked separately, which is much faster. Null means that the operation touches all. Default: one partition.
    */
   partition?(operation: Op): string | null;
   /** Describes an operation in the words after the client's name, for example `wrote 2`. Default: its data. */
@@ -51,16 +51,18 @@ export interface ModelBase<State extends Data, Op extends Data> {
   answers?(state: State, operation: Op, client: NodeId): readonly Data[];
   /** Describes a state in the words after "it must have". Default: `been` and its data. */
   describeState?(state: State): string;
-  /** An equivalent model with fewer states, for this very history. Only for speed. */
+  /** Returns an equivalent model with fewer states, specialised for the given history. Only for speed. */
   prepare?(operations: readonly Operation[]): PreparedModel;
 }
 
 /** A model specialised for one history. It admits an order exactly when the original model does. */
 export interface PreparedModel {
   readonly model: HistoryModel;
-  /** Whether it relies on operations taking effect between their calls and returns. Default false. */
+  /** Whether the model relies on operations taking effect between their calls and returns. Default false. */
   readonly needsTimes?: boolean;
-  /** Whether it is known to depend on nothing but its arguments, so that it is not tested for that. Default false. */
+  /**
+   * Whether the model's functions are known to be pure, so that the test for hidden state is skipped. Default false.
+   */
   readonly isPure?: boolean;
   /** The history's operations, translated for this model. */
   readonly operations: readonly Data[];
@@ -83,7 +85,10 @@ export interface ValueFlow<Op extends Data = Data> {
 
 /** A model where each state and operation have one outcome. */
 export interface DeterministicModel<State extends Data = Data, Op extends Data = Data> extends ModelBase<State, Op> {
-  /** The next state and the answer. It may write to `state`, a private copy. Without `result`, any answer will do; null is "nothing". */
+  /**
+   * Returns the next state and the operation's result. May modify `state`, which is a private copy. If `result` is
+   * omitted, any result is accepted; a read that finds nothing has the result null.
+   */
   apply(state: State, operation: Op, client: NodeId): { readonly state: State; readonly result?: Data };
 }
 
@@ -93,7 +98,7 @@ export interface NondeterministicModel<State extends Data = Data, Op extends Dat
   next(state: State, operation: Op, result: Data | undefined, client: NodeId): readonly State[];
 }
 
-/** The sequential specification against which a history is checked; see the top of this file. */
+/** The sequential specification against which a history is checked: how the object behaves without concurrency. */
 export type HistoryModel<State extends Data = Data, Op extends Data = Data> =
   | DeterministicModel<State, Op>
   | NondeterministicModel<State, Op>;

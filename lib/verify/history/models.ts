@@ -1,4 +1,4 @@
-/** The built-in models. `model.ts` lists their operations and results. */
+/** The built-in sequential specifications for the history checkers. `model.ts` lists their operations and results. */
 import { canonical, ownField, sameData } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
@@ -39,7 +39,7 @@ function keyValue(options: ModelOptions = {}): DeterministicModel {
   };
 }
 
-/** A number that is added to. */
+/** A counter that clients increment and read. */
 function counter(options: { readonly initial?: number } = {}): NondeterministicModel<number> {
   refuseUnknown("", options, ["initial"]);
   return {
@@ -53,8 +53,8 @@ function counter(options: { readonly initial?: number } = {}): NondeterministicM
     },
     describe(operation, result) {
       const { kind, by } = operation as Fields;
-      const answer = result === undefined || result === null ? "" : ` to ${shown(result)}`;
-      return kind === "increment" ? `added ${shown(by ?? 1)}${answer}` : `read ${shown(result)}`;
+      const resultText = result === undefined || result === null ? "" : ` to ${shown(result)}`;
+      return kind === "increment" ? `added ${shown(by ?? 1)}${resultText}` : `read ${shown(result)}`;
     },
     readOnly: changesNothing,
   };
@@ -65,23 +65,25 @@ const setKinds = ["add", "remove", "contains", "members"];
 /** A set without order. Histories that never ask for all `members` are judged element by element. */
 function set(options: { readonly initial?: readonly Data[] } = {}): NondeterministicModel<readonly string[]> {
   refuseUnknown("", options, ["initial"]);
-  const order = (members: Iterable<string>): readonly string[] => [...new Set(members)].toSorted();
-  const answered = (result: Data | undefined, truth: boolean): boolean =>
-    result === undefined || result === null || result === truth;
+  const sortUnique = (members: Iterable<string>): readonly string[] => [...new Set(members)].toSorted();
+  const matchesResult = (result: Data | undefined, expected: boolean): boolean =>
+    result === undefined || result === null || result === expected;
   return {
     name: "set",
-    initial: order((options.initial ?? []).map((member) => canonical(member))),
+    initial: sortUnique((options.initial ?? []).map((member) => canonical(member))),
     next(state, operation, result) {
       const fields = fieldsOf("set", operation, setKinds);
       if (fields.kind === "members") {
-        const given = Array.isArray(result) ? (result as readonly Data[]) : [];
-        return result === undefined || sameData(order(given.map((each) => canonical(each))), state) ? [state] : [];
+        const reportedMembers = Array.isArray(result) ? (result as readonly Data[]) : [];
+        return result === undefined || sameData(sortUnique(reportedMembers.map((element) => canonical(element))), state)
+          ? [state]
+          : [];
       }
       const member = canonical(fields["value"] ?? null);
-      const has = state.includes(member);
-      if (fields.kind === "contains") return result === undefined || result === has ? [state] : [];
-      if (!answered(result, fields.kind === "add" ? !has : has)) return [];
-      return [fields.kind === "add" ? order([...state, member]) : state.filter((each) => each !== member)];
+      const isMember = state.includes(member);
+      if (fields.kind === "contains") return result === undefined || result === isMember ? [state] : [];
+      if (!matchesResult(result, fields.kind === "add" ? !isMember : isMember)) return [];
+      return [fields.kind === "add" ? sortUnique([...state, member]) : state.filter((element) => element !== member)];
     },
     partition(operation) {
       const fields = fieldsOf("set", operation, setKinds);
@@ -126,9 +128,9 @@ function lock(): NondeterministicModel<LockState> {
         if (typeof result === "number" && result <= state.token) return [];
         return [{ holder: client, token: typeof result === "number" ? result : state.token }];
       }
-      const holds = state.holder === client;
-      if (result === undefined) return [holds ? { ...state, holder: null } : state];
-      return holds === (result !== false) ? [holds ? { ...state, holder: null } : state] : [];
+      const isHolder = state.holder === client;
+      if (result === undefined) return [isHolder ? { ...state, holder: null } : state];
+      return isHolder === (result !== false) ? [isHolder ? { ...state, holder: null } : state] : [];
     },
     describe(operation, result) {
       const { kind } = operation as Fields;
@@ -144,26 +146,26 @@ function lock(): NondeterministicModel<LockState> {
 export type Balances = { readonly [account: string]: number };
 
 /**
- * Accounts between which money is transferred, judged as one whole: a transfer concerns two of them at once. A
- * transfer answers whether it was done, and it is done if there is enough money.
+ * Bank accounts with transfers. All accounts are checked together, since a transfer involves two. A transfer succeeds
+ * if there is enough money, and returns whether it did. `opening` is each account's initial balance, default 100.
  */
 function bank(options: { readonly opening?: number } = {}): DeterministicModel<Balances> {
   refuseUnknown("", options, ["opening"]);
   const { opening = 100 } = options;
-  const balance = (state: Balances, account: Data | undefined): number => ownField(state, String(account)) ?? opening;
+  const balanceOf = (state: Balances, account: Data | undefined): number => ownField(state, String(account)) ?? opening;
   return {
     name: "bank",
     initial: {},
     apply(state, operation) {
       const { kind, key, from, to, amount } = fieldsOf("bank", operation, ["get", "transfer"]);
-      if (kind === "get") return { state, result: balance(state, key) };
-      if (balance(state, from) < Number(amount)) return { state, result: false };
+      if (kind === "get") return { state, result: balanceOf(state, key) };
+      if (balanceOf(state, from) < Number(amount)) return { state, result: false };
       if (from === to) return { state, result: true };
-      const moved = {
-        [String(from)]: balance(state, from) - Number(amount),
-        [String(to)]: balance(state, to) + Number(amount),
+      const newBalances = {
+        [String(from)]: balanceOf(state, from) - Number(amount),
+        [String(to)]: balanceOf(state, to) + Number(amount),
       };
-      return { state: { ...state, ...moved }, result: true };
+      return { state: { ...state, ...newBalances }, result: true };
     },
     readOnly: (operation, result) => (operation as Fields).kind === "get" || result === false,
     describe(operation, result) {
@@ -175,7 +177,7 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
   };
 }
 
-/** Models to judge histories by: `models.register()` and so on. */
+/** Sequential specifications for `checkLinearizable` and `checkSequential`: `models.register()` and so on. */
 export const models: {
   readonly register: typeof register;
   readonly compareAndSet: typeof compareAndSet;

@@ -1,16 +1,16 @@
-/** Interned multisets of small integers. */
+/** Interned multisets of small integers. The linearizability search counts applied operations with them. */
 import { PairTable, missing } from "./pair-table";
 
-/** Equal multisets have the same number; 0 is the empty one. */
+/** A table of multisets, each identified by an integer. Equal multisets have the same id; 0 is the empty multiset. */
 export class Multisets {
   readonly #members: (readonly number[])[] = [[]];
   readonly #ids = new Map<string, number>([["", 0]]);
   readonly #extensions = new PairTable();
 
-  /** The multiset with one `member` more. */
+  /** The id of `set` with one more occurrence of `member`. */
   extend(set: number, member: number): number {
-    const known = this.#extensions.get(set, member);
-    if (known !== missing) return known;
+    const cachedId = this.#extensions.get(set, member);
+    if (cachedId !== missing) return cachedId;
     const members = [...this.#members[set]!, member].toSorted((a, b) => a - b);
     const key = members.join(" ");
     let id = this.#ids.get(key);
@@ -25,18 +25,18 @@ export class Multisets {
   count(set: number, member: number): number {
     if (set === 0) return 0;
     let count = 0;
-    for (const each of this.#members[set]!) if (each === member) count++;
+    for (const element of this.#members[set]!) if (element === member) count++;
     return count;
   }
 
-  /** Whether `left` is part of `right`. */
+  /** Whether the multiset `left` is a subset of `right`. */
   within(left: number, right: number): boolean {
     if (left === 0 || left === right) return true;
-    const large = this.#members[right]!;
-    let place = 0;
+    const rightMembers = this.#members[right]!;
+    let index = 0;
     for (const member of this.#members[left]!) {
-      while (place < large.length && large[place]! < member) place++;
-      if (place === large.length || large[place++] !== member) return false;
+      while (index < rightMembers.length && rightMembers[index]! < member) index++;
+      if (index === rightMembers.length || rightMembers[index++] !== member) return false;
     }
     return true;
   }

@@ -5,14 +5,20 @@ import type { Data } from "../../protocol";
 export type Fields = { readonly [field: string]: Data };
 
 /** An operation's fields, or an error that names what was given and what is allowed. */
-export function fieldsOf(model: string, operation: Data, kinds: readonly string[]): Fields & { readonly kind: string } {
+export function fieldsOf(
+  modelName: string,
+  operation: Data,
+  kinds: readonly string[],
+): Fields & { readonly kind: string } {
   const fields = typeof operation === "object" && operation !== null && !Array.isArray(operation) ? operation : {};
   const { kind } = fields as Fields;
   if (typeof kind === "string" && kinds.includes(kind)) return fields as Fields & { readonly kind: string };
-  throw new RangeError(`${model}: operation is ${canonical(operation)}; its kind must be one of ${kinds.join(", ")}`);
+  throw new RangeError(
+    `${modelName}: operation is ${canonical(operation)}; its kind must be one of ${kinds.join(", ")}`,
+  );
 }
 
-/** A read, or something that reports that it changed nothing. */
+/** Whether an operation is read-only: a read, or an update whose result shows that it had no effect. */
 export function changesNothing(operation: Data, result: Data | undefined): boolean {
   const { kind } = operation as Fields;
   switch (kind) {

@@ -8,9 +8,9 @@ import { assertHistory } from "./well-formed";
 
 const historyOptions = {
   /**
-   * After this time the answer is "unknown". From 1, default 10,000; `Infinity` waits. Shrinking a violation comes
-   * after the verdict. It takes as long again at most, and a few seconds with a longer limit, but is counted in steps:
-   * so every machine shows the same part.
+   * The time after which the verdict is "unknown". From 1, default 10,000; `Infinity` means no limit. Shrinking a
+   * violation afterwards takes at most as long again, and no more than a few seconds. Shrinking is limited in steps, so
+   * that every machine reports the same operations.
    */
   timeLimitMs: option
     .any<number>()
@@ -37,29 +37,30 @@ export interface HistoryLimits {
   readonly unit: TimeUnit;
 }
 
-/** Options of single checks that change nothing in the others: one record of options may serve them all. */
-const ofOtherChecks = ["variant", "settleMs"];
+/** Options that one checker uses and the others accept but ignore, so that all can share one options object. */
+const checkerSpecificOptions = ["variant", "settleMs"];
 
 /**
- * @param more names of further options that a check has
+ * Validates a checker's options and fills in the defaults.
+ * @param extraNames names of further options that a check has
  * @throws RangeError that names the option, its value and what is allowed
  */
-export function limitsOf(options: HistoryOptions, more: readonly string[] = []): HistoryLimits {
-  const table = { ...historyOptions, ...uncheckedOptions([...more, ...ofOtherChecks]) };
+export function limitsOf(options: HistoryOptions, extraNames: readonly string[] = []): HistoryLimits {
+  const table = { ...historyOptions, ...uncheckedOptions([...extraNames, ...checkerSpecificOptions]) };
   const { timeLimitMs, configurationsMax, time: unit } = readOptions(table, options);
   return { timeLimitMs, configurationsMax, unit };
 }
 
-/** Which operations are judged: all but those that were refused. */
+/** Validates a history, and returns the indices of the operations to check: all that the system did not refuse. */
 export function judgedOf(history: readonly Operation[]): readonly number[] {
   assertHistory(history);
   return history.map((_, index) => index).filter((index) => !wasRefused(history[index]!));
 }
 
-/** Why an answer is "unknown". */
+/** The reason for an "unknown" verdict, which names the limit that was reached. */
 export function whyUnknown(outOfTime: boolean, { timeLimitMs, configurationsMax }: HistoryLimits): string {
-  const reached = outOfTime
+  const reason = outOfTime
     ? `timeLimitMs (${timeLimitMs}) was reached`
     : `there were more than configurationsMax (${configurationsMax}) configurations`;
-  return `the search ended without a result because ${reached}`;
+  return `the search ended without a result because ${reason}`;
 }

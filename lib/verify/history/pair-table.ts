@@ -1,7 +1,7 @@
-/** A table from pairs of small integers to integers. */
+/** A hash table from pairs of small integers to integers, which the history checkers use for memoisation. */
 import { integers } from "./bits";
 
-/** From pairs of small integers to integers: open addressing, because a `Map` would need a key made of the pair. */
+/** A hash table with open addressing. A `Map` would need a combined key for each pair. */
 export class PairTable {
   #keys = integers(2 * 8).fill(-1);
   #values = integers(8);
@@ -17,13 +17,13 @@ export class PairTable {
     }
   }
 
-  /** The pair must not be in the table yet. */
+  /** Adds a pair, which must not be in the table yet. */
   add(left: number, right: number, value: number): void {
     if (++this.#size * 2 > this.#values.length) this.#grow();
-    this.#place(left, right, value);
+    this.#insert(left, right, value);
   }
 
-  #place(left: number, right: number, value: number): void {
+  #insert(left: number, right: number, value: number): void {
     const mask = this.#values.length - 1;
     let slot = hashPair(left, right) & mask;
     while (this.#keys[2 * slot] !== -1) slot = (slot + 1) & mask;
@@ -39,7 +39,7 @@ export class PairTable {
     this.#keys = integers(keys.length * factor).fill(-1);
     this.#values = integers(values.length * factor);
     for (let slot = 0; slot < values.length; slot++) {
-      if (keys[2 * slot] !== -1) this.#place(keys[2 * slot]!, keys[2 * slot + 1]!, values[slot]!);
+      if (keys[2 * slot] !== -1) this.#insert(keys[2 * slot]!, keys[2 * slot + 1]!, values[slot]!);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** The parts of a history that do not influence each other, each as a problem for the search. */
+/** Splits a history into independent parts (a store's keys, say), each an input for the linearizability search. */
 import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
 import { integers } from "./bits";
@@ -7,18 +7,18 @@ import type { Problem } from "./forward";
 import type { AnyModel, PreparedModel } from "./model";
 import { StateSpace } from "./states";
 
-/** A part of a history that is judged alone. */
+/** A partition of a history, which is checked independently of the others. */
 export interface Part {
   /** Its operations, as indices into the history. */
   readonly indices: readonly number[];
   readonly problem: Problem;
-  /** An order of the problem's operations as an order of the history's. */
+  /** Converts a linearization of `problem` to indices into the history. */
   readonly restore: (order: readonly number[]) => readonly number[];
 }
 
-/** Splits the operations by the model's `partition`; one part, if any of them concerns everything. */
+/** Splits the operations by the model's `partition`. If any operation touches all partitions, there is one part. */
 export function partsOf(history: readonly Operation[], indices: readonly number[], model: AnyModel): readonly Part[] {
-  return groupsByPart(history, indices, model).map((group) => partOf(history, group, model));
+  return groupsByPart(history, indices, model).map((group) => buildPart(history, group, model));
 }
 
 export function groupsByPart(
@@ -36,13 +36,13 @@ export function groupsByPart(
   return byKey.has(null) ? [indices] : [...byKey.values()];
 }
 
-function partOf(history: readonly Operation[], all: readonly number[], model: AnyModel): Part {
-  const indices = withoutUnseen(history, all, model);
+function buildPart(history: readonly Operation[], groupIndices: readonly number[], model: AnyModel): Part {
+  const indices = withoutUnseen(history, groupIndices, model);
   const prepared = model.prepare?.(indices.map((index) => history[index]!));
   const { space, kinds } = spaceOf(history, indices, model, prepared);
   const problem = { space, starts: [space.initial], kinds, ...eventsOf(history, indices) };
-  const inHistory = (order: readonly number[]): readonly number[] => order.map((position) => indices[position]!);
-  return { indices, problem, restore: (order) => inHistory(prepared?.restore?.(order) ?? order) };
+  const toHistoryIndices = (order: readonly number[]): readonly number[] => order.map((position) => indices[position]!);
+  return { indices, problem, restore: (order) => toHistoryIndices(prepared?.restore?.(order) ?? order) };
 }
 
 /** A warning about the model, if checking the parts produced one. */
@@ -50,7 +50,7 @@ export function remarkOnModel(parts: readonly Part[]): string | undefined {
   return parts.map(({ problem }) => problem.space.remark).find((remark) => remark !== undefined);
 }
 
-/** The states of the model, and the kind of each operation. */
+/** Builds the model's state space. `kinds` has each operation's id in it, shared by equal operations and results. */
 export function spaceOf(
   history: readonly Operation[],
   indices: readonly number[],
@@ -74,17 +74,17 @@ export function withoutUnseen(
 ): readonly number[] {
   const { values } = model;
   if (!values || indices.every((index) => history[index]!.returned !== undefined)) return indices;
-  const seen = new Set<string>();
+  const allReadValues = new Set<string>();
   for (const index of indices) {
     const { operation, result } = history[index]!;
-    const sees = values.sees(operation, result);
-    if (sees === null) return indices;
-    for (const value of sees) seen.add(canonical(value ?? null));
+    const readValues = values.sees(operation, result);
+    if (readValues === null) return indices;
+    for (const value of readValues) allReadValues.add(canonical(value ?? null));
   }
   return indices.filter((index) => {
     const { operation, returned } = history[index]!;
     if (returned !== undefined) return true;
-    const left = values.leaves(operation);
-    return left === undefined || seen.has(canonical(left));
+    const writtenValue = values.leaves(operation);
+    return writtenValue === undefined || allReadValues.has(canonical(writtenValue));
   });
 }

@@ -1,4 +1,7 @@
-/** Finds the results that a conflict's last operation could have returned instead, if there are only a few. */
+/**
+ * For the message of a linearizability violation: finds the results that the offending operation could have returned
+ * instead, if there are only a few.
+ */
 import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { explaining } from "./effort";
@@ -17,116 +20,121 @@ import type { Wrong } from "./shrink";
 export interface Case {
   readonly history: readonly Operation[];
   readonly model: AnyModel;
+  /** The partition of the history that has the violation. */
   readonly part: Part;
+  /** The shrunk violation. */
   readonly wrong: Wrong;
   readonly unit: TimeUnit;
   readonly timeLimitMs: number;
 }
 
 /** Alternative results are not computed for an operation that returns after more events than this. */
-const insteadMax = 2_000;
+const maxEvents = 2_000;
 
 /** The step budget for finding alternative results. */
-const insteadSteps = 2_000_000;
+const maxSearchSteps = 2_000_000;
 
-/** More answers than this are not worth naming. */
+/** The limit on the alternatives (results or states) that a message lists. */
 export const insteadNamed = 3;
 
 /** The maximum number of unread values to try. If there are more, no alternatives are reported. */
-const unseenMax = 8;
+const maxUnreadValues = 8;
 
 /** A clause that lists the possible results, or an empty string. */
-export function instead(each: Case, width: number): string {
-  const { part, wrong, timeLimitMs } = each;
+export function instead(context: Case, width: number): string {
+  const { part, wrong, timeLimitMs } = context;
   const { problem } = part;
   const { space, kinds } = problem;
   const last = wrong.conflict.at(-1)!;
   const { operation, client } = space.kinds[kinds[last]!]!;
-  const places = placesOf(problem);
-  if (places.returned[last]! > insteadMax) return "";
-  const whole = new Window(problem, places, 0, places.returned[last]!, problem.starts);
-  const strict = new Set(whole.within);
-  const effort = explaining(timeLimitMs / 4, insteadSteps);
-  const answers = answersOf(part, last);
-  const possible: Data[] = [];
-  for (const answer of answers.values()) {
-    if (possible.length > insteadNamed) return "";
-    const other = new Map([[last, space.kindId(operation, answer, client)]]);
-    const { found } = whole.search(strict, width, effort, other);
+  const eventIndices = placesOf(problem);
+  if (eventIndices.returned[last]! > maxEvents) return "";
+  const prefixWindow = new Window(problem, eventIndices, 0, eventIndices.returned[last]!, problem.starts);
+  const strict = new Set(prefixWindow.within);
+  const effort = explaining(timeLimitMs / 4, maxSearchSteps);
+  const candidates = candidateResultsOf(part, last);
+  const possibleResults: Data[] = [];
+  for (const candidate of candidates.values()) {
+    if (possibleResults.length > insteadNamed) return "";
+    const kindOverrides = new Map([[last, space.kindId(operation, candidate, client)]]);
+    const { found } = prefixWindow.search(strict, width, effort, kindOverrides);
     if (found === "gave up") return "";
-    if (found === "an order") possible.push(answer);
+    if (found === "an order") possibleResults.push(candidate);
   }
-  const unseen = unseenAnswers(each, answers, width, effort);
-  if (unseen === undefined || possible.length + unseen.length > insteadNamed + 1) return "";
-  const named = [...possible, ...unseen].map((answer) =>
-    answer === null ? "nothing" : typeof answer === "string" ? answer : canonical(answer),
+  const unreadResults = findUnreadResults(context, candidates, width, effort);
+  if (unreadResults === undefined || possibleResults.length + unreadResults.length > insteadNamed + 1) return "";
+  const resultTexts = [...possibleResults, ...unreadResults].map((candidate) =>
+    candidate === null ? "nothing" : typeof candidate === "string" ? candidate : canonical(candidate),
   );
-  return named.length === 0 ? "" : `; the only possible result was ${named.join(" or ")}`;
+  return resultTexts.length === 0 ? "" : `; the only possible result was ${resultTexts.join(" or ")}`;
 }
 
-/** What the operation would answer in any of the states that were possible at some time. */
-function answersOf({ problem: { space, kinds } }: Part, operation: number): ReadonlyMap<string, Data> {
-  const answers = new Map<string, Data>();
+/** The results that the operation would return in the states that the search reached, by their canonical text. */
+function candidateResultsOf({ problem: { space, kinds } }: Part, operation: number): ReadonlyMap<string, Data> {
+  const candidates = new Map<string, Data>();
   for (const state of space.states.keys()) {
-    if (state >= insteadStates) break;
-    for (const answer of space.answers(state, kinds[operation]!)) answers.set(canonical(answer), answer);
+    if (state >= maxStatesTried) break;
+    for (const candidate of space.answers(state, kinds[operation]!)) candidates.set(canonical(candidate), candidate);
   }
-  return answers;
+  return candidates;
 }
 
-const insteadStates = 64;
+const maxStatesTried = 64;
 
 /**
- * The search for an order leaves out values that no operation saw. The last operation could have been the one to see
- * them: each is tried in the whole history up to there. Undefined where that cannot be found out.
+ * The possible results among the values that no operation read, which the main search ignores. Each is tried as the
+ * offending operation's result, in the history up to its return. Undefined if a limit prevents a decision.
  */
-function unseenAnswers(
+function findUnreadResults(
   { history, model, part, wrong }: Case,
-  known: ReadonlyMap<string, Data>,
+  triedResults: ReadonlyMap<string, Data>,
   width: number,
   effort: Effort,
 ): readonly Data[] | undefined {
   const index = part.indices[wrong.conflict.at(-1)!]!;
   const last = history[index]!;
-  const judged = [...history.keys()].filter((each) => !wasRefused(history[each]!));
-  const group = groupsByPart(history, judged, model).find((indices) => indices.includes(index))!;
-  const before = group.filter((each) => history[each]!.invoked <= last.returned!);
-  const answers = new Map<string, Data>();
-  for (const value of lastingValues(
+  const checkedIndices = [...history.keys()].filter((historyIndex) => !wasRefused(history[historyIndex]!));
+  const group = groupsByPart(history, checkedIndices, model).find((indices) => indices.includes(index))!;
+  const prefixIndices = group.filter((historyIndex) => history[historyIndex]!.invoked <= last.returned!);
+  const candidates = new Map<string, Data>();
+  for (const value of survivingValues(
     model,
-    before.map((each) => history[each]!),
+    prefixIndices.map((historyIndex) => history[historyIndex]!),
     last,
   )) {
-    const answer =
+    const candidate =
       isRegister(model) && "apply" in model ? model.apply(value, last.operation, last.client).result : value;
-    if (answer !== undefined && !known.has(canonical(answer))) answers.set(canonical(answer), answer);
+    if (candidate !== undefined && !triedResults.has(canonical(candidate)))
+      candidates.set(canonical(candidate), candidate);
   }
-  if (answers.size > unseenMax) return undefined;
-  const possible: Data[] = [];
-  for (const answer of answers.values()) {
-    const until = before.map((each): Operation => {
-      const { returned, ...open } = history[each]!;
-      if (each === index) return { ...last, result: answer };
-      return returned === undefined || returned > last.returned! ? open : { ...open, returned };
+  if (candidates.size > maxUnreadValues) return undefined;
+  const possibleResults: Data[] = [];
+  for (const candidate of candidates.values()) {
+    const prefix = prefixIndices.map((historyIndex): Operation => {
+      const { returned, ...pendingOperation } = history[historyIndex]!;
+      if (historyIndex === index) return { ...last, result: candidate };
+      return returned === undefined || returned > last.returned! ? pendingOperation : { ...pendingOperation, returned };
     });
-    for (const { problem } of partsOf(until, [...until.keys()], model)) {
+    for (const { problem } of partsOf(prefix, [...prefix.keys()], model)) {
       const { found, exact } = searchForward(problem, { width, effort });
-      if (found === "an order") possible.push(answer);
+      if (found === "an order") possibleResults.push(candidate);
       else if (found !== "no order" || !exact) return undefined;
     }
   }
-  return possible;
+  return possibleResults;
 }
 
-/** The values that may still have been there: those that nothing had certainly overwritten when `last` was called. */
-function lastingValues(model: AnyModel, operations: readonly Operation[], last: Operation): readonly Data[] {
+/**
+ * The values that the object may still have held when `last` was called, because they were not certainly overwritten.
+ */
+function survivingValues(model: AnyModel, operations: readonly Operation[], last: Operation): readonly Data[] {
   const { values } = model;
   if (!values) return [];
-  const overwriting = operations.filter(
+  const completedWrites = operations.filter(
     ({ operation, returned }) => model.overwrites?.(operation) === true && (returned ?? Infinity) < last.invoked,
   );
-  const latest = Math.max(-Infinity, ...overwriting.map(({ invoked }) => invoked));
-  const lasting = operations.filter(({ returned }) => (returned ?? Infinity) >= latest);
-  const left = lasting.flatMap(({ operation }) => values.leaves(operation) ?? []);
-  return isRegister(model) && overwriting.length === 0 ? [model.initial, ...left] : left;
+  const lastOverwriteTime = Math.max(-Infinity, ...completedWrites.map(({ invoked }) => invoked));
+  const survivingOperations = operations.filter(({ returned }) => (returned ?? Infinity) >= lastOverwriteTime);
+  const writtenValues = survivingOperations.flatMap(({ operation }) => values.leaves(operation) ?? []);
+  return isRegister(model) && completedWrites.length === 0 ? [model.initial, ...writtenValues] : writtenValues;
 }

@@ -2,27 +2,28 @@
 import type { Effort } from "./effort";
 import type { StateSpace } from "./states";
 
-/**
- * The input of a search. Operations are numbered; `codes` and `after` are as in `Events`, but returns may be left out.
- */
+/** The input of a search. Operations are numbered from 0. */
 export interface Problem {
   readonly space: StateSpace;
-  /** States that the object may be in to begin with. */
+  /** The ids of the object's possible initial states. */
   readonly starts: readonly number[];
-  /** The kind of each operation. */
+  /** Each operation's id in `space`. Equal operations with equal results share an id. */
   readonly kinds: ArrayLike<number>;
+  /** The events in order: `2 * n` is the call of operation `n`, and `2 * n + 1` its return, which may be missing. */
   readonly codes: Int32Array;
+  /** For each operation, its client's previous operation if that returned at exactly the time of the call, or -1. */
   readonly after: Int32Array;
 }
 
 export interface Limits {
-  /** The beam width: the maximum number of configurations retained at each event. */
+  /** The beam width: the maximum number of configurations (search states) retained at each event. */
   readonly width: number;
   /** The search's budget. Each event costs a step in set-up and in the search, and so does each operation tried. */
   readonly effort: Effort;
 }
 
 export interface Outcome {
+  /** How the search ended. "a mistake": an operation was wrongly assumed to be read-only, so the search restarts. */
   readonly found: "an order" | "no order" | "gave up" | "a mistake";
   /** Whether no configuration was discarded because of the width. Otherwise, "no order" proves nothing. */
   readonly exact: boolean;
@@ -30,11 +31,11 @@ export interface Outcome {
   order(): readonly number[];
   /** Index in `codes` of the return that no order explains; -1 if there is none. */
   readonly stuckAt: number;
-  /** How many operations had returned before. */
+  /** The number of returns that the search processed successfully. */
   readonly returned: number;
   /** The number of configurations created. */
   readonly explored: number;
 }
 
 /** Called before each event with the states that are possible then. */
-export type Watch = (place: number, states: () => readonly number[]) => void;
+export type Watch = (eventIndex: number, states: () => readonly number[]) => void;

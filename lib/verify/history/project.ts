@@ -1,53 +1,56 @@
 /**
- * Shrinks a violation by removing the operations on irrelevant values.
+ * Shrinks a consistency violation by removing the operations on irrelevant values.
  *
- * Where a model says which values its operations concern (`ValueFlow`), all operations of a value can be left out
- * together: if the others are wrong, so is the whole. For a queue that is the difference between a thousand operations
- * and three.
+ * If a model declares which values its operations involve (`ValueFlow`), all operations on one value can be removed
+ * together: a violation in the rest is a violation in the whole. For a queue, this can reduce a thousand operations to
+ * three.
  */
 import { canonical } from "../../model/data";
 import { fewest } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 
-/** The events of the history without as many values as can be left out; the one at `stuckAt` stays. */
+/** The problem's events after removing as many values as possible. The failing event, at index `stuckAt`, stays. */
 export function withoutOtherValues(problem: Problem, stuckAt: number, limits: Limits): Int32Array {
   const groups = groupsOf(problem);
   if (groups === undefined) return problem.codes;
   const last = problem.codes[stuckAt]! >>> 1;
-  const only = (kept: readonly number[]): Int32Array => {
-    const stay = new Set([...kept, -1, groups[last]!]);
-    return problem.codes.filter((code) => stay.has(groups[code >>> 1]!));
+  const eventsOfGroups = (subset: readonly number[]): Int32Array => {
+    const retainedGroups = new Set([...subset, -1, groups[last]!]);
+    return problem.codes.filter((code) => retainedGroups.has(groups[code >>> 1]!));
   };
-  const fails = (kept: readonly number[]): boolean => {
-    const { found, exact } = searchForward({ ...problem, codes: only(kept) }, limits);
+  const fails = (subset: readonly number[]): boolean => {
+    const { found, exact } = searchForward({ ...problem, codes: eventsOfGroups(subset) }, limits);
     return found === "no order" && exact;
   };
-  const others = [...new Set(groups)].filter((group) => group >= 0 && group !== groups[last]);
-  return only(fewest(others, fails, limits.effort));
+  const otherGroups = [...new Set(groups)].filter((group) => group >= 0 && group !== groups[last]);
+  return eventsOfGroups(fewest(otherGroups, fails, limits.effort));
 }
 
-/** For each operation the group of its values; -1 where it concerns none. Undefined where one may concern any. */
+/**
+ * Groups operations that share values, by union-find. Returns each operation's group id, or -1 if it involves no value.
+ * Returns undefined if the values of any operation are unknown.
+ */
 export function groupsOf({ space, kinds }: Pick<Problem, "space" | "kinds">): readonly number[] | undefined {
   const { values } = space.model;
   if (!values) return undefined;
-  const numbers = new Map<string, number>();
-  const joined: number[] = [];
-  const rootOf = (number: number): number => {
-    let root = number;
-    while (joined[root] !== root) root = joined[root]!;
+  const idByValue = new Map<string, number>();
+  const parents: number[] = [];
+  const rootOf = (id: number): number => {
+    let root = id;
+    while (parents[root] !== root) root = parents[root]!;
     return root;
   };
-  const first = space.kinds.map(({ operation, result }) => {
-    const concerned = values.concerns(operation, result)?.map((value) => {
+  const firstValueByKind = space.kinds.map(({ operation, result }) => {
+    const valueIds = values.concerns(operation, result)?.map((value) => {
       const key = canonical(value);
-      if (!numbers.has(key)) numbers.set(key, joined.push(joined.length) - 1);
-      return numbers.get(key)!;
+      if (!idByValue.has(key)) idByValue.set(key, parents.push(parents.length) - 1);
+      return idByValue.get(key)!;
     });
-    for (const number of concerned ?? []) joined[rootOf(number)] = rootOf(concerned![0]!);
-    return concerned && (concerned[0] ?? -1);
+    for (const id of valueIds ?? []) parents[rootOf(id)] = rootOf(valueIds![0]!);
+    return valueIds && (valueIds[0] ?? -1);
   });
-  const used = Array.from(kinds, (kind) => first[kind]);
-  if (used.includes(undefined)) return undefined;
-  return used.map((number) => (number! < 0 ? -1 : rootOf(number!)));
+  const firstValueByOperation = Array.from(kinds, (kind) => firstValueByKind[kind]);
+  if (firstValueByOperation.includes(undefined)) return undefined;
+  return firstValueByOperation.map((id) => (id! < 0 ? -1 : rootOf(id!)));
 }

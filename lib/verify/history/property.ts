@@ -8,7 +8,7 @@ import type { HistoryModel } from "./model";
 import type { HistoryOptions } from "./options";
 
 /** The size of the cache of linearizable histories. Different states often have the same history. */
-const rememberedMax = 20_000;
+const maxCacheSize = 20_000;
 
 /**
  * A property for `explore`, `simulate` and contracts: the clients' history so far is linearizable. Linearizable
@@ -17,44 +17,46 @@ const rememberedMax = 20_000;
  * In a simulation it is checked after each event. Where there are more than some hundred operations, judge the whole
  * history at the end instead: `checkLinearizable(run.history, model)`.
  * @param model see `checkLinearizable`
- * @param options as there, but `time` is "order" by default: a property does not know the unit of time
- * @throws Error, when checked, where a history is beyond the limits: that is neither right nor wrong
+ * @param options as for `checkLinearizable`, but `time` defaults to "order": a property does not know the unit of time
+ * @throws Error when the property is checked, if a history cannot be decided within the limits
  */
 export function linearizable(model?: HistoryModel, options: HistoryOptions = {}): Property {
-  const right = new Set<string>();
+  const linearizableKeys = new Set<string>();
   const limits: HistoryOptions = { time: "order", ...options };
   /** The last history that passed. Most events leave the history unchanged. */
-  let last: { readonly operation: Operation; readonly returned: number | undefined }[] = [];
-  const isAsLast = (history: readonly Operation[]): boolean =>
-    history.length === last.length &&
-    last.every(({ operation, returned }, index) => history[index] === operation && operation.returned === returned);
-  const judge = (history: readonly Operation[]): true | string => {
-    const key = keyOf(history);
-    if (right.has(key)) return true;
+  let lastValidHistory: { readonly operation: Operation; readonly returned: number | undefined }[] = [];
+  const isUnchanged = (history: readonly Operation[]): boolean =>
+    history.length === lastValidHistory.length &&
+    lastValidHistory.every(
+      ({ operation, returned }, index) => history[index] === operation && operation.returned === returned,
+    );
+  const checkHistory = (history: readonly Operation[]): true | string => {
+    const key = cacheKeyOf(history);
+    if (linearizableKeys.has(key)) return true;
     const { verdict, why } = checkLinearizable(history, model, limits);
     if (verdict === "unknown") throw new Error(`it is unknown whether the history is linearizable: ${why}`);
     // Violations are not cached, because their messages may contain times.
     if (verdict === "violation") return why;
-    if (right.size >= rememberedMax) right.clear();
-    right.add(key);
+    if (linearizableKeys.size >= maxCacheSize) linearizableKeys.clear();
+    linearizableKeys.add(key);
     return true;
   };
-  return always(nameFor(model), ({ history }) => {
-    if (isAsLast(history)) return true;
-    const verdict = judge(history);
-    if (verdict === true) last = history.map((operation) => ({ operation, returned: operation.returned }));
+  return always(propertyNameOf(model), ({ history }) => {
+    if (isUnchanged(history)) return true;
+    const verdict = checkHistory(history);
+    if (verdict === true) lastValidHistory = history.map((operation) => ({ operation, returned: operation.returned }));
     return verdict;
   });
 }
 
-/** A model's name is that of one part; the parts of a store are its keys. */
-function nameFor(model: HistoryModel | undefined): string {
+/** The property's name. The key-value model is named "key", after one partition, so it needs a special case. */
+function propertyNameOf(model: HistoryModel | undefined): string {
   if (model?.name === undefined) return "linearizable";
   return `linearizable as a ${model.name === "key" && model.partition ? "key-value store" : model.name}`;
 }
 
 /** A cache key that is equal for histories that differ only in their times. */
-function keyOf(history: readonly Operation[]): string {
+function cacheKeyOf(history: readonly Operation[]): string {
   const { codes, after } = eventsOf(history, [...history.keys()]);
   const calls = history.map(({ client, operation, result }) => canonical([client, operation, result ?? null]));
   return `${codes.join(" ")};${after.join(" ")};${calls.join(" ")}`;

@@ -1,11 +1,14 @@
-/** Converts a linearization of the unordered queue model (see `queue.ts`) into a FIFO one. */
+/**
+ * Converts a linearization of the unordered queue model into a FIFO one. That model (`queue.ts`) speeds up the search
+ * by leaving the order of concurrent enqueues undecided. An item is identified by the index of its enqueue.
+ */
 import type { Operation } from "../../protocol";
 import { eventsOf } from "./events";
 
 type Items = readonly number[];
 
 /**
- * For each operation that took an item, which one.
+ * Maps each dequeue that removed an item to that item.
  * @param next the possible contents after an operation
  */
 export function takenBy(
@@ -14,28 +17,28 @@ export function takenBy(
 ): ReadonlyMap<number, number> {
   // An unreturned dequeue may have taken any item: backtrack over those choices until all others fit.
   const path: { items: Items; rest: Items[] }[] = [{ items: [], rest: [] }];
-  for (let place = 0; place < order.length;) {
+  for (let position = 0; position < order.length;) {
     const top = path.at(-1)!;
-    const choices = [...next(top.items, order[place]!)];
+    const choices = [...next(top.items, order[position]!)];
     const chosen = choices.shift();
     if (chosen !== undefined) {
       path.push({ items: chosen, rest: choices });
-      place++;
+      position++;
       continue;
     }
     while (path.length > 1 && path.at(-1)!.rest.length === 0) path.pop();
     if (path.length === 1) throw new Error("an order that the search found does not fit its own model");
     const last = path.at(-1)!;
     last.items = last.rest.shift()!;
-    place = path.length - 1;
+    position = path.length - 1;
   }
-  const taken = new Map<number, number>();
-  for (const [place, operation] of order.entries()) {
-    const after = new Set(path[place + 1]!.items);
-    const gone = path[place]!.items.find((item) => !after.has(item));
-    if (gone !== undefined) taken.set(operation, gone);
+  const itemByDequeue = new Map<number, number>();
+  for (const [position, operation] of order.entries()) {
+    const itemsAfter = new Set(path[position + 1]!.items);
+    const removedItem = path[position]!.items.find((item) => !itemsAfter.has(item));
+    if (removedItem !== undefined) itemByDequeue.set(operation, removedItem);
   }
-  return taken;
+  return itemByDequeue;
 }
 
 /**
@@ -45,28 +48,29 @@ export function takenBy(
 export function firstInFirstOut(
   order: readonly number[],
   operations: readonly Operation[],
-  taken: ReadonlyMap<number, number>,
+  itemByDequeue: ReadonlyMap<number, number>,
 ): readonly number[] {
-  const items = new Set(order.filter((each) => (operations[each]!.operation as { kind: string }).kind === "enqueue"));
-  const takes = order.filter((each) => !items.has(each));
-  const puts = [...new Set([...taken.values(), ...items])];
-  const emptiesBefore = new Map<number, number>();
-  let empties = 0;
-  for (const each of order) {
-    if (items.has(each)) emptiesBefore.set(each, empties);
-    else if (!taken.has(each)) empties++;
+  const items = new Set(order.filter((index) => (operations[index]!.operation as { kind: string }).kind === "enqueue"));
+  const dequeues = order.filter((index) => !items.has(index));
+  const enqueues = [...new Set([...itemByDequeue.values(), ...items])];
+  const emptyDequeuesBefore = new Map<number, number>();
+  let emptyDequeueCount = 0;
+  for (const index of order) {
+    if (items.has(index)) emptyDequeuesBefore.set(index, emptyDequeueCount);
+    else if (!itemByDequeue.has(index)) emptyDequeueCount++;
   }
-  const isReady = readiness(order, operations);
+  const isReady = createReadinessTest(order, operations);
   const merged: number[] = [];
   const done = new Set<number>();
-  for (let put = 0, take = 0, emptied = 0; merged.length < order.length;) {
-    const item = puts[put];
-    const isPut = item !== undefined && emptied >= emptiesBefore.get(item)! && isReady(item, done);
-    const next = isPut ? item : takes[take]!;
-    if (isPut) put++;
+  for (let nextEnqueue = 0, nextDequeue = 0, mergedEmptyDequeues = 0; merged.length < order.length;) {
+    const item = enqueues[nextEnqueue];
+    const isEnqueue =
+      item !== undefined && mergedEmptyDequeues >= emptyDequeuesBefore.get(item)! && isReady(item, done);
+    const next = isEnqueue ? item : dequeues[nextDequeue]!;
+    if (isEnqueue) nextEnqueue++;
     else {
-      take++;
-      if (!taken.has(next)) emptied++;
+      nextDequeue++;
+      if (!itemByDequeue.has(next)) mergedEmptyDequeues++;
     }
     merged.push(next);
     done.add(next);
@@ -74,21 +78,23 @@ export function firstInFirstOut(
   return merged;
 }
 
-/** Whether everything that must come before an operation has been done. */
-function readiness(
+/** Returns a function that tests whether all predecessors of an operation are in `done`, a set that may only grow. */
+function createReadinessTest(
   order: readonly number[],
   operations: readonly Operation[],
 ): (operation: number, done: ReadonlySet<number>) => boolean {
   const ascending = order.toSorted((a, b) => a - b);
   const { after } = eventsOf(operations, ascending);
-  const before = new Map(ascending.map((each, place) => [each, after[place]! < 0 ? -1 : ascending[after[place]!]!]));
-  const returnOf = (operation: number): number => operations[operation]!.returned ?? Infinity;
-  const byReturn = order.toSorted((a, b) => returnOf(a) - returnOf(b));
+  const predecessors = new Map(
+    ascending.map((index, position) => [index, after[position]! < 0 ? -1 : ascending[after[position]!]!]),
+  );
+  const returnTimeOf = (operation: number): number => operations[operation]!.returned ?? Infinity;
+  const byReturn = order.toSorted((a, b) => returnTimeOf(a) - returnTimeOf(b));
   let first = 0;
   return (operation, done) => {
     while (first < byReturn.length && done.has(byReturn[first]!)) first++;
-    const earliest = first < byReturn.length ? returnOf(byReturn[first]!) : Infinity;
-    const waitsFor = before.get(operation)!;
-    return operations[operation]!.invoked <= earliest && (waitsFor < 0 || done.has(waitsFor));
+    const earliestReturn = first < byReturn.length ? returnTimeOf(byReturn[first]!) : Infinity;
+    const waitsFor = predecessors.get(operation)!;
+    return operations[operation]!.invoked <= earliestReturn && (waitsFor < 0 || done.has(waitsFor));
   };
 }

@@ -1,15 +1,14 @@
 /**
- * The model of a queue, first in, first out.
+ * The sequential specification of a FIFO queue.
  *
- * Two values that are put in at the same time may stand in either order, and which one shows only when they are taken
- * out: a queue of many would be in very many states. So for a given history the order is left open. The state is
- * the set of what is in, and a value can be taken where no other one that is in was certainly put in before it.
+ * Two concurrently enqueued values may be in either order, which shows only when they are dequeued, so a long queue
+ * would have very many possible states. `prepare` therefore builds an unordered model for a given history: its state is
+ * the set of items, and an item can be dequeued unless another in the set was certainly enqueued before it.
  *
- * That this finds an order exactly where the plain queue does follows from how an order of the one is made into one of
- * the other (`restore`). Let the open queue have taken x before y, though y went in first. y was still in when x was
- * taken, so y was not certainly before x: each was called before the other returned, there is a moment that suits both,
- * and putting x in at that moment, and y right after it, suits all others as well. Compare Henzinger, Sezgin and
- * Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013.
+ * Both models accept the same histories, because `restore` can convert an unordered linearization to a FIFO one.
+ * Suppose that x is dequeued before y, although y was enqueued first. y was still in the set when x was dequeued, so
+ * the two enqueues overlap in time. Enqueueing x during the overlap, and y right after it, suits all other operations
+ * as well. Compare Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013.
  */
 import { refuseUnknown } from "../../options/errors";
 import { canonical, sameData } from "../../model/data";
@@ -21,9 +20,9 @@ import type { Fields } from "./operations";
 import { firstInFirstOut, takenBy } from "./queue-order";
 import { shown } from "./sentences";
 
-const kinds = ["enqueue", "dequeue"];
+const queueKinds = ["enqueue", "dequeue"];
 
-const vocabulary: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "describe" | "values"> = {
+const sharedModelFields: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "describe" | "values"> = {
   name: "queue",
   readOnly: changesNothing,
   describe(operation, result) {
@@ -52,10 +51,10 @@ export function queue(options: { readonly initial?: readonly Data[] } = {}): Det
   refuseUnknown("", options, ["initial"]);
   const { initial = [] } = options;
   return {
-    ...vocabulary,
+    ...sharedModelFields,
     initial,
     apply(state, operation) {
-      const { kind, value = null } = fieldsOf("queue", operation, kinds);
+      const { kind, value = null } = fieldsOf("queue", operation, queueKinds);
       if (kind === "enqueue") return { state: [...state, value] };
       return { state: state.slice(1), result: state[0] ?? null };
     },
@@ -68,42 +67,47 @@ type Items = readonly number[];
 type ItemOperation = { readonly kind: string; readonly value?: Data; readonly item?: number };
 
 function prepare(operations: readonly Operation[]): PreparedModel {
-  const given = operations.map(({ operation }, item): ItemOperation => {
-    const { kind, value = null } = fieldsOf("queue", operation, kinds);
+  const itemOperations = operations.map(({ operation }, item): ItemOperation => {
+    const { kind, value = null } = fieldsOf("queue", operation, queueKinds);
     return kind === "enqueue" ? { kind, value, item } : { kind };
   });
-  const valueOf = (item: number): Data => given[item]!.value!;
-  const returnOf = (item: number): number => operations[item]!.returned ?? Infinity;
+  const valueOf = (item: number): Data => itemOperations[item]!.value!;
+  const returnTimeOf = (item: number): number => operations[item]!.returned ?? Infinity;
   const isAfter = (item: number, other: number): boolean =>
-    other < item ? comesBefore(operations[other]!, operations[item]!) : returnOf(other) < operations[item]!.invoked;
+    other < item ? comesBefore(operations[other]!, operations[item]!) : returnTimeOf(other) < operations[item]!.invoked;
   /** The items that may be dequeued. Among equal values, it is best to remove the one whose enqueue returned first. */
-  const takeable = (items: Items): Items => {
-    const returned = Math.min(...items.map(returnOf));
-    const first = items.filter((item) => {
-      return operations[item]!.invoked <= returned && !items.some((other) => isAfter(item, other));
+  const possibleHeads = (items: Items): Items => {
+    const earliestReturn = Math.min(...items.map(returnTimeOf));
+    const heads = items.filter((item) => {
+      return operations[item]!.invoked <= earliestReturn && !items.some((other) => isAfter(item, other));
     });
     const byValue = new Map<string, number>();
-    for (const item of first.toSorted((a, b) => returnOf(b) - returnOf(a))) byValue.set(canonical(valueOf(item)), item);
+    for (const item of heads.toSorted((a, b) => returnTimeOf(b) - returnTimeOf(a)))
+      byValue.set(canonical(valueOf(item)), item);
     return [...byValue.values()];
   };
   const next = (items: Items, { item }: ItemOperation, result: Data | undefined): readonly Items[] => {
     if (item !== undefined) return [[...items, item].toSorted((a, b) => a - b)];
     if (items.length === 0) return (result ?? null) === null ? [items] : [];
-    const possible = takeable(items).filter((each) => result === undefined || sameData(valueOf(each), result));
-    return possible.map((taken) => items.filter((each) => each !== taken));
+    const matchingHeads = possibleHeads(items).filter(
+      (queuedItem) => result === undefined || sameData(valueOf(queuedItem), result),
+    );
+    return matchingHeads.map((head) => items.filter((queuedItem) => queuedItem !== head));
   };
   const model: NondeterministicModel<Items, ItemOperation> = {
-    ...vocabulary,
+    ...sharedModelFields,
     initial: [],
     next,
     answers: (items, { item }) =>
-      item === undefined ? (items.length === 0 ? [null] : takeable(items).map(valueOf)) : [],
+      item === undefined ? (items.length === 0 ? [null] : possibleHeads(items).map(valueOf)) : [],
     describeState: (items) =>
-      items.length === 0 ? "been empty" : `held ${items.map((each) => shown(valueOf(each))).join(", ")}`,
+      items.length === 0 ? "been empty" : `held ${items.map((queuedItem) => shown(valueOf(queuedItem))).join(", ")}`,
   };
   const restore = (order: readonly number[]): readonly number[] => {
-    const taken = takenBy(order, (items, operation) => next(items, given[operation]!, operations[operation]!.result));
-    return firstInFirstOut(order, operations, taken);
+    const itemByDequeue = takenBy(order, (items, operation) =>
+      next(items, itemOperations[operation]!, operations[operation]!.result),
+    );
+    return firstInFirstOut(order, operations, itemByDequeue);
   };
-  return { model: model as NondeterministicModel, needsTimes: true, operations: given, restore };
+  return { model: model as NondeterministicModel, needsTimes: true, operations: itemOperations, restore };
 }

@@ -1,8 +1,8 @@
 /**
- * The model of a register, and of each key of a store.
+ * The sequential specification of a register, and of each key of a store.
  *
- * For a given history, all values that no operation sees are merged, since they cannot be distinguished. A text that
- * is appended to counts as seen where one that was read begins with it.
+ * For a given history, all values that no operation observes are merged into one state, since they cannot be
+ * distinguished. If the history has appends, every prefix of an observed string also counts as observed.
  */
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
@@ -25,8 +25,8 @@ function applyToRegister(name: string, kinds: readonly string[], state: Data, op
     case "append":
       return { state: `${state === null ? "" : String(state)}${String(fields["value"] ?? "")}` };
     case "compareAndSet": {
-      const same = sameData(state, fields["expected"] ?? null);
-      return { state: same ? (fields["value"] ?? null) : state, result: same };
+      const isMatch = sameData(state, fields["expected"] ?? null);
+      return { state: isMatch ? (fields["value"] ?? null) : state, result: isMatch };
     }
     default:
       return { state: fields["value"] ?? null };
@@ -35,21 +35,21 @@ function applyToRegister(name: string, kinds: readonly string[], state: Data, op
 
 export function describeAccess(operation: Data, result: Data | undefined): string {
   const { kind, key, value, expected } = operation as Fields;
-  const word = kind === "read" || kind === "get" ? "from" : kind === "compareAndSet" ? "in" : "to";
-  const where = key === undefined ? "" : ` ${word} ${shown(key)}`;
+  const preposition = kind === "read" || kind === "get" ? "from" : kind === "compareAndSet" ? "in" : "to";
+  const keyText = key === undefined ? "" : ` ${preposition} ${shown(key)}`;
   switch (kind) {
     case "read":
     case "get":
-      return result === undefined ? `started to read${where}` : `read ${shown(result)}${where}`;
+      return result === undefined ? `started to read${keyText}` : `read ${shown(result)}${keyText}`;
     case "write":
     case "put":
-      return `wrote ${shown(value)}${where}`;
+      return `wrote ${shown(value)}${keyText}`;
     case "delete":
       return `deleted ${key === undefined ? "the value" : shown(key)}`;
     case "append":
-      return `appended ${shown(value)}${where}`;
+      return `appended ${shown(value)}${keyText}`;
     default:
-      return `${result === false ? "could not replace" : "replaced"} ${shown(expected)} by ${shown(value)}${where}`;
+      return `${result === false ? "could not replace" : "replaced"} ${shown(expected)} by ${shown(value)}${keyText}`;
   }
 }
 
@@ -95,6 +95,7 @@ const registerValues: ValueFlow = {
   },
 };
 
+/** Builds a register model that accepts the given kinds of operation. */
 export function registerLike(name: string, kinds: readonly string[], initial: Data): DeterministicModel {
   const model: DeterministicModel = {
     name,
@@ -110,12 +111,12 @@ export function registerLike(name: string, kinds: readonly string[], initial: Da
   return model;
 }
 
-/** The register that a model's `prepare` stands for, however the model was copied or changed. */
-export function registerOf({ prepare: made }: HistoryModel): DeterministicModel | undefined {
-  return (made as { readonly register?: DeterministicModel } | undefined)?.register;
+/** The register model attached to a model's `prepare` function, where it survives copying. Undefined if none. */
+export function registerOf({ prepare: prepareModel }: HistoryModel): DeterministicModel | undefined {
+  return (prepareModel as { readonly register?: DeterministicModel } | undefined)?.register;
 }
 
-/** Whether a model is one of those of this file. */
+/** Whether a model was built by `registerLike`: a register or a key-value store. */
 export function isRegister(model: HistoryModel): boolean {
   return model.values === registerValues;
 }
@@ -129,16 +130,16 @@ function prepare(
   initial: Data,
   operations: readonly Operation[],
 ): PreparedModel {
-  const isSeen = seenIn(operations);
-  const content = (value: Data): Content => (isSeen(value) ? { value } : {});
+  const isObserved = createObservedTest(operations);
+  const contentOf = (value: Data): Content => (isObserved(value) ? { value } : {});
   const model: NondeterministicModel<Content> = {
     name,
-    initial: content(initial),
+    initial: contentOf(initial),
     next({ value }, operation, result) {
-      if (value === undefined) return nextUnseen(fieldsOf(name, operation, kinds), result).map(content);
-      const after = applyToRegister(name, kinds, value, operation);
-      const fits = after.result === undefined || result === undefined || sameData(after.result, result);
-      return fits ? [content(after.state)] : [];
+      if (value === undefined) return nextFromUnobserved(fieldsOf(name, operation, kinds), result).map(contentOf);
+      const outcome = applyToRegister(name, kinds, value, operation);
+      const matchesResult = outcome.result === undefined || result === undefined || sameData(outcome.result, result);
+      return matchesResult ? [contentOf(outcome.state)] : [];
     },
     answers({ value }, operation) {
       if (value === undefined) return [];
@@ -158,15 +159,15 @@ function prepare(
 }
 
 /** The next states from an unobserved value. No operation may observe it, and appending leaves it unobserved. */
-function nextUnseen(fields: Fields & { readonly kind: string }, result: Data | undefined): readonly Data[] {
+function nextFromUnobserved(fields: Fields & { readonly kind: string }, result: Data | undefined): readonly Data[] {
   switch (fields.kind) {
     case "read":
     case "get":
-      return result === undefined ? [unseen] : [];
+      return result === undefined ? [unobservedValue] : [];
     case "compareAndSet":
-      return result === true ? [] : [unseen];
+      return result === true ? [] : [unobservedValue];
     case "append":
-      return [unseen];
+      return [unobservedValue];
     case "delete":
       return [null];
     default:
@@ -175,36 +176,36 @@ function nextUnseen(fields: Fields & { readonly kind: string }, result: Data | u
 }
 
 /** A sentinel for every value that no operation observes. */
-const unseen: Data = { kind: "a value that no operation of the history sees" };
+const unobservedValue: Data = { kind: "a value that no operation of the history sees" };
 
-/** Whether some operation's answer depends on a value being there, or on a text that begins with it. */
-function seenIn(operations: readonly Operation[]): (value: Data) => boolean {
-  const seen = new Set<string>();
+/** Returns a test of whether any operation observes a value or, if there are appends, a string that begins with it. */
+function createObservedTest(operations: readonly Operation[]): (value: Data) => boolean {
+  const observedValues = new Set<string>();
   const texts: string[] = [];
-  const see = (value: Data): void => {
-    seen.add(canonical(value));
+  const markObserved = (value: Data): void => {
+    observedValues.add(canonical(value));
     if (typeof value === "string") texts.push(value);
   };
   for (const { operation, result } of operations) {
     const { kind, expected } = operation as Fields;
-    if (kind === "compareAndSet") see(expected ?? null);
-    else if ((kind === "read" || kind === "get") && result !== undefined) see(result);
+    if (kind === "compareAndSet") markObserved(expected ?? null);
+    else if ((kind === "read" || kind === "get") && result !== undefined) markObserved(result);
   }
   if (!operations.some(({ operation }) => (operation as Fields)["kind"] === "append")) {
-    return (value) => seen.has(canonical(value));
+    return (value) => observedValues.has(canonical(value));
   }
   texts.sort();
-  return (value) => seen.has(canonical(value)) || beginsOne(texts, value === null ? "" : String(value));
+  return (value) => observedValues.has(canonical(value)) || someStartsWith(texts, value === null ? "" : String(value));
 }
 
-/** Whether one of the sorted texts begins with `start`. */
-function beginsOne(texts: readonly string[], start: string): boolean {
+/** Whether one of the sorted texts begins with `prefix`. */
+function someStartsWith(texts: readonly string[], prefix: string): boolean {
   let low = 0;
   let high = texts.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (texts[middle]! < start) low = middle + 1;
+    if (texts[middle]! < prefix) low = middle + 1;
     else high = middle;
   }
-  return texts[low]?.startsWith(start) ?? false;
+  return texts[low]?.startsWith(prefix) ?? false;
 }

@@ -3,7 +3,7 @@ import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import type { AnyModel } from "./model";
 
-/** A value as sentences show it. */
+/** Formats a value for a report: "nothing" for null or undefined, and a simple string without quotes. */
 export function shown(value: Data | undefined): string {
   if (value === undefined || value === null) return "nothing";
   return typeof value === "string" && /^[\w.-]+$/.test(value) ? value : canonical(value);
@@ -12,13 +12,13 @@ export function shown(value: Data | undefined): string {
 /** The unit of a history's times. "order": only which comes first matters, and sentences name no times. */
 export type TimeUnit = "ms" | "steps" | "order";
 
-/** ` at 40 ms`, ` at step 12`, or nothing. */
+/** Formats a time as ` at 40 ms` or ` at step 12`. Empty for the unit "order". */
 export function atTime(time: number, unit: TimeUnit): string {
   if (unit === "order") return "";
   return unit === "ms" ? ` at ${rounded(time)} ms` : ` at step ${rounded(time)}`;
 }
 
-/** ` (3–5 ms)`, ` (steps 3–5)`, or nothing. */
+/** Formats an operation's interval as ` (3–5 ms)` or ` (steps 3–5)`. Empty if there are no times to show. */
 export function fromTo({ invoked, returned }: Operation, unit: TimeUnit): string {
   if (unit === "order" || returned === undefined) return "";
   const times = `${rounded(invoked)}–${rounded(returned)}`;
@@ -33,12 +33,12 @@ export function rounded(time: number): number {
 /** Describes an operation, as the words that follow its client's name. */
 export function described(model: AnyModel, { operation, result }: Operation): string {
   if (model.describe) return model.describe(operation, result);
-  const answered = result === undefined || result === null ? "" : ` and got ${shown(result)}`;
-  return `called ${calledAs(operation)}${answered}`;
+  const resultText = result === undefined || result === null ? "" : ` and got ${shown(result)}`;
+  return `called ${formatCall(operation)}${resultText}`;
 }
 
 /** `push(1)` for `{ kind: "push", value: 1 }`. */
-function calledAs(operation: Data): string {
+function formatCall(operation: Data): string {
   const { kind, ...others } = typeof operation === "object" ? (operation as { readonly [field: string]: Data }) : {};
   if (typeof kind !== "string") return canonical(operation);
   return `${kind}(${Object.values(others)
@@ -46,18 +46,20 @@ function calledAs(operation: Data): string {
     .join(", ")})`;
 }
 
-/** `A wrote 1, then read 2; B wrote 2`: clients one by one, what each of them did in its order. */
+/** Describes operations grouped by client, in the order of their calls: `A wrote 1, then read 2; B wrote 2`. */
 export function clientByClient(operations: readonly Operation[], describe: (operation: Operation) => string): string {
   const clients = [...new Set(operations.map(({ client }) => client))];
-  const named = clients.slice(0, clientsNamed).map((client) => {
-    const own = operations.filter((each) => each.client === client).toSorted((a, b) => a.invoked - b.invoked);
-    const did = own.slice(0, stepsNamed).map(describe);
-    return `${client} ${[...did, ...(own.length > stepsNamed ? ["so on"] : [])].join(", then ")}`;
+  const clientTexts = clients.slice(0, maxListedClients).map((client) => {
+    const clientOperations = operations
+      .filter((operation) => operation.client === client)
+      .toSorted((a, b) => a.invoked - b.invoked);
+    const descriptions = clientOperations.slice(0, maxListedOperations).map(describe);
+    return `${client} ${[...descriptions, ...(clientOperations.length > maxListedOperations ? ["so on"] : [])].join(", then ")}`;
   });
-  const others = clients.length > clientsNamed ? [`${clients.length - clientsNamed} other clients`] : [];
-  return [...named, ...others].join("; ");
+  const others = clients.length > maxListedClients ? [`${clients.length - maxListedClients} other clients`] : [];
+  return [...clientTexts, ...others].join("; ");
 }
 
 /** Limits that keep a sentence readable. */
-const clientsNamed = 4;
-const stepsNamed = 4;
+const maxListedClients = 4;
+const maxListedOperations = 4;

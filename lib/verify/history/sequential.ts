@@ -1,4 +1,4 @@
-/** Whether a history is sequentially consistent: one order for all, that keeps each client's own, whatever the times. */
+/** Checks sequential consistency: one order of all operations must preserve each client's order. Times are ignored. */
 import type { Operation } from "../../protocol";
 import { accessesOf, isAccess } from "./accesses";
 import { smallestConflict, someSourcesFit } from "./causal-search";
@@ -37,28 +37,28 @@ export function checkSequential(
   model: HistoryModel = models.keyValue(),
   options: HistoryOptions = {},
 ): SequentialVerdict {
-  const started = performance.now();
+  const startMs = performance.now();
   const limits = limitsOf(options);
-  const judged = judgedOf(history);
-  const parts = partsOf(history, judged, model);
-  const deadlineMs = started + limits.timeLimitMs;
-  const { explored, ...found } = judge(history, judged, parts, model, limits, deadlineMs);
+  const checkedIndices = judgedOf(history);
+  const parts = partsOf(history, checkedIndices, model);
+  const deadlineMs = startMs + limits.timeLimitMs;
+  const { explored, ...outcome } = decideConsistency(history, checkedIndices, parts, model, limits, deadlineMs);
   return verdictOf({
     checked: "sequentially consistent",
-    verdict: found.verdict,
-    why: found.verdict === "unknown" ? whyUnknown(found.outOfTime, limits) : found.why,
-    ...(found.linearization ? { linearization: found.linearization } : {}),
-    ...(found.wrong ? { wrong: found.wrong, origins: found.origins ?? [] } : {}),
+    verdict: outcome.verdict,
+    why: outcome.verdict === "unknown" ? whyUnknown(outcome.outOfTime, limits) : outcome.why,
+    ...(outcome.linearization ? { linearization: outcome.linearization } : {}),
+    ...(outcome.wrong ? { wrong: outcome.wrong, origins: outcome.origins ?? [] } : {}),
     remark: remarkOnModel(parts),
     history,
     describe: (index) => described(model, history[index]!),
-    operations: judged.length,
+    operations: checkedIndices.length,
     explored,
-    ms: performance.now() - started,
+    ms: performance.now() - startMs,
   });
 }
 
-interface Found extends Pick<
+interface SearchOutcome extends Pick<
   SequentialVerdict,
   "verdict" | "why" | "linearization" | "wrong" | "origins" | "explored"
 > {
@@ -68,71 +68,73 @@ interface Found extends Pick<
 /** The beam width of a quick first search for a linearization, which implies sequential consistency. */
 const quickWidth = 512;
 
-function judge(
+function decideConsistency(
   history: readonly Operation[],
-  judged: readonly number[],
+  checkedIndices: readonly number[],
   parts: readonly Part[],
   model: AnyModel,
   { configurationsMax, timeLimitMs }: HistoryLimits,
   deadlineMs: number,
-): Found {
-  const explains = {
+): SearchOutcome {
+  const success = {
     verdict: "sequentially consistent",
     why: "one order of the operations explains every result",
     outOfTime: false,
   } as const;
-  const quick = searchParts(parts, Math.min(quickWidth, configurationsMax), deadlineMs);
-  if (quick.orders.size === parts.length) {
-    const orders = parts.map((part) => part.restore(quick.orders.get(part)!));
-    return { ...explains, linearization: mergeOrders(history, orders), explored: quick.explored };
+  const quickSearch = searchParts(parts, Math.min(quickWidth, configurationsMax), deadlineMs);
+  if (quickSearch.orders.size === parts.length) {
+    const orders = parts.map((part) => part.restore(quickSearch.orders.get(part)!));
+    return { ...success, linearization: mergeOrders(history, orders), explored: quickSearch.explored };
   }
-  const sessions = sessionsOf(history, judged, model);
-  const causal = causalConflict(history, judged, model, timeLimitMs);
-  if (causal) {
-    const isOpen = (index: number): boolean => history[index]!.returned === undefined;
-    const open = sessions.indices.filter(isOpen);
-    const effort = explaining(timeLimitMs, shrinkSteps);
-    const limits = { configurationsMax: triesMin, effort };
-    const returned = causal.conflict.filter((index) => !isOpen(index));
+  const sessions = sessionsOf(history, checkedIndices, model);
+  const causalViolation = findCausalConflict(history, checkedIndices, model, timeLimitMs);
+  if (causalViolation) {
+    const isPending = (index: number): boolean => history[index]!.returned === undefined;
+    const pendingIndices = sessions.indices.filter(isPending);
+    const effort = explaining(timeLimitMs, maxShrinkSteps);
+    const limits = { configurationsMax: minShrinkConfigurations, effort };
+    const returnedIndices = causalViolation.conflict.filter((index) => !isPending(index));
     const conflict = fewest(
-      returned,
-      (strict) => fails(sessions, [...strict, ...open], sessions.indices, limits),
+      returnedIndices,
+      (strict) => hasNoOrder(sessions, [...strict, ...pendingIndices], sessions.indices, limits),
       effort,
     );
-    const origins = [...causal.origins, ...causal.conflict.filter(isOpen)].toSorted((a, b) => a - b);
+    const origins = [...causalViolation.origins, ...causalViolation.conflict.filter(isPending)].toSorted(
+      (a, b) => a - b,
+    );
     const wrong = [...conflict, ...origins].toSorted((a, b) => a - b);
-    const why = whyWrong(history, model, wrong);
-    return { verdict: "violation", why, wrong, origins, outOfTime: false, explored: quick.explored };
+    const why = explainViolation(history, model, wrong);
+    return { verdict: "violation", why, wrong, origins, outOfTime: false, explored: quickSearch.explored };
   }
   const search = searchComponents(sessions, { configurationsMax, effort: untilTime(deadlineMs) });
-  const explored = quick.explored + search.explored;
+  const explored = quickSearch.explored + search.explored;
   if (search.wrong) {
-    const wrong = smallestWrong(sessions, search.wrong, search.explored, timeLimitMs);
-    const why = whyWrong(history, model, wrong);
+    const wrong = shrinkViolation(sessions, search.wrong, search.explored, timeLimitMs);
+    const why = explainViolation(history, model, wrong);
     return { verdict: "violation", why, wrong, origins: [], outOfTime: false, explored };
   }
-  if (search.order) return { ...explains, linearization: search.order, explored };
+  if (search.order) return { ...success, linearization: search.order, explored };
   return { verdict: "unknown", why: "", outOfTime: search.outOfTime, explored };
 }
 
 /** Looks for a causal violation first in histories of reads and writes: it is quick to find, and small. */
-function causalConflict(
+function findCausalConflict(
   history: readonly Operation[],
-  judged: readonly number[],
+  checkedIndices: readonly number[],
   model: AnyModel,
   timeLimitMs: number,
 ): { readonly conflict: readonly number[]; readonly origins: readonly number[] } | undefined {
-  if (!isRegister(model) || !judged.every((index) => isAccess(history[index]!))) return undefined;
-  const accesses = accessesOf(model.name ?? "register", history, judged);
-  const search = { variant: "memory", initial: model.initial, triesMax: causalTries } as const;
-  if (someSourcesFit(accesses, { ...search, effort: explaining(timeLimitMs, causalSteps) }).fits !== false)
+  if (!isRegister(model) || !checkedIndices.every((index) => isAccess(history[index]!))) return undefined;
+  const accesses = accessesOf(model.name ?? "register", history, checkedIndices);
+  const search = { variant: "memory", initial: model.initial, triesMax: maxCausalTries } as const;
+  if (someSourcesFit(accesses, { ...search, effort: explaining(timeLimitMs, maxCausalSteps) }).fits !== false)
     return undefined;
   const { conflict, origins } = smallestConflict(accesses, search, timeLimitMs);
   return { conflict: conflict.map(({ index }) => index), origins: origins.map(({ index }) => index) };
 }
 
-const causalSteps = 2_000_000;
-const causalTries = 100;
+const maxCausalSteps = 2_000_000;
+const maxCausalTries = 100;
 
 interface ComponentsSearch {
   readonly order?: readonly number[];
@@ -142,40 +144,42 @@ interface ComponentsSearch {
   readonly explored: number;
 }
 
-/** Clients that share no part of the object, not even through others, are searched one group after the other. */
+/** Searches each connected component separately: a group of clients that shares no partition (key) with the rest. */
 function searchComponents(sessions: Sessions, limits: InterleaveLimits): ComponentsSearch {
   const order: number[] = [];
   let explored = 0;
-  let unknown = false;
+  let isUndecided = false;
   let outOfTime = false;
   for (const component of componentsOf(sessions)) {
-    for (const among of fewerParts(sessions, component)) {
-      const isAll = among.length === component.length;
-      const effort = isAll ? limits : { ...limits, configurationsMax: Math.min(partsTry, limits.configurationsMax) };
-      const search = searchInterleaving(sessions, new Set(among), effort, among);
+    for (const includedIndices of partitionSubsets(sessions, component)) {
+      const isWholeComponent = includedIndices.length === component.length;
+      const subsetLimits = isWholeComponent
+        ? limits
+        : { ...limits, configurationsMax: Math.min(maxSubsetConfigurations, limits.configurationsMax) };
+      const search = searchInterleaving(sessions, new Set(includedIndices), subsetLimits, includedIndices);
       explored += search.explored;
-      if (search.found === "no order") return { wrong: among, outOfTime, explored };
-      if (!isAll) continue;
+      if (search.found === "no order") return { wrong: includedIndices, outOfTime, explored };
+      if (!isWholeComponent) continue;
       if (search.found === "an order") order.push(...search.order);
-      else unknown = true;
+      else isUndecided = true;
       outOfTime ||= search.found === "gave up";
     }
   }
-  return { ...(unknown ? {} : { order }), outOfTime, explored };
+  return { ...(isUndecided ? {} : { order }), outOfTime, explored };
 }
 
-/** The limit on configurations for one or two partitions, before all are checked together. */
-const partsTry = 10_000;
-const pairsMax = 100;
+/** The limit on search states when one or two partitions are checked alone, before all are checked together. */
+const maxSubsetConfigurations = 10_000;
+const maxPairs = 100;
 
 /** Yields the operations of each partition, of pairs, then of all. A violation in a subset is one in the whole. */
-function* fewerParts({ partOf }: Sessions, component: readonly number[]): Generator<readonly number[]> {
+function* partitionSubsets({ partOf }: Sessions, component: readonly number[]): Generator<readonly number[]> {
   const parts = [...new Set(component.map((index) => partOf.get(index)!))];
   if (parts.length > 1) for (const part of parts) yield component.filter((index) => partOf.get(index) === part);
   let pairs = 0;
-  for (const [place, part] of parts.length > 2 ? parts.entries() : []) {
-    for (const other of parts.slice(place + 1)) {
-      if (pairs++ >= pairsMax) break;
+  for (const [position, part] of parts.length > 2 ? parts.entries() : []) {
+    for (const other of parts.slice(position + 1)) {
+      if (pairs++ >= maxPairs) break;
       yield component.filter((index) => [part, other].includes(partOf.get(index)!));
     }
   }
@@ -187,18 +191,19 @@ function componentsOf({ indices, history, partOf }: Sessions): readonly (readonl
   for (const index of indices) {
     const { client } = history[index]!;
     const part = partOf.get(index)!;
-    const touched = groups.filter(({ clients, parts }) => clients.has(client) || parts.has(part));
-    const [into = { clients: new Set<string>(), parts: new Set<number>(), members: [] }, ...others] = touched;
-    if (touched.length === 0) groups.push(into);
+    const connectedGroups = groups.filter(({ clients, parts }) => clients.has(client) || parts.has(part));
+    const [mergedGroup = { clients: new Set<string>(), parts: new Set<number>(), members: [] }, ...others] =
+      connectedGroups;
+    if (connectedGroups.length === 0) groups.push(mergedGroup);
     for (const other of others) {
-      for (const each of other.clients) into.clients.add(each);
-      for (const each of other.parts) into.parts.add(each);
-      into.members.push(...other.members);
+      for (const element of other.clients) mergedGroup.clients.add(element);
+      for (const element of other.parts) mergedGroup.parts.add(element);
+      mergedGroup.members.push(...other.members);
       groups.splice(groups.indexOf(other), 1);
     }
-    into.clients.add(client);
-    into.parts.add(part);
-    into.members.push(index);
+    mergedGroup.clients.add(client);
+    mergedGroup.parts.add(part);
+    mergedGroup.members.push(index);
   }
   return groups.map(({ members }) => members.toSorted((a, b) => a - b));
 }
@@ -207,63 +212,75 @@ function componentsOf({ indices, history, partOf }: Sessions): readonly (readonl
  * Shrinks a violation: removes values, then relaxes operations. A relaxed operation may take effect at any time, or
  * never, regardless of its client's order. The remaining operations conflict whatever the others did.
  */
-function smallestWrong(
+function shrinkViolation(
   sessions: Sessions,
   indices: readonly number[],
   explored: number,
   timeLimitMs: number,
 ): readonly number[] {
   const { history } = sessions;
-  const effort = explaining(timeLimitMs, shrinkSteps);
-  const limits = { configurationsMax: Math.max(triesMin, 2 * explored), effort };
+  const effort = explaining(timeLimitMs, maxShrinkSteps);
+  const limits = { configurationsMax: Math.max(minShrinkConfigurations, 2 * explored), effort };
   const groups = valueGroups(sessions, indices);
-  const only = (kept: readonly string[]): readonly number[] => {
-    const stay = new Set(kept);
-    return indices.filter((index) => !groups.has(index) || stay.has(groups.get(index)!));
+  const operationsOfGroups = (subset: readonly string[]): readonly number[] => {
+    const retainedGroups = new Set(subset);
+    return indices.filter((index) => !groups.has(index) || retainedGroups.has(groups.get(index)!));
   };
-  const names = [...new Set(groups.values())];
-  const among = only(fewest(names, (kept) => fails(sessions, only(kept), only(kept), limits), effort));
-  const returned = among.filter((index) => history[index]!.returned !== undefined);
-  const open = among.filter((index) => history[index]!.returned === undefined);
-  return fewest(returned, (strict) => fails(sessions, [...strict, ...open], among, limits), effort);
+  const groupKeys = [...new Set(groups.values())];
+  const includedIndices = operationsOfGroups(
+    fewest(
+      groupKeys,
+      (subset) => hasNoOrder(sessions, operationsOfGroups(subset), operationsOfGroups(subset), limits),
+      effort,
+    ),
+  );
+  const returnedIndices = includedIndices.filter((index) => history[index]!.returned !== undefined);
+  const pendingIndices = includedIndices.filter((index) => history[index]!.returned === undefined);
+  return fewest(
+    returnedIndices,
+    (strict) => hasNoOrder(sessions, [...strict, ...pendingIndices], includedIndices, limits),
+    effort,
+  );
 }
 
-function fails(
+/** Whether the operations certainly have no valid order, when only those in `strict` have to take effect. */
+function hasNoOrder(
   sessions: Sessions,
   strict: readonly number[],
-  among: readonly number[],
+  includedIndices: readonly number[],
   limits: InterleaveLimits,
 ): boolean {
-  return searchInterleaving(sessions, new Set(strict), limits, among).found === "no order";
+  return searchInterleaving(sessions, new Set(strict), limits, includedIndices).found === "no order";
 }
 
-/** No more steps than these are spent on making the wrong part smaller. */
-const shrinkSteps = 4_000_000;
-const triesMin = 5_000;
+/** The step budget for shrinking a violation. */
+const maxShrinkSteps = 4_000_000;
+const minShrinkConfigurations = 5_000;
 
-/** For each operation the part and the values that it has to do with, where the model says so for the whole part. */
+/** Maps operations to group keys. A group shares a partition and its values, and shrinking removes it as a whole. */
 function valueGroups({ spaces, partOf, kindOf }: Sessions, indices: readonly number[]): ReadonlyMap<number, string> {
-  const found = new Map<number, string>();
+  const groupByOperation = new Map<number, string>();
   for (const [part, space] of spaces.entries()) {
-    const own = indices.filter((index) => partOf.get(index) === part);
-    const groups = groupsOf({ space, kinds: own.map((index) => kindOf.get(index)!) });
-    for (const [place, index] of own.entries()) {
-      // Without knowing values, a part can still be left out as a whole: the others do not depend on it.
-      const group = groups === undefined ? 0 : groups[place]!;
-      if (group >= 0) found.set(index, `${part} ${group}`);
+    const partIndices = indices.filter((index) => partOf.get(index) === part);
+    const groups = groupsOf({ space, kinds: partIndices.map((index) => kindOf.get(index)!) });
+    for (const [position, index] of partIndices.entries()) {
+      // If the model declares no values, the whole partition is one group: other partitions do not depend on it.
+      const group = groups === undefined ? 0 : groups[position]!;
+      if (group >= 0) groupByOperation.set(index, `${part} ${group}`);
     }
   }
-  return found;
+  return groupByOperation;
 }
 
-function whyWrong(history: readonly Operation[], model: AnyModel, wrong: readonly number[]): string {
-  if (wrong.length > namedMax) return `no single order explains the results of these ${wrong.length} operations`;
-  const did = clientByClient(
+function explainViolation(history: readonly Operation[], model: AnyModel, wrong: readonly number[]): string {
+  if (wrong.length > maxListedOperations)
+    return `no single order explains the results of these ${wrong.length} operations`;
+  const description = clientByClient(
     wrong.map((index) => history[index]!),
     (operation) => described(model, operation),
   );
-  return `no single order explains what the clients did: ${did}`;
+  return `no single order explains what the clients did: ${description}`;
 }
 
 /** The maximum number of operations that a sentence lists. */
-const namedMax = 16;
+const maxListedOperations = 16;

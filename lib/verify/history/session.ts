@@ -10,6 +10,7 @@ import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
 
 /**
+ * A session guarantee: a promise that a replicated store makes to each client.
  * - `read your writes`: a client that has written reads this, or something newer.
  * - `monotonic reads`: a client that has read something reads this, or something newer, from then on.
  * - `monotonic writes`: any client that has read a client's write also sees, from then on, what that client wrote
@@ -39,13 +40,13 @@ export interface SessionOptions extends HistoryOptions {
 /**
  * Whether a history of reads and writes satisfies a session guarantee.
  *
- * A value is older than another of the same key where its write had returned before the other's was called, or where
- * it was there at the beginning. Of two writes at the same time neither is older: there the store has the benefit of
- * the doubt, and so it has where one value was written more than once. The age of a value that nobody wrote is
- * unknown, and so is the verdict, unless another read violates the guarantee.
+ * A value is older than another of the same key if it is the initial value, or if its write returned before the other's
+ * was called. Ambiguity never counts as a violation: neither of two concurrent writes is older, and a value that was
+ * written several times may come from any of those writes. If a read returns a value that nobody wrote, the verdict is
+ * "unknown", unless another read violates the guarantee.
  *
- * Source: Terry and others, "Session guarantees for weakly consistent replicated data", PDIS 1994; judged here by what
- * clients see, because replicas cannot be looked into.
+ * Source: Terry and others, "Session guarantees for weakly consistent replicated data", PDIS 1994. The guarantees are
+ * checked here on the clients' results, because a history does not show the replicas' states.
  * @throws RangeError where an operation is neither a read nor a write, or the guarantee is not one of the four
  */
 export function checkSession(
@@ -53,53 +54,54 @@ export function checkSession(
   guarantee: SessionGuarantee,
   options: SessionOptions = {},
 ): SessionVerdict {
-  const started = performance.now();
+  const startMs = performance.now();
   const { unit } = limitsOf(options, ["initial"]);
   if (!sessionGuarantees.includes(guarantee)) {
     throw new RangeError(`guarantee is ${String(guarantee)}; it must be one of ${sessionGuarantees.join(", ")}`);
   }
   const accesses = accessesOf("checkSession", history, judgedOf(history));
-  const store = new Store(accesses, options.initial ?? null);
-  const reads = accesses.filter(({ isWrite }) => !isWrite).toSorted((a, b) => returnOf(a) - returnOf(b));
-  let found: Broken | undefined;
-  for (const read of reads) found ??= brokenBy(store, guarantee, read);
-  const unexplained = reads.find((read) => store.sources(read).length === 0)?.operation;
+  const accessIndex = new AccessIndex(accesses, options.initial ?? null);
+  const reads = accesses.filter(({ isWrite }) => !isWrite).toSorted((a, b) => returnTimeOf(a) - returnTimeOf(b));
+  let violation: SessionViolation | undefined;
+  for (const read of reads) violation ??= findViolation(accessIndex, guarantee, read);
+  const readWithoutSource = reads.find((read) => accessIndex.sources(read).length === 0)?.operation;
   return verdictOf({
     checked: guarantee,
     noun: true,
-    ...(found
-      ? { verdict: "violation", ...explained(found, unit) }
-      : unexplained
+    ...(violation
+      ? { verdict: "violation", ...explainViolation(violation, unit) }
+      : readWithoutSource
         ? {
             verdict: "unknown",
-            why: `${unexplained.client} ${describedAccess(unexplained)}, which is neither the initial value nor that of an earlier write`,
+            why: `${readWithoutSource.client} ${describedAccess(readWithoutSource)}, which is neither the initial value nor that of an earlier write`,
           }
         : { verdict: guarantee, why: "no client saw a violation" }),
     history,
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
     explored: reads.length,
-    ms: performance.now() - started,
+    ms: performance.now() - startMs,
   });
 }
 
-function returnOf({ operation }: Access): number {
+function returnTimeOf({ operation }: Access): number {
   return operation.returned ?? Infinity;
 }
 
 /** A stale read that violates a guarantee. */
-interface Broken {
+interface SessionViolation {
   readonly read: Access;
   readonly source: Source;
   /** The write that the read should have seen, unless it saw a newer one. */
   readonly expected: Access;
-  /** The client's earlier write or read that requires this. */
+  /** The same client's earlier write or read, because of which the read had to see `expected`. */
   readonly own: Access;
-  /** The write that `own` read, and what its client had done before it. */
+  /** The write that this earlier read saw, and an access that the writer had made before that write. */
   readonly other?: { readonly write: Access; readonly before: Access };
 }
 
-class Store {
+/** A history's reads and writes, indexed by client, with the writes that each read may have got its value from. */
+class AccessIndex {
   readonly writes: readonly Access[];
   readonly #sources = new Map<Access, readonly Source[]>();
   readonly #sessions = new Map<string, Access[]>();
@@ -134,86 +136,109 @@ class Store {
     return writes.every((write) => write !== "initial" && this.isOlder(read, write)) ? first : undefined;
   }
 
-  /** Whether all that the read may have seen is older than the write. */
+  /** Whether every possible source of the read's value is older than the write. */
   isOlder(read: Access, write: Access): boolean {
     const sources = this.sources(read);
     return sources.length > 0 && sources.every((source) => source === "initial" || isEarlier(source, write));
   }
 }
 
-function brokenBy(store: Store, guarantee: SessionGuarantee, read: Access): Broken | undefined {
+function findViolation(
+  accessIndex: AccessIndex,
+  guarantee: SessionGuarantee,
+  read: Access,
+): SessionViolation | undefined {
   switch (guarantee) {
     case "read your writes":
-      return ownWrite(store, read);
+      return checkReadYourWrites(accessIndex, read);
     case "monotonic reads":
-      return ownRead(store, read);
+      return checkMonotonicReads(accessIndex, read);
     default:
-      return otherSession(store, guarantee, read);
+      return checkWriterDependencies(accessIndex, guarantee, read);
   }
 }
 
-function ownWrite(store: Store, read: Access): Broken | undefined {
-  const own = store.before(read).find((each) => each.isWrite && each.key === read.key && store.isOlder(read, each));
-  return own && { read, source: store.sources(read)[0]!, expected: own, own };
+function checkReadYourWrites(accessIndex: AccessIndex, read: Access): SessionViolation | undefined {
+  const earlierAccess = accessIndex
+    .before(read)
+    .find((candidate) => candidate.isWrite && candidate.key === read.key && accessIndex.isOlder(read, candidate));
+  return earlierAccess && { read, source: accessIndex.sources(read)[0]!, expected: earlierAccess, own: earlierAccess };
 }
 
-function ownRead(store: Store, read: Access): Broken | undefined {
-  for (const own of store.before(read)) {
-    if (own.isWrite || own.key !== read.key) continue;
-    const expected = store.missedBy(read, store.sources(own));
-    if (expected) return { read, source: store.sources(read)[0]!, expected, own };
+function checkMonotonicReads(accessIndex: AccessIndex, read: Access): SessionViolation | undefined {
+  for (const earlierAccess of accessIndex.before(read)) {
+    if (earlierAccess.isWrite || earlierAccess.key !== read.key) continue;
+    const expected = accessIndex.missedBy(read, accessIndex.sources(earlierAccess));
+    if (expected) return { read, source: accessIndex.sources(read)[0]!, expected, own: earlierAccess };
   }
   return undefined;
 }
 
-/** Another client's write was read before, and what that client had done before the write must be seen now. */
-function otherSession(store: Store, guarantee: SessionGuarantee, read: Access): Broken | undefined {
-  for (const own of store.before(read)) {
-    if (own.isWrite) continue;
-    const writes = store.sources(own);
-    const implied = writes.map((write) => (write === "initial" ? undefined : implies(store, guarantee, write, read)));
-    const [first] = implied;
-    if (first === undefined || implied.includes(undefined)) continue;
+/**
+ * Checks "monotonic writes" or "writes follow reads": once a client has read a write, its later reads must reflect the
+ * writer's earlier writes or reads.
+ */
+function checkWriterDependencies(
+  accessIndex: AccessIndex,
+  guarantee: SessionGuarantee,
+  read: Access,
+): SessionViolation | undefined {
+  for (const earlierAccess of accessIndex.before(read)) {
+    if (earlierAccess.isWrite) continue;
+    const writes = accessIndex.sources(earlierAccess);
+    const missedDependencies = writes.map((write) =>
+      write === "initial" ? undefined : findMissedDependency(accessIndex, guarantee, write, read),
+    );
+    const [first] = missedDependencies;
+    if (first === undefined || missedDependencies.includes(undefined)) continue;
     const other = { write: writes[0] as Access, before: first.before };
-    return { read, source: store.sources(read)[0]!, expected: first.expected, own, other };
+    return { read, source: accessIndex.sources(read)[0]!, expected: first.expected, own: earlierAccess, other };
   }
   return undefined;
 }
 
-interface Implied {
+interface MissedDependency {
   /** The write that must be seen. */
   readonly expected: Access;
   /** The other client's access before its write: `expected` itself, or the read that saw it. */
   readonly before: Access;
 }
 
-function implies(store: Store, guarantee: SessionGuarantee, write: Access, read: Access): Implied | undefined {
-  for (const before of store.before(write)) {
+/** Finds a write that any reader of `write` must also see, but that `read` missed. */
+function findMissedDependency(
+  accessIndex: AccessIndex,
+  guarantee: SessionGuarantee,
+  write: Access,
+  read: Access,
+): MissedDependency | undefined {
+  for (const before of accessIndex.before(write)) {
     if (before.key !== read.key || before.isWrite !== (guarantee === "monotonic writes")) continue;
-    const expected = store.missedBy(read, before.isWrite ? [before] : store.sources(before));
+    const expected = accessIndex.missedBy(read, before.isWrite ? [before] : accessIndex.sources(before));
     if (expected) return { expected, before };
   }
   return undefined;
 }
 
-function explained(
-  { read, source, expected, own, other }: Broken,
+function explainViolation(
+  { read, source, expected, own: earlierAccess, other }: SessionViolation,
   unit: TimeUnit,
 ): Pick<SessionVerdict, "why" | "wrong" | "origins"> {
-  const said = (access: Access): string => describedAccess(access.operation);
-  const time = (access: Access): string => atTime(access.operation.returned!, unit);
-  const ownTime = time(own) || " earlier";
-  const theirs = other
-    ? `, and ${other.write.operation.client} ${said(other.before)} before it ${said(other.write)}`
+  const describe = (access: Access): string => describedAccess(access.operation);
+  const formatReturnTime = (access: Access): string => atTime(access.operation.returned!, unit);
+  const earlierTimeText = formatReturnTime(earlierAccess) || " earlier";
+  const writerText = other
+    ? `, and ${other.write.operation.client} ${describe(other.before)} before it ${describe(other.write)}`
     : "";
-  const because = [own, ...(other ? [other.write, other.before] : [])];
-  const needed = new Set([...because, read]);
-  const sources = [source, expected].filter((each): each is Access => each !== "initial" && !needed.has(each));
-  const indices = (accesses: Iterable<Access>): readonly number[] =>
+  const causes = [earlierAccess, ...(other ? [other.write, other.before] : [])];
+  const conflict = new Set([...causes, read]);
+  const sources = [source, expected].filter(
+    (candidate): candidate is Access => candidate !== "initial" && !conflict.has(candidate),
+  );
+  const sortedIndicesOf = (accesses: Iterable<Access>): readonly number[] =>
     [...new Set([...accesses].map(({ index }) => index))].toSorted((a, b) => a - b);
   return {
-    why: `${read.operation.client} ${said(read)}${time(read)}, an older value, although it ${said(own)}${ownTime}${theirs}`,
-    wrong: indices([...needed, ...sources]),
-    origins: indices(sources),
+    why: `${read.operation.client} ${describe(read)}${formatReturnTime(read)}, an older value, although it ${describe(earlierAccess)}${earlierTimeText}${writerText}`,
+    wrong: sortedIndicesOf([...conflict, ...sources]),
+    origins: sortedIndicesOf(sources),
   };
 }

@@ -1,10 +1,10 @@
 /**
  * Shrinks a linearizability violation to the smallest conflicting set of operations.
  *
- * Leaving operations out is no way to find it: a history without the write that a read saw is wrong for a reason that
- * the whole history does not have. Instead, operations are relaxed (let go), see `window.ts`: first all that came
- * before the last window that is wrong by itself, then, one after the other, every one that is not needed for it to be
- * wrong.
+ * Simply removing operations would create new violations, such as a read whose write is missing. Instead, operations
+ * are relaxed: they may then take effect at any time after their calls, or never. The others are called strict. First
+ * the shortest failing window (a range of events that ends at the violation) is found. Then every operation in it that
+ * the failure does not need is relaxed.
  */
 import { share } from "./effort";
 import type { Effort } from "./effort";
@@ -18,7 +18,7 @@ import type { Places } from "./window";
 
 /** A violation, as operation numbers of the problem. */
 export interface Wrong {
-  /** Operations that do not fit together, the one that no order explains last. */
+  /** The conflicting operations. The last is the one whose result no order explains. */
   readonly conflict: readonly number[];
   /** Earlier operations that wrote the values which the conflict observed. */
   readonly origins: readonly number[];
@@ -29,34 +29,39 @@ export interface Wrong {
 }
 
 /** The maximum number of initial states tried for a window. */
-const startsMax = 64;
+const maxInitialStates = 64;
 
 /** The maximum number of kinds of operation used to generate a window's initial states. */
-const kindsMax = 16;
+const maxKinds = 16;
 
 /** The maximum number of earlier operations tried as the origin of a value. */
-const originsTried = 2_000;
+const maxOriginCandidates = 2_000;
 
 /** The step budget of one attempt. Relaxing widens the search, so an attempt that needs more is abandoned. */
-const trySteps = 1_200_000;
+const maxAttemptSteps = 1_200_000;
 
-/** @param stuckAt the event index of the return that no order explains */
+/**
+ * Shrinks the violation that a failed search found.
+ * @param stuckAt the event index of the return that no order explains
+ */
 export function smallestWrong(problem: Problem, stuckAt: number, limits: Limits): Wrong {
-  const places = placesOf(problem);
-  const sought = { problem, places, stuckAt, end: endOf(problem, places, stuckAt), limits };
-  const windows = lengths(stuckAt).map((length) => stuckAt + 1 - length);
-  const possible = statesAt(problem, windows, limits);
-  const wrong =
-    byItself(sought, windows, possible) ?? fromTheStart(sought) ?? givenItsStates(sought, windows, possible);
+  const eventIndices = placesOf(problem);
+  const context = { problem, places: eventIndices, stuckAt, end: windowEndOf(problem, eventIndices, stuckAt), limits };
+  const windowStarts = windowLengths(stuckAt).map((length) => stuckAt + 1 - length);
+  const possibleStates = recordPossibleStates(problem, windowStarts, limits);
+  const smallestConflict =
+    findSelfContainedConflict(context, windowStarts, possibleStates) ??
+    findPrefixConflict(context) ??
+    findConflictFromPriorStates(context, windowStarts, possibleStates);
   const last = problem.codes[stuckAt]! >>> 1;
-  const order = (operation: number): number => (operation === last ? Infinity : places.returned[operation]!);
-  const conflict = [...wrong.strict].toSorted((a, b) => order(a) - order(b));
-  const { window, given } = wrong;
-  const origins = given ? [] : originsOf(sought, conflict);
-  return { conflict, origins, window, ...(given ? { given } : {}) };
+  const sortKeyOf = (operation: number): number => (operation === last ? Infinity : eventIndices.returned[operation]!);
+  const conflict = [...smallestConflict.strict].toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
+  const { window, given: priorStates } = smallestConflict;
+  const origins = priorStates ? [] : originsOf(context, conflict);
+  return { conflict, origins, window, ...(priorStates ? { given: priorStates } : {}) };
 }
 
-interface Sought {
+interface ShrinkContext {
   readonly problem: Problem;
   readonly places: Places;
   readonly stuckAt: number;
@@ -66,11 +71,11 @@ interface Sought {
 }
 
 /** Windows end at `stuckAt`, or at the last return that an operation called by then has to wait for. */
-function endOf({ codes, after }: Problem, { returned }: Places, stuckAt: number): number {
+function windowEndOf({ codes, after }: Problem, { returned }: Places, stuckAt: number): number {
   let end = stuckAt;
-  for (let place = 0; place <= stuckAt; place++) {
-    const before = after[codes[place]! >>> 1]!;
-    if (before >= 0) end = Math.max(end, returned[before]!);
+  for (let eventIndex = 0; eventIndex <= stuckAt; eventIndex++) {
+    const predecessor = after[codes[eventIndex]! >>> 1]!;
+    if (predecessor >= 0) end = Math.max(end, returned[predecessor]!);
   }
   return end;
 }
@@ -81,47 +86,48 @@ interface Conflict {
   readonly given?: readonly number[];
 }
 
-/** 2, 4, 8 and so on, as far as that many events end at `stuckAt` without reaching the first. */
-function lengths(stuckAt: number): readonly number[] {
-  const found: number[] = [];
-  for (let length = 2; stuckAt + 1 - length > 0; length *= 2) found.push(length);
-  return found;
+/** The window lengths to try: 2, 4, 8 and so on, while a window that ends at `stuckAt` excludes the first event. */
+function windowLengths(stuckAt: number): readonly number[] {
+  const powersOfTwo: number[] = [];
+  for (let length = 2; stuckAt + 1 - length > 0; length *= 2) powersOfTwo.push(length);
+  return powersOfTwo;
 }
 
 /**
  * The shortest window that fails from any initial state. Some state must allow the last operation, or the window would
  * not show why the object was not in that state.
  */
-function byItself(
-  { problem, places, stuckAt, end, limits: whole }: Sought,
-  windows: readonly number[],
-  possible: StatesAt,
+function findSelfContainedConflict(
+  { problem, places: eventIndices, stuckAt, end, limits: totalLimits }: ShrinkContext,
+  windowStarts: readonly number[],
+  possibleStates: StatesAt,
 ): Conflict | undefined {
-  const limits = { ...whole, effort: share(0.5, whole.effort) };
-  const others = otherStates(problem, stuckAt);
-  if (others === undefined) return undefined;
+  const limits = { ...totalLimits, effort: share(0.5, totalLimits.effort) };
+  const extraStates = extraInitialStates(problem, stuckAt);
+  if (extraStates === undefined) return undefined;
   const last = problem.kinds[problem.codes[stuckAt]! >>> 1]!;
-  if (others.every((state) => problem.space.next(state, last) === impossible)) return undefined;
-  for (const from of windows) {
-    const then = possible(from);
-    if (then === undefined || limits.effort.isSpent) return undefined;
-    const window = new Window(problem, places, from, end, [...new Set([...then, ...others])]);
+  if (extraStates.every((state) => problem.space.next(state, last) === impossible)) return undefined;
+  for (const from of windowStarts) {
+    const priorStates = possibleStates(from);
+    if (priorStates === undefined || limits.effort.isSpent) return undefined;
+    const window = new Window(problem, eventIndices, from, end, [...new Set([...priorStates, ...extraStates])]);
     const strict = new Set(window.within);
-    if (window.fails(strict, limits.width, oneTry(limits))) return { strict: letGo(window, strict, limits), window };
+    if (window.fails(strict, limits.width, attemptBudget(limits)))
+      return { strict: relaxOperations(window, strict, limits), window };
   }
   return undefined;
 }
 
 /** A conflict in the whole prefix of the history, if removing values and relaxing operations make it small enough. */
-function fromTheStart({ problem, stuckAt, end, limits }: Sought): Conflict | undefined {
-  const some = { ...limits, effort: share(0.5, limits.effort, wholeSteps) };
-  const until = { ...problem, codes: problem.codes.subarray(0, end + 1) };
+function findPrefixConflict({ problem, stuckAt, end, limits }: ShrinkContext): Conflict | undefined {
+  const prefixLimits = { ...limits, effort: share(0.5, limits.effort, maxPrefixSteps) };
+  const prefix = { ...problem, codes: problem.codes.subarray(0, end + 1) };
   const last = problem.codes[stuckAt]! >>> 1;
-  const simple = new Window(until, placesOf(until), 0, end, problem.starts);
-  if (simple.fails(new Set([last]), limits.width, share(0.5, some.effort)))
-    return { strict: new Set([last]), window: simple };
-  const codes = withoutOtherValues(until, stuckAt, some);
-  if (codes.length > wholeMax) return undefined;
+  const prefixWindow = new Window(prefix, placesOf(prefix), 0, end, problem.starts);
+  if (prefixWindow.fails(new Set([last]), limits.width, share(0.5, prefixLimits.effort)))
+    return { strict: new Set([last]), window: prefixWindow };
+  const codes = withoutOtherValues(prefix, stuckAt, prefixLimits);
+  if (codes.length > maxPrefixEvents) return undefined;
   const window = new Window(
     { ...problem, codes },
     placesOf({ ...problem, codes }),
@@ -129,50 +135,50 @@ function fromTheStart({ problem, stuckAt, end, limits }: Sought): Conflict | und
     codes.length - 1,
     problem.starts,
   );
-  const all = new Set(window.within);
-  if (!window.fails(all, limits.width, some.effort)) return undefined;
-  const strict = letGo(window, all, some);
-  return strict.size <= conflictMax ? { strict, window } : undefined;
+  const operations = new Set(window.within);
+  if (!window.fails(operations, limits.width, prefixLimits.effort)) return undefined;
+  const strict = relaxOperations(window, operations, prefixLimits);
+  return strict.size <= maxConflictSize ? { strict, window } : undefined;
 }
 
-/** The step budget of `fromTheStart`. Beyond it, the object's prior state is explanation enough. */
-const wholeSteps = 4_000_000;
+/** The step budget of `findPrefixConflict`. If it runs out, the violation is explained by the object's prior state. */
+const maxPrefixSteps = 4_000_000;
 
 /** Whole histories of more events than this are not shrunk: each attempt would take too long. */
-const wholeMax = 4_000;
+const maxPrefixEvents = 4_000;
 
-/** More operations than this are no explanation; what state the object must have been in is a better one. */
-const conflictMax = 12;
+/** A conflict with more operations is too hard to read, and is explained by the object's prior state instead. */
+const maxConflictSize = 12;
 
-/** The shortest window that is wrong given the states that were possible before it. */
-function givenItsStates(
-  { problem, places, end, limits }: Sought,
-  windows: readonly number[],
-  possible: StatesAt,
+/** The shortest window that fails from the states that were actually possible before it. */
+function findConflictFromPriorStates(
+  { problem, places: eventIndices, end, limits }: ShrinkContext,
+  windowStarts: readonly number[],
+  possibleStates: StatesAt,
 ): Conflict {
-  for (const from of windows) {
-    const given = possible(from);
-    if (given === undefined || given.length > startsMax) continue;
-    const window = new Window(problem, places, from, end, given);
+  for (const from of windowStarts) {
+    const priorStates = possibleStates(from);
+    if (priorStates === undefined || priorStates.length > maxInitialStates) continue;
+    const window = new Window(problem, eventIndices, from, end, priorStates);
     const strict = new Set(window.within);
-    if (!window.fails(strict, limits.width, oneTry(limits))) continue;
-    return { strict: letGo(window, strict, limits), window, given };
+    if (!window.fails(strict, limits.width, attemptBudget(limits))) continue;
+    return { strict: relaxOperations(window, strict, limits), window, given: priorStates };
   }
-  const window = new Window(problem, places, 0, end, problem.starts);
-  return { strict: letGo(window, new Set(window.within), limits), window };
+  const window = new Window(problem, eventIndices, 0, end, problem.starts);
+  return { strict: relaxOperations(window, new Set(window.within), limits), window };
 }
 
 /** The states that were possible before an event; undefined where that cannot be found out. */
 type StatesAt = (from: number) => readonly number[] | undefined;
 
-function statesAt(problem: Problem, froms: readonly number[], limits: Limits): StatesAt {
-  const possible = new Map<number, readonly number[]>();
-  const wanted = new Set(froms);
-  const watch = (place: number, states: () => readonly number[]): void => {
-    if (wanted.has(place)) possible.set(place, states());
+function recordPossibleStates(problem: Problem, windowStarts: readonly number[], limits: Limits): StatesAt {
+  const possibleStates = new Map<number, readonly number[]>();
+  const watchedIndices = new Set(windowStarts);
+  const watch = (eventIndex: number, states: () => readonly number[]): void => {
+    if (watchedIndices.has(eventIndex)) possibleStates.set(eventIndex, states());
   };
   const { exact } = searchForward(problem, limits, watch);
-  return (from) => (exact ? possible.get(from) : undefined);
+  return (from) => (exact ? possibleStates.get(from) : undefined);
 }
 
 /**
@@ -180,71 +186,77 @@ function statesAt(problem: Problem, froms: readonly number[], limits: Limits): S
  * operations reach in any order. With them, the window alone shows why the object was in none of these when its last
  * operation returned. Undefined if there are too many to try, unless the model has blind writes.
  */
-function otherStates({ space, kinds, codes }: Problem, stuckAt: number): readonly number[] | undefined {
+function extraInitialStates({ space, kinds, codes }: Problem, stuckAt: number): readonly number[] | undefined {
   const last = kinds[codes[stuckAt]! >>> 1]!;
-  const used = new Set(space.seen(last).slice(0, kindsMax));
-  for (let place = stuckAt; place >= 0 && used.size < kindsMax; place--) {
-    const kind = kinds[codes[place]! >>> 1]!;
-    if (!space.isQuiet(kind)) used.add(kind);
+  const kindsToApply = new Set(space.seen(last).slice(0, maxKinds));
+  for (let eventIndex = stuckAt; eventIndex >= 0 && kindsToApply.size < maxKinds; eventIndex--) {
+    const kind = kinds[codes[eventIndex]! >>> 1]!;
+    if (!space.isQuiet(kind)) kindsToApply.add(kind);
   }
-  const known =
-    space.states.length <= startsMax ? space.states.keys() : [space.initial, ...space.statesBefore(last, 8)];
-  const states = new Set(known);
-  // A set's loop also visits what is added meanwhile: so this goes on from every state that is found.
+  const seedStates =
+    space.states.length <= maxInitialStates ? space.states.keys() : [space.initial, ...space.statesBefore(last, 8)];
+  const states = new Set(seedStates);
+  // Iterating over a set also visits the elements added meanwhile, so this loop is a breadth-first search.
   for (const state of states) {
-    for (const kind of used) {
-      if (states.size >= startsMax) return space.model.overwrites ? [...states] : undefined;
+    for (const kind of kindsToApply) {
+      if (states.size >= maxInitialStates) return space.model.overwrites ? [...states] : undefined;
       for (const next of space.allNext(state, kind)) states.add(next);
     }
   }
   return [...states];
 }
 
-function oneTry({ effort }: Limits): Effort {
-  return share(0.1, effort, trySteps);
+function attemptBudget({ effort }: Limits): Effort {
+  return share(0.1, effort, maxAttemptSteps);
 }
 
 /** Relaxes as many operations as possible. */
-function letGo(window: Window, all: ReadonlySet<number>, limits: Limits): ReadonlySet<number> {
-  const fails = (strict: readonly number[]): boolean => window.fails(new Set(strict), limits.width, oneTry(limits));
-  return new Set(fewest([...all], fails, limits.effort));
+function relaxOperations(window: Window, operations: ReadonlySet<number>, limits: Limits): ReadonlySet<number> {
+  const fails = (strict: readonly number[]): boolean =>
+    window.fails(new Set(strict), limits.width, attemptBudget(limits));
+  return new Set(fewest([...operations], fails, limits.effort));
 }
 
 /**
  * Finds the writes whose values the conflict observed. Without any one of its operations, the rest of a conflict should
  * be linearizable; if not, such an earlier write is missing.
  */
-function originsOf({ problem, places, stuckAt, limits }: Sought, conflict: readonly number[]): readonly number[] {
-  const explained = (operations: readonly number[]): number => {
-    const { found, returned } = searchForward(alone(problem, places, operations), limits);
+function originsOf(
+  { problem, places: eventIndices, stuckAt, limits }: ShrinkContext,
+  conflict: readonly number[],
+): readonly number[] {
+  const countExplainedReturns = (operations: readonly number[]): number => {
+    const { found, returned } = searchForward(alone(problem, eventIndices, operations), limits);
     return found === "an order" ? Infinity : returned;
   };
   const candidates = earlierChanges(problem, conflict, stuckAt);
   const origins: number[] = [];
-  for (const spared of conflict) {
-    const others = conflict.filter((each) => each !== spared);
-    while (origins.length < originsMax && !limits.effort.isSpent) {
-      const before = explained([...origins, ...others]);
-      if (before === Infinity) break;
-      // The candidate itself may have returned on the way: that alone explains nothing.
-      const found = candidates.find((each) => explained([...origins, each, ...others]) > before + 1);
+  for (const omittedOperation of conflict) {
+    const others = conflict.filter((operation) => operation !== omittedOperation);
+    while (origins.length < maxOrigins && !limits.effort.isSpent) {
+      const baseline = countExplainedReturns([...origins, ...others]);
+      if (baseline === Infinity) break;
+      // The candidate's own return adds one to the count, so real progress needs more than one.
+      const found = candidates.find(
+        (operation) => countExplainedReturns([...origins, operation, ...others]) > baseline + 1,
+      );
       if (found === undefined) break;
       origins.push(found);
     }
   }
-  return explained([...origins, ...conflict]) < Infinity ? origins : [];
+  return countExplainedReturns([...origins, ...conflict]) < Infinity ? origins : [];
 }
 
 /** More origins than this would hide the conflict. */
-const originsMax = 4;
+const maxOrigins = 4;
 
 /** Operations that may change the state, called before `stuckAt`, the latest first. */
 function earlierChanges(problem: Problem, conflict: readonly number[], stuckAt: number): readonly number[] {
-  const found: number[] = [];
-  for (let place = stuckAt; place >= 0 && found.length < originsTried; place--) {
-    const code = problem.codes[place]!;
+  const updates: number[] = [];
+  for (let eventIndex = stuckAt; eventIndex >= 0 && updates.length < maxOriginCandidates; eventIndex--) {
+    const code = problem.codes[eventIndex]!;
     if ((code & 1) === 1 || conflict.includes(code >>> 1)) continue;
-    if (!problem.space.isQuiet(problem.kinds[code >>> 1]!)) found.push(code >>> 1);
+    if (!problem.space.isQuiet(problem.kinds[code >>> 1]!)) updates.push(code >>> 1);
   }
-  return found;
+  return updates;
 }

@@ -1,7 +1,7 @@
 /**
- * A fast path for small histories of registers, before anything is set up for the real search. It goes depth first
- * through the returns, and lets operations take effect as late as they can. It only ever finds an order: where it
- * finds none within a few steps for each operation, that proves nothing.
+ * A fast path of `checkLinearizable` for small histories of registers, which avoids setting up the full search. It goes
+ * depth first through the returns, and lets operations take effect as late as possible. It gives up after a few steps
+ * per operation, so it can find a linearization but never prove a violation.
  */
 import { checkPlain, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
@@ -11,37 +11,40 @@ import { changesNothing } from "./operations";
 import { groupsByPart } from "./parts";
 import { registerOf } from "./register";
 
-const operationsMax = 500;
-const stepsPerOperation = 5;
+const maxOperations = 500;
+const maxStepsPerOperation = 5;
 
+/** The linearizations that the fast path found, and the number of search steps that it took. */
 export interface Guessed {
-  /** Each part's order, as indices into the history. */
+  /** The order of each partition (key), as indices into the history. */
   readonly orders: readonly (readonly number[])[];
   readonly explored: number;
 }
 
 export function guessOrders(
   history: readonly Operation[],
-  judged: readonly number[],
+  checkedIndices: readonly number[],
   model: AnyModel,
 ): Guessed | undefined {
   const register = registerOf(model);
-  if (!register || judged.length > operationsMax) return undefined;
+  if (!register || checkedIndices.length > maxOperations) return undefined;
   const orders: (readonly number[])[] = [];
   let explored = 0;
-  for (const indices of groupsByPart(history, judged, model)) {
-    const guess = new Guess(history, indices, register);
-    if (!guess.goOn(0, 0, register.initial, 0)) return undefined;
-    orders.push(guess.order);
-    explored += guess.steps;
+  for (const indices of groupsByPart(history, checkedIndices, model)) {
+    const search = new QuickSearch(history, indices, register);
+    if (!search.goOn(0, 0, register.initial, 0)) return undefined;
+    orders.push(search.order);
+    explored += search.steps;
   }
   return { orders, explored };
 }
 
-class Guess {
+class QuickSearch {
   readonly order: number[] = [];
   steps = 0;
+  /** The events in order: `2 * n` is the call of operation `n`, and `2 * n + 1` its return. */
   private readonly codes: Int32Array;
+  /** For each operation, its client's previous operation if that returned at exactly the time of the call, or -1. */
   private readonly after: Int32Array;
   private readonly operations: readonly Operation[];
   private readonly isQuiet: readonly boolean[];
@@ -63,52 +66,66 @@ class Guess {
       if (returned === undefined) register.apply(register.initial, operation, client);
       return changesNothing(operation, result);
     });
-    this.isDone = this.operations.map(({ returned }, each) => returned === undefined && this.isQuiet[each]!);
+    this.isDone = this.operations.map(({ returned }, position) => returned === undefined && this.isQuiet[position]!);
   }
 
-  /** Whether the rest has an order. Operations called before event `open`, or returned before `next`, are applied. */
-  goOn(open: number, next: number, value: Data, hash: number): boolean {
+  /**
+   * Whether the remaining operations can be linearized from the register's `value`. All operations called before the
+   * event index `callCursor`, or returned before `returnCursor`, have been applied; `hash` identifies the applied set.
+   */
+  goOn(callCursor: number, returnCursor: number, value: Data, hash: number): boolean {
     const { codes, isDone } = this;
-    let [first, due] = [open, next];
-    while (due < codes.length && ((codes[due]! & 1) === 0 || isDone[codes[due]! >>> 1]!)) due++;
-    if (due === codes.length) return true;
-    while (isDone[codes[first]! >>> 1]!) first++;
+    let [firstPendingCall, nextReturn] = [callCursor, returnCursor];
+    while (nextReturn < codes.length && ((codes[nextReturn]! & 1) === 0 || isDone[codes[nextReturn]! >>> 1]!))
+      nextReturn++;
+    if (nextReturn === codes.length) return true;
+    while (isDone[codes[firstPendingCall]! >>> 1]!) firstPendingCall++;
     if (this.failed.size > 0 && this.failed.get(value)?.has(hash) === true) return false;
-    if (++this.steps > stepsPerOperation * isDone.length) return false;
+    if (++this.steps > maxStepsPerOperation * isDone.length) return false;
     // A read-only operation that is possible now blocks nothing, so apply it at once.
-    for (let place = first; place < due; place++) {
-      const each = codes[place]! >>> 1;
-      if (this.isQuiet[each]! && this.leaves(each, value) !== undefined)
-        return this.take(each, first, due, value, hash);
+    for (let eventIndex = firstPendingCall; eventIndex < nextReturn; eventIndex++) {
+      const position = codes[eventIndex]! >>> 1;
+      if (this.isQuiet[position]! && this.leaves(position, value) !== undefined)
+        return this.take(position, firstPendingCall, nextReturn, value, hash);
     }
     // The operation that returns next is tried first, and then the others that have been called, the latest first.
-    for (let place = due; place >= first; place--) {
-      const each = codes[place]! >>> 1;
-      const left =
-        this.isQuiet[each]! || (place < due && codes[place]! + 1 === codes[due]) ? undefined : this.leaves(each, value);
-      if (left !== undefined && this.take(each, first, due, left, hash)) return true;
+    for (let eventIndex = nextReturn; eventIndex >= firstPendingCall; eventIndex--) {
+      const position = codes[eventIndex]! >>> 1;
+      const nextValue =
+        this.isQuiet[position]! || (eventIndex < nextReturn && codes[eventIndex]! + 1 === codes[nextReturn])
+          ? undefined
+          : this.leaves(position, value);
+      if (nextValue !== undefined && this.take(position, firstPendingCall, nextReturn, nextValue, hash)) return true;
     }
     this.failed.set(value, (this.failed.get(value) ?? new Set<number>()).add(hash));
     return false;
   }
 
-  private take(each: number, open: number, next: number, left: Data, hash: number): boolean {
-    this.isDone[each] = true;
-    this.order.push(this.indices[each]!);
-    const mixed = Math.imul(each + 1, 0x9e3779b1);
-    if (this.goOn(open, next, left, (hash + Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b)) & 0x3fffffff)) return true;
-    this.isDone[each] = false;
+  private take(position: number, callCursor: number, returnCursor: number, nextValue: Data, hash: number): boolean {
+    this.isDone[position] = true;
+    this.order.push(this.indices[position]!);
+    const mixed = Math.imul(position + 1, 0x9e3779b1);
+    if (
+      this.goOn(
+        callCursor,
+        returnCursor,
+        nextValue,
+        (hash + Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b)) & 0x3fffffff,
+      )
+    )
+      return true;
+    this.isDone[position] = false;
     this.order.pop();
     return false;
   }
 
-  /** The value that an operation leaves if it takes effect now; undefined where it cannot. */
-  private leaves(each: number, value: Data): Data | undefined {
-    const before = this.after[each]!;
-    if (this.isDone[each]! || (before >= 0 && !this.isDone[before]!)) return undefined;
-    const { operation, result, client } = this.operations[each]!;
+  /** The register's value if the operation takes effect now; undefined if it cannot. */
+  private leaves(position: number, value: Data): Data | undefined {
+    const predecessor = this.after[position]!;
+    if (this.isDone[position]! || (predecessor >= 0 && !this.isDone[predecessor]!)) return undefined;
+    const { operation, result, client } = this.operations[position]!;
     const outcome = this.register.apply(value, operation, client);
-    const fits = outcome.result === undefined || result === undefined || sameData(outcome.result, result);
-    return fits ? outcome.state : undefined;
+    const matchesResult = outcome.result === undefined || result === undefined || sameData(outcome.result, result);
+    return matchesResult ? outcome.state : undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A model's states and steps as small integers. The model is asked once for each pair of a state and an operation
- * with its result; after that a step is one look-up in a table.
+ * Memoises a sequential specification (a model) for the history checkers. States and operations get integer ids, and
+ * each transition is computed by the model once; after that, it is one look-up in a table.
  */
 import { canonical, frozenCopy, sameData, thawedCopy } from "../../model/data";
 import { printed } from "../../options/errors";
@@ -18,10 +18,10 @@ export interface Kind {
 }
 
 /** The maximum number of (state, kind) pairs tried to infer which kinds are read-only. */
-const triesMax = 50_000;
+const maxReadOnlyProbes = 50_000;
 
 /** This many first steps are computed twice, to detect a model that has hidden state. */
-const stepsAskedTwice = 100;
+const purityCheckSteps = 100;
 
 /** The result of `next` for a step that is not possible. */
 export const impossible = -1;
@@ -32,16 +32,17 @@ export class StateSpace {
   readonly initial: number;
   readonly #stateIds = new Map<string, number>();
   readonly #kindIds = new Map<string, number>();
-  readonly #steps = new PairTable();
-  readonly #several: (readonly number[])[] = [];
-  readonly #quiet: boolean[] = [];
-  readonly #blind: boolean[] = [];
+  readonly #transitions = new PairTable();
+  readonly #stateLists: (readonly number[])[] = [];
+  readonly #isReadOnlyByKind: boolean[] = [];
+  readonly #isBlindByKind: boolean[] = [];
   /** A warning about model behaviour that weakens the verdict. */
   remark: string | undefined;
-  #candidates: number[] = [];
-  #tries = 0;
-  #asked = 0;
-  #mistakes = 0;
+  /** The kinds that are assumed to be read-only, because they have changed no state so far. */
+  #assumedReadOnly: number[] = [];
+  #probeCount = 0;
+  #modelCallCount = 0;
+  #wrongAssumptionCount = 0;
 
   constructor(
     readonly model: AnyModel,
@@ -60,30 +61,31 @@ export class StateSpace {
 
   stateId(state: Data): number {
     const key = canonical(state, `${this.name}: state`);
-    const known = this.#stateIds.get(key);
-    if (known !== undefined) return known;
+    const cachedId = this.#stateIds.get(key);
+    if (cachedId !== undefined) return cachedId;
     const id = this.states.push(frozenCopy(state)) - 1;
     this.#stateIds.set(key, id);
-    // A mistake makes a new list of candidates, which this loop does not see.
-    for (const kind of this.#candidates) if (this.isQuiet(kind) && this.#changes(id, kind)) this.#mistaken(kind);
+    // `#revokeReadOnly` replaces the list rather than modifying it, so it is safe to call inside this loop.
+    for (const kind of this.#assumedReadOnly)
+      if (this.isQuiet(kind) && this.#changesState(id, kind)) this.#revokeReadOnly(kind);
     return id;
   }
 
   kindId(operation: Data, result: Data | undefined, client: NodeId): number {
-    const answer = result === undefined ? "" : canonical(result, "result");
-    let key = `${canonical(operation, "operation")} ${answer}`;
+    const resultKey = result === undefined ? "" : canonical(result, "result");
+    let key = `${canonical(operation, "operation")} ${resultKey}`;
     if (this.model.perClient === true) key += ` ${client}`;
-    const known = this.#kindIds.get(key);
-    if (known !== undefined) return known;
+    const cachedId = this.#kindIds.get(key);
+    if (cachedId !== undefined) return cachedId;
     const id = this.kinds.push({ operation, result, client }) - 1;
     this.#kindIds.set(key, id);
-    this.#blind.push(this.model.overwrites?.(operation) ?? false);
-    if (this.model.readOnly) this.#quiet.push(this.model.readOnly(operation, result));
+    this.#isBlindByKind.push(this.model.overwrites?.(operation) ?? false);
+    if (this.model.readOnly) this.#isReadOnlyByKind.push(this.model.readOnly(operation, result));
     else {
-      this.#quiet.push(false);
-      if (this.#tries < triesMax && !this.states.some((_, state) => this.#changes(state, id))) {
-        this.#quiet[id] = true;
-        this.#candidates.push(id);
+      this.#isReadOnlyByKind.push(false);
+      if (this.#probeCount < maxReadOnlyProbes && !this.states.some((_, state) => this.#changesState(state, id))) {
+        this.#isReadOnlyByKind[id] = true;
+        this.#assumedReadOnly.push(id);
       }
     }
     return id;
@@ -94,46 +96,48 @@ export class StateSpace {
    * are invalid once `mistakes` has grown.
    */
   isQuiet(kind: number): boolean {
-    return this.#quiet[kind]!;
+    return this.#isReadOnlyByKind[kind]!;
   }
 
   /** Whether this kind is a blind write: always possible, and independent of the previous state. */
   isBlind(kind: number): boolean {
-    return this.#blind[kind]!;
+    return this.#isBlindByKind[kind]!;
   }
 
   /** The number of steps computed by calling the model. */
   get asked(): number {
-    return this.#asked;
+    return this.#modelCallCount;
   }
 
   /** How often a kind that had been assumed to be read-only turned out to change a state. */
   get mistakes(): number {
-    return this.#mistakes;
+    return this.#wrongAssumptionCount;
   }
 
-  #changes(state: number, kind: number): boolean {
-    if (++this.#tries === triesMax) for (const each of this.#candidates) this.#mistaken(each);
+  #changesState(state: number, kind: number): boolean {
+    if (++this.#probeCount === maxReadOnlyProbes)
+      for (const candidate of this.#assumedReadOnly) this.#revokeReadOnly(candidate);
     const next = this.next(state, kind);
     return next !== impossible && next !== state;
   }
 
-  #mistaken(kind: number): void {
-    this.#quiet[kind] = false;
-    this.#candidates = this.#candidates.filter((each) => each !== kind);
-    this.#mistakes++;
+  #revokeReadOnly(kind: number): void {
+    this.#isReadOnlyByKind[kind] = false;
+    this.#assumedReadOnly = this.#assumedReadOnly.filter((candidate) => candidate !== kind);
+    this.#wrongAssumptionCount++;
   }
 
   /**
-   * The state after a step, or `impossible`, or, where there are several, a number below -1: `severalStates` has them.
+   * The id of the state after a step, or `impossible`. Several possible states are encoded as a number below -1, which
+   * `severalStates` decodes.
    */
   next(state: number, kind: number): number {
-    const known = this.#steps.get(state, kind);
-    if (known !== missing) return known;
-    const found = this.#ask(state, kind);
-    let encoded = found.length === 0 ? impossible : found[0]!;
-    if (found.length > 1) encoded = -1 - this.#several.push(found);
-    this.#steps.add(state, kind, encoded);
+    const cachedId = this.#transitions.get(state, kind);
+    if (cachedId !== missing) return cachedId;
+    const stateIds = this.#computeTransition(state, kind);
+    let encoded = stateIds.length === 0 ? impossible : stateIds[0]!;
+    if (stateIds.length > 1) encoded = -1 - this.#stateLists.push(stateIds);
+    this.#transitions.add(state, kind, encoded);
     return encoded;
   }
 
@@ -145,41 +149,41 @@ export class StateSpace {
   }
 
   severalStates(encoded: number): readonly number[] {
-    return this.#several[-encoded - 2]!;
+    return this.#stateLists[-encoded - 2]!;
   }
 
-  /** Up to `most` states, of those met so far, in which a step of this kind is possible. */
-  statesBefore(kind: number, most: number): readonly number[] {
-    const found: number[] = [];
-    for (let state = 0, met = this.states.length; state < met && found.length < most; state++) {
-      if (this.next(state, kind) !== impossible) found.push(state);
+  /** Up to `maxCount` states, of those met so far, in which a step of this kind is possible. */
+  statesBefore(kind: number, maxCount: number): readonly number[] {
+    const stateIds: number[] = [];
+    for (let state = 0, stateCount = this.states.length; state < stateCount && stateIds.length < maxCount; state++) {
+      if (this.next(state, kind) !== impossible) stateIds.push(state);
     }
-    return found;
+    return stateIds;
   }
 
   /** The kinds that write the value which this kind reads, according to the model. */
   seen(kind: number): readonly number[] {
     const { values } = this.model;
     const { operation, result } = this.kinds[kind]!;
-    const seen = values?.sees(operation, result) ?? [];
+    const readValues = values?.sees(operation, result) ?? [];
     return [...this.kinds.keys()].filter((other) => {
-      const left = values?.leaves(this.kinds[other]!.operation);
-      return left !== undefined && seen.some((value) => sameData(value, left));
+      const writtenValue = values?.leaves(this.kinds[other]!.operation);
+      return writtenValue !== undefined && readValues.some((value) => sameData(value, writtenValue));
     });
   }
 
-  /** What an operation of this kind might answer in this state, as far as the model says. */
+  /** The possible results of an operation of this kind in this state. Empty if the model does not declare them. */
   answers(state: number, kind: number): readonly Data[] {
     const { operation, client } = this.kinds[kind]!;
-    if (this.model.answers) return this.model.answers(this.#draft(state), operation, client);
+    if (this.model.answers) return this.model.answers(this.#copyState(state), operation, client);
     if (!("apply" in this.model)) return [];
     const { result } = this.#apply(this.model, state, operation, client);
     return result === undefined ? [] : [result];
   }
 
-  #ask(state: number, kind: number): readonly number[] {
+  #computeTransition(state: number, kind: number): readonly number[] {
     const first = this.#outcomes(state, kind);
-    if (this.#asked++ < stepsAskedTwice && !this.isPure) {
+    if (this.#modelCallCount++ < purityCheckSteps && !this.isPure) {
       const second = this.#outcomes(state, kind);
       if (!sameData(first, second)) {
         throw new Error(
@@ -188,28 +192,28 @@ export class StateSpace {
         );
       }
     }
-    if (first.length < 2) return first.map((each) => this.stateId(each));
-    return [...new Set(first.map((each) => this.stateId(each)))];
+    if (first.length < 2) return first.map((nextState) => this.stateId(nextState));
+    return [...new Set(first.map((nextState) => this.stateId(nextState)))];
   }
 
   #outcomes(state: number, kind: number): readonly Data[] {
     const { operation, result, client } = this.kinds[kind]!;
     if (!("apply" in this.model)) {
-      const possible: unknown = this.model.next(this.#draft(state), operation, result, client);
-      if (Array.isArray(possible) && !possible.includes(undefined)) return possible as readonly Data[];
+      const nextStates: unknown = this.model.next(this.#copyState(state), operation, result, client);
+      if (Array.isArray(nextStates) && !nextStates.includes(undefined)) return nextStates as readonly Data[];
       throw new TypeError(
-        `${this.name}: next returned ${printed(possible)} for ${canonical(operation)}; it must return a list of states`,
+        `${this.name}: next returned ${printed(nextStates)} for ${canonical(operation)}; it must return a list of states`,
       );
     }
     const outcome = this.#apply(this.model, state, operation, client);
-    if (outcome.result === undefined && "result" in outcome) this.#notice(state, this.kinds[kind]!);
+    if (outcome.result === undefined && "result" in outcome) this.#warnOfUndefinedResult(state, this.kinds[kind]!);
     if (result !== undefined && outcome.result !== undefined && !sameData(outcome.result, result)) return [];
-    if (outcome.state === undefined) throw this.#noOutcome(outcome, operation);
+    if (outcome.state === undefined) throw this.#invalidOutcomeError(outcome, operation);
     return [frozenCopy(outcome.state, `${this.name}: state`)];
   }
 
   /** A writable copy of a state for the model, because a write to the frozen original could fail silently. */
-  #draft(state: number): Data {
+  #copyState(state: number): Data {
     return thawedCopy(this.states[state]!);
   }
 
@@ -220,20 +224,20 @@ export class StateSpace {
     operation: Data,
     client: NodeId,
   ): { readonly state?: Data; readonly result?: Data } {
-    const outcome = model.apply(this.#draft(state), operation, client);
-    if (typeof outcome !== "object" || outcome === null) throw this.#noOutcome(outcome, operation);
-    const isNothing = "result" in outcome && outcome.result === undefined && mustAnswer(operation);
-    return isNothing ? { ...outcome, result: null } : outcome;
+    const outcome = model.apply(this.#copyState(state), operation, client);
+    if (typeof outcome !== "object" || outcome === null) throw this.#invalidOutcomeError(outcome, operation);
+    const isEmptyRead = "result" in outcome && outcome.result === undefined && mustAnswer(operation);
+    return isEmptyRead ? { ...outcome, result: null } : outcome;
   }
 
-  #noOutcome(outcome: unknown, operation: Data): TypeError {
+  #invalidOutcomeError(outcome: unknown, operation: Data): TypeError {
     return new TypeError(
       `${this.name}: apply returned ${printed(outcome)} for ${canonical(operation)}; it must return { state, result }`,
     );
   }
 
-  /** Warns that another operation returned undefined, which allows every result and may be a mistake. */
-  #notice(state: number, { operation, result }: Kind): void {
+  /** Warns that the model's result was undefined, which accepts every result and may be a mistake. */
+  #warnOfUndefinedResult(state: number, { operation, result }: Kind): void {
     if ((result ?? null) === null || mayBeSilent(operation)) return;
     this.remark ??=
       `the model answers undefined to ${canonical(operation)} in state ${canonical(this.states[state]!)}, so any ` +

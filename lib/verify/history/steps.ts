@@ -1,33 +1,34 @@
-/** Converts the steps stored in a search's witness into an order of operations. */
+/** Decodes the steps that the linearizability search (`forward.ts`) recorded into an order of operations. */
 import type { Alike } from "./pending-operations";
 import type { Problem } from "./problem";
 
-/** A flag added to an operation's number: it took effect just before the last write, unseen. */
+/** A flag added to a write's number: the write took effect just before the latest write, which overwrote it unread. */
 export const hidden = 0x4000_0000;
 
 /**
  * The operations in the order in which they took effect.
- * @param steps operations; hidden ones, which took effect just before the last write before them, in the order of
- * their calls; and -1 minus an index into `alike`, for the next of those that are alike
+ * @param steps each is an operation's number, possibly with the flag above, or `-1 - i` for the next operation of group
+ * `i`. Flagged writes are inserted before the write that overwrote them, in the order of their calls
+ * @param groups the groups of interchangeable operations that never return
  */
-export function orderOf(steps: readonly number[], problem: Problem, alike: readonly Alike[]): readonly number[] {
+export function orderOf(steps: readonly number[], problem: Problem, groups: readonly Alike[]): readonly number[] {
   const order: number[] = [];
-  const spent = alike.map(() => 0);
-  const hiddenBefore = new Map<number, number[]>();
+  const usedCounts = groups.map(() => 0);
+  const overwrittenBy = new Map<number, number[]>();
   let lastWrite = -1;
   for (const step of steps) {
-    if (step >= hidden) hiddenBefore.get(lastWrite)!.push(step - hidden);
+    if (step >= hidden) overwrittenBy.get(lastWrite)!.push(step - hidden);
     else {
-      const operation = step >= 0 ? step : alike[-1 - step]!.operations[spent[-1 - step]!++]!;
+      const operation = step >= 0 ? step : groups[-1 - step]!.operations[usedCounts[-1 - step]!++]!;
       order.push(operation);
       if (!problem.space.isBlind(problem.kinds[operation]!)) continue;
       lastWrite = operation;
-      hiddenBefore.set(operation, []);
+      overwrittenBy.set(operation, []);
     }
   }
   if (!steps.some((step) => step >= hidden)) return order;
-  const called = new Map<number, number>();
-  for (const code of problem.codes) if ((code & 1) === 0) called.set(code >>> 1, called.size);
-  const byCall = (a: number, b: number): number => called.get(a)! - called.get(b)!;
-  return order.flatMap((operation) => [...(hiddenBefore.get(operation) ?? []).toSorted(byCall), operation]);
+  const callOrder = new Map<number, number>();
+  for (const code of problem.codes) if ((code & 1) === 0) callOrder.set(code >>> 1, callOrder.size);
+  const byCall = (a: number, b: number): number => callOrder.get(a)! - callOrder.get(b)!;
+  return order.flatMap((operation) => [...(overwrittenBy.get(operation) ?? []).toSorted(byCall), operation]);
 }

@@ -5,21 +5,20 @@ import { rounded } from "./sentences";
 import { remarksOn } from "./well-formed";
 
 /** The result of a history check: the condition held, was violated, or could not be decided within the limits. */
-export interface HistoryVerdict<Held extends string = string> {
-  /** What was checked, for example `linearizable`: the same word as the verdict where it holds. */
-  readonly checked: Held;
-  readonly verdict: Held | "violation" | "unknown";
-  /** A sentence: what went wrong, or what could not be found out; or that there is an order that explains all. */
+export interface HistoryVerdict<Condition extends string = string> {
+  /** The condition that was checked, for example `linearizable`. If it holds, `verdict` has the same value. */
+  readonly checked: Condition;
+  readonly verdict: Condition | "violation" | "unknown";
+  /** The reason for the verdict, as a sentence. */
   readonly why: string;
   /** If the condition holds: an order of the operations that explains every result, as indices into the history. */
   readonly linearization?: readonly number[];
   /**
-   * On a violation: the smallest part that is wrong, as ascending indices into the history. Whatever the other
-   * operations did, and whenever they took effect after their calls, these do not fit together; and none of them can
-   * be omitted.
+   * On a violation: a minimal set of conflicting operations, as ascending indices into the history. They conflict
+   * whatever the other operations did, and whenever those took effect after their calls.
    */
   readonly wrong?: readonly number[];
-  /** Those of `wrong` that are there only to show where a value came from. */
+  /** The operations in `wrong` that are included only to show where a value came from. */
   readonly origins?: readonly number[];
   /** Warnings that weaken the verdict, such as a missing result. Absent if there are none. */
   readonly remarks?: readonly string[];
@@ -29,13 +28,14 @@ export interface HistoryVerdict<Held extends string = string> {
   readonly explored: number;
   /** The duration of the check. */
   readonly ms: number;
-  /**
-   * The verdict, its reason and, where it does not hold, the operations that are wrong, one per line; then the remarks.
-   */
+  /** The verdict and its reason, then any conflicting operations, one per line, then the remarks. */
   toString(): string;
 }
 
-export interface VerdictParts<Held extends string> extends Omit<HistoryVerdict<Held>, "toString" | "remarks"> {
+export interface VerdictParts<Condition extends string> extends Omit<
+  HistoryVerdict<Condition>,
+  "toString" | "remarks"
+> {
   readonly history: readonly Operation[];
   /** A warning about the model. Default: none. */
   readonly remark?: string | undefined;
@@ -45,33 +45,37 @@ export interface VerdictParts<Held extends string> extends Omit<HistoryVerdict<H
   readonly describe: (index: number) => string;
 }
 
-const linesMax = 20;
-const notShown: readonly string[] = ["history", "describe", "noun", "remark"];
+const maxListedOperations = 20;
+const omittedFields: readonly string[] = ["history", "describe", "noun", "remark"];
 
 /** Builds a printable verdict. It contains neither the history nor anything else that is large. */
-export function verdictOf<Held extends string>(parts: VerdictParts<Held>): HistoryVerdict<Held> {
+export function verdictOf<Condition extends string>(parts: VerdictParts<Condition>): HistoryVerdict<Condition> {
   const { history, describe, remark, wrong = [] } = parts;
   const remarks = remarksOn(history).concat(remark ?? []);
-  let text = headline(parts);
-  for (const index of wrong.slice(0, linesMax)) text += `\n${line(history, index, describe)}`;
-  if (wrong.length > linesMax) text += `\n  and ${wrong.length - linesMax} more`;
-  for (const each of remarks) text += `\nNote: ${each}.`;
+  let text = formatHeadline(parts);
+  for (const index of wrong.slice(0, maxListedOperations)) text += `\n${formatOperationLine(history, index, describe)}`;
+  if (wrong.length > maxListedOperations) text += `\n  and ${wrong.length - maxListedOperations} more`;
+  for (const note of remarks) text += `\nNote: ${note}.`;
   const verdict: Record<string, unknown> = {};
-  for (const name in parts) if (!notShown.includes(name)) verdict[name] = parts[name as keyof typeof parts];
+  for (const name in parts) if (!omittedFields.includes(name)) verdict[name] = parts[name as keyof typeof parts];
   if (remarks.length > 0) verdict["remarks"] = remarks;
   Object.defineProperty(verdict, "toString", { value: () => text, enumerable: false });
-  return verdict as unknown as HistoryVerdict<Held>;
+  return verdict as unknown as HistoryVerdict<Condition>;
 }
 
-function headline(parts: VerdictParts<string>): string {
+function formatHeadline(parts: VerdictParts<string>): string {
   const { checked, verdict, operations, why, noun = false } = parts;
   const size = counted(operations, "operation");
   if (verdict === "violation") return noun ? `${checked} violated: ${why}` : `not ${checked}: ${why}`;
   return verdict === "unknown" ? `${checked}? unknown: ${why}` : `${checked}: ${size}; ${why}`;
 }
 
-function line(history: readonly Operation[], index: number, describe: (index: number) => string): string {
+function formatOperationLine(
+  history: readonly Operation[],
+  index: number,
+  describe: (index: number) => string,
+): string {
   const { client, invoked, returned } = history[index]!;
-  const until = returned === undefined ? "never returned" : rounded(returned);
-  return `  ${client} ${describe(index)} (${rounded(invoked)} – ${until})`;
+  const returnText = returned === undefined ? "never returned" : rounded(returned);
+  return `  ${client} ${describe(index)} (${rounded(invoked)} – ${returnText})`;
 }

@@ -4,7 +4,10 @@ import { printed } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 
-/** @throws RangeError or TypeError that names the first operation that is wrong, and what is wrong with it */
+/**
+ * Validates the fields of every operation.
+ * @throws RangeError or TypeError that names the first operation that is wrong, and what is wrong with it
+ */
 export function assertHistory(history: readonly Operation[]): void {
   for (let index = 0; index < history.length; index++) {
     const { client, operation, invoked, returned } = history[index]!;
@@ -26,19 +29,23 @@ export function assertHistory(history: readonly Operation[]): void {
 
 /** Warnings about the history that weaken its verdict. The history is still checked as given. */
 export function remarksOn(history: readonly Operation[]): readonly string[] {
-  return [onMissingResults(history), onOverlaps(history), onTimes(history)].filter((remark) => remark !== undefined);
+  return [remarkOnMissingResults(history), remarkOnOverlaps(history), remarkOnLargeTimes(history)].filter(
+    (remark) => remark !== undefined,
+  );
 }
 
 /** The operations of `model.ts` whose results are checked, and those whose results are ignored. */
-const answering = ["read", "get", "contains", "members", "dequeue", "compareAndSet", "transfer"];
-const silent = ["write", "put", "delete", "append", "enqueue"];
+const kindsWithResult = ["read", "get", "contains", "members", "dequeue", "compareAndSet", "transfer"];
+const kindsWithoutResult = ["write", "put", "delete", "append", "enqueue"];
 
+/** Whether this is a standard operation whose result is checked, such as a read. */
 export function mustAnswer(operation: Data): boolean {
-  return answering.includes(operationName(operation));
+  return kindsWithResult.includes(operationName(operation));
 }
 
+/** Whether this is a standard operation whose result is ignored, such as a write. */
 export function mayBeSilent(operation: Data): boolean {
-  return silent.includes(operationName(operation));
+  return kindsWithoutResult.includes(operationName(operation));
 }
 
 function operationName(operation: Data): string {
@@ -46,86 +53,89 @@ function operationName(operation: Data): string {
   return isNamed ? String(operation["kind"]) : "";
 }
 
-function onMissingResults(history: readonly Operation[]): string | undefined {
-  const isSilent = ({ operation, returned, result }: Operation): boolean =>
+function remarkOnMissingResults(history: readonly Operation[]): string | undefined {
+  const lacksResult = ({ operation, returned, result }: Operation): boolean =>
     returned !== undefined && result === undefined && mustAnswer(operation);
-  const first = history.findIndex(isSilent);
+  const first = history.findIndex(lacksResult);
   if (first < 0) return undefined;
-  const others = history.filter(isSilent).length - 1;
-  const more = others === 0 ? "" : `, and so did ${counted(others, "other")}`;
+  const otherCount = history.filter(lacksResult).length - 1;
+  const othersText = otherCount === 0 ? "" : `, and so did ${counted(otherCount, "other")}`;
   return (
-    `history[${first}] returned without a result (${named(history, first)})${more}: any answer would do. ` +
+    `history[${first}] returned without a result (${describeOperation(history, first)})${othersText}: any answer would do. ` +
     "If it found nothing, its result is null"
   );
 }
 
 /**
- * A client waits for an answer before it calls again. It may give up waiting: an operation that never returned does not
- * stand in the way of the next.
+ * Warns of duplicate operations, and of overlapping operations of one client, which should wait for each result. An
+ * operation that never returned may overlap later ones, since its client may have timed out.
  */
-function onOverlaps(history: readonly Operation[]): string | undefined {
-  const known = new Map<Operation, number>();
+function remarkOnOverlaps(history: readonly Operation[]): string | undefined {
+  const indexByOperation = new Map<Operation, number>();
   for (let index = 0; index < history.length; index++) {
     const operation = history[index]!;
     // A duplicate with a positive duration overlaps itself, and is found below.
     if (operation.invoked < (operation.returned ?? -Infinity)) continue;
-    const before = known.get(operation);
-    if (before !== undefined) return givenTwice(history, before, index);
-    known.set(operation, index);
+    const previousIndex = indexByOperation.get(operation);
+    if (previousIndex !== undefined) return describeDuplicate(history, previousIndex, index);
+    indexByOperation.set(operation, index);
   }
-  const latest = new Map<string, number>();
+  const latestByClient = new Map<string, number>();
   for (const index of inOrderOfCalls(history)) {
     const { client, invoked, returned } = history[index]!;
-    const before = latest.get(client);
+    const previousIndex = latestByClient.get(client);
     if (returned === undefined) continue;
-    const until = before === undefined ? -Infinity : history[before]!.returned!;
-    if (until > invoked && returned > history[before!]!.invoked) return overlap(history, before!, index);
-    if (returned >= until) latest.set(client, index);
+    const previousReturn = previousIndex === undefined ? -Infinity : history[previousIndex]!.returned!;
+    if (previousReturn > invoked && returned > history[previousIndex!]!.invoked)
+      return describeOverlap(history, previousIndex!, index);
+    if (returned >= previousReturn) latestByClient.set(client, index);
   }
   return undefined;
 }
 
 function inOrderOfCalls(history: readonly Operation[]): Iterable<number> {
-  const isInOrder = history.every((each, index) => index === 0 || history[index - 1]!.invoked <= each.invoked);
+  const isInOrder = history.every(
+    (operation, index) => index === 0 || history[index - 1]!.invoked <= operation.invoked,
+  );
   if (isInOrder) return history.keys();
   return [...history.keys()].toSorted((a, b) => history[a]!.invoked - history[b]!.invoked || a - b);
 }
 
-function overlap(history: readonly Operation[], first: number, second: number): string {
-  const [one, other] = [history[first]!, history[second]!];
-  const isSame = one.invoked === other.invoked && one.returned === other.returned;
-  if (isSame && sameData([one.operation, one.result ?? null], [other.operation, other.result ?? null])) {
-    return givenTwice(history, first, second);
+function describeOverlap(history: readonly Operation[], first: number, second: number): string {
+  const [earlier, later] = [history[first]!, history[second]!];
+  const isSame = earlier.invoked === later.invoked && earlier.returned === later.returned;
+  if (isSame && sameData([earlier.operation, earlier.result ?? null], [later.operation, later.result ?? null])) {
+    return describeDuplicate(history, first, second);
   }
   return (
-    `history[${first}] and history[${second}] overlap, although both are ${one.client}'s: they were judged as if two ` +
+    `history[${first}] and history[${second}] overlap, although both are ${earlier.client}'s: they were judged as if two ` +
     "clients had made them. Give clients that work at the same time names of their own"
   );
 }
 
-function givenTwice(history: readonly Operation[], first: number, second: number): string {
+function describeDuplicate(history: readonly Operation[], first: number, second: number): string {
   return (
-    `history[${first}] and history[${second}] are the same (${named(history, first)}, called at ` +
+    `history[${first}] and history[${second}] are the same (${describeOperation(history, first)}, called at ` +
     `${history[first]!.invoked}): they were judged as two operations. If it was one, leave one out`
   );
 }
 
-/** Above 2⁵³, numbers are further apart than 1: what happened one after the other may have the same time. */
-function onTimes(history: readonly Operation[]): string | undefined {
+/** Warns of equal times above 2⁵³, where rounding can give consecutive events the same time. */
+function remarkOnLargeTimes(history: readonly Operation[]): string | undefined {
   const isLarge = (time: number | undefined): time is number => Math.abs(time ?? 0) > Number.MAX_SAFE_INTEGER;
   if (!history.some(({ invoked, returned }) => isLarge(invoked) || isLarge(returned))) return undefined;
   const times = history
     .flatMap(({ invoked, returned }) => [invoked, returned].filter(isLarge))
     .toSorted((a, b) => a - b);
-  const same = times.find((time, place) => place > 0 && times[place - 1] === time);
-  if (same === undefined) return undefined;
+  const repeatedTime = times.find((time, index) => index > 0 && times[index - 1] === time);
+  if (repeatedTime === undefined) return undefined;
   return (
-    `several events happened at ${same}, and numbers of this size cannot tell which was first: they count as ` +
+    `several events happened at ${repeatedTime}, and numbers of this size cannot tell which was first: they count as ` +
     "concurrent. Let times count from the beginning of the run"
   );
 }
 
-function named(history: readonly Operation[], index: number): string {
+function describeOperation(history: readonly Operation[], index: number): string {
   const { client, operation } = history[index]!;
   return `${client}'s ${canonical(operation)}`;
 }

@@ -1,4 +1,4 @@
-/** Why operations do not fit together, in a sentence. */
+/** Explains a linearizability violation in one sentence, for the `why` field of a verdict. */
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { appliedTwice } from "./applied-twice";
@@ -9,112 +9,114 @@ import { isRegister } from "./register";
 import { atTime, described, fromTo, shown } from "./sentences";
 import type { Case } from "./possible-results";
 
-/** The sentence. `width` is for the search for what the last operation could have answered instead. */
-export function whyWrong(each: Case, width: number): string {
-  const conflict = each.wrong.conflict.map((operation) => each.history[each.part.indices[operation]!]!);
+/** Explains a violation. `width` is the beam width of the search for results that would have been valid. */
+export function whyWrong(context: Case, width: number): string {
+  const conflict = context.wrong.conflict.map((operation) => context.history[context.part.indices[operation]!]!);
   const last = conflict.at(-1)!;
-  const said = `${last.client} ${described(each.model, last)}${atTime(last.returned!, each.unit)}`;
-  if (each.wrong.given) return `${said}, ${whyGiven(each, conflict.slice(0, -1))}${instead(each, width)}`;
-  if (conflict.length === 1) return `${said}, ${nothingBefore(each, last)}`;
+  const description = `${last.client} ${described(context.model, last)}${atTime(last.returned!, context.unit)}`;
+  if (context.wrong.given)
+    return `${description}, ${explainByPriorStates(context, conflict.slice(0, -1))}${instead(context, width)}`;
+  if (conflict.length === 1) return `${description}, ${explainUncausedResult(context, last)}`;
   if (conflict.length === 2) {
-    const stale = whyStale(each, conflict[0]!, last);
-    if (stale !== undefined) return `${said}, ${stale}`;
+    const staleReason = explainStaleRead(context, conflict[0]!, last);
+    if (staleReason !== undefined) return `${description}, ${staleReason}`;
   }
-  return `${said}, ${whyGeneral(each, conflict.slice(0, -1))}${instead(each, width)}`;
+  return `${description}, ${explainConflict(context, conflict.slice(0, -1))}${instead(context, width)}`;
 }
 
 /** Explains a read that shows a repeated append: the sentence, and the history indices of both operations. */
-export function whyTwice(each: Case): { readonly why: string; readonly operations: readonly number[] } | undefined {
-  const { history, model, part, wrong, unit } = each;
+export function whyTwice(context: Case): { readonly why: string; readonly operations: readonly number[] } | undefined {
+  const { history, model, part, wrong, unit } = context;
   const last = part.indices[wrong.conflict.at(-1)!]!;
   const read = history[last]!;
   const operations = part.indices.map((index) => history[index]!);
-  const repeated = appliedTwice(model, operations, read);
-  if (!repeated) return undefined;
-  const append = operations[repeated.append]!;
-  const said = `${read.client} ${described(model, read)}${atTime(read.returned!, unit)}`;
-  const once = `${append.client} ${described(model, append)} only once${fromTo(append, unit)}`;
-  const why = `${said}, but ${once}: it was applied ${repeated.times === 2 ? "twice" : `${repeated.times} times`}`;
-  return { why, operations: [part.indices[repeated.append]!, last].toSorted((a, b) => a - b) };
+  const repeatedAppend = appliedTwice(model, operations, read);
+  if (!repeatedAppend) return undefined;
+  const append = operations[repeatedAppend.append]!;
+  const description = `${read.client} ${described(model, read)}${atTime(read.returned!, unit)}`;
+  const appendText = `${append.client} ${described(model, append)} only once${fromTo(append, unit)}`;
+  const why = `${description}, but ${appendText}: it was applied ${repeatedAppend.times === 2 ? "twice" : `${repeatedAppend.times} times`}`;
+  return { why, operations: [part.indices[repeatedAppend.append]!, last].toSorted((a, b) => a - b) };
 }
 
 /** The value that an operation saw, where it is exactly one. */
-function seenBy(model: AnyModel, { operation, result }: Operation): Data | undefined {
-  const seen = model.values?.sees(operation, result);
-  return seen?.length === 1 ? seen[0] : undefined;
+function valueReadBy(model: AnyModel, { operation, result }: Operation): Data | undefined {
+  const readValues = model.values?.sees(operation, result);
+  return readValues?.length === 1 ? readValues[0] : undefined;
 }
 
-function nothingBefore({ history, model, part, unit }: Case, last: Operation): string {
-  const seen = seenBy(model, last);
-  const nothing = "and no operation called before that explains this result";
-  if (seen === undefined || !model.values) return nothing;
-  const leaves = part.indices
+/** Explains a conflict of a single operation, whose result no earlier operation can have caused. */
+function explainUncausedResult({ history, model, part, unit }: Case, last: Operation): string {
+  const readValue = valueReadBy(model, last);
+  const genericReason = "and no operation called before that explains this result";
+  if (readValue === undefined || !model.values) return genericReason;
+  const matchingWrites = part.indices
     .map((index) => history[index]!)
     .filter((other) => {
-      const left = model.values!.leaves(other.operation);
-      return left !== undefined && sameData(left, seen);
+      const writtenValue = model.values!.leaves(other.operation);
+      return writtenValue !== undefined && sameData(writtenValue, readValue);
     });
-  const [first] = leaves.toSorted((a, b) => a.invoked - b.invoked);
-  if (first === undefined) return `but ${shown(seen)} was never stored`;
-  if (first.invoked <= last.returned!) return nothing;
-  const called = atTime(first.invoked, unit);
-  return `but ${first.client} ${described(model, first)} only later${called === "" ? "" : `, in a call${called}`}`;
+  const [first] = matchingWrites.toSorted((a, b) => a.invoked - b.invoked);
+  if (first === undefined) return `but ${shown(readValue)} was never stored`;
+  if (first.invoked <= last.returned!) return genericReason;
+  const callTimeText = atTime(first.invoked, unit);
+  return `but ${first.client} ${described(model, first)} only later${callTimeText === "" ? "" : `, in a call${callTimeText}`}`;
 }
 
-/** An old value after a newer one: the commonest mistake, and worth a sentence of its own. */
-function whyStale({ model, unit }: Case, earlier: Operation, last: Operation): string | undefined {
-  const seen = seenBy(model, last);
-  if (seen === undefined || model.readOnly?.(last.operation, last.result) !== true) return undefined;
-  const left = model.values?.leaves(earlier.operation);
-  const when = atTime(earlier.returned!, unit);
-  const again = seen === null ? "" : ` and no client wrote ${shown(seen)} again`;
-  if (left !== undefined && model.overwrites?.(earlier.operation) === true) {
-    const what = left === null ? "deletion" : `write of ${shown(left)}`;
-    return `although ${owner(earlier, last)} ${what} had returned${when}${again}`;
+/** Explains a stale read, the commonest violation. Undefined if the two operations conflict in another way. */
+function explainStaleRead({ model, unit }: Case, earlier: Operation, last: Operation): string | undefined {
+  const readValue = valueReadBy(model, last);
+  if (readValue === undefined || model.readOnly?.(last.operation, last.result) !== true) return undefined;
+  const writtenValue = model.values?.leaves(earlier.operation);
+  const timeText = atTime(earlier.returned!, unit);
+  const notRewrittenText = readValue === null ? "" : ` and no client wrote ${shown(readValue)} again`;
+  if (writtenValue !== undefined && model.overwrites?.(earlier.operation) === true) {
+    const writeText = writtenValue === null ? "deletion" : `write of ${shown(writtenValue)}`;
+    return `although ${possessiveOf(earlier, last)} ${writeText} had returned${timeText}${notRewrittenText}`;
   }
   const { kind, value } = earlier.operation as Fields;
   if (
     isRegister(model) &&
     kind === "append" &&
     earlier.returned! < last.invoked &&
-    !String(seen ?? "").includes(String(value))
+    !String(readValue ?? "").includes(String(value))
   ) {
-    return `although ${owner(earlier, last)} append of ${shown(value)} had returned${when}`;
+    return `although ${possessiveOf(earlier, last)} append of ${shown(value)} had returned${timeText}`;
   }
   if (model.readOnly(earlier.operation, earlier.result) !== true) return undefined;
   const reader = earlier.client === last.client ? "it" : earlier.client;
-  const read = seenBy(model, earlier);
+  const read = valueReadBy(model, earlier);
   // A failed compare-and-set shows only that one value was absent, not which value was there.
-  const did = read === undefined ? described(model, earlier) : `had read ${shown(read)}`;
-  return `although ${reader} ${did}${when}${again}`;
+  const earlierText = read === undefined ? described(model, earlier) : `had read ${shown(read)}`;
+  return `although ${reader} ${earlierText}${timeText}${notRewrittenText}`;
 }
 
-function owner(earlier: Operation, last: Operation): string {
+function possessiveOf(earlier: Operation, last: Operation): string {
   return earlier.client === last.client ? "its own" : `${earlier.client}'s`;
 }
 
-/** The maximum number of operations named in a sentence. The lines below it list the others. */
-const namedMax = 4;
+/** The maximum number of earlier operations named in the sentence. The printed verdict lists the others. */
+const maxListedOperations = 4;
 
-function whyGeneral({ model, unit }: Case, before: readonly Operation[]): string {
-  const named = before.slice(-namedMax).map((operation) => {
+function explainConflict({ model, unit }: Case, earlierOperations: readonly Operation[]): string {
+  const descriptions = earlierOperations.slice(-maxListedOperations).map((operation) => {
     return `${operation.client} ${described(model, operation)}${fromTo(operation, unit)}`;
   });
-  const others = before.length - named.length;
-  const list = [...(others > 0 ? [`${others} other operations`] : []), ...named];
+  const omittedCount = earlierOperations.length - descriptions.length;
+  const list = [...(omittedCount > 0 ? [`${omittedCount} other operations`] : []), ...descriptions];
   return `which contradicts every possible order of the earlier operations: ${list.join(", ")}`;
 }
 
 /** Explains a conflict that depends on the object's prior states. */
-function whyGiven({ model, part, wrong }: Case, before: readonly Operation[]): string {
+function explainByPriorStates({ model, part, wrong }: Case, earlierOperations: readonly Operation[]): string {
   const { space } = part.problem;
   const states = wrong.given!.map((state) => {
     const data = space.states[state]!;
     return space.model.describeState?.(data) ?? canonical(data);
   });
-  const been = space.model.describeState ? "" : "been ";
-  const must =
-    states.length > insteadNamed ? `been in one of ${states.length} states` : `${been}${states.join(" or ")}`;
-  const then = before.map((each) => `${each.client} ${described(model, each)}`);
-  return `but before that the ${model.name ?? "object"} must have ${[must, ...then].join(", and then ")}`;
+  const verb = space.model.describeState ? "" : "been ";
+  const statesText =
+    states.length > insteadNamed ? `been in one of ${states.length} states` : `${verb}${states.join(" or ")}`;
+  const descriptions = earlierOperations.map((operation) => `${operation.client} ${described(model, operation)}`);
+  return `but before that the ${model.name ?? "object"} must have ${[statesText, ...descriptions].join(", and then ")}`;
 }

@@ -1,8 +1,9 @@
 /**
- * How each configuration came about: a forest in which a node is one more operation that took effect.
+ * Records the order of operations that led to each state of the linearizability search, so that the linearization (the
+ * witness) can be reported. It is a forest in which each node adds one operation to its parent's order.
  *
- * A search keeps only the configurations of the moment. Their histories soon share one ancestor, and unreachable nodes
- * are garbage-collected periodically: so the cost is one node for each operation of the history.
+ * The search stores only its current states. Their paths soon share one ancestor, and unreachable nodes are
+ * garbage-collected periodically, so the cost is one node for each operation of the history.
  */
 import { integers } from "./bits";
 
@@ -10,9 +11,9 @@ export class Witness {
   #parents: Int32Array = integers(128);
   #operations: Int32Array = integers(128);
   #size = 0;
-  #collectAt = 200_000;
+  #collectionThreshold = 200_000;
 
-  /** `operation` took effect after what `parent` stands for; -1 stands for nothing so far. */
+  /** Adds a node for `operation` below the node `parent` (-1 for none). Returns the new node's index. */
   add(parent: number, operation: number): number {
     if (this.#size === this.#parents.length) {
       this.#parents = enlarged(this.#parents);
@@ -23,38 +24,41 @@ export class Witness {
     return this.#size++;
   }
 
+  /** Whether there are enough nodes for a garbage collection to be due. */
   get full(): boolean {
-    return this.#size > this.#collectAt;
+    return this.#size > this.#collectionThreshold;
   }
 
   /** Garbage-collects the nodes that are not on a path to one of `roots`. Returns the new index of each root. */
   collect(roots: readonly number[]): readonly number[] {
-    const moved = integers(this.#size);
-    for (const root of roots) if (root >= 0) moved[root] = 1;
+    const newIndices = integers(this.#size);
+    for (const root of roots) if (root >= 0) newIndices[root] = 1;
     for (let node = this.#size - 1; node >= 0; node--) {
-      if (moved[node] === 1 && this.#parents[node]! >= 0) moved[this.#parents[node]!] = 1;
+      if (newIndices[node] === 1 && this.#parents[node]! >= 0) newIndices[this.#parents[node]!] = 1;
     }
-    let kept = 0;
+    let liveCount = 0;
     for (let node = 0; node < this.#size; node++) {
-      if (moved[node] !== 1) continue;
+      if (newIndices[node] !== 1) continue;
       const parent = this.#parents[node]!;
-      this.#parents[kept] = parent < 0 ? -1 : moved[parent]!;
-      this.#operations[kept] = this.#operations[node]!;
-      moved[node] = kept++;
+      this.#parents[liveCount] = parent < 0 ? -1 : newIndices[parent]!;
+      this.#operations[liveCount] = this.#operations[node]!;
+      newIndices[node] = liveCount++;
     }
-    this.#size = kept;
-    this.#collectAt = Math.max(200_000, 2 * kept);
-    return roots.map((root) => (root < 0 ? -1 : moved[root]!));
+    this.#size = liveCount;
+    this.#collectionThreshold = Math.max(200_000, 2 * liveCount);
+    return roots.map((root) => (root < 0 ? -1 : newIndices[root]!));
   }
 
   /** The operations that led to `node`, first to last. */
   path(node: number): readonly number[] {
     const reversed: number[] = [];
-    for (let each = node; each >= 0; each = this.#parents[each]!) reversed.push(this.#operations[each]!);
+    for (let ancestor = node; ancestor >= 0; ancestor = this.#parents[ancestor]!)
+      reversed.push(this.#operations[ancestor]!);
     return reversed.toReversed();
   }
 }
 
+/** A copy of the array with twice the length. */
 export function enlarged(array: Int32Array): Int32Array {
   const larger = integers(array.length * 2);
   larger.set(array);

@@ -42,7 +42,7 @@ export type { Data } from "./model/data";
 /** A node's name. It must not look like an integer, so that a record of nodes keeps its order. */
 export type NodeId = string;
 
-/** Milliseconds, of whichever clock the context names. */
+/** A time or a duration in milliseconds. */
 export type Millis = number;
 
 /** One node's behaviour: its initial state and its handlers. See the top of this file. */
@@ -55,9 +55,11 @@ export interface Protocol<
   readonly name: string;
   /** The nodes that this configuration is for: the default of a simulation's `nodes` option. */
   readonly members?: readonly NodeId[];
-  /** First boot (`saved` is null) and every reboot after a crash. Returns the node's whole state. */
+  /** Runs at the first boot (`saved` is null) and at every reboot after a crash. Returns the node's whole state. */
   start(self: NodeId, saved: Saved | null, out: Out<Message, Timer, Saved>): State;
+  /** Handles a message. Change `state` in place, and use `out` for every other effect. */
   onMessage(state: State, message: Message, from: NodeId, out: Out<Message, Timer, Saved>): void;
+  /** Handles the firing of a timer that was set with `out.setTimer`. */
   onTimer?(state: State, timer: Timer, out: Out<Message, Timer, Saved>): void;
   /** The timer on which this node generates load, such as its next request. `scaleLoad` scales its duration. */
   readonly workTimer?: string;
@@ -76,7 +78,7 @@ export interface Out<Message extends Data, Timer extends string = never, Saved e
   readonly localTime: Millis;
   /** Sends a frozen copy of `message`. A node may send to itself. */
   send(to: NodeId, message: Message): void;
-  /** Fires once, after a time from the range by this node's own clock; replaces a timer of the same name. */
+  /** Sets a timer that fires once, after a time from the range by this node's clock. Replaces one of the same name. */
   setTimer(timer: Timer, after: readonly [min: Millis, max: Millis]): void;
   cancelTimer(timer: Timer): void;
   /** Writes a frozen copy of `saved` to stable storage, which survives a crash. Replaces the previous save. */
@@ -93,7 +95,7 @@ export interface Out<Message extends Data, Timer extends string = never, Saved e
 
 /** How a node is drawn. */
 export interface NodeView {
-  /** For example `leader`. Leaders, coordinators and primaries are drawn thick, candidates dashed. */
+  /** The node's role, such as `leader`. Leaders, coordinators and primaries are drawn thick, candidates dashed. */
   readonly role?: string;
   /** The fields that matter, in the order in which they are shown. */
   readonly fields?: { readonly [name: string]: Data };
@@ -110,11 +112,11 @@ export interface Contract {
   /** Nodes that are assumed never to fail, whatever `failures` says of the others. Default: none. */
   readonly spared?: readonly NodeId[];
   readonly links: { readonly loss: boolean; readonly duplication: boolean; readonly reordering: boolean };
-  /** Nothing bad ever happens. */
+  /** The safety properties: nothing bad ever happens. */
   readonly safety: readonly Property[];
-  /** Something good stays possible. */
+  /** The liveness properties: something good stays possible. */
   readonly liveness: readonly Property[];
-  /** The paper, with its section. */
+  /** The paper and section that define the protocol. */
   readonly source: string;
 }
 
@@ -148,7 +150,7 @@ export interface Operation {
   readonly client: NodeId;
   readonly operation: Data;
   readonly result?: Data;
-  /** When it was invoked and when it returned: milliseconds in a simulation, steps in the checker. */
+  /** When the operation was invoked and when it returned: milliseconds in a simulation, steps in the checker. */
   readonly invoked: number;
   readonly returned?: number;
 }
@@ -161,7 +163,10 @@ export interface Property {
   holds(world: World): boolean | string;
 }
 
-type StatesFor<Of> = [Of] extends [Data] ? NodeStates<AnyKind<Of>> : StatesOf<Of>;
+/** The state type of each node, from either one state type or the type of the protocols. */
+type StatesFor<StateOrProtocols> = [StateOrProtocols] extends [Data]
+  ? NodeStates<AnyKind<StateOrProtocols>>
+  : StatesOf<StateOrProtocols>;
 
 type Predicate<Message extends Data, Saved extends Data, States extends NodeStates> = (
   world: World<Data, Message, Saved, States>,
@@ -172,39 +177,39 @@ type Predicate<Message extends Data, Saved extends Data, States extends NodeStat
  * `always<typeof shop>(…)`, or of the state, `always<RaftState>(…)`.
  */
 export function always<
-  Of = Data,
+  StateOrProtocols = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  States extends NodeStates = StatesFor<Of>,
+  States extends NodeStates = StatesFor<StateOrProtocols>,
 >(name: string, holds: Predicate<Message, Saved, States>): Property {
   return { kind: "always", name, holds: holds as Property["holds"] };
 }
 
 /** Holds in at least one reachable state. Use it to show that an `always` is not vacuously true. */
 export function sometimes<
-  Of = Data,
+  StateOrProtocols = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  States extends NodeStates = StatesFor<Of>,
+  States extends NodeStates = StatesFor<StateOrProtocols>,
 >(name: string, holds: Predicate<Message, Saved, States>): Property {
   return { kind: "sometimes", name, holds: holds as Property["holds"] };
 }
 
 /**
- * From every reachable state, a state where it holds can still be reached without another fault. A blocked protocol
- * fails this: no crash and no lost message helps it, only a node that starts again may. It is possibility, not liveness:
- * two proposers that duel for ever pass it, because they could stop.
+ * From every reachable state, a state where the predicate holds can still be reached without another fault. A blocked
+ * protocol fails this: the path to that state may include restarts, but no further crash or lost message. This checks
+ * possibility, not liveness: two proposers that duel for ever pass it, because they could stop.
  */
 export function canAlwaysReach<
-  Of = Data,
+  StateOrProtocols = Data,
   Message extends Data = Data,
   Saved extends Data = Data,
-  States extends NodeStates = StatesFor<Of>,
+  States extends NodeStates = StatesFor<StateOrProtocols>,
 >(name: string, holds: Predicate<Message, Saved, States>): Property {
   return { kind: "canAlwaysReach", name, holds: holds as Property["holds"] };
 }
 
-/** `A` to `Z` for up to 26 nodes, `N1`, `N2`, … for more. */
+/** The default node names: `A` to `Z` for up to 26 nodes, `N1`, `N2`, … for more. */
 export function nodeNames(count: number): readonly NodeId[] {
   if (!Number.isInteger(count) || count < 1 || count > 10_000) {
     throw new RangeError(`nodes is ${count}; it must be a whole number from 1 to 10000, or a list of names`);
@@ -214,7 +219,7 @@ export function nodeNames(count: number): readonly NodeId[] {
 }
 
 /**
- * Names from a number of nodes, or the names themselves.
+ * The node names for a `members` option, which is either a number of nodes or a list of names.
  * @throws RangeError where a node is called `__proto__`: no state can have a field of that name
  */
 export function members(nodes: number | readonly NodeId[]): readonly NodeId[] {

@@ -1,4 +1,7 @@
-/** The functions that files of `labs/challenges/` exported in earlier releases, on top of the judge that all labs share. */
+/**
+ * Backward compatibility: the legacy exports of `labs/challenges/`, as adapters for the shared judge in `labs/judge/`.
+ * The judge simulates a learner's system and checks the run.
+ */
 import { challengeRules } from "../labs/challenges/audit";
 import { afterTheDeadline } from "../labs/challenges/challenge";
 import type { Cast, Challenge, ChallengeScore, Servers, Trial } from "../labs/challenges/challenge";
@@ -10,6 +13,7 @@ import { always } from "../protocol";
 import type { AnyProtocol, Millis, Property, World } from "../protocol";
 import type { Run, SimulateOptions } from "../sim";
 
+/** The inputs of one run: a challenge, one of its test scenarios (`trial`), the nodes (`cast`) and a seed. */
 export interface Scene {
   readonly challenge: Challenge;
   readonly trial: Trial;
@@ -17,18 +21,21 @@ export interface Scene {
   readonly seed: number;
 }
 
+/** A failure that the judge found. `sentence` is its message. */
 export interface Finding {
   readonly kind: NonNullable<LevelReport["kind"]>;
   readonly sentence: string;
   readonly atMs: Millis;
 }
 
+/** The result of `play`: the run, its failure if any, and its scores. */
 export interface Played {
   readonly run: Run;
   readonly finding: Finding | undefined;
   readonly scores: readonly ChallengeScore[];
 }
 
+/** A challenge's checks: `property` for safety, and `isSettled` for liveness, which returns true or the problem. */
 export interface Audit {
   readonly property: Property;
   readonly isSettled: (world: World) => true | string;
@@ -52,11 +59,13 @@ export function simulationOf(scene: Scene, server: AnyProtocol): SimulateOptions
   return { ...judge.simulationOf(staged, server), untilMs, maxEvents: judge.eventsMaxOf(staged.scene) };
 }
 
+/** Simulates one run with this server, and checks the run. */
 export function play(scene: Scene, server: AnyProtocol): Played {
   const { run, finding, scores } = judge.play(setupOf(scene, server));
   return { run, scores, finding: finding && { atMs: run.endedAtMs, ...finding, kind: kindOfFailure(finding) } };
 }
 
+/** Judges the scenario again with the same seed, and returns the run to show to the learner. */
 export function explain(
   { challenge, trial, seed }: Scene,
   servers: ReturnType<Servers>,

@@ -1,6 +1,9 @@
-/** Names that guards had in earlier releases. `knockedOut` and `withoutGuards` still take them. */
+/**
+ * Legacy names of guards, the named conditions in a protocol's handlers that an experiment can disable. `knockedOut`
+ * and `withoutGuards` still accept these names.
+ */
 
-/** The former name of each guard that was renamed, by its present one. */
+/** Maps the current name of each renamed guard to its legacy name. */
 export const formerGuardNames: ReadonlyMap<string, string> = new Map(
   Object.entries({
     "never promises a lower ballot": "promises only upwards",

@@ -1,4 +1,4 @@
-/** Names that earlier releases offered. Programs that use them keep working; the chapters use the present ones. */
+/** Legacy names of renamed exports, so that programs written for earlier releases keep working. */
 export type { Handle as Made } from "../grade/realm/answer";
 export type { ScriptCommand as Wish } from "../model/clients";
 export type { roles } from "../sim/validate-faults";

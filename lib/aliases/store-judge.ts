@@ -1,4 +1,8 @@
-/** The functions that files of `labs/store/` exported in earlier releases, on top of the judge that all labs share. */
+/**
+ * Backward compatibility: the legacy exports of `labs/store/`, as adapters for the shared judge in `labs/judge/`. The
+ * judge simulates a learner's replicated store and checks the run. A trial is one test scenario, and a `Ledger` records
+ * what the servers have committed.
+ */
 import * as judge from "../labs/judge/play";
 import { shownPass } from "../labs/judge/report";
 import type { LabRun } from "../labs/judge/report";
@@ -20,6 +24,7 @@ import type { KeptSchedule, ShrunkFailure } from "../seeds";
 import { simulate } from "../sim";
 import type { Run } from "../sim";
 
+/** The set-up of one run: the learner's system, its configuration, the clients and the scenario. */
 export interface Cast extends judge.Staged {
   readonly config: StoreConfig;
   readonly clients: { readonly [client: NodeId]: AnyProtocol };
@@ -27,19 +32,24 @@ export interface Cast extends judge.Staged {
   readonly storeTrial: Trial;
 }
 
+/** A failure that the judge found: a safety violation, a lack of progress (`stall`) or another broken rule. */
 export type Finding = Omit<judge.Finding, "kind"> & Partial<LabStall> & { readonly kind: "safety" | "stall" | "rule" };
 
+/** The result of `play`: the run, and its failure if any. */
 export interface Played {
   readonly run: Run;
   readonly finding: Finding | undefined;
+  /** Whether the run reached the situation that the scenario's script aims for. */
   readonly hasReached: boolean;
 }
 
+/** The result of a run, together with its set-up. */
 export interface Attempt extends Played {
   readonly cast: Cast;
   readonly trial: Trial;
 }
 
+/** The saved steps that reproduce a failure. */
 export interface Replay {
   readonly schedule: KeptSchedule;
   readonly stall?: LabStall;
@@ -57,6 +67,7 @@ export function castOf(systems: StoreSystems, conditions: Conditions, trial: Tri
   };
 }
 
+/** Simulates one run with this fault script, and checks the run. */
 export function play(cast: Cast, script: Trial["script"]): Played {
   const { run, finding, hasReached } = judge.play({
     ...cast,
@@ -66,6 +77,7 @@ export function play(cast: Cast, script: Trial["script"]): Played {
   return { run, hasReached, finding: finding && { ...finding, ...finding.stall, kind } };
 }
 
+/** Runs the scenario that the seed encodes: the seed's last two digits are the trial's index within its stage. */
 export function attempt(systems: StoreSystems, seed: number): Attempt {
   const stage = stages[stageOfSeed(seed) - 1]!;
   const trial = stage.trials[seed % 100]!;
@@ -81,12 +93,14 @@ const playedOf = (cast: Cast, run: Run, finding?: judge.Finding): judge.Played =
   hasReached: true,
 });
 
+/** Shrinks a failing run to a shorter schedule of `size` steps; undefined if no schedule was found. */
 export function shrunk(cast: Cast, run: Run, finding: Finding): (Replay & { readonly size: number }) | undefined {
   const { stall } = finding;
   const schedule = withFewerSteps(playedOf(cast, run, { ...finding, kind: run.failure ? "error" : "violation" }));
   return schedule && { schedule, size: schedule.moves.length, ...(stall && { stall }) };
 }
 
+/** Replays a saved schedule, without shrinking it further. */
 export function replayed(cast: Cast, { schedule, stall }: Replay): ShrunkFailure | undefined {
   return shrinkRun(judge.simulationOf(cast, cast.system.withStates), {
     ...rulesOf(cast, stall),
@@ -95,32 +109,40 @@ export function replayed(cast: Cast, { schedule, stall }: Replay): ShrunkFailure
   });
 }
 
+/** Converts a shrunk failure into the run to show to the learner. */
 export function shownFailure({ run, sentence, lines, size, wrongEvent }: ShrunkFailure): LabRun {
   return { traced: run, sentence, lines: lines.slice(1), size, wrongAt: wrongEvent };
 }
 
+/** Simulates a run again to show it in full, with `sentence` as its message. */
 export function shownWhole(cast: Cast, run: Run, sentence: string): LabRun {
   const again = { ...repeated(playedOf(cast, run), cast.system.withStates), maxEvents: Math.max(1, run.events) };
   return { ...shownPass(cast, simulate(again)).run!, sentence };
 }
 
+/** True if the connected servers have one leader; otherwise a message that says what is wrong. */
 export const hasOneLeader = (ledger: Ledger, connected: readonly NodeId[]): true | string =>
   leaderGap(ledger, connected) ?? true;
 
+/** True if all connected servers have committed up to `position`; otherwise a message about one that has not. */
 export function haveCommitted(ledger: Ledger, connected: readonly NodeId[], position: number): true | string {
   const behind = connected.find((server) => ledger.topOf(server) < position);
   return behind === undefined || `${behind} has committed only ${ledger.topOf(behind)} of ${ledger.top} positions`;
 }
 
+/** The store's safety rules as `always` properties, which share one ledger per run. */
 export class LedgerProperties {
   readonly properties: readonly Property[];
   private readonly runs = new WeakMap<World, { ledger: Ledger; breach?: Breach | undefined }>();
 
-  /** @param remembers false where the worlds do not follow one another, as in an exhaustive search */
+  /**
+   * @param remembers whether a ledger is reused between checks. Pass false if the checked states are not successive
+   * states of one run, as in an exhaustive search.
+   */
   constructor(system: StoreSystem, config: StoreConfig, remembers = true) {
     this.properties = Object.values(rules).map((rule, place) =>
       always(rule, (world) => {
-        // Properties are asked in order, so the first one observes for all.
+        // Properties are evaluated in order, so only the first updates the ledger; the others read its result.
         if (place === 0) {
           const ledger = (remembers ? this.runs.get(world)?.ledger : undefined) ?? new Ledger(system, config);
           this.runs.set(world, { ledger, breach: ledger.observe(world) });

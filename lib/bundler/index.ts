@@ -1,28 +1,31 @@
-/** Makes one script of many files, with esbuild. It is loaded when it is first needed. */
+/** Bundles many source files into one script, such as the player's. esbuild is loaded on first use. */
 import { requireOptional } from "./optional";
 import { withCleanUp } from "../step/interrupt";
 
-type Options = { readonly [option: string]: unknown };
+type BuildOptions = { readonly [option: string]: unknown };
 
 /** The part of esbuild that is used. */
 interface Bundler {
-  buildSync(options: Options): { readonly outputFiles: readonly { readonly text: string }[] };
+  buildSync(options: BuildOptions): { readonly outputFiles: readonly { readonly text: string }[] };
   stop(): unknown;
 }
 
-/** @param from a file that can import esbuild */
-export function scriptOf(from: string, options: Options): string {
-  const bundler = requireOptional(from, "esbuild", "a player needs it: npm install esbuild") as Bundler;
-  // The paths of the course's own configuration would lead to the library's sources.
-  const always = { bundle: true, write: false, tsconfigRaw: {}, logLevel: "silent" };
-  let isWaiting = true;
+/**
+ * Bundles with these esbuild options, and returns the script's text.
+ * @param resolveFrom a file that can import esbuild
+ */
+export function scriptOf(resolveFrom: string, options: BuildOptions): string {
+  const bundler = requireOptional(resolveFrom, "esbuild", "a player needs it: npm install esbuild") as Bundler;
+  // The empty `tsconfigRaw` disables the course's path aliases, which resolve to the library's sources.
+  const defaults = { bundle: true, write: false, tsconfigRaw: {}, logLevel: "silent" };
+  let isBuilding = true;
   const build = (): string => {
     try {
-      return bundler.buildSync({ ...always, ...options }).outputFiles[0]!.text;
+      return bundler.buildSync({ ...defaults, ...options }).outputFiles[0]!.text;
     } finally {
-      isWaiting = false;
+      isBuilding = false;
     }
   };
-  // After a build that was cut off, the answer that nobody waited for would be taken for that of the next one.
-  return withCleanUp(build, () => isWaiting && bundler.stop());
+  // Stop esbuild after an interrupted build, or the next build would receive the interrupted one's result.
+  return withCleanUp(build, () => isBuilding && bundler.stop());
 }

@@ -22,9 +22,9 @@ import type { StatesMeasure } from "./measure";
 export interface CrashEverywhereOptions<Value extends Data = Data> {
   /** The right result, or a test for it. Default: the result of the run without a crash. */
   readonly expected?: Value | ((value: Value) => boolean);
-  /** Default: every message takes 5 ms. */
+  /** The network, as for `simulate`. Default: every message takes 5 ms. */
   readonly network?: NetworkOptions;
-  /** Default 10 ms. */
+  /** How long the node stays down after its crash. Default 10 ms. */
   readonly restartAfterMs?: Millis;
   /** When the result is read. Default 3000 ms. */
   readonly untilMs?: Millis;
@@ -34,7 +34,9 @@ export interface CrashEverywhereOptions<Value extends Data = Data> {
 export interface CrashRun<Value extends Data = Data, System = Nodes> {
   /** The node's last action before the crash: `db.save`, `reply to ann` or `saving`. */
   readonly after: string;
+  /** The result that `measure` read at the end of the run. */
   readonly value: Value;
+  /** Whether `value` is the expected result. */
   readonly isRight: boolean;
   readonly run: Run<Data, Data, StatesOf<System>>;
 }
@@ -45,7 +47,7 @@ export interface Crashes<Value extends Data = Data, System = Nodes> extends Draw
   readonly runs: readonly CrashRun<Value, System>[];
   /** Whether every run ended with the right result. */
   readonly holds: boolean;
-  /** The first run with a crash after this call that ended wrongly, or else the first of them: draw it with `spaceTime`. */
+  /** A run that crashes after this call, for `spaceTime`: the first with a wrong result, or else the first of all. */
   after(call: string): Run<Data, Data, StatesOf<System>>;
 }
 
@@ -56,12 +58,12 @@ const crashOptions = {
   untilMs: option.any<Millis>().default(3000),
 } satisfies TableFor<CrashEverywhereOptions>;
 
-/** Each point costs a whole run. */
-const pointsMax = 500;
+/** The number of crash points is limited, because each needs a whole simulation. */
+const maxCrashPoints = 500;
 
 /**
- * Crashes and restarts a node after each of its calls, messages and saves, one crash per run. A call counts as made when its
- * reply arrives.
+ * Crashes and restarts a node after each of its calls, messages and saves, one crash per run. The crash after a call
+ * happens when the call's reply arrives.
  * @throws OptionError where an option is not allowed
  * @throws RangeError where the node has no such point, or more than 500
  * @example
@@ -82,21 +84,21 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
   const { network, restartAfterMs, untilMs } = readOptions(crashOptions, options);
   checkOneOf("node", node, Object.keys(system));
   checkMeasure(measure);
-  const setting = { protocol: system as Nodes, network, untilMs };
+  const simulateOptions = { protocol: system as Nodes, network, untilMs };
   const resultOf = ({ states }: Run): Value => frozenCopy(measure(states as never), "the measure");
-  const calm: Run = simulate(setting);
-  const { expected = resultOf(calm) } = options;
-  const points = crashPoints(calm, node);
+  const faultFreeRun: Run = simulate(simulateOptions);
+  const { expected = resultOf(faultFreeRun) } = options;
+  const points = findCrashPoints(faultFreeRun, node);
   if (points.length === 0)
     throw new RangeError(
       `${node} neither sends nor saves within ${untilMs} ms, so there is no crash to try: name another node, or raise untilMs`,
     );
-  if (points.length > pointsMax)
+  if (points.length > maxCrashPoints)
     throw new RangeError(
-      `${node} can crash at ${points.length} points; the limit is ${pointsMax}: give it less work, or lower untilMs`,
+      `${node} can crash at ${points.length} points; the limit is ${maxCrashPoints}: give it less work, or lower untilMs`,
     );
   const runs = points.map(({ after, event, effects }): CrashRun<Value> => {
-    const run: Run = simulate({ ...setting, faults: [crash(node, { event, effects, restartAfterMs })] });
+    const run: Run = simulate({ ...simulateOptions, faults: [crash(node, { event, effects, restartAfterMs })] });
     const value = resultOf(run);
     return {
       after,
@@ -105,77 +107,82 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
       isRight: typeof expected === "function" ? isAccepted(expected(value)) : sameData(value, expected),
     };
   });
-  return crashesOf(runs) as Crashes<Value, System>;
+  return tabulateCrashes(runs) as Crashes<Value, System>;
 }
 
-/** As with a property, a sentence says what is wrong. */
+/** Interprets the result of an `expected` function. A string describes a problem, so it counts as false. */
 function isAccepted(result: unknown): boolean {
   if (result instanceof Promise)
     throw new RangeError("expected returned a promise; it must return true or false at once");
   return typeof result !== "string" && Boolean(result);
 }
 
-function crashesOf<Value extends Data>(runs: readonly CrashRun<Value>[]): Crashes<Value> {
+function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): Crashes<Value> {
   const calls = [...new Set(runs.map(({ after }) => after))];
   const runsAfter = (call: string): readonly CrashRun<Value>[] => runs.filter(({ after }) => after === call);
   const names = [...new Set(runs.flatMap(({ value }) => Object.keys(namedValues(value))))];
   const after = (call: string): Run => {
-    const own = runsAfter(call);
-    if (own.length === 0) throw new RangeError(`call is ${call}; the crashes come after ${list(calls)}`);
-    return (own.find(({ isRight }) => !isRight) ?? own[0]!).run;
+    const callRuns = runsAfter(call);
+    if (callRuns.length === 0) throw new RangeError(`call is ${call}; the crashes come after ${list(calls)}`);
+    return (callRuns.find(({ isRight }) => !isRight) ?? callRuns[0]!).run;
   };
-  const drawn = table(
+  const resultTable = table(
     calls.map((call) => {
-      const own = runsAfter(call);
-      const column = (name: string): string => own.map(({ value }) => data(namedValues(value)[name])).join(", ");
+      const callRuns = runsAfter(call);
+      const column = (name: string): string => callRuns.map(({ value }) => data(namedValues(value)[name])).join(", ");
       return {
         "crash after": call,
         ...Object.fromEntries(names.map((name) => [`final ${name}, one per run`, column(name)])),
         verdict: verdict(
-          own.every(({ isRight }) => isRight),
+          callRuns.every(({ isRight }) => isRight),
           { run: after(call), drawn: { values: true } },
         ),
       };
     }),
   );
-  return withFields(drawn, { runs, holds: runs.every(({ isRight }) => isRight), after });
+  return withFields(resultTable, { runs, holds: runs.every(({ isRight }) => isRight), after });
 }
 
-interface Point {
+/** A moment at which to crash the node. `after` names the node's last action before the crash. */
+interface CrashPoint {
   readonly after: string;
-  /** Which of the node's steps, from 1, and how many of that step's effects take place. */
+  /** The number of the node's step (handler call) in which it crashes, from 1. */
   readonly event: number;
+  /** How many effects of that step, such as sends and saves, take place before the crash. */
   readonly effects: number;
 }
 
 const idOf = (message: Data): Data | undefined => (message as { readonly id?: Data } | null)?.id;
 
-function crashPoints(run: Run, node: NodeId): readonly Point[] {
-  const points = new Set<Point>();
-  /** Requests by receiver and id. Until its reply arrives, a request's point is right after it is sent. */
-  const requests = new Map<string, Point | undefined>();
+function findCrashPoints(run: Run, node: NodeId): readonly CrashPoint[] {
+  const points = new Set<CrashPoint>();
+  /** Each request's crash point, by receiver and id. The point moves from the send to the reply, if one arrives. */
+  const requests = new Map<string, CrashPoint | undefined>();
   let state: Data = null;
   let event = 0;
-  for (const handled of run.trace.events) {
-    if ((handled.kind !== "start" && handled.kind !== "deliver" && handled.kind !== "timer") || handled.node !== node)
+  for (const traceEvent of run.trace.events) {
+    if (
+      (traceEvent.kind !== "start" && traceEvent.kind !== "deliver" && traceEvent.kind !== "timer") ||
+      traceEvent.node !== node
+    )
       continue;
     event += 1;
-    if (handled.kind === "deliver" && kindOf(handled.message) === "ok") {
-      const key = JSON.stringify([handled.from, idOf(handled.message)]);
-      const sent = requests.get(key);
-      if (sent) points.delete(sent);
-      if (sent) points.add({ after: sent.after, event, effects: 0 });
+    if (traceEvent.kind === "deliver" && kindOf(traceEvent.message) === "ok") {
+      const key = JSON.stringify([traceEvent.from, idOf(traceEvent.message)]);
+      const requestPoint = requests.get(key);
+      if (requestPoint) points.delete(requestPoint);
+      if (requestPoint) points.add({ after: requestPoint.after, event, effects: 0 });
       requests.set(key, undefined);
     }
-    const done = stepAgain(run, state, handled);
-    state = done.state;
-    for (const [place, effect] of done.effects.entries()) {
-      const at = { event, effects: place + 1 };
+    const transition = stepAgain(run, state, traceEvent);
+    state = transition.state;
+    for (const [index, effect] of transition.effects.entries()) {
+      const position = { event, effects: index + 1 };
       // Skip the initial save at boot, which precedes all of the node's work.
-      if (effect.kind === "save" && (event > 1 || place > 0)) points.add({ after: "saving", ...at });
+      if (effect.kind === "save" && (event > 1 || index > 0)) points.add({ after: "saving", ...position });
       if (effect.kind !== "send") continue;
       const [kind, id] = [kindOf(effect.message), idOf(effect.message)];
-      const point = { after: kind === "ok" ? `reply to ${effect.to}` : `${effect.to}.${kind}`, ...at };
+      const point = { after: kind === "ok" ? `reply to ${effect.to}` : `${effect.to}.${kind}`, ...position };
       const key = JSON.stringify([effect.to, id]);
       const isRequest = kind !== "ok" && id !== undefined;
       if (isRequest && requests.has(key)) continue;

@@ -1,4 +1,4 @@
-/** `endings`: every result with which a system can end, found by the checker. */
+/** `endings`: every result with which a system can end, found by the model checker. */
 import type { Drawing } from "../draw/drawing";
 import { textual } from "../draw/drawing";
 import { count, data, list } from "../draw/words";
@@ -19,11 +19,13 @@ import { checkMeasure, namedValues, withFields } from "./measure";
 import type { StatesMeasure } from "./measure";
 
 const endingsOptions = {
-  /** As for `explore`. Default `ordered`: each link keeps the order of its messages. */
+  /** The message order, as for `explore`. Default `ordered`: each link keeps the order of its messages. */
   network: option.any<"ordered" | "unordered">().default("ordered"),
-  /** As for `explore`. Default `synchronous`: a timer fires only when no message is on its way. */
+  /** The timing model, as for `explore`. Default `synchronous`: a timer fires only when no message is on its way. */
   time: option.any<"synchronous" | "asynchronous">().default("synchronous"),
-  /** How many timers may fire in one run. In asynchronous time, retries never end without it. Default: any number. */
+  /**
+   * How many timers may fire in one run. Asynchronous time needs this limit, or retries never end. Default: no limit.
+   */
   firings: option.any<number>().default(Infinity),
   /** The maximum number of states to explore. Default 200,000. */
   states: option.any<number>().default(200_000),
@@ -34,21 +36,22 @@ export interface EndingsOptions extends OptionsOf<typeof endingsOptions> {}
 
 /** The result of `endings`, shown as a sentence that lists the final results. */
 export interface Endings<Value extends Data = Data> extends Drawing {
-  /** Every final result, in order. Null stands for a result that cannot be read, because its node is down for good. */
+  /** Every final result, sorted. Null stands for a result that cannot be read, because its node is down for good. */
   readonly values: readonly Value[];
   /** A shortest run after which this is the final result: draw it with `spaceTime`. */
   runTo(value: Value): Traced;
 }
 
 /** The checker's limit on `canAlwaysReach` properties in one search. */
-const goalsAtOnce = 30;
-const valuesMax = 300;
+const maxGoalsPerSearch = 30;
+const maxValues = 300;
 
 /**
- * Goes through every run within these bounds on faults, and gives the final results. A result is final once only another
- * fault could change it; a run whose result changes for ever has none. A crashed node restarts, unless `restarts` says
- * otherwise. If the system has services, a number of `crashes` is for each of the other nodes.
- * @throws RangeError where an option is not allowed, there are too many states, or the measure takes more than 300 values
+ * Goes through every run within these bounds on faults, and gives the final results. A result is final once only
+ * another fault could change it; a run whose result changes for ever has none. A crashed node restarts, unless
+ * `restarts` says otherwise. If the system has services, `crashes: 1` allows one crash of each node that is not a
+ * service.
+ * @throws RangeError where an option is not allowed, there are too many states, or the measure has over 300 values
  * @example
  * const db = rowStore({ count: 0 }).at("db");
  * function* addOne() {
@@ -67,10 +70,10 @@ export function endings<System extends Nodes, Value extends Data>(
   const { network, time, firings, states } = readOptions(endingsOptions, options);
   checkFaultBounds(faults, Object.keys(system));
   checkMeasure(measure);
-  const bounds = boundsFor(system, faults);
+  const bounds = resolveFaultBounds(system, faults);
   const search = (properties: readonly Property[]): Exploration => {
     const limits = { states };
-    const found = explore({
+    const exploration = explore({
       protocol: system as Nodes,
       faults: bounds,
       network,
@@ -80,36 +83,39 @@ export function endings<System extends Nodes, Value extends Data>(
       properties,
       until: "everything",
     });
-    if (found.complete) return found;
+    if (exploration.complete) return exploration;
     throw new RangeError(
-      `the system has more than ${count(found.distinct, "state")}, or never stops: give it less work, or raise states`,
+      `the system has more than ${count(exploration.distinct, "state")}, or never stops: give it less work, or raise states`,
     );
   };
-  const seen = new Map<string, Value>();
-  const resultIn = (world: World): string => {
-    const value = measured(world, measure as StatesMeasure<Nodes>) as Value;
+  const valuesByText = new Map<string, Value>();
+  const recordResult = (world: World): string => {
+    const value = measureWorld(world, measure as StatesMeasure<Nodes>) as Value;
     const text = canonical(value, "the measure");
-    if (!seen.has(text)) seen.set(text, frozenCopy(value));
+    if (!valuesByText.has(text)) valuesByText.set(text, frozenCopy(value));
     return text;
   };
-  const { remarks } = search([always("each result is noted", (world) => resultIn(world) !== "")]);
-  if (seen.size > valuesMax) throw new RangeError(`measure takes ${seen.size} values; the limit is ${valuesMax}`);
+  const { remarks } = search([always("each result is noted", (world) => recordResult(world) !== "")]);
+  if (valuesByText.size > maxValues)
+    throw new RangeError(`measure takes ${valuesByText.size} values; the limit is ${maxValues}`);
   // A result is final in a state from which no other result can be reached.
   const runs = new Map<string, Traced>();
-  for (const candidates = [...seen.keys()]; candidates.length > 0;) {
-    const some = candidates.splice(0, goalsAtOnce);
-    const goals = some.map((text) =>
-      canAlwaysReach(`a result other than ${text}`, (world) => resultIn(world) !== text),
+  for (const candidates = [...valuesByText.keys()]; candidates.length > 0;) {
+    const batch = candidates.splice(0, maxGoalsPerSearch);
+    const goals = batch.map((text) =>
+      canAlwaysReach(`a result other than ${text}`, (world) => recordResult(world) !== text),
     );
-    for (const [place, { run }] of search(goals).verdicts.entries())
-      if (run) runs.set(some[place]!, withoutVerdict(run));
+    for (const [index, { run }] of search(goals).verdicts.entries())
+      if (run) runs.set(batch[index]!, withoutViolation(run));
   }
-  const values = [...runs.keys()].map((text) => seen.get(text)!).toSorted(inOrder);
-  const onCode = remarks.filter((remark) => Object.values(system).some(({ name }) => remark.startsWith(`${name}: `)));
-  return endingsOf(values, runs, boundsText(bounds, network, firings), onCode);
+  const values = [...runs.keys()].map((text) => valuesByText.get(text)!).toSorted(compareValues);
+  const protocolRemarks = remarks.filter((remark) =>
+    Object.values(system).some(({ name }) => remark.startsWith(`${name}: `)),
+  );
+  return createEndings(values, runs, formatBounds(bounds, network, firings), protocolRemarks);
 }
 
-function endingsOf<Value extends Data>(
+function createEndings<Value extends Data>(
   values: readonly Value[],
   runs: ReadonlyMap<string, Traced>,
   bounds: string,
@@ -120,7 +126,7 @@ function endingsOf<Value extends Data>(
     if (run) return run;
     throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runs.keys()])}`);
   };
-  const text = [`${bounds} → ${valuesText(values)}`, ...remarks.map(remarkLine)].join("\n");
+  const text = [`${bounds} → ${formatValues(values)}`, ...remarks.map(remarkLine)].join("\n");
   return withFields(
     textual(
       () => ({}),
@@ -130,16 +136,22 @@ function endingsOf<Value extends Data>(
   );
 }
 
-function boundsFor(system: Nodes, faults: FaultBounds): FaultBounds {
-  const others = Object.keys(system).filter((node) => !isService(system[node]!));
-  const spread = (bound: Bound = 0): Bound =>
-    typeof bound === "number" && bound > 0 && others.length < Object.keys(system).length
-      ? Object.fromEntries(others.map((node) => [node, bound]))
+/** Fills in `restarts`. If the system has services, a numeric bound applies to each node that is not a service. */
+function resolveFaultBounds(system: Nodes, faults: FaultBounds): FaultBounds {
+  const nonServiceNodes = Object.keys(system).filter((node) => !isService(system[node]!));
+  const perNodeBound = (bound: Bound = 0): Bound =>
+    typeof bound === "number" && bound > 0 && nonServiceNodes.length < Object.keys(system).length
+      ? Object.fromEntries(nonServiceNodes.map((node) => [node, bound]))
       : bound;
-  return { ...faults, crashes: spread(faults.crashes), restarts: spread(faults.restarts ?? faults.crashes) };
+  return {
+    ...faults,
+    crashes: perNodeBound(faults.crashes),
+    restarts: perNodeBound(faults.restarts ?? faults.crashes),
+  };
 }
 
-function measured(world: World, measure: StatesMeasure<Nodes>): Data {
+/** Applies the measure to the nodes' states. Returns null if the measure throws while a node is down. */
+function measureWorld(world: World, measure: StatesMeasure<Nodes>): Data {
   const states = Object.fromEntries(world.nodes.map((node) => [node, world.state(node)]));
   try {
     return measure(states);
@@ -150,22 +162,22 @@ function measured(world: World, measure: StatesMeasure<Nodes>): Data {
 }
 
 /** Removes the checker's violation event, since an ending is not a failure. */
-function withoutVerdict(run: Traced): Traced {
+function withoutViolation(run: Traced): Traced {
   const { protocols, trace, isOrdered = false } = run;
   return { protocols, isOrdered, trace: { ...trace, events: trace.events.filter(({ kind }) => kind !== "violation") } };
 }
 
-function inOrder(one: Data, other: Data): number {
-  if (typeof one === "number" && typeof other === "number") return one - other;
-  return canonical(one) < canonical(other) ? -1 : 1;
+function compareValues(left: Data, right: Data): number {
+  if (typeof left === "number" && typeof right === "number") return left - right;
+  return canonical(left) < canonical(right) ? -1 : 1;
 }
 
-function boundsText(faults: FaultBounds, network: string, firings: number): string {
+function formatBounds(faults: FaultBounds, network: string, firings: number): string {
   const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
   const boundTexts = (bound: Bound, noun: string): readonly string[] =>
     (typeof bound === "number" ? [["", bound] as const] : Object.entries(bound))
-      .filter(([, most]) => most > 0)
-      .map(([node, most]) => `${count(most, noun)}${node && ` of ${node}`}`);
+      .filter(([, max]) => max > 0)
+      .map(([node, max]) => `${count(max, noun)}${node && ` of ${node}`}`);
   const parts = [
     ...boundTexts(crashes, "crash"),
     ...boundTexts(lostSaves, "lost disk"),
@@ -176,13 +188,13 @@ function boundsText(faults: FaultBounds, network: string, firings: number): stri
   return `${parts.length === 0 ? "no faults" : `at most ${list(parts)}`}, ${network} links`;
 }
 
-function valuesText(values: readonly Data[]): string {
+function formatValues(values: readonly Data[]): string {
   if (values.length === 0) return "no run comes to a final result";
   const rows = values.map(namedValues);
   const names = [...new Set(rows.flatMap((row) => Object.keys(row)))];
-  const either = (name: string): string => {
-    const own = rows.flatMap((row) => (name in row ? [row[name]!] : [])).toSorted(inOrder);
-    return [...new Set(own.map((value) => (value === null ? "none" : data(value))))].join(" or ");
+  const formatAlternatives = (name: string): string => {
+    const fieldValues = rows.flatMap((row) => (name in row ? [row[name]!] : [])).toSorted(compareValues);
+    return [...new Set(fieldValues.map((value) => (value === null ? "none" : data(value))))].join(" or ");
   };
-  return names.map((name) => `${name}: ${either(name)}`).join("; ");
+  return names.map((name) => `${name}: ${formatAlternatives(name)}`).join("; ");
 }

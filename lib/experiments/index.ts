@@ -1,4 +1,4 @@
-/** Experiments on a system that take one call each. */
+/** Ready-made experiments: crash a node at every point, list all final results, or sample a run over time. */
 export { crashEverywhere } from "./crash-everywhere";
 export type { Crashes, CrashEverywhereOptions, CrashRun } from "./crash-everywhere";
 export { endings } from "./endings";

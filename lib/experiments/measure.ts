@@ -1,10 +1,10 @@
-/** What experiments share: they read a result from the nodes' states, and give a drawing that also has the data. */
+/** Helpers for experiments, which read a result from the nodes' states and return a drawing with the data attached. */
 import type { Drawing } from "../draw/drawing";
 import type { StateOf } from "../model/node-states";
 import { OptionError } from "../options/errors";
 import type { Data } from "../protocol";
 
-/** Reads a result from the nodes' states: `({ db }) => db.count`. An object with several fields gives each a name. */
+/** Reads a result from the nodes' states: `({ db }) => db.count`. Return an object for several named results. */
 export type StatesMeasure<System, Value extends Data = Data> = (states: {
   readonly [Node in keyof System]: StateOf<System[Node]>;
 }) => Value;
@@ -21,7 +21,7 @@ export function namedValues(value: Data): { readonly [name: string]: Data } {
     : { result: value };
 }
 
-/** The same drawing, which `console.log` still prints as its text, with further fields. */
+/** Extends a drawing with further fields. `console.log` still prints the result as the drawing's text. */
 export function withFields<Fields extends object>(drawing: Drawing, fields: Fields): Drawing & Fields {
   return Object.freeze(Object.assign(Object.create(drawing) as Drawing, fields));
 }

@@ -6,7 +6,7 @@ import type { Run } from "../sim/simulate";
 import { snapshots } from "../trace/replay";
 import { checkMeasure, namedValues } from "./measure";
 
-const rowsMax = 100_000;
+const maxRows = 100_000;
 
 /**
  * A row for every `everyMs` of a run, with `ms` and the measured fields. A node that is down keeps its last state.
@@ -25,15 +25,15 @@ export function overTime<States, Row extends { readonly [name: string]: Data }>(
   checkPositive("everyMs", everyMs);
   checkMeasure(measure);
   const length = Math.floor(run.endedAtMs / everyMs) + 1;
-  if (length > rowsMax)
-    throw new RangeError(`everyMs is ${everyMs}, which gives ${length} rows; the limit is ${rowsMax}`);
+  if (length > maxRows)
+    throw new RangeError(`everyMs is ${everyMs}, which gives ${length} rows; the limit is ${maxRows}`);
   const changes = snapshots(run);
   const states: { [node: NodeId]: Data } = {};
-  let next = 0;
+  let nextChange = 0;
   return Array.from({ length }, (_, index) => {
     const ms = index * everyMs;
-    for (; next < changes.length && run.trace.events[changes[next]!.event]!.at <= ms; next++) {
-      const { node, state } = changes[next]!;
+    for (; nextChange < changes.length && run.trace.events[changes[nextChange]!.event]!.at <= ms; nextChange++) {
+      const { node, state } = changes[nextChange]!;
       if (state !== null) states[node] = state;
     }
     return { ms, ...(namedValues(frozenCopy(measure(states as never), "the measure")) as Row) };

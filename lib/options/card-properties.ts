@@ -1,25 +1,29 @@
-/** The default properties of a check: those of the protocols' contract cards. */
+/** The default properties of a check: those that the protocols promise in their `contract` (the contract card). */
 import type { AnyProtocol, Contract, NodeId, Property, World } from "../protocol";
 
-/** Where one protocol runs in several disjoint groups, such as Raft in each shard, each group is judged by itself. */
+/**
+ * Collects the properties that `select` picks from each contract. If one protocol runs in several disjoint groups, such
+ * as Raft in each shard, each group is checked separately.
+ */
 export function cardProperties(
   protocols: readonly AnyProtocol[],
-  select: (card: Contract) => readonly Property[],
+  select: (contract: Contract) => readonly Property[],
 ): readonly Property[] {
-  const all = [...new Set(protocols)];
-  const groups = all.filter(({ members = [] }) => members.length > 0);
-  return all.flatMap(({ name, members = [], contract }) => {
-    const isApart = (other: AnyProtocol): boolean =>
+  const distinctProtocols = [...new Set(protocols)];
+  const groups = distinctProtocols.filter(({ members = [] }) => members.length > 0);
+  return distinctProtocols.flatMap(({ name, members = [], contract }) => {
+    const isDisjointGroup = (other: AnyProtocol): boolean =>
       other.name === name && !other.members!.some((node) => members.includes(node));
     const properties = contract ? select(contract) : [];
-    return members.length > 0 && groups.some(isApart)
-      ? properties.map((property) => among(members, property))
+    return members.length > 0 && groups.some(isDisjointGroup)
+      ? properties.map((property) => restrictToMembers(members, property))
       : properties;
   });
 }
 
-function among(members: readonly NodeId[], property: Property): Property {
-  const seenBy = (world: World): World => ({
+/** Wraps a property so that it lists only these nodes, and the messages to or from them. */
+function restrictToMembers(members: readonly NodeId[], property: Property): Property {
+  const restrictWorld = (world: World): World => ({
     nodes: world.nodes.filter((node) => members.includes(node)),
     state: (node) => world.state(node),
     saved: (node) => world.saved(node),
@@ -30,6 +34,6 @@ function among(members: readonly NodeId[], property: Property): Property {
       return world.history;
     },
   });
-  const holds: Property["holds"] = (world) => property.holds(seenBy(world));
+  const holds: Property["holds"] = (world) => property.holds(restrictWorld(world));
   return { ...property, name: `${property.name} (${members.join(", ")})`, holds };
 }

@@ -15,8 +15,8 @@ export function checkClients(clients: unknown, nodes: readonly NodeId[]): void {
 
 /** The error text for a property that returns neither a boolean nor a string. */
 export function noVerdictText(name: string, result: unknown): string {
-  const what = result instanceof Promise ? "a promise" : String(result);
-  return `the property "${name}" returned ${what}; it must return true, false or a sentence`;
+  const resultText = result instanceof Promise ? "a promise" : String(result);
+  return `the property "${name}" returned ${resultText}; it must return true, false or a sentence`;
 }
 
 /** @throws OptionError that names the first item that is not a property */

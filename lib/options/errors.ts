@@ -1,4 +1,4 @@
-/** Errors about options: they name the option, its value and what is allowed. */
+/** Validators of option values. Their errors name the option, its value and what is allowed. */
 import type { Data } from "../model/data";
 import { nearest } from "./nearest";
 
@@ -6,7 +6,7 @@ import { nearest } from "./nearest";
 export class OptionError extends RangeError {
   override readonly name = "OptionError";
   constructor(
-    /** For example `faults[2].atMs`. */
+    /** The option's path, for example `faults[2].atMs`. */
     readonly option: string,
     value: unknown,
     allowed: string,
@@ -45,20 +45,21 @@ export function checkFinite(option: string, value: unknown): void {
   throw new OptionError(option, value, "a finite number");
 }
 
-export function checkCount(option: string, value: unknown, least: number): void {
-  if (typeof value === "number" && Number.isInteger(value) && value >= least) return;
-  throw new OptionError(option, value, `a whole number, ${least} or more`);
+export function checkCount(option: string, value: unknown, min: number): void {
+  if (typeof value === "number" && Number.isInteger(value) && value >= min) return;
+  throw new OptionError(option, value, `a whole number, ${min} or more`);
 }
 
-export function checkWhole(option: string, value: unknown, least: number, most: number): void {
-  if (typeof value === "number" && Number.isInteger(value) && value >= least && value <= most) return;
-  throw new OptionError(option, value, `a whole number from ${least}${most < Infinity ? ` to ${most}` : ""}`);
+/** Requires an integer from `min` to `max`. */
+export function checkWhole(option: string, value: unknown, min: number, max: number): void {
+  if (typeof value === "number" && Number.isInteger(value) && value >= min && value <= max) return;
+  throw new OptionError(option, value, `a whole number from ${min}${max < Infinity ? ` to ${max}` : ""}`);
 }
 
-/** Accepts an option that was left out. */
-export function checkWithin(option: string, value: number | undefined, least: number, most: number): void {
-  if (value === undefined || (value >= least && value <= most)) return;
-  throw new OptionError(option, value, `from ${least} to ${most}`);
+/** Requires a number from `min` to `max`, or undefined. */
+export function checkWithin(option: string, value: number | undefined, min: number, max: number): void {
+  if (value === undefined || (value >= min && value <= max)) return;
+  throw new OptionError(option, value, `from ${min} to ${max}`);
 }
 
 export function checkBoolean(option: string, value: unknown): void {
@@ -77,24 +78,26 @@ export function checkList(option: string, value: unknown): void {
 }
 
 /**
- * Every function that takes options refuses one that it does not know: it would silently be without effect.
+ * Rejects unknown options, which would otherwise be ignored silently.
  * @param path the path of nested options, for example `faults`; empty for the options themselves
- * @throws OptionError that names the option and the nearest known name, or all of them
+ * @throws OptionError that names the option and suggests the closest valid name, or lists all valid names
  */
-export function refuseUnknown(path: string, options: object, known: readonly string[]): void {
+export function refuseUnknown(path: string, options: object, validNames: readonly string[]): void {
   for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || known.includes(name)) continue;
-    const whole = (option: string): string => (path === "" ? option : `${path}.${option}`);
-    const meant = nearest(name, known);
-    const advice = meant === undefined ? `use one of ${known.join(", ")}` : `did you mean \`${whole(meant)}\`?`;
-    throw new OptionError(whole(name), value, advice, `unknown option \`${whole(name)}\`; ${advice}`);
+    if (value === undefined || validNames.includes(name)) continue;
+    const fullPath = (option: string): string => (path === "" ? option : `${path}.${option}`);
+    const suggestion = nearest(name, validNames);
+    const advice =
+      suggestion === undefined ? `use one of ${validNames.join(", ")}` : `did you mean \`${fullPath(suggestion)}\`?`;
+    throw new OptionError(fullPath(name), value, advice, `unknown option \`${fullPath(name)}\`; ${advice}`);
   }
 }
 
 /**
- * A protocol's rules with some of them replaced. @throws OptionError where `replaced` names a rule that does not exist
+ * A copy of a protocol's rules (its replaceable functions), with some of them overridden.
+ * @throws OptionError where `overrides` names a rule that does not exist
  */
-export function replaceRules<Rules extends object>(rules: Rules, replaced: Partial<Rules>): Rules {
-  refuseUnknown("", replaced, Object.keys(rules));
-  return { ...rules, ...replaced };
+export function replaceRules<Rules extends object>(rules: Rules, overrides: Partial<Rules>): Rules {
+  refuseUnknown("", overrides, Object.keys(rules));
+  return { ...rules, ...overrides };
 }

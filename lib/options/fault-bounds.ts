@@ -9,11 +9,11 @@ export type Bound = number | { readonly [node: NodeId]: number };
 
 /** The maximum number of faults of each kind in one run. An omitted kind never happens; `Infinity` means no limit. */
 export interface FaultBounds {
-  /** A node stops: between two steps, or within one, when only its first effects take place. Default 0. */
+  /** Crashes of a node: between two steps, or within a step, when only its first effects take place. Default 0. */
   readonly crashes?: Bound;
-  /** A node that stopped starts again with what it had saved. Default 0. */
+  /** Restarts of a crashed node, with the data that it had saved. Default 0. */
   readonly restarts?: Bound;
-  /** Crashes (they count as crashes as well) that also lose what was saved. Default 0. */
+  /** Crashes that also lose the node's saved data. They count towards `crashes` as well. Default 0. */
   readonly lostSaves?: Bound;
   /** Messages that the network loses. Default 0. */
   readonly drops?: number;
@@ -28,17 +28,20 @@ const faultKinds = {
   drops: unchecked,
   duplicates: unchecked,
 } satisfies TableFor<FaultBounds>;
-const ofMessages: readonly string[] = ["drops", "duplicates"];
+const messageFaultKinds: readonly string[] = ["drops", "duplicates"];
 
-/** A function, a Map or `true` has no fields, and would silently stand for no faults. An empty list does mean that. */
+/**
+ * Whether the value is an object with fields, or an empty list (no faults). A function, a Map or `true` has no fields,
+ * so accepting one would silently turn all faults off.
+ */
 const isRecord = (value: unknown): boolean =>
   Array.isArray(value) ? value.length === 0 : Object.prototype.toString.call(value) === "[object Object]";
 
 /** @throws OptionError that names the bound, its value and what is allowed */
 export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]): void {
   if (faults && !isRecord(faults)) {
-    const others = "Only simulate and checkSeeds take an adversary or a list of faults";
-    throw new OptionError("faults", faults, `how many faults there may be: { crashes: 1 }. ${others}`);
+    const advice = "Only simulate and checkSeeds take an adversary or a list of faults";
+    throw new OptionError("faults", faults, `how many faults there may be: { crashes: 1 }. ${advice}`);
   }
   readOptions(faultKinds, faults, "faults");
   for (const [fault, bound] of Object.entries(faults) as [string, Bound | undefined][]) {
@@ -47,19 +50,19 @@ export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]):
       checkBound(`faults.${fault}`, bound);
       continue;
     }
-    if (ofMessages.includes(fault)) throw new OptionError(`faults.${fault}`, bound, "a number");
+    if (messageFaultKinds.includes(fault)) throw new OptionError(`faults.${fault}`, bound, "a number");
     if (bound && !isRecord(bound))
       throw new OptionError(`faults.${fault}`, bound, "a number, or one for each node: { A: 1 }");
-    for (const [node, most] of Object.entries(bound)) {
+    for (const [node, max] of Object.entries(bound)) {
       if (!nodes.includes(node)) {
         throw new RangeError(`faults.${fault} names the node ${node}; the nodes are ${nodes.join(", ")}`);
       }
-      checkBound(`faults.${fault}.${node}`, most);
+      checkBound(`faults.${fault}.${node}`, max);
     }
   }
 }
 
-/** @throws OptionError where `value` is not a count, or Infinity */
+/** @throws OptionError where `value` is neither a whole number from 0 nor Infinity */
 export function checkBound(name: string, value: unknown): void {
   option.times.read(value as number, name, {});
 }

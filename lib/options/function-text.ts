@@ -1,6 +1,7 @@
 /**
- * Static analysis of a function's source: finds assignments to its parameter and writes to outer variables. It reads
- * only tokens, since a parser would make every user load a compiler. A name that may be local counts as local.
+ * Static analysis of a function's source: finds assignments to its parameter and writes to outer variables. The
+ * warnings about impure handlers are based on it. The analysis reads only tokens, since a parser would make every user
+ * load a compiler. A name that may be local counts as local.
  */
 
 /** The result of analysing a function. The functions that it calls are not analysed. */
@@ -18,86 +19,94 @@ export interface Reading {
   readonly ignoresArguments: boolean;
 }
 
-const commentOrText = /\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/;
-const operator = /=>|\.\.\.|\?\.|\+\+|--|[=!]==?|(?:\*\*|<<|>>>?|&&|\|\||\?\?|[-+*/%&|^<>])=?/;
-const token = new RegExp(
-  `${commentOrText.source}|[\\p{L}_$#][\\p{L}\\p{N}_$]*|\\d[\\w.]*|${operator.source}|\\S`,
+const commentOrStringPattern = /\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/;
+const operatorPattern = /=>|\.\.\.|\?\.|\+\+|--|[=!]==?|(?:\*\*|<<|>>>?|&&|\|\||\?\?|[-+*/%&|^<>])=?/;
+const tokenPattern = new RegExp(
+  `${commentOrStringPattern.source}|[\\p{L}_$#][\\p{L}\\p{N}_$]*|\\d[\\w.]*|${operatorPattern.source}|\\S`,
   "gu",
 );
-const assignment = /^(?:(?:\*\*|<<|>>>?|&&|\|\||\?\?|[-+*/%&|^])?=|\+\+|--)$/;
+const assignmentPattern = /^(?:(?:\*\*|<<|>>>?|&&|\|\||\?\?|[-+*/%&|^])?=|\+\+|--)$/;
 const keywords = new Set("await case const delete do else in let of return throw typeof var void yield".split(" "));
-const listChanges = new Set(["push", "unshift", "pop", "shift", "splice"]);
-const setChanges = new Set(["add", "set", "delete", "clear"]);
+const arrayMutators = new Set(["push", "unshift", "pop", "shift", "splice"]);
+const setMutators = new Set(["add", "set", "delete", "clear"]);
 
 const isName = (text = ""): boolean => /^[\p{L}_$]/u.test(text) && !keywords.has(text);
-const opens = (text = ""): boolean => text === "(" || text === "[" || text === "{";
-const closes = (text = ""): boolean => text === ")" || text === "]" || text === "}";
+const isOpeningBracket = (text = ""): boolean => text === "(" || text === "[" || text === "{";
+const isClosingBracket = (text = ""): boolean => text === ")" || text === "]" || text === "}";
 
 /** A cache by source text, since a protocol may be rebuilt for each seed. Keyed by length, to avoid hashing. */
-const known = new Map<number, { readonly text: string; readonly reading: Reading }[]>();
-const sameLengthMax = 8;
+const analysisCache = new Map<number, { readonly text: string; readonly reading: Reading }[]>();
+const maxEntriesPerLength = 8;
 
-export function readFunction(code: (...given: never[]) => unknown): Reading {
+/** Analyses a function's source text, or returns the cached analysis. */
+export function readFunction(code: (...args: never[]) => unknown): Reading {
   const text = Function.prototype.toString.call(code);
-  const alike = known.get(text.length) ?? [];
-  for (const each of alike) if (each.text === text) return each.reading;
-  const reading = read(text);
-  known.set(text.length, [{ text, reading }, ...alike].slice(0, sameLengthMax));
-  return reading;
+  const bucket = analysisCache.get(text.length) ?? [];
+  for (const entry of bucket) if (entry.text === text) return entry.reading;
+  const analysis = analyseSource(text);
+  analysisCache.set(text.length, [{ text, reading: analysis }, ...bucket].slice(0, maxEntriesPerLength));
+  return analysis;
 }
 
-function read(text: string): Reading {
-  const tokens = (text.match(token) ?? []).filter((each) => !/^\/[/*]/.test(each));
-  const opening = tokens[1] === "=>" ? 0 : tokens.indexOf("(");
-  const bodyAt = after(tokens, opening);
-  const parameters = tokens.slice(opening, bodyAt).filter(isName);
-  const first = tokens[1] === "=>" ? parameters : tokens.slice(opening + 1, after(tokens, opening + 1)).filter(isName);
-  const body = tokens.slice(bodyAt);
-  const locals = declaredIn(body);
-  const writes = body.flatMap((_, at) => writeAt(body, at, parameters) ?? []).filter(({ name }) => !locals.has(name));
+function analyseSource(text: string): Reading {
+  const tokens = (text.match(tokenPattern) ?? []).filter((token) => !/^\/[/*]/.test(token));
+  const parametersStart = tokens[1] === "=>" ? 0 : tokens.indexOf("(");
+  const bodyStart = skipBalanced(tokens, parametersStart);
+  const parameters = tokens.slice(parametersStart, bodyStart).filter(isName);
+  const firstParameterNames =
+    tokens[1] === "=>"
+      ? parameters
+      : tokens.slice(parametersStart + 1, skipBalanced(tokens, parametersStart + 1)).filter(isName);
+  const body = tokens.slice(bodyStart);
+  const locals = findLocalNames(body);
+  const writes = body
+    .flatMap((_, index) => parseWriteAt(body, index, parameters) ?? [])
+    .filter(({ name }) => !locals.has(name));
   // Names that begin with `__` or `$` are generated by a compiler, such as line counters.
-  const outside = writes
+  const outerVariables = writes
     .map(({ name }) => name)
     .filter((name) => !parameters.includes(name) && !/^(?:__|\$)/.test(name));
-  const reassigned = writes.find(({ name, isWhole }) => isWhole && first.includes(name));
-  const isPattern = opens(tokens[opening + 1]);
+  const reassigned = writes.find(({ name, isWhole }) => isWhole && firstParameterNames.includes(name));
+  const isDestructured = isOpeningBracket(tokens[parametersStart + 1]);
   return {
-    reassigned: reassigned && { name: reassigned.name, isNewValue: reassigned.isNewValue && !isPattern },
-    outside: [...new Set(outside)],
+    reassigned: reassigned && { name: reassigned.name, isNewValue: reassigned.isNewValue && !isDestructured },
+    outside: [...new Set(outerVariables)],
     defers: body.some(
-      (each, at) => ["then", "nextTick"].includes(each) && body[at - 1] === "." && body[at + 1] === "(",
+      (token, index) => ["then", "nextTick"].includes(token) && body[index - 1] === "." && body[index + 1] === "(",
     ),
     ignoresArguments:
       !/\[native code\]|\barguments\b/.test(text) &&
-      parameters.every((name) => !body.some((each) => each === name || (each[0] === "`" && each.includes(name)))),
+      parameters.every((name) => !body.some((token) => token === name || (token[0] === "`" && token.includes(name)))),
   };
 }
 
-/** The index after the token at `at`, or after the matching bracket if that token opens one. */
-function after(tokens: readonly string[], at: number): number {
+/** The index after the token at `index`, or after the matching bracket if that token opens one. */
+function skipBalanced(tokens: readonly string[], index: number): number {
   let depth = 0;
   do {
-    if (opens(tokens[at])) depth++;
-    else if (closes(tokens[at])) depth--;
-    at++;
-  } while (depth > 0 && at < tokens.length);
-  return at;
+    if (isOpeningBracket(tokens[index])) depth++;
+    else if (isClosingBracket(tokens[index])) depth--;
+    index++;
+  } while (depth > 0 && index < tokens.length);
+  return index;
 }
 
 /** The names of local variables, and of the parameters of inner functions. */
-function declaredIn(tokens: readonly string[]): ReadonlySet<string> {
+function findLocalNames(tokens: readonly string[]): ReadonlySet<string> {
   const names = new Set<string>();
-  const declare = (at: number): void => tokens.slice(at, after(tokens, at)).forEach((each) => names.add(each));
-  for (const [at, each] of tokens.entries()) {
-    if (each === "const" || each === "let" || each === "var") {
-      for (let next = at; next < tokens.length && tokens[next] !== ";" && !closes(tokens[next]);) {
-        if (next === at || tokens[next] === ",") declare(next + 1);
-        next = after(tokens, next);
+  const declare = (index: number): void =>
+    tokens.slice(index, skipBalanced(tokens, index)).forEach((token) => names.add(token));
+  for (const [index, token] of tokens.entries()) {
+    if (token === "const" || token === "let" || token === "var") {
+      for (let next = index; next < tokens.length && tokens[next] !== ";" && !isClosingBracket(tokens[next]);) {
+        if (next === index || tokens[next] === ",") declare(next + 1);
+        next = skipBalanced(tokens, next);
       }
-    } else if (each === "(" || isName(each)) {
-      const follows = tokens[after(tokens, at)];
-      const isHead = each === "(" && follows === "{" && !["if", "for", "while", "switch"].includes(tokens[at - 1]!);
-      if (follows === "=>" || isHead) declare(at);
+    } else if (token === "(" || isName(token)) {
+      const nextToken = tokens[skipBalanced(tokens, index)];
+      const isParameterList =
+        token === "(" && nextToken === "{" && !["if", "for", "while", "switch"].includes(tokens[index - 1]!);
+      if (nextToken === "=>" || isParameterList) declare(index);
     }
   }
   return names;
@@ -107,26 +116,28 @@ interface Write {
   readonly name: string;
   /** Whether the variable itself is assigned to, and not a part of what it holds. */
   readonly isWhole: boolean;
+  /** Whether the write assigns an object or array literal, or uses an operator such as `+=` or `++`. */
   readonly isNewValue: boolean;
 }
 
-/** The write that begins with the name at `at`: `name = …`, `name.field[key] += …`, `++name`, `name.push(…)`. */
-function writeAt(tokens: readonly string[], at: number, parameters: readonly string[]): Write | undefined {
-  const [name, before = ""] = [tokens[at]!, tokens[at - 1]];
+/** The write that begins with the name at `index`: `name = …`, `name.field[key] += …`, `++name`, `name.push(…)`. */
+function parseWriteAt(tokens: readonly string[], index: number, parameters: readonly string[]): Write | undefined {
+  const [name, before = ""] = [tokens[index]!, tokens[index - 1]];
   if (!isName(name) || before === "." || before === "?.") return undefined;
-  let end = at + 1;
-  while ([".", "?.", "["].includes(tokens[end]!)) end = after(tokens, tokens[end] === "[" ? end : end + 1);
-  const isWhole = end === at + 1;
+  let end = index + 1;
+  while ([".", "?.", "["].includes(tokens[end]!)) end = skipBalanced(tokens, tokens[end] === "[" ? end : end + 1);
+  const isWhole = end === index + 1;
   const [last = "", next = "", value = ""] = tokens.slice(end - 1, end + 2);
-  if (assignment.test(next) || before === "++" || before === "--") {
+  if (assignmentPattern.test(next) || before === "++" || before === "--") {
     return { name, isWhole, isNewValue: next !== "=" || value === "{" || value === "[" };
   }
   if (isWhole || next !== "(") return undefined;
-  // A handler whose whole body is `jobs.add({ video })` returns a call to a service.
-  if (at === 1 && before === "=>" && value === "{" && setChanges.has(last)) return undefined;
+  // A handler whose whole body is `jobs.add({ video })` calls a service, and changes no Set.
+  if (index === 1 && before === "=>" && value === "{" && setMutators.has(last)) return undefined;
   // `clocks.add(state.clock, 1)` and `const sum = vectors.add(…)` call helpers, and change no Set.
   const isStatement = [";", "{", "}", ")", "else", "=>"].includes(before);
-  const isHelper = value === parameters[0] && (last !== "add" || tokens.slice(end, after(tokens, end)).includes(","));
-  const changes = listChanges.has(last) || (setChanges.has(last) && isStatement && !isHelper);
-  return changes ? { name, isWhole, isNewValue: false } : undefined;
+  const isHelper =
+    value === parameters[0] && (last !== "add" || tokens.slice(end, skipBalanced(tokens, end)).includes(","));
+  const isMutation = arrayMutators.has(last) || (setMutators.has(last) && isStatement && !isHelper);
+  return isMutation ? { name, isWhole, isNewValue: false } : undefined;
 }

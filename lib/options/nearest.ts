@@ -1,39 +1,43 @@
 /** Finds the closest match for a "Did you mean …?" suggestion. */
 
 /** The edit distance: characters to insert, delete, replace or swap (optimal string alignment). */
-function distance(from: string, to: string): number {
+function editDistance(from: string, to: string): number {
   const rows = [Array.from({ length: to.length + 1 }, (_, column) => column)];
   for (let row = 1; row <= from.length; row += 1) {
-    const current = [row];
-    const above = rows[row - 1]!;
+    const currentRow = [row];
+    const previousRow = rows[row - 1]!;
     for (let column = 1; column <= to.length; column += 1) {
-      const same = from[row - 1] === to[column - 1];
-      let best = Math.min(above[column]! + 1, current[column - 1]! + 1, above[column - 1]! + (same ? 0 : 1));
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      if (swapped) best = Math.min(best, rows[row - 2]![column - 2]! + 1);
-      current.push(best);
+      const isSame = from[row - 1] === to[column - 1];
+      let best = Math.min(
+        previousRow[column]! + 1,
+        currentRow[column - 1]! + 1,
+        previousRow[column - 1]! + (isSame ? 0 : 1),
+      );
+      const isSwapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
+      if (isSwapped) best = Math.min(best, rows[row - 2]![column - 2]! + 1);
+      currentRow.push(best);
     }
-    rows.push(current);
+    rows.push(currentRow);
   }
   return rows[from.length]![to.length]!;
 }
 
 /**
- * The word that was probably meant, or undefined if none is close. A substring counts as close, but one of two
- * characters only as a prefix.
+ * The candidate that was probably meant, or undefined if none is close. If exactly one candidate contains the input,
+ * that is the match; an input of two characters must be its prefix. Otherwise the edit distance decides.
  */
-export function nearest(typed: string, words: readonly string[]): string | undefined {
-  const lower = typed.toLowerCase();
-  const containing = words.filter((word) => {
-    const place = word.toLowerCase().indexOf(lower);
-    return lower.length >= 3 ? place >= 0 : lower.length === 2 && place === 0;
+export function nearest(input: string, candidates: readonly string[]): string | undefined {
+  const lowerInput = input.toLowerCase();
+  const substringMatches = candidates.filter((candidate) => {
+    const index = candidate.toLowerCase().indexOf(lowerInput);
+    return lowerInput.length >= 3 ? index >= 0 : lowerInput.length === 2 && index === 0;
   });
-  if (containing.length === 1) return containing[0];
+  if (substringMatches.length === 1) return substringMatches[0];
   let best: string | undefined;
-  let bestDistance = Math.max(1, Math.floor(lower.length / 3)) + 1;
-  for (const word of words) {
-    const steps = distance(lower, word.toLowerCase());
-    if (steps < bestDistance) [best, bestDistance] = [word, steps];
+  let bestDistance = Math.max(1, Math.floor(lowerInput.length / 3)) + 1;
+  for (const candidate of candidates) {
+    const edits = editDistance(lowerInput, candidate.toLowerCase());
+    if (edits < bestDistance) [best, bestDistance] = [candidate, edits];
   }
   return best;
 }

@@ -7,11 +7,11 @@ import { nearest } from "./nearest";
 const signatures = { start: "start(self, saved, out)", onMessage: "onMessage(state, message, from, out)" } as const;
 
 /**
- * Whether this is meant as one protocol, even a faulty one, and not as a record with one for each node: such a record
- * holds neither a function nor a text.
+ * Whether the value is meant as one protocol, even an invalid one, and not as a record with a protocol for each node.
+ * The values of such a record are never functions or strings.
  */
-export function isOneProtocol(given: object): given is AnyProtocol {
-  const { start, onMessage, onTimer, name } = given as Partial<AnyProtocol>;
+export function isOneProtocol(value: object): value is AnyProtocol {
+  const { start, onMessage, onTimer, name } = value as Partial<AnyProtocol>;
   return [start, onMessage, onTimer].some((handler) => typeof handler === "function") || typeof name === "string";
 }
 
@@ -19,8 +19,8 @@ export function isOneProtocol(given: object): given is AnyProtocol {
 export function checkHandlers(path: string, protocol: AnyProtocol): void {
   for (const handler of ["start", "onMessage"] as const) {
     if (typeof protocol[handler] === "function") continue;
-    const others = Object.keys(protocol).filter((field) => field !== "onTimer");
-    const typo = nearest(handler, others);
+    const fieldNames = Object.keys(protocol).filter((field) => field !== "onTimer");
+    const typo = nearest(handler, fieldNames);
     const advice = typo === undefined || typo === handler ? `write ${signatures[handler]} { … }` : `rename ${typo}`;
     throw new OptionError(
       path,
@@ -36,6 +36,7 @@ export function checkHandlers(path: string, protocol: AnyProtocol): void {
   }
 }
 
+/** The message for a handler that assigns to its state parameter instead of changing the state in place. */
 export const reassignedText = ({ name }: AnyProtocol, handler: string, parameter: string): string =>
   `${name}: ${handler} assigns to its parameter \`${parameter}\`, which does not change the node's state. ` +
   "Keep the state in an object, and change its fields in place: state.count += 1";

@@ -1,6 +1,6 @@
 /**
  * Remarks are warnings: why a passed check may mean less than it seems to, and how to fix that. `explore`, `simulate`
- * and `checkSeeds` make the same ones. A definite mistake is an error instead.
+ * and `checkSeeds` share these remarks. A definite mistake is an error instead.
  */
 import type { AnyProtocol } from "../protocol";
 import { readFunction } from "./function-text";
@@ -20,36 +20,41 @@ export const remarkLine = (remark: string): string => `! ${remark}`;
 /** Whether the remark says that something never happened, which one more run can refute. */
 export const isOfAbsence = (remark: string): boolean => /^No(?:thing)? /.test(remark);
 
-/** The remarks on two sets of runs together. */
-export function remarksOfBoth(one: readonly string[], other: readonly string[]): readonly string[] {
-  const stays = (remark: string): boolean => !isOfAbsence(remark) || (one.includes(remark) && other.includes(remark));
-  return [...new Set([...one, ...other])].filter(stays);
+/** Merges the remarks of two sets of runs. A remark that something never happened stays only if both sets have it. */
+export function remarksOfBoth(left: readonly string[], right: readonly string[]): readonly string[] {
+  const stillApplies = (remark: string): boolean =>
+    !isOfAbsence(remark) || (left.includes(remark) && right.includes(remark));
+  return [...new Set([...left, ...right])].filter(stillApplies);
 }
 
-/** Metadata about a protocol created by `withoutGuards`. */
+/** Metadata about a protocol created by `withoutGuards`, which disables named conditions (guards) in its handlers. */
 export interface Weakening {
+  /** The original protocol. */
   readonly inner: AnyProtocol;
+  /** The names of the disabled guards. */
   readonly names: ReadonlySet<string>;
-  /** The guards that handlers have reached since the run began, by all the names that they go by. */
+  /** The guards that handlers have reached since the run began, under their current and legacy names. */
   readonly reached: Set<string>;
 }
 
-/** Keyed by the protocol's `onMessage`, which a shallow copy of the protocol shares. */
+/** The metadata of each such protocol, keyed by its `onMessage`, which a shallow copy of the protocol shares. */
 export const weakenings = new WeakMap<object, Weakening>();
 
 function weakeningsOf(protocol: AnyProtocol): readonly Weakening[] {
-  const found = weakenings.get(protocol.onMessage);
-  return found ? [found, ...weakeningsOf(found.inner)] : [];
+  const weakening = weakenings.get(protocol.onMessage);
+  return weakening ? [weakening, ...weakeningsOf(weakening.inner)] : [];
 }
 
 /** Call before the protocols run. The returned function reports the names in `withoutGuards` that had no effect. */
 export function watchGuards(protocols: Iterable<AnyProtocol>): () => readonly string[] {
-  const watched = [...new Set(protocols)].flatMap(weakeningsOf);
-  for (const { reached } of watched) reached.clear();
+  const activeWeakenings = [...new Set(protocols)].flatMap(weakeningsOf);
+  for (const { reached } of activeWeakenings) reached.clear();
   return () => {
-    const reached = watched.flatMap((each) => [...each.reached]);
-    const unmet = [...new Set(watched.flatMap(({ names }) => [...names]))].filter((name) => !reached.includes(name));
-    return unmet.map(
+    const reached = activeWeakenings.flatMap((weakening) => [...weakening.reached]);
+    const unreachedGuards = [...new Set(activeWeakenings.flatMap(({ names }) => [...names]))].filter(
+      (name) => !reached.includes(name),
+    );
+    return unreachedGuards.map(
       (name) =>
         `No handler reached ${name === "save" ? "out.save" : `a guard "${name}"`}, so nothing changed without it. ` +
         "Check its name against those that the protocol gives to out.guard.",
@@ -57,51 +62,61 @@ export function watchGuards(protocols: Iterable<AnyProtocol>): () => readonly st
   };
 }
 
-/** @param isChecked whether a verdict depends on the run: a plain simulation may well collect figures in a variable */
+/**
+ * Warns of likely mistakes in the protocols' code: unused fields, asynchronous work and writes to outer variables.
+ * @param isChecked whether properties are checked. If not, a handler may collect statistics in an outer variable.
+ */
 export function remarksOnProtocols(protocols: Iterable<AnyProtocol>, isChecked: boolean): readonly string[] {
-  const written = [...new Set(protocols)].map((protocol) => weakeningsOf(protocol).at(-1)?.inner ?? protocol);
-  return [...new Set(written.flatMap((each) => [...onFields(each), ...onHandlers(each, isChecked)]))];
+  const originals = [...new Set(protocols)].map((protocol) => weakeningsOf(protocol).at(-1)?.inner ?? protocol);
+  return [
+    ...new Set(
+      originals.flatMap((protocol) => [...remarksOnFields(protocol), ...remarksOnHandlers(protocol, isChecked)]),
+    ),
+  ];
 }
 
-const handlers = ["start", "onMessage", "onTimer"] as const;
+const handlerNames = ["start", "onMessage", "onTimer"] as const;
 
-function onHandlers(protocol: AnyProtocol, isChecked: boolean): readonly string[] {
+function remarksOnHandlers(protocol: AnyProtocol, isChecked: boolean): readonly string[] {
   const remarks: string[] = [];
-  const written = Object.entries(userCode.get(protocol.onMessage) ?? {});
-  for (const [handler, code] of [...handlers.map((name) => [name, protocol[name]] as const), ...written]) {
+  const userFunctions = Object.entries(userCode.get(protocol.onMessage) ?? {});
+  for (const [handler, code] of [...handlerNames.map((name) => [name, protocol[name]] as const), ...userFunctions]) {
     if (typeof code !== "function") continue;
     const { reassigned, outside, defers } = readFunction(code);
-    const who = `${protocol.name}: ${handler}`;
+    const handlerLabel = `${protocol.name}: ${handler}`;
     const takesState =
       handler === "onMessage" || handler === "onTimer" || ("isService" in protocol && handler !== "start");
     if (reassigned && takesState) remarks.push(`${reassignedText(protocol, handler, reassigned.name)}.`);
-    if (defers) remarks.push(`${who} leaves work for later, which no run waits for. Use out.setTimer instead.`);
+    if (defers)
+      remarks.push(`${handlerLabel} leaves work for later, which no run waits for. Use out.setTimer instead.`);
     if (outside.length === 0 || !isChecked) continue;
     remarks.push(
-      `${who} writes to \`${outside.join("`, `")}\`, outside the node's state. All nodes and all runs share that, and ` +
+      `${handlerLabel} writes to \`${outside.join("`, `")}\`, outside the node's state. All nodes and all runs share that, and ` +
         "no crash erases it. Keep what a node remembers in its state, and use only the state and the out that each handler is given.",
     );
   }
   return remarks;
 }
 
-const otherFrameworks = /^on(?:start|init|boot|reboot|crash|restart|recover|recovery|tick|timeout)$/i;
+/** Handler names that other frameworks call, but distlab does not. */
+const foreignHandlerPattern = /^on(?:start|init|boot|reboot|crash|restart|recover|recovery|tick|timeout)$/i;
 
 /** Warns of protocol fields that look meaningful but are never used, such as `onCrash`. */
-function onFields(protocol: AnyProtocol): readonly string[] {
+function remarksOnFields(protocol: AnyProtocol): readonly string[] {
   return Object.keys(protocol).flatMap((field) => {
     if (field === "properties") {
       return `${protocol.name}: its field properties is not read. Put properties beside the protocol: { protocol, properties }.`;
     }
     if (!/^on/i.test(field) || field === "onMessage" || field === "onTimer") return [];
-    if (!otherFrameworks.test(field) && nearest(field, ["onTimer"]) === undefined) return [];
-    if (handlers.some((handler) => String(protocol[handler]).includes(field))) return [];
+    if (!foreignHandlerPattern.test(field) && nearest(field, ["onTimer"]) === undefined) return [];
+    if (handlerNames.some((handler) => String(protocol[handler]).includes(field))) return [];
     return `${protocol.name}: ${field} is never called. The handlers are start (after a crash too), onMessage and onTimer.`;
   });
 }
 
+/** Warns of properties that ignore their argument, and so check nothing about the system. */
 export function remarksOnProperties(
-  properties: readonly { readonly name: string; holds(given: never): unknown }[],
+  properties: readonly { readonly name: string; holds(world: never): unknown }[],
 ): readonly string[] {
   return properties
     .filter(({ holds }) => readFunction(holds).ignoresArguments)

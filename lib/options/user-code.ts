@@ -1,11 +1,18 @@
-/** The functions that a user gave to `service` or `sequential`, so that remarks can read their text. */
+/**
+ * A registry of the functions that a user gave to `service` or `sequential`. The protocol's handlers only wrap these
+ * functions, so the warnings of `remarks.ts` look them up here to analyse their source.
+ */
 
-type UserCode = { readonly [name: string]: ((...given: never[]) => unknown) | undefined };
+type UserCode = { readonly [name: string]: ((...args: never[]) => unknown) | undefined };
 
-/** Keyed by the protocol's `onMessage`, which a shallow copy of the protocol shares. */
+/** Each protocol's user functions, keyed by its `onMessage`, which a shallow copy of the protocol shares. */
 export const userCode = new WeakMap<object, UserCode>();
 
-export function withUserCode<Made extends { readonly onMessage: object }>(protocol: Made, code: UserCode): Made {
+/** Registers the user's functions for a protocol, and returns that protocol. */
+export function withUserCode<Protocol extends { readonly onMessage: object }>(
+  protocol: Protocol,
+  code: UserCode,
+): Protocol {
   userCode.set(protocol.onMessage, code);
   return protocol;
 }

@@ -14,8 +14,8 @@ export const machineClock: ClockSource = () => {
 };
 
 /**
- * A clock that begins at `epochMs` of its source and never goes back, whatever the source does: where that jumps back,
- * the clock stands still until the source has caught up.
+ * A clock that begins at `epochMs` of its source and never goes back, whatever the source does: if the source jumps
+ * back, the clock stands still until the source has caught up.
  */
 export class Clock {
   private latestMs = -Infinity;

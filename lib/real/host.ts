@@ -31,21 +31,23 @@ export interface RealHostOptions {
   readonly nodes: { readonly [node: NodeId]: AnyProtocol };
   /** The folder for save files and traces. Created if missing. */
   readonly folder: string;
-  /** How often this process has been started on this folder, from 1. */
+  /** The incarnation number: how many times this process has been started on this folder, from 1. */
   readonly life: number;
   /** The address to listen on. Default: any free port (port 0) of 127.0.0.1. */
   readonly listen?: Address;
   /** Which events are traced: all, the clients' history, or none. Default "all". */
   readonly trace?: "all" | "history" | "none";
-  /** Whether saves that wait share one fsync. Default true. */
+  /** Whether queued saves share one fsync. Default true. */
   readonly groupCommit?: boolean;
   /** When the cluster's time began, by the machine's monotonic clock. Default now. */
   readonly epochMs?: number;
+  /** The limits of each link's send queue. */
   readonly limits?: OutboxLimits;
   /** How long a frame may be, in bytes. Default 16 MiB. */
   readonly frameBytesMax?: number;
+  /** The file system for save files, which a test may replace. Default: the real one. */
   readonly disk?: Disk;
-  /** Called when this process cannot go on: a handler failed, or the disk. */
+  /** Called when this process cannot go on: a handler threw, or a write to the disk failed. */
   readonly onFailure?: (error: Error) => void;
   /** Called when a peer's connection or message is rejected as invalid. */
   readonly onRefusal?: (why: string) => void;
@@ -66,15 +68,17 @@ export interface HostStatus {
     readonly completed: number;
     readonly saves: number;
     readonly syncs: number;
+    /** Connections and messages that were rejected as invalid. */
     readonly refused: number;
   };
 }
 
-/** High and low watermarks of effects that wait for the disk: reading from the network pauses, and resumes. */
-const waitingMax = 20_000;
-const waitingFew = 5_000;
+/** Back pressure: network reads pause when more effects of a node than this wait for an fsync. */
+const highWatermark = 20_000;
+/** Network reads resume when no node has more waiting effects than this. */
+const lowWatermark = 5_000;
 
-/** Runs nodes as this process, until it is closed or cannot go on. */
+/** Runs nodes in this process, until `stop` is called or a handler or the disk fails. */
 export class RealHost {
   private readonly nodes = new Map<NodeId, RealNode>();
   private readonly transport: Transport;
@@ -124,12 +128,12 @@ export class RealHost {
     }
     const clock = options.epochMs === undefined ? new Clock() : new Clock(options.epochMs);
     const path = join(folder, traceFileName(name, life));
-    const head = { process: name, nodes: Object.keys(nodes) };
-    const told = options.trace ?? "all";
+    const header = { process: name, nodes: Object.keys(nodes) };
+    const traceLevel = options.trace ?? "all";
     // A write error is fatal: a node that continued untraced would leave a wrong trace.
     const fail = (error: Error): void => options.onFailure?.(new Error(`${path} cannot be written: ${error.message}`));
-    const writer = told === "none" ? noTrace : new TraceWriter(path, head, fail);
-    return new RealHost(options, clock, told === "history" ? onlyHistory(writer) : writer, saveFiles);
+    const writer = traceLevel === "none" ? noTrace : new TraceWriter(path, header, fail);
+    return new RealHost(options, clock, traceLevel === "history" ? onlyHistory(writer) : writer, saveFiles);
   }
 
   private node(id: NodeId, protocol: AnyProtocol): RealNode {
@@ -175,9 +179,9 @@ export class RealHost {
   /** Boots the nodes. */
   start(): void {
     for (const node of this.nodes.values()) node.start();
-    const early = this.early ?? [];
+    const earlyParcels = this.early ?? [];
     this.early = undefined;
-    for (const parcel of early) this.deliver(parcel);
+    for (const parcel of earlyParcels) this.deliver(parcel);
     this.trace.flush();
   }
 
@@ -201,15 +205,16 @@ export class RealHost {
     const counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0, saves: 0, syncs: 0 };
     const nodes: { [node: NodeId]: { view: NodeView; up: boolean } } = {};
     for (const [id, node] of this.nodes) {
-      const { counts: own, current, isUp: up } = node;
-      for (const name of ["sent", "delivered", "timers", "invoked", "completed"] as const) counts[name] += own[name];
-      const disk = this.saveFiles.get(id)!.counts;
-      counts.saves += disk.saves;
-      counts.syncs += disk.syncs;
+      const { counts: nodeCounts, current, isUp: up } = node;
+      for (const name of ["sent", "delivered", "timers", "invoked", "completed"] as const)
+        counts[name] += nodeCounts[name];
+      const diskCounts = this.saveFiles.get(id)!.counts;
+      counts.saves += diskCounts.saves;
+      counts.syncs += diskCounts.syncs;
       nodes[id] = { view: (up ? this.options.nodes[id]!.view?.(current) : undefined) ?? {}, up };
     }
-    const done = [...this.nodes].filter(([, node]) => node.counts.completed > 0);
-    const results = Object.fromEntries(done.map(([id, { result }]) => [id, result]));
+    const nodesWithResults = [...this.nodes].filter(([, node]) => node.counts.completed > 0);
+    const results = Object.fromEntries(nodesWithResults.map(([id, { result }]) => [id, result]));
     return { process: this.options.process, nodes, results, counts: { ...counts, refused: this.refused } };
   }
 
@@ -226,8 +231,8 @@ export class RealHost {
     if (node === undefined)
       return this.refuse(`${parcel.from} sent a message to ${parcel.to}, which does not run in this process`);
     if (this.early === undefined) node.deliver(parcel);
-    else if (this.early.length < waitingMax) this.early.push(parcel);
-    if (node.waiting > waitingMax) this.hold();
+    else if (this.early.length < highWatermark) this.early.push(parcel);
+    if (node.waiting > highWatermark) this.hold();
   }
 
   /** Back pressure: pauses reading from the network until the disk has caught up. */
@@ -235,26 +240,26 @@ export class RealHost {
     if (this.holds) return;
     this.holds = true;
     this.transport.holdAll(true);
-    const look = (): void => {
-      if ([...this.nodes.values()].some((node) => node.isUp && node.waiting > waitingFew))
-        return void setTimeout(look, 5);
+    const resumeIfDrained = (): void => {
+      if ([...this.nodes.values()].some((node) => node.isUp && node.waiting > lowWatermark))
+        return void setTimeout(resumeIfDrained, 5);
       this.holds = false;
       this.transport.holdAll(false);
     };
-    look();
+    resumeIfDrained();
   }
 
-  private refuse(why: string): void {
+  private refuse(reason: string): void {
     this.refused += 1;
     const [node] = this.nodes.keys();
     const event: TraceEvent = {
       kind: "condition",
       at: this.clock.nowMs(),
       node: node!,
-      what: `closes the connection: ${why}`,
+      what: `closes the connection: ${reason}`,
     };
     this.trace.add(event);
-    this.options.onRefusal?.(why);
+    this.options.onRefusal?.(reason);
   }
 }
 
@@ -263,17 +268,17 @@ export function traceFileName(process: string, life: number): string {
   return `${process}.${life}.trace`;
 }
 
-const drawnAtOnce = 512;
-let drawn = new DataView(new ArrayBuffer(0));
-let next = 0;
+const randomBatchSize = 512;
+let randomBuffer = new DataView(new ArrayBuffer(0));
+let randomOffset = 0;
 
 /** An unseeded random number in [0, 1): real nodes must not share a sequence. */
 function random(): number {
-  if (next + 4 > drawn.byteLength) {
-    const bytes = randomBytes(4 * drawnAtOnce);
-    drawn = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    next = 0;
+  if (randomOffset + 4 > randomBuffer.byteLength) {
+    const bytes = randomBytes(4 * randomBatchSize);
+    randomBuffer = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    randomOffset = 0;
   }
-  next += 4;
-  return drawn.getUint32(next - 4) / 2 ** 32;
+  randomOffset += 4;
+  return randomBuffer.getUint32(randomOffset - 4) / 2 ** 32;
 }

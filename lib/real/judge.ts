@@ -1,4 +1,4 @@
-/** Judges properties on a run that has already happened, such as the merged trace of real processes. */
+/** Checks properties on a run that has already happened, such as the merged trace of real processes. */
 import { ownField } from "../model/data";
 import type { Data, Envelope, NodeId, Operation, Property, World } from "../protocol";
 import { Properties } from "../sim/properties";
@@ -11,9 +11,9 @@ import type { TraceEvent } from "../trace/trace";
 export interface TraceJudgement {
   /** How many times the properties were checked; 0 if some node never started. */
   readonly looks: number;
-  /** The first `always` that fails. Later events are not judged. */
+  /** The first `always` property that fails, with its message in `what`. Later events are not checked. */
   readonly violation: { readonly property: string; readonly what: string; readonly atMs: number } | undefined;
-  /** The `sometimes` that never held. */
+  /** The names of the `sometimes` properties that never held. */
   readonly neverHeld: readonly string[];
   /** The `canAlwaysReach` properties, which a single run cannot decide. */
   readonly notJudged: readonly string[];
@@ -23,7 +23,7 @@ export interface TraceJudgement {
  * Replays the trace through the handlers, and checks the properties as `simulate` does: once all nodes have started,
  * after each step with its effects. In a merged trace no message arrives before it was sent, so each moment is a
  * consistent cut, though perhaps not one that existed at any wall-clock time.
- * @param nodes those whose states the properties see
+ * @param nodes the nodes whose states the properties see
  * @example
  * const ring = changRoberts({ members: 3 });
  * const run = simulate({ protocol: ring });
@@ -32,23 +32,24 @@ export interface TraceJudgement {
 export function judgeTrace(run: Traced, properties: readonly Property[], nodes: readonly NodeId[]): TraceJudgement {
   const world = new TracedWorld(run, nodes);
   const { events } = run.trace;
-  let [atMs, looks] = [0, 0];
-  const watched = new Properties(properties, world, () => `at ${atMs} ms`);
+  let [atMs, checksMade] = [0, 0];
+  const checker = new Properties(properties, world, () => `at ${atMs} ms`);
   let violation: TraceJudgement["violation"];
   for (let index = 0; index < events.length && violation === undefined; index++) {
     atMs = events[index]!.at;
     world.apply(events[index]!);
     if (!world.hasBegun || isEffect(events[index + 1])) continue;
-    looks += 1;
-    const broken = watched.judge();
-    violation = broken && { ...broken, atMs };
+    checksMade += 1;
+    const failure = checker.judge();
+    violation = failure && { ...failure, atMs };
   }
-  return { looks, violation, neverHeld: watched.neverHeld, notJudged: watched.notJudged };
+  return { looks: checksMade, violation, neverHeld: checker.neverHeld, notJudged: checker.notJudged };
 }
 
 const isEffect = (event: TraceEvent | undefined): boolean =>
   event !== undefined && ["send", "save", "invoke", "complete"].includes(event.kind);
 
+/** The global state that properties read, rebuilt from a trace one event at a time. */
 class TracedWorld implements World {
   private readonly states = new Map<NodeId, Data>();
   private readonly disks = new Map<NodeId, Data>();
@@ -89,9 +90,9 @@ class TracedWorld implements World {
       this.places.set(event.op, this.history.length);
       this.history.push({ client: event.node, operation: event.operation, invoked: event.at });
     } else if (event.kind === "complete") {
-      const place = this.places.get(event.op);
-      if (place !== undefined)
-        this.history[place] = { ...this.history[place]!, result: event.result, returned: event.at };
+      const index = this.places.get(event.op);
+      if (index !== undefined)
+        this.history[index] = { ...this.history[index]!, result: event.result, returned: event.at };
     }
   }
 

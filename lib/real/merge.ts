@@ -1,9 +1,9 @@
 /**
- * Merges the traces of several processes in causal order. Pure.
+ * Merges the traces of several processes in causal order. Does no I/O.
  *
  * Each process's events keep their order, and a message is delivered after it was sent (Lamport, "Time, clocks, and the
- * ordering of events in a distributed system", 1978). Among what both rules allow, the earlier by its own process's
- * clock comes first. Where clocks disagree, times are moved forward as far as the order needs, never back.
+ * ordering of events in a distributed system", 1978). Among the events that both rules allow, the earliest by its own
+ * process's clock comes first. Where clocks disagree, times are moved forward as far as the order needs, never back.
  */
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
@@ -13,7 +13,8 @@ import type { ProcessTrace } from "./trace-file";
 
 const mergeOptions = {
   /**
-   * The nodes in the order in which they are drawn; those that are not named come after them. Default: as they come.
+   * The nodes in the order in which they are drawn; those that are not named come after them. Default: the order of the
+   * traces.
    */
   nodes: option.any<readonly NodeId[]>().or([]),
   /** The trace's origin, shown in captions. Default `real processes`. */
@@ -25,15 +26,15 @@ const mergeOptions = {
 /** Options of `mergeTraces`. */
 export interface MergeOptions extends OptionsOf<typeof mergeOptions> {}
 
-type Delivery = Extract<TraceEvent, { kind: "deliver" }>;
-type Sent = Extract<TraceEvent, { kind: "send" }>;
+type DeliverEvent = Extract<TraceEvent, { kind: "deliver" }>;
+type SendEvent = Extract<TraceEvent, { kind: "send" }>;
 
 /** Merges the traces of several processes, and renumbers messages and operations from 1. */
 export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptions = {}): Trace {
-  const { nodes: named, origin, ended } = readOptions(mergeOptions, options);
-  const nodes = [...new Set([...named, ...traces.flatMap((trace) => trace.nodes)])];
-  const merge = new Merge(traces);
-  const events = merge.run();
+  const { nodes: orderedNodes, origin, ended } = readOptions(mergeOptions, options);
+  const nodes = [...new Set([...orderedNodes, ...traces.flatMap((trace) => trace.nodes)])];
+  const merger = new TraceMerger(traces);
+  const events = merger.run();
   return {
     nodes,
     time: "ms",
@@ -43,18 +44,18 @@ export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptio
 }
 
 /** A cursor in one process's events. */
-interface Head {
+interface Cursor {
   readonly events: readonly TraceEvent[];
   next: number;
 }
 
-class Merge {
-  private readonly heads: readonly Head[];
+class TraceMerger {
+  private readonly heads: readonly Cursor[];
   private readonly events: TraceEvent[] = [];
-  /** New numbers of messages by sender and old number. */
+  /** The new id of each message, by its sender and its process-local id. */
   private readonly messages = new Map<string, number>();
   private readonly operations = new Map<string, number>();
-  /** Messages whose sending is in one of the traces. */
+  /** The keys of the messages whose send event is in one of the traces. */
   private readonly told: ReadonlySet<string>;
   private nowMs: Millis = 0;
 
@@ -62,14 +63,14 @@ class Merge {
     this.heads = traces.map(({ events }) => ({ events, next: 0 }));
     this.told = new Set(
       traces.flatMap(({ events }) =>
-        events.flatMap((event) => (event.kind === "send" ? [key(event.node, event.id)] : [])),
+        events.flatMap((event) => (event.kind === "send" ? [localKeyOf(event.node, event.id)] : [])),
       ),
     );
   }
 
   run(): readonly TraceEvent[] {
-    for (let head = this.choose(); head !== undefined; head = this.choose()) {
-      this.emit(head.events[head.next++]!);
+    for (let cursor = this.choose(); cursor !== undefined; cursor = this.choose()) {
+      this.emit(cursor.events[cursor.next++]!);
     }
     return this.events;
   }
@@ -77,23 +78,24 @@ class Merge {
   /**
    * Picks the earliest event that causality allows. If there is none, a trace is damaged: picks the earliest of all.
    */
-  private choose(): Head | undefined {
-    let best: Head | undefined;
-    let first: Head | undefined;
-    for (const head of this.heads) {
-      const event = head.events[head.next];
+  private choose(): Cursor | undefined {
+    let earliestReady: Cursor | undefined;
+    let earliest: Cursor | undefined;
+    for (const cursor of this.heads) {
+      const event = cursor.events[cursor.next];
       if (event === undefined) continue;
-      if (first === undefined || event.at < first.events[first.next]!.at) first = head;
+      if (earliest === undefined || event.at < earliest.events[earliest.next]!.at) earliest = cursor;
       if (!this.mayCome(event)) continue;
-      if (best === undefined || event.at < best.events[best.next]!.at) best = head;
+      if (earliestReady === undefined || event.at < earliestReady.events[earliestReady.next]!.at)
+        earliestReady = cursor;
     }
-    return best ?? first;
+    return earliestReady ?? earliest;
   }
 
   private mayCome(event: TraceEvent): boolean {
     if (event.kind !== "deliver" && event.kind !== "lose") return true;
-    const sent = key(event.from, event.id);
-    return this.messages.has(sent) || !this.told.has(sent);
+    const messageKey = localKeyOf(event.from, event.id);
+    return this.messages.has(messageKey) || !this.told.has(messageKey);
   }
 
   private emit(event: TraceEvent): void {
@@ -101,7 +103,7 @@ class Merge {
     const at = this.nowMs;
     switch (event.kind) {
       case "send":
-        this.events.push({ ...event, at, id: this.number(this.messages, key(event.node, event.id)) });
+        this.events.push({ ...event, at, id: this.number(this.messages, localKeyOf(event.node, event.id)) });
         return;
       case "deliver":
         this.events.push({ ...event, at, id: this.deliveredId(event) });
@@ -109,11 +111,11 @@ class Merge {
       case "lose":
       case "duplicate":
       case "corrupt":
-        this.events.push({ ...event, at, id: this.number(this.messages, key(event.from, event.id)) });
+        this.events.push({ ...event, at, id: this.number(this.messages, localKeyOf(event.from, event.id)) });
         return;
       case "invoke":
       case "complete":
-        this.events.push({ ...event, at, op: this.number(this.operations, key(event.node, event.op)) });
+        this.events.push({ ...event, at, op: this.number(this.operations, localKeyOf(event.node, event.op)) });
         return;
       default:
         this.events.push({ ...event, at });
@@ -121,46 +123,54 @@ class Merge {
   }
 
   /** The new id of a delivered message. Adds its send event if the sender failed to record it. */
-  private deliveredId({ from, node: to, id, message }: Delivery): number {
-    const sent = key(from, id);
-    if (!this.messages.has(sent)) {
-      const sending: Sent = {
+  private deliveredId({ from, node: to, id, message }: DeliverEvent): number {
+    const messageKey = localKeyOf(from, id);
+    if (!this.messages.has(messageKey)) {
+      const sendEvent: SendEvent = {
         kind: "send",
         at: this.nowMs,
         node: from,
-        id: this.number(this.messages, sent),
+        id: this.number(this.messages, messageKey),
         to,
         message,
       };
-      this.events.push(sending);
+      this.events.push(sendEvent);
     }
-    return this.messages.get(sent)!;
+    return this.messages.get(messageKey)!;
   }
 
-  private number(numbers: Map<string, number>, old: string): number {
-    const known = numbers.get(old);
-    if (known !== undefined) return known;
-    numbers.set(old, numbers.size + 1);
-    return numbers.size;
+  private number(ids: Map<string, number>, localKey: string): number {
+    const existingId = ids.get(localKey);
+    if (existingId !== undefined) return existingId;
+    ids.set(localKey, ids.size + 1);
+    return ids.size;
   }
 }
 
-const key = (node: NodeId, id: number): string => `${node} ${id}`;
+const localKeyOf = (node: NodeId, id: number): string => `${node} ${id}`;
 
 /** Adds a `lose` event after the send of each message that never arrived. */
 function withLosses(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const arrived = new Set(
+  const settledIds = new Set(
     events.flatMap((event) => (event.kind === "deliver" || event.kind === "lose" ? [event.id] : [])),
   );
-  const up = new Set<NodeId>();
+  const runningNodes = new Set<NodeId>();
   return events.flatMap((event) => {
-    if (event.kind === "start") up.add(event.node);
-    if (event.kind === "crash") up.delete(event.node);
-    if (event.kind !== "send" || arrived.has(event.id)) return [event];
+    if (event.kind === "start") runningNodes.add(event.node);
+    if (event.kind === "crash") runningNodes.delete(event.node);
+    if (event.kind !== "send" || settledIds.has(event.id)) return [event];
     const { at, id, node: from, to, message } = event;
     return [
       event,
-      { kind: "lose" as const, at, id, from, to, message, why: up.has(to) ? ("loss" as const) : ("down" as const) },
+      {
+        kind: "lose" as const,
+        at,
+        id,
+        from,
+        to,
+        message,
+        why: runningNodes.has(to) ? ("loss" as const) : ("down" as const),
+      },
     ];
   });
 }

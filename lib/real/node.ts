@@ -1,9 +1,9 @@
 /**
  * One node of a real process: its state, its timers, its save file, and the effects that wait for the disk.
  *
- * A handler runs at once; its effects happen in order. An effect after a save waits until the disk has confirmed it,
- * and so does everything after that, whichever handler asked: others may learn only what this node will still know
- * after a crash. Handlers go on meanwhile, so one fsync serves many saves (group commit).
+ * A handler runs at once; its effects happen in order. An effect after a save waits until the save is durable (fsync),
+ * and so do all later effects of any handler: other nodes may learn only what this node will still know after a crash.
+ * Handlers go on meanwhile, so one fsync serves many saves (group commit).
  */
 import type { Data } from "../model/data";
 import type { AnyProtocol, NodeId, Millis } from "../protocol";
@@ -20,18 +20,19 @@ export interface RealNodeOptions {
   readonly protocol: AnyProtocol;
   readonly saveFile: SaveFile;
   readonly clock: Clock;
-  /** Draws a number from 0 to 1, 1 excluded. */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number;
   readonly trace: TraceSink;
   readonly send: (parcel: Parcel) => void;
+  /** Whether the cluster has a node of this name. */
   readonly knows: (node: NodeId) => boolean;
   /** The first id for this node's messages and operations. Lower ids belong to earlier starts. */
   readonly firstId: number;
-  /** A handler failed: the node is down. */
+  /** Called after a handler has thrown, which stops the node. */
   readonly onFailure: (error: Error) => void;
 }
 
-type Leaving = Exclude<Effect, { kind: "setTimer" | "cancelTimer" }>;
+type QueuedEffect = Exclude<Effect, { kind: "setTimer" | "cancelTimer" }>;
 
 export class RealNode implements EffectSink {
   readonly counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0 };
@@ -42,8 +43,8 @@ export class RealNode implements EffectSink {
   private readonly recorder: Recorder;
   private readonly timers: Timers;
   /** Effects that are queued until the disk confirms the save before them. */
-  private leaving: Leaving[] = [];
-  /** How many effects of `leaving` have been performed. */
+  private leaving: QueuedEffect[] = [];
+  /** The index of the first queued effect that has not been performed yet. */
   private left = 0;
   private nextId: number;
   private nextOperation: number;
@@ -67,6 +68,7 @@ export class RealNode implements EffectSink {
     return this.up;
   }
 
+  /** The node's current state. */
   get current(): Data {
     return this.state;
   }
@@ -165,7 +167,7 @@ export class RealNode implements EffectSink {
     return this.leaving.length - this.left;
   }
 
-  /** The disk has confirmed the first save that waits. */
+  /** Called when the oldest queued save has become durable. */
   private confirmed(): void {
     if (!this.up) return;
     const { trace, clock } = this.options;
@@ -176,18 +178,19 @@ export class RealNode implements EffectSink {
 
   /** Performs the queued effects up to the next save. */
   private release(): void {
-    const { leaving } = this;
-    while (this.left < leaving.length && leaving[this.left]!.kind !== "save") this.carryOut(leaving[this.left++]!);
-    if (this.left === leaving.length) {
+    const { leaving: effectQueue } = this;
+    while (this.left < effectQueue.length && effectQueue[this.left]!.kind !== "save")
+      this.carryOut(effectQueue[this.left++]!);
+    if (this.left === effectQueue.length) {
       this.leaving = [];
       this.left = 0;
-    } else if (this.left > 1000 && this.left * 2 > leaving.length) {
-      this.leaving = leaving.slice(this.left);
+    } else if (this.left > 1000 && this.left * 2 > effectQueue.length) {
+      this.leaving = effectQueue.slice(this.left);
       this.left = 0;
     }
   }
 
-  private carryOut(effect: Leaving): void {
+  private carryOut(effect: QueuedEffect): void {
     const { trace, clock } = this.options;
     const at = clock.nowMs();
     const node = this.id;
@@ -213,20 +216,20 @@ export class RealNode implements EffectSink {
   }
 }
 
-interface Running {
+interface ActiveTimer {
   readonly dueMs: Millis;
   /** Cancels the scheduled wake-up. */
   cancel: () => void;
 }
 
-/** Calls `back` after about `afterMs`, and returns a function that cancels it. Tests replace the real one. */
-export type Later = (back: () => void, afterMs: Millis) => () => void;
+/** Like `setTimeout`, but returns a function that cancels the callback. Tests pass a fake one. */
+export type Later = (callback: () => void, afterMs: Millis) => () => void;
 
 /** The longest delay that `setTimeout` accepts. */
-const waitMsMax = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
-const realLater: Later = (back, afterMs) => {
-  const handle = setTimeout(back, Math.min(afterMs, waitMsMax));
+const scheduleWithTimeout: Later = (callback, afterMs) => {
+  const handle = setTimeout(callback, Math.min(afterMs, maxTimeoutMs));
   return () => clearTimeout(handle);
 };
 
@@ -240,20 +243,23 @@ interface TimersOptions {
 
 /** A node's real timers, on its monotonic clock. Each fires once: never early, but late if the process was paused. */
 export class Timers {
-  private readonly running = new Map<string, Running>();
+  private readonly running = new Map<string, ActiveTimer>();
   private readonly later: Later;
 
   constructor(private readonly options: TimersOptions) {
-    this.later = options.later ?? realLater;
+    this.later = options.later ?? scheduleWithTimeout;
   }
 
-  /** Fires once, after a time from the range; replaces a timer of the same name. */
+  /** Sets a timer that fires once, after a random time from the range. Replaces a timer of the same name. */
   set(timer: string, minMs: Millis, maxMs: Millis): void {
     const { clock, random } = this.options;
     this.cancel(timer);
-    const running: Running = { dueMs: clock.nowMs() + minMs + random() * (maxMs - minMs), cancel: () => undefined };
-    this.running.set(timer, running);
-    this.wait(timer, running);
+    const activeTimer: ActiveTimer = {
+      dueMs: clock.nowMs() + minMs + random() * (maxMs - minMs),
+      cancel: () => undefined,
+    };
+    this.running.set(timer, activeTimer);
+    this.wait(timer, activeTimer);
   }
 
   cancel(timer: string): void {
@@ -265,17 +271,17 @@ export class Timers {
     for (const timer of this.running.keys()) this.cancel(timer);
   }
 
-  private wait(timer: string, running: Running): void {
-    const leftMs = running.dueMs - this.options.clock.nowMs();
-    running.cancel = this.later(() => this.look(timer, running), Math.max(0, Math.ceil(leftMs)));
+  private wait(timer: string, activeTimer: ActiveTimer): void {
+    const remainingMs = activeTimer.dueMs - this.options.clock.nowMs();
+    activeTimer.cancel = this.later(() => this.look(timer, activeTimer), Math.max(0, Math.ceil(remainingMs)));
   }
 
   /**
    * Fires the timer if it is due by the node's clock. A wake-up can be early, by rounding or a jump of another clock.
    */
-  private look(timer: string, running: Running): void {
-    if (this.running.get(timer) !== running) return;
-    if (this.options.clock.nowMs() < running.dueMs) return this.wait(timer, running);
+  private look(timer: string, activeTimer: ActiveTimer): void {
+    if (this.running.get(timer) !== activeTimer) return;
+    if (this.options.clock.nowMs() < activeTimer.dueMs) return this.wait(timer, activeTimer);
     this.running.delete(timer);
     this.options.onTimer(timer);
   }

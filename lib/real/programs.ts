@@ -1,7 +1,7 @@
 /**
- * Measurements on real processes, for cells: each is a program of the course that starts processes of its own, and that
- * ends, with all of them, when its parent is gone. Results are plain data. Times are real: they differ in every run, so
- * a cell that shows them has the tag `real-time`, which keeps it out of comparisons.
+ * Lets notebook cells measure real processes. Each measurement runs in a child process, which starts the servers and
+ * exits with them when its parent is gone. Results are plain data. The times differ in every run, so a cell that shows
+ * them has the tag `real-time`, which excludes its output from comparisons.
  */
 import { checkWhole } from "../options/errors";
 import { option, readOptions } from "../options/table";
@@ -27,9 +27,9 @@ export interface EtcdFigures {
 }
 
 const etcdOptions = {
-  /** Default 1. */
+  /** The seed for the experiment's random choices. Default 1. */
   seed: option.any<number>().by(checkWhole, 0, 1e9).default(1),
-  /** How long the load lasts, 3 to 60. Default 8: two kills. */
+  /** How long the load lasts, 3 to 60. Default 8, in which the leader is killed twice. */
   seconds: option.any<number>().by(checkWhole, 3, 60).default(8),
   /** How many clients, 1 to 32. Default 6. */
   clients: option.any<number>().by(checkWhole, 1, 32).default(6),
@@ -45,41 +45,43 @@ export interface MeasureEtcdOptions extends OptionsOf<typeof etcdOptions> {}
 
 /** A request to the child process that runs a measurement. */
 export type ProgramRequest = { readonly program: "cluster" | "etcd"; readonly options: object };
-/** The reply of the child process that runs a measurement. */
+/** The reply of the child process that runs a measurement. `missing` means that this machine cannot run it. */
 export type ProgramAnswer =
   | { readonly kind: "measured"; readonly figures: object }
   | { readonly kind: "missing"; readonly why: string }
   | { readonly kind: "failed"; readonly why: string };
 
 /**
- * Three etcd servers on this machine under load, their leader killed with `kill -9`, and the history judged. Prints
- * installation advice and returns null if etcd is not installed.
+ * Runs three etcd servers under load, kills their leader with `kill -9`, and checks the history for linearizability.
+ * Prints installation advice and returns null if etcd is not installed.
  * @throws RangeError where an option is not allowed; Error where etcd does not start or does not come back
  */
 export async function measureEtcd(options: MeasureEtcdOptions = {}): Promise<EtcdFigures | null> {
   return (await askProgram({ program: "etcd", options: readOptions(etcdOptions, options) })) as EtcdFigures | null;
 }
 
-/** The programs are built beside the library: from lib/dist/real, or from lib/real where the sources themselves run. */
-function programPath(): string | undefined {
-  const built = "app/dist/cluster/for-cells.js";
-  return [join(__dirname, "../../..", built), join(__dirname, "../..", built)].find((path) => existsSync(path));
+/** Finds the child process's built script. This file runs either from lib/dist/real or, as source, from lib/real. */
+function findProgramPath(): string | undefined {
+  const relativePath = "app/dist/cluster/for-cells.js";
+  return [join(__dirname, "../../..", relativePath), join(__dirname, "../..", relativePath)].find((path) =>
+    existsSync(path),
+  );
 }
 
 /** Runs a measurement in a child process. Prints the reason and returns null if this machine cannot run it. */
 export async function askProgram(request: ProgramRequest): Promise<object | null> {
-  const path = programPath();
+  const path = findProgramPath();
   const answer: ProgramAnswer =
     path === undefined
       ? { kind: "missing", why: "Real processes need the built course: run npm run build." }
-      : await answerOf(path, request);
+      : await runInChildProcess(path, request);
   if (answer.kind === "measured") return answer.figures;
   if (answer.kind === "failed") throw new Error(answer.why);
   console.log(answer.why);
   return null;
 }
 
-function answerOf(path: string, request: ProgramRequest): Promise<ProgramAnswer> {
+function runInChildProcess(path: string, request: ProgramRequest): Promise<ProgramAnswer> {
   return new Promise((resolve) => {
     // The child must not inherit this process's Node options, which belong to a debugger or a kernel.
     const child = fork(path, [], { stdio: ["ignore", "ignore", "inherit", "ipc"], execArgv: [] });

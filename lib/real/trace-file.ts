@@ -1,6 +1,6 @@
 /**
- * The trace file of one process: the simulator's events, one per line, with ids local to the process. Pure, except for
- * `TraceWriter`. `merge.ts` merges several traces.
+ * The trace file of one process: the simulator's events, one per line, with ids local to the process. Only
+ * `TraceWriter` does I/O. `merge.ts` merges several traces.
  *
  * An event is written before its message leaves the process. So after `kill -9` the trace holds everything that other
  * processes can have received, and at most its last line is torn.
@@ -14,8 +14,8 @@ import { difference, withDifference } from "./storage/difference";
 import type { Difference } from "./storage/difference";
 
 /**
- * A save event, stored as the difference from the node's last save in this file. A whole log at every line would be the
- * longest part of a trace by far.
+ * A save event, stored as the difference from the node's last save in this file. Repeating the whole saved value, such
+ * as a Raft log, would take up most of the file.
  */
 interface SaveLine {
   readonly kind: "save";
@@ -24,7 +24,7 @@ interface SaveLine {
   readonly change: Difference | null;
 }
 
-/** The first line of a file. */
+/** The header of a trace file, which is its first line. */
 export interface TraceHead {
   readonly format: "distlab trace 1";
   /** The name of the writing process, for error messages. */
@@ -50,14 +50,14 @@ export function parseTraceFile(text: string, name: string): ProcessTrace {
   const lines = text.split("\n");
   // The last piece is empty, or a line torn by a crash.
   lines.pop();
-  const [head, ...events] = lines.map((line, index) => parseLine(line, `${name}, line ${index + 1}`));
-  if ((head as TraceHead | undefined)?.format !== "distlab trace 1") {
+  const [header, ...events] = lines.map((line, index) => parseLine(line, `${name}, line ${index + 1}`));
+  if ((header as TraceHead | undefined)?.format !== "distlab trace 1") {
     throw new TraceFileError(`${name} is not a trace of this version`);
   }
-  return { ...(head as TraceHead), events: withSaves(events as readonly (TraceEvent | SaveLine)[]) };
+  return { ...(header as TraceHead), events: restoreSaves(events as readonly (TraceEvent | SaveLine)[]) };
 }
 
-/** Serializes events as lines, each save as a difference. `withSaves` is the inverse. */
+/** Serialises events as lines, each save as a difference. `restoreSaves` is the inverse. */
 export class LineMaker {
   private readonly last = new Map<NodeId, Data>();
 
@@ -70,30 +70,30 @@ export class LineMaker {
   }
 }
 
-function withSaves(lines: readonly (TraceEvent | SaveLine)[]): readonly TraceEvent[] {
-  const last = new Map<NodeId, Data>();
+function restoreSaves(lines: readonly (TraceEvent | SaveLine)[]): readonly TraceEvent[] {
+  const lastSaves = new Map<NodeId, Data>();
   return lines.map((line) => {
     if (line.kind !== "save" || !("change" in line)) return line as TraceEvent;
     const { at, node, change } = line;
-    const before = last.get(node) ?? null;
+    const before = lastSaves.get(node) ?? null;
     const saved = change === null ? before : frozenCopy(withDifference(before, change));
-    last.set(node, saved);
+    lastSaves.set(node, saved);
     return { kind: "save", at, node, saved };
   });
 }
 
-function parseLine(line: string, where: string): unknown {
+function parseLine(line: string, location: string): unknown {
   try {
     return JSON.parse(line) as unknown;
   } catch (error) {
-    throw new TraceFileError(`${where}: ${(error as Error).message}`, { cause: error });
+    throw new TraceFileError(`${location}: ${(error as Error).message}`, { cause: error });
   }
 }
 
 /** Takes a process's events as they happen. */
 export interface TraceSink {
   add(event: TraceEvent): void;
-  /** Called before anything leaves the process. */
+  /** Writes out buffered events. Called before any message leaves the process. */
   flush(): void;
   close(): void;
 }
@@ -108,11 +108,11 @@ export class TraceWriter implements TraceSink {
   /** @throws Error where there is such a file already */
   constructor(
     path: string,
-    head: Omit<TraceHead, "format">,
+    header: Omit<TraceHead, "format">,
     private readonly onFailure: (error: Error) => void,
   ) {
     this.file = openSync(path, "wx");
-    this.lines = [JSON.stringify({ format: "distlab trace 1", ...head } satisfies TraceHead)];
+    this.lines = [JSON.stringify({ format: "distlab trace 1", ...header } satisfies TraceHead)];
   }
 
   add(event: TraceEvent): void {
@@ -124,7 +124,7 @@ export class TraceWriter implements TraceSink {
     const bytes = Buffer.from(`${this.lines.join("\n")}\n`);
     this.lines = [];
     try {
-      for (let done = 0; done < bytes.length;) done += writeSync(this.file, bytes, done);
+      for (let offset = 0; offset < bytes.length;) offset += writeSync(this.file, bytes, offset);
     } catch (error) {
       this.failed = true;
       this.onFailure(error as Error);
@@ -137,15 +137,18 @@ export class TraceWriter implements TraceSink {
   }
 }
 
-/** Serializes a whole trace as the text of a trace file. */
+/** Serialises a whole trace as the text of a trace file. */
 export function traceFileText(trace: Omit<ProcessTrace, "format">): string {
   const { process, nodes, events } = trace;
-  const maker = new LineMaker();
-  const head = JSON.stringify({ format: "distlab trace 1", process, nodes } satisfies TraceHead);
-  return `${[head, ...events.map((event) => maker.line(event))].join("\n")}\n`;
+  const serialiser = new LineMaker();
+  const header = JSON.stringify({ format: "distlab trace 1", process, nodes } satisfies TraceHead);
+  return `${[header, ...events.map((event) => serialiser.line(event))].join("\n")}\n`;
 }
 
-/** Passes on only client operations, failures and conditions: enough to check a long run. */
+/**
+ * Passes on only client operations, failures and `condition` events (such as a refused connection): enough to check a
+ * long run.
+ */
 export function onlyHistory(sink: TraceSink): TraceSink {
   const kinds: ReadonlySet<TraceEvent["kind"]> = new Set(["invoke", "complete", "fail", "condition"]);
   return {

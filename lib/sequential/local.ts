@@ -1,4 +1,7 @@
-/** Runs the function of a `node.local`, and records how it ended, since a replay does not run it again. */
+/**
+ * Runs the callback of `node.local`, through which sequential code accesses its node's state. The result or error is
+ * recorded in the journal (the log of a generator's inputs), since a replay does not run the callback again.
+ */
 import { frozenCopy, thawedCopy } from "../model/data";
 import type { Data, Out } from "../protocol";
 import { isSteps, remark } from "./operation";
@@ -6,13 +9,16 @@ import type { LocalOut } from "./operation";
 import { ownFields } from "../model/own-fields";
 import type { LocalOutcome } from "./steps";
 
-/** A journal entry: null for undefined, a result in a list, or the description of an error. */
+/** A callback's recorded outcome: null if it returned undefined, `[result]`, or the description of its error. */
 export type LocalEntry = null | readonly [Data] | string;
 
 /** Errors by their descriptions. A journal is plain data, but a `catch` needs the error with its class. */
 export type ThrownErrors = Map<string, unknown>;
 
-/** @throws what `out` throws, even if `run` catches it, and where the result is not plain data */
+/**
+ * Runs the callback, and returns its outcome as a journal entry.
+ * @throws any error of a method of `out`, even if `run` catches it; also where the result is not plain data
+ */
 export function runLocal(
   run: (state: never, out: LocalOut) => unknown,
   state: { readonly running: { readonly boot: number } },
@@ -20,33 +26,33 @@ export function runLocal(
   errors: ThrownErrors,
 ): LocalEntry {
   const { running } = state;
-  const refusals: unknown[] = [];
-  const ask = <Result>(request: () => Result): Result => {
+  const outErrors: unknown[] = [];
+  const trackErrors = <Result>(action: () => Result): Result => {
     try {
-      return request();
+      return action();
     } catch (error) {
-      refusals.push(error);
+      outErrors.push(error);
       throw error;
     }
   };
-  const own: LocalOut = {
+  const localOut: LocalOut = {
     get localTime() {
-      return ask(() => out.localTime);
+      return trackErrors(() => out.localTime);
     },
-    send: (to, message) => ask(() => out.send(to, message)),
-    save: (data) => ask(() => out.save({ boot: running.boot, data: ownFields(data) })),
-    choose: (options) => ask(() => out.choose(options)),
-    guard: (name, condition) => ask(() => out.guard(name, condition)),
-    invoke: (operation) => ask(() => out.invoke(operation)),
-    complete: (result) => ask(() => out.complete(result)),
+    send: (to, message) => trackErrors(() => out.send(to, message)),
+    save: (data) => trackErrors(() => out.save({ boot: running.boot, data: ownFields(data) })),
+    choose: (options) => trackErrors(() => out.choose(options)),
+    guard: (name, condition) => trackErrors(() => out.guard(name, condition)),
+    invoke: (operation) => trackErrors(() => out.invoke(operation)),
+    complete: (result) => trackErrors(() => out.complete(result)),
   };
   let result: unknown;
   try {
-    result = run(state as never, own);
+    result = run(state as never, localOut);
   } catch (error) {
-    if (refusals.length === 0) return recordError(error, errors);
+    if (outErrors.length === 0) return recordError(error, errors);
   }
-  if (refusals.length > 0) throw refusals[0];
+  if (outErrors.length > 0) throw outErrors[0];
   if (state.running !== running)
     throw new RangeError("node.local set state.running, which sequential adds; rename yours");
   if (isSteps(result))
@@ -57,24 +63,24 @@ export function runLocal(
 }
 
 function recordError(error: unknown, errors: ThrownErrors): string {
-  const description = describe(error, 0);
+  const description = serialiseError(error, 0);
   if (errors.has(description) && errors.get(description)?.constructor !== error?.constructor)
     remark("node.local threw errors of two classes with one name. Declare the class once, outside the generator.");
   errors.set(description, error);
   return description;
 }
 
-/** An error's class, message, cause and fields, whatever their order. */
-function describe(value: unknown, depth: number): string {
+/** Serialises an error's class, message, cause and fields. The fields are sorted, so equal errors give equal texts. */
+function serialiseError(value: unknown, depth: number): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
   const names = depth < 6 ? Object.getOwnPropertyNames(value).filter((name) => name !== "stack") : [];
-  const fields = names.toSorted().map((name) => `${name}: ${describe(Reflect.get(value, name), depth + 1)}`);
+  const fields = names.toSorted().map((name) => `${name}: ${serialiseError(Reflect.get(value, name), depth + 1)}`);
   const type = value.constructor?.name;
   return `${type} {${fields.join(", ")}}`;
 }
 
-/** The code gets its own copy of a result, which it may change. */
+/** Decodes a journal entry. The result is a copy, which the user's code may change. */
 export function outcomeOf(entry: LocalEntry, errors: ThrownErrors): LocalOutcome {
   if (typeof entry !== "string") return { value: thawedCopy(entry?.[0]) };
   return { error: errors.has(entry) ? errors.get(entry) : new Error(entry) };

@@ -1,4 +1,7 @@
-/** Calls on the wire: a request has a `kind` and an `id`, and its reply is `{ kind: "ok", id, result }`. */
+/**
+ * The messages of remote calls, and their deduplication for `sequential` and `service`. A request has a `kind` and an
+ * `id`, and its reply is `{ kind: "ok", id, result }`.
+ */
 import { canonical, frozenCopy, ownField, sameData } from "../model/data";
 import { printed } from "../options/errors";
 import type { Data, NodeId } from "../protocol";
@@ -18,7 +21,10 @@ export function replyTo(id: Data, result: Data): CallReply {
   return result === null ? { kind: "ok", id } : { kind: "ok", id, result };
 }
 
-/** @throws TypeError where the message has no kind */
+/**
+ * Narrows a message to a request.
+ * @throws TypeError where the message has no kind
+ */
 export function withKind(message: Data): CallRequest {
   if (typeof (message as CallRequest | null)?.kind === "string") return message as CallRequest;
   throw new TypeError(`the message is ${printed(message)}; it must have a kind, as { kind: "read" } has`);
@@ -34,37 +40,38 @@ export function handlerFor<Handler>(requests: { readonly [kind: string]: Handler
 }
 
 /**
- * The id of a call: the caller's boot, and the number of the call in that boot. A call that is made while others are
- * open also names its slot. A slot has one call at a time, so a server need only remember the latest of each slot.
+ * The id of a call: the caller's boot count, the call's sequence number in that boot, and its slot unless that is 0.
+ * Concurrent calls use different slots. A slot has one call at a time, so a server need only remember the latest call
+ * of each slot.
  */
-export const callId = (boot: number, number: number, slot: number): string =>
-  slot === 0 ? `${boot}.${number}` : `${boot}.${number}.${slot}`;
+export const callId = (boot: number, sequence: number, slot: number): string =>
+  slot === 0 ? `${boot}.${sequence}` : `${boot}.${sequence}.${slot}`;
 
-type Position = readonly [boot: number, number: number, slot?: number];
+type ParsedCallId = readonly [boot: number, number: number, slot?: number];
 
-/** Undefined for an id that `callId` did not make. */
-const positionOf = (id: Data | undefined): Position | undefined =>
+/** Returns undefined for an id that `callId` did not make. */
+const parseCallId = (id: Data | undefined): ParsedCallId | undefined =>
   typeof id === "string" && /^\d+\.\d+(?:\.\d+)?$/.test(id)
     ? (id.split(".").map(Number) as [number, number])
     : undefined;
 
-const isBefore = (one: Position, other: Position): boolean => (one[0] - other[0] || one[1] - other[1]) < 0;
+const isBefore = (left: ParsedCallId, right: ParsedCallId): boolean => (left[0] - right[0] || left[1] - right[1]) < 0;
 
-/** Whether two requests of one sender count as one. A message without an id is never a repeat. */
-export const isRepeat = (one: CallRequest, other: CallRequest): boolean =>
-  "id" in one && "id" in other && one.kind === other.kind && sameData(one["id"], other["id"]);
+/** Whether two requests of one sender are duplicates: same kind and id. A message without an id never is one. */
+export const isRepeat = (left: CallRequest, right: CallRequest): boolean =>
+  "id" in left && "id" in right && left.kind === right.kind && sameData(left["id"], right["id"]);
 
 /** Whether a caller has abandoned the older request, and asks for the same again in a new call. */
 export function isRenewal(older: CallRequest, newer: CallRequest): boolean {
-  const [before, now] = [positionOf(older["id"]), positionOf(newer["id"])];
-  if (!before || !now || before[0] !== now[0] || before[2] !== now[2]) return false;
-  return isBefore(before, now) && sameData({ ...older, id: null }, { ...newer, id: null });
+  const [olderId, newerId] = [parseCallId(older["id"]), parseCallId(newer["id"])];
+  if (!olderId || !newerId || olderId[0] !== newerId[0] || olderId[2] !== newerId[2]) return false;
+  return isBefore(olderId, newerId) && sameData({ ...older, id: null }, { ...newer, id: null });
 }
 
 /** Warns if a message is dropped as a repeat of one with other contents. */
-export function remarkOnReusedId(host: Diagnostics, first: CallRequest, repeat: CallRequest): void {
-  if (!host.remark || sameData(first, repeat)) return;
-  host.remark(
+export function remarkOnReusedId(diagnostics: Diagnostics, first: CallRequest, repeat: CallRequest): void {
+  if (!diagnostics.remark || sameData(first, repeat)) return;
+  diagnostics.remark(
     `two different ${first.kind} messages of one sender have the same id, so the second was taken for a repeat. ` +
       "Give each its own id, or rename the field.",
   );
@@ -76,50 +83,52 @@ type Receipt = {
   readonly result?: Data;
   /** The whole request, stored only if the sender chose the id itself. */
   readonly request?: CallRequest;
-  /** For a slot: the ranges of earlier ids that never arrived. ` 1.2<1.5` stands for 1.3 and 1.4. */
+  /** The ranges of earlier ids that, in this slot, never arrived. ` 1.2<1.5` stands for 1.3 and 1.4. */
   readonly gaps?: string;
 };
 
 /**
- * The deduplication table of `once`: the latest request in each slot of each caller, and every request with an id of
- * another form. Those are in a frozen hash tree, so that a save shares nearly all of it with the save before.
+ * The deduplication table of the option `once`. It holds the latest request in each slot of each caller, and every
+ * request whose id `callId` did not make. The latter are in a frozen hash tree, so that successive saves share nearly
+ * all of it.
  */
 export type Answered = { [key: string]: Data };
 
+/** The keys that lead to a request's receipt in the deduplication table. */
 function pathOf(from: NodeId, id: Data, kind = ""): readonly string[] {
-  const position = positionOf(id);
-  if (position) return [`${from} ${position[2] ?? 0}`];
+  const parsedId = parseCallId(id);
+  if (parsedId) return [`${from} ${parsedId[2] ?? 0}`];
   const key = `${kind} ${canonical(id)}`;
   let hash = 0;
   for (let index = 0; index < key.length; index++) hash = (hash * 31 + key.charCodeAt(index)) % 1021;
   return [`${from} ids`, `#${hash % 32}`, `#${hash >> 5}`, key];
 }
 
-const receiptAt = (answered: Answered, path: readonly string[]): Receipt | undefined =>
-  path.reduce<Data | undefined>((tree, key) => (tree as Answered | undefined)?.[key], answered) as Receipt | undefined;
+const receiptAt = (table: Answered, path: readonly string[]): Receipt | undefined =>
+  path.reduce<Data | undefined>((tree, key) => (tree as Answered | undefined)?.[key], table) as Receipt | undefined;
 
-function store(tree: Answered, [key, ...rest]: readonly string[], receipt: Receipt): Answered {
-  tree[key!] = frozenCopy(rest.length === 0 ? receipt : store({ ...(tree[key!] as Answered) }, rest, receipt));
+function storeReceipt(tree: Answered, [key, ...rest]: readonly string[], receipt: Receipt): Answered {
+  tree[key!] = frozenCopy(rest.length === 0 ? receipt : storeReceipt({ ...(tree[key!] as Answered) }, rest, receipt));
   return tree;
 }
 
-const gapBetween = (low: Position, high: Position): string =>
+const gapBetween = (low: ParsedCallId, high: ParsedCallId): string =>
   isBefore([low[0], low[1] + 1], high) ? ` ${low[0]}.${low[1]}<${high[0]}.${high[1]}` : "";
 
 /**
- * The gaps without this position; undefined if it is in none. Late requests are mostly recent, so it searches
- * backwards.
+ * Removes an id from a receipt's `gaps`; undefined if no gap contains the id. The search runs backwards, since late
+ * requests are mostly recent.
  */
-function withoutPosition(gaps: string, position: Position): string | undefined {
+function removeFromGaps(gaps: string, parsedId: ParsedCallId): string | undefined {
   for (let end = gaps.length; end > 0;) {
     const start = gaps.lastIndexOf(" ", end - 1);
     const [low, high] = gaps
       .slice(start + 1, end)
       .split("<")
-      .map(positionOf) as [Position, Position];
-    if (!isBefore(position, high)) return undefined;
-    if (isBefore(low, position))
-      return gaps.slice(0, start) + gapBetween(low, position) + gapBetween(position, high) + gaps.slice(end);
+      .map(parseCallId) as [ParsedCallId, ParsedCallId];
+    if (!isBefore(parsedId, high)) return undefined;
+    if (isBefore(low, parsedId))
+      return gaps.slice(0, start) + gapBetween(low, parsedId) + gapBetween(parsedId, high) + gaps.slice(end);
     end = start;
   }
   return undefined;
@@ -127,35 +136,36 @@ function withoutPosition(gaps: string, position: Position): string | undefined {
 
 /**
  * Deduplicates a request that may take effect only once, and that the server is not working on. A repeat gets the same
- * reply again, or is `ignored` if its caller has gone on to a later call. Any other is `new` and is recorded: also an
- * abandoned call that arrives late, and one that a crash left unfinished.
+ * reply again, or is `ignored` if its caller has gone on to a later call. Any other request is `new` and is recorded,
+ * including an abandoned call that arrives late, and a call that a crash left unfinished.
  */
 export function admit(
-  answered: Answered,
+  table: Answered,
   from: NodeId,
   id: Data,
   request?: CallRequest,
-  host: Diagnostics = {},
+  diagnostics: Diagnostics = {},
 ): "new" | "ignored" | CallReply {
   const path = pathOf(from, id, request?.kind);
-  const known = receiptAt(answered, path);
-  if (known && sameData(known.id, id)) {
-    if (known.result === undefined) return "new";
-    if (known.request && request) remarkOnReusedId(host, known.request, request);
-    return replyTo(id, known.result);
+  const receipt = receiptAt(table, path);
+  if (receipt && sameData(receipt.id, id)) {
+    if (receipt.result === undefined) return "new";
+    if (receipt.request && request) remarkOnReusedId(diagnostics, receipt.request, request);
+    return replyTo(id, receipt.result);
   }
-  const [position, latest = [1, 0] as const] = [positionOf(id), positionOf(known?.id)];
-  if (!position) store(answered, path, request ? { id, request } : { id });
-  else if (known && isBefore(position, latest)) {
-    const gaps = withoutPosition(known.gaps ?? "", position);
+  const [parsedId, latest = [1, 0] as const] = [parseCallId(id), parseCallId(receipt?.id)];
+  if (!parsedId) storeReceipt(table, path, request ? { id, request } : { id });
+  else if (receipt && isBefore(parsedId, latest)) {
+    const gaps = removeFromGaps(receipt.gaps ?? "", parsedId);
     if (gaps === undefined) return "ignored";
-    store(answered, path, { ...known, gaps });
-  } else store(answered, path, { id, gaps: (known?.gaps ?? "") + gapBetween(latest, position) });
+    storeReceipt(table, path, { ...receipt, gaps });
+  } else storeReceipt(table, path, { id, gaps: (receipt?.gaps ?? "") + gapBetween(latest, parsedId) });
   return "new";
 }
 
-export function noteResult(answered: Answered, from: NodeId, id: Data, result: Data, kind?: string): void {
+/** Stores a request's result in the deduplication table, so that a repeat gets the same reply. */
+export function noteResult(table: Answered, from: NodeId, id: Data, result: Data, kind?: string): void {
   const path = pathOf(from, id, kind);
-  const known = receiptAt(answered, path);
-  if (known && sameData(known.id, id)) store(answered, path, { ...known, result });
+  const receipt = receiptAt(table, path);
+  if (receipt && sameData(receipt.id, id)) storeReceipt(table, path, { ...receipt, result });
 }

@@ -1,6 +1,6 @@
 /**
- * An operation is what a call or a method of `node` returns: a generator that knows whether it was started, so that a
- * forgotten or repeated `yield*` is noticed.
+ * Operations of sequential code (nodes written as generators). Every remote call and every method of `node` returns an
+ * operation: a generator that tracks whether it was started, so that a forgotten or repeated `yield*` is reported.
  */
 import type { Data, Millis, NodeId, Out } from "../protocol";
 import type { Diagnostics } from "../step/types";
@@ -10,9 +10,9 @@ import type { CallRequest } from "./messages";
 export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">;
 
 /**
- * A command to the node that runs the code. A `call` or a `sleep` is given a ticket at once. A `wait` ends with the
- * ticket that is done first, and its result. A `refuse` fails the step from outside the code, where no `catch` can hide
- * it.
+ * A command that a generator yields to its node's scheduler (`tasks.ts`). A `call` or a `sleep` is answered at once
+ * with a ticket, a number that identifies it. A `wait` is answered with the first of its tickets to finish, and the
+ * result. A `refuse` fails the step from outside the generator, where no `catch` can hide the error.
  */
 export type StepWish =
   | { readonly kind: "call"; readonly to: NodeId; readonly request: CallRequest }
@@ -27,11 +27,11 @@ export type Steps<Result = void> = Generator<StepWish, Result, unknown>;
 export const isSteps = (value: unknown): value is Steps<unknown> =>
   typeof (value as Partial<Steps> | null | undefined)?.next === "function";
 
-/** The host of the user's code that is running now, and the operations which that code has created. */
-let current: { readonly host: Diagnostics; readonly created: Operation[] } | undefined;
+/** While user code runs: the receiver of its warnings (`host`), and the operations that the code has created. */
+let currentContext: { readonly host: Diagnostics; readonly created: Operation[] } | undefined;
 
 /** The call stack that `stackOf` is collecting. */
-let frames: Steps<unknown>[] | undefined;
+let collectedFrames: Steps<unknown>[] | undefined;
 
 class Operation {
   status: "new" | "reported" | "started" = "new";
@@ -47,13 +47,13 @@ class Operation {
 
   [Symbol.iterator](): unknown {
     if (this.status !== "started") return this;
-    return refusal(new TypeError(`the same ${this.name}(…) is run a second time; create a new one for each yield*`));
+    return failStep(new TypeError(`the same ${this.name}(…) is run a second time; create a new one for each yield*`));
   }
 
-  next(answer: unknown): unknown {
-    if (this.status === "reported") current?.host.withdrawRemark?.(this.neverRun);
+  next(input: unknown): unknown {
+    if (this.status === "reported") currentContext?.host.withdrawRemark?.(this.neverRun);
     this.status = "started";
-    return this.body.next(answer);
+    return this.body.next(input);
   }
 
   throw(error: unknown): unknown {
@@ -61,30 +61,34 @@ class Operation {
   }
 
   return(value: unknown): unknown {
-    if (!frames) return this.body.return(value);
-    frames.push(this.body);
+    if (!collectedFrames) return this.body.return(value);
+    collectedFrames.push(this.body);
     return { done: false };
   }
 }
 
-function* refusal(error: unknown): Steps {
+function* failStep(error: unknown): Steps {
   yield { kind: "refuse", error };
 }
 
-/** @param create checks the arguments. What it throws within a step fails that step, even inside a `try`. */
+/**
+ * Creates an operation with `create`, which validates the arguments. While a node runs, a validation error is deferred
+ * until the operation starts, and then fails the node's step, so that the user's `catch` cannot hide it.
+ */
 export function refusing<Result>(create: () => Steps<Result>): Steps<Result> {
   try {
     return create();
   } catch (error) {
-    if (!current) throw error;
-    return operation("a call with wrong arguments", refusal(error) as Steps<Result>);
+    if (!currentContext) throw error;
+    return operation("a call with wrong arguments", failStep(error) as Steps<Result>);
   }
 }
 
+/** Wraps a generator as a tracked operation. `name` appears in warnings and errors. */
 export function operation<Result>(name: string, body: Steps<Result>): Steps<Result> {
-  const created = new Operation(name, body);
-  current?.created.push(created);
-  return created as unknown as Steps<Result>;
+  const newOperation = new Operation(name, body);
+  currentContext?.created.push(newOperation);
+  return newOperation as unknown as Steps<Result>;
 }
 
 /**
@@ -92,53 +96,55 @@ export function operation<Result>(name: string, body: Steps<Result>): Steps<Resu
  * warning.
  */
 export function watchingOperations<Result>(host: Diagnostics, run: () => Result): Result {
-  const outer = current;
-  const { created } = (current = { host, created: [] as Operation[] });
+  const outerContext = currentContext;
+  const { created } = (currentContext = { host, created: [] as Operation[] });
   try {
     const result = run();
-    for (const each of created) {
-      if (each.status !== "new") continue;
-      each.status = "reported";
-      host.remark?.(each.neverRun);
+    for (const createdOperation of created) {
+      if (createdOperation.status !== "new") continue;
+      createdOperation.status = "reported";
+      host.remark?.(createdOperation.neverRun);
     }
     return result;
   } finally {
-    current = outer;
+    currentContext = outerContext;
   }
 }
 
+/** Reports a warning about the user code that is running now. */
 export function remark(text: string): void {
-  current?.host.remark?.(text);
+  currentContext?.host.remark?.(text);
 }
 
 /**
- * The prototype that all generators of one realm inherit from. A notebook's cells and the library are in different
- * realms.
+ * The prototype that all generators of one realm (JavaScript context) inherit from. A notebook's cells and the library
+ * are in different realms.
  */
 const generatorPrototype = (steps: object): Steps<unknown> => Object.getPrototypeOf(Object.getPrototypeOf(steps));
-const ownPrototype = generatorPrototype(refusal(null));
+const libraryPrototype = generatorPrototype(failStep(null));
 
 /**
  * The call stack of waiting code, innermost first: the operation's body, then each generator that is in a `yield*`.
- * JavaScript reveals it only by passing `return` down, so `return` is intercepted for that moment. The operation at the
- * bottom declines to end, and none of the user's code runs. See docs/decisions/sequential-code.md.
+ * JavaScript reveals this stack only by passing `return` down, so `return` is intercepted for that moment. The
+ * innermost operation answers `done: false`, so no generator ends and none of the user's code runs. See
+ * docs/decisions/sequential-code.md.
  */
 export function stackOf(steps: Steps<unknown>): readonly Steps<unknown>[] {
-  const found: Steps<unknown>[] = (frames = []);
-  const prototypes = steps instanceof Operation ? [] : new Set([generatorPrototype(steps), ownPrototype]);
+  const stack: Steps<unknown>[] = (collectedFrames = []);
+  const prototypes = steps instanceof Operation ? [] : new Set([generatorPrototype(steps), libraryPrototype]);
   const originals = [...prototypes].map((prototype) => [prototype, prototype.return] as const);
   try {
     for (const [prototype, original] of originals) {
       Reflect.set(prototype, "return", function (this: Steps<unknown>) {
-        found.push(this);
+        stack.push(this);
         return original.call(this, undefined);
       });
     }
     steps.return(undefined);
   } finally {
-    frames = undefined;
+    collectedFrames = undefined;
     for (const [prototype, original] of originals) Reflect.set(prototype, "return", original);
   }
   // Where the built-ins are frozen, only the outermost generator is known.
-  return (found[0] === steps ? found : [steps, ...found]).toReversed();
+  return (stack[0] === steps ? stack : [steps, ...stack]).toReversed();
 }

@@ -1,19 +1,22 @@
-/** Concurrent branches within one task: what `node.all`, `node.first` and `node.within` are built on. */
+/**
+ * Runs several generators (branches) concurrently, for `node.all`, `node.first` and `node.within`. A branch waits by
+ * yielding a `wait` command with tickets: the numbers that identify its pending calls and sleeps.
+ */
 import { printed } from "../options/errors";
 import type { Data } from "../protocol";
 import { remark, stackOf } from "./operation";
 import type { Steps, StepWish } from "./operation";
 
-/** The answer to a `wait` whose branch is abandoned. */
-const abandon = Symbol("abandon");
+/** Passed to a waiting branch instead of a result, to cancel the branch. */
+const abandonSignal = Symbol("abandon");
 
-type Wakeup = readonly [ticket: number, result: Data] | typeof abandon;
+type Wakeup = readonly [ticket: number, result: Data] | typeof abandonSignal;
 
 /** Starts a call or a sleep, and waits for it. */
 export function* waitFor(command: StepWish): Steps<Data | undefined> {
   const tickets = [(yield command) as number];
   const wakeup = (yield { kind: "wait", tickets }) as Wakeup;
-  if (wakeup !== abandon) return command.kind === "call" ? wakeup[1] : undefined;
+  if (wakeup !== abandonSignal) return command.kind === "call" ? wakeup[1] : undefined;
   yield { kind: "cancel", tickets };
   return undefined;
 }
@@ -22,17 +25,17 @@ export function* waitFor(command: StepWish): Steps<Data | undefined> {
 function* unwind(steps: Steps<unknown>, tickets: readonly number[]): Steps {
   for (const [depth, frame] of stackOf(steps).entries()) {
     try {
-      let next = depth === 0 ? frame.next(abandon) : frame.return(undefined);
+      let next = depth === 0 ? frame.next(abandonSignal) : frame.return(undefined);
       while (!next.done) next = frame.next(yield next.value);
     } catch (error) {
-      remarkOnLost(error);
+      warnOfLostError(error);
     }
   }
-  // Code that drives a call by hand, with `next`, hides it from `stackOf`.
+  // Code that drives a call by hand, with `next`, hides it from `stackOf`, so cancel its tickets here too.
   yield { kind: "cancel", tickets };
 }
 
-function remarkOnLost(error: unknown): void {
+function warnOfLostError(error: unknown): void {
   const text = (error as Partial<Error> | null | undefined)?.message ?? error;
   remark(`an abandoned branch threw ${printed(text)}, which no caller receives. Catch it inside the branch.`);
 }
@@ -42,47 +45,48 @@ export type Finished = readonly [place: number, result: unknown];
 
 /**
  * Runs all branches until `count` have finished, one throws, or the race itself is abandoned. It then unwinds the
- * others, and ends when their `finally` blocks have.
- * @param resultOf is given the branches that finished, in that order
+ * others, and ends when their `finally` blocks have finished.
+ * @param resultOf computes the result from the finished branches, which it gets in order of completion
  */
 export function* race<Result>(
   count: number,
-  list: readonly Steps<unknown>[],
-  resultOf: (finished: readonly Finished[]) => Result,
+  branches: readonly Steps<unknown>[],
+  resultOf: (results: readonly Finished[]) => Result,
 ): Steps<Result> {
-  const finished: Finished[] = [];
+  const results: Finished[] = [];
   const errors: unknown[] = [];
-  const waiting = new Map<number, { readonly steps: Steps<unknown>; readonly tickets: readonly number[] }>();
+  const waitingBranches = new Map<number, { readonly steps: Steps<unknown>; readonly tickets: readonly number[] }>();
   let isAbandoned = false;
-  const isDecided = (): boolean => isAbandoned || errors.length > 0 || finished.length >= Math.min(count, list.length);
+  const isDecided = (): boolean =>
+    isAbandoned || errors.length > 0 || results.length >= Math.min(count, branches.length);
 
-  function* advance(place: number, steps: Steps<unknown>, answer?: Wakeup): Steps {
+  function* advance(index: number, steps: Steps<unknown>, wakeup?: Wakeup): Steps {
     try {
-      let next = steps.next(answer);
+      let next = steps.next(wakeup);
       for (; !next.done; next = steps.next(yield next.value)) {
-        // A mistaken bare `yield` is passed on, for the node to refuse.
-        if (next.value?.kind === "wait") return void waiting.set(place, { steps, tickets: next.value.tickets });
+        // A mistaken bare `yield` has no value. It is passed on to the node's scheduler, which reports the error.
+        if (next.value?.kind === "wait") return void waitingBranches.set(index, { steps, tickets: next.value.tickets });
       }
-      if (!isDecided()) finished.push([place, next.value]);
+      if (!isDecided()) results.push([index, next.value]);
     } catch (error) {
       if (!isDecided()) errors.push(error);
-      else if (errors.length === 0) remarkOnLost(error);
+      else if (errors.length === 0) warnOfLostError(error);
     }
-    waiting.delete(place);
+    waitingBranches.delete(index);
   }
 
   function* advanceNext(): Steps {
-    const open = [...waiting.values()].flatMap(({ tickets }) => tickets);
-    const wakeup = (yield { kind: "wait", tickets: open }) as Wakeup;
-    if (wakeup === abandon) return void (isAbandoned = true);
-    const [place, { steps }] = [...waiting].find(([, { tickets }]) => tickets.includes(wakeup[0]))!;
-    yield* advance(place, steps, wakeup);
+    const pendingTickets = [...waitingBranches.values()].flatMap(({ tickets }) => tickets);
+    const wakeup = (yield { kind: "wait", tickets: pendingTickets }) as Wakeup;
+    if (wakeup === abandonSignal) return void (isAbandoned = true);
+    const [index, { steps }] = [...waitingBranches].find(([, { tickets }]) => tickets.includes(wakeup[0]))!;
+    yield* advance(index, steps, wakeup);
   }
 
-  for (const [place, steps] of list.entries()) yield* advance(place, steps[Symbol.iterator]());
+  for (const [index, steps] of branches.entries()) yield* advance(index, steps[Symbol.iterator]());
   while (!isDecided()) yield* advanceNext();
-  for (const [place, { steps, tickets }] of waiting) yield* advance(place, unwind(steps, tickets));
-  while (waiting.size > 0) yield* advanceNext();
+  for (const [index, { steps, tickets }] of waitingBranches) yield* advance(index, unwind(steps, tickets));
+  while (waitingBranches.size > 0) yield* advanceNext();
   if (errors.length > 0) throw errors[0];
-  return resultOf(finished);
+  return resultOf(results);
 }

@@ -23,7 +23,7 @@ export type SequentialRequests<State> = {
 
 /** Options of `sequential`. */
 export interface SequentialOptions<State, Requests> {
-  /** Default: the name of `main`, or `sequential`. */
+  /** The protocol's name. Default: the name of `main`, or `sequential`. */
   readonly name?: string;
   /**
    * Creates, at each boot, the state that `node.local` accesses. `saved` is the last value given to `out.save`, or
@@ -31,13 +31,16 @@ export interface SequentialOptions<State, Requests> {
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- only the author knows the type, as with JSON.parse
   readonly state?: (saved: any) => State;
-  /** Runs from the top at each boot. */
+  /** The node's main code, which runs from the top at each boot. */
   readonly main?: (node: SequentialNode<State>) => Steps<unknown>;
-  /** Requests are served at the same time: while one waits, others go on. A repeat of an unfinished one is ignored. */
+  /**
+   * A generator for each kind of request. Requests are served concurrently: while one waits, others go on. A repeat of
+   * an unfinished request is ignored.
+   */
   readonly requests?: Requests & SequentialRequests<State>;
   /**
-   * Whether a repeat of a finished request gets the earlier reply, and does not run again. A crash forgets them.
-   * Default false.
+   * Whether a repeat of a finished request gets the earlier reply, and does not run again. A crash loses the stored
+   * replies. Default false.
    */
   readonly once?: boolean;
   /** How long a call waits before it is sent again. Default 1000 ms. */
@@ -74,8 +77,8 @@ const sequentialOptions = {
 } satisfies TableFor<SequentialOptions<{}, {}>>;
 
 /**
- * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a
- * crash the code starts again from the top. Given the same replies, the code must do the same. See
+ * Makes a protocol from a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after
+ * a crash the code starts again from the top. Given the same replies, the code must do the same. See
  * docs/sequential-code.md.
  * @throws OptionError where an option is not allowed
  * @example
@@ -90,8 +93,8 @@ export function sequential(main: (node: SequentialNode) => Steps<unknown>): Sequ
 export function sequential<State extends InferredFields = {}, Requests = {}>(
   options: SequentialOptions<State, Requests>,
 ): Sequential<State, Requests>;
-export function sequential(given: Options | Main): Sequential<StateFields> {
-  const options = checked(typeof given === "function" ? { main: given } : given);
+export function sequential(mainOrOptions: Options | Main): Sequential<StateFields> {
+  const options = validateOptions(typeof mainOrOptions === "function" ? { main: mainOrOptions } : mainOrOptions);
   const { main, requests = {}, once = false, retryMs = 1000 } = options;
   const program: Program = {
     retryMs,
@@ -107,17 +110,21 @@ export function sequential(given: Options | Main): Sequential<StateFields> {
     start(self, saved, out) {
       const [boot, data] = [(saved?.boot ?? 0) + 1, saved?.data ?? null];
       out.save({ boot, data });
-      const own = ownFields(options.state?.(thawedCopy(data)) ?? {}) as StateFields;
-      if ("running" in own) throw new RangeError("state has a field running, which sequential adds; rename yours");
-      const state = { ...own, running: { self, boot, calls: 0, tasks: [], waits: [], answered: once ? {} : null } };
+      const userFields = ownFields(options.state?.(thawedCopy(data)) ?? {}) as StateFields;
+      if ("running" in userFields)
+        throw new RangeError("state has a field running, which sequential adds; rename yours");
+      const state = {
+        ...userFields,
+        running: { self, boot, calls: 0, tasks: [], waits: [], answered: once ? {} : null },
+      };
       if (main) new Tasks(program, state, out).start(self, null);
       return state;
     },
-    onMessage(state, arrived, from, out) {
-      const message = withKind(arrived);
+    onMessage(state, rawMessage, from, out) {
+      const message = withKind(rawMessage);
       const tasks = new Tasks(program, state, out);
       if (message.kind === "ok") return tasks.hearReply(from, message);
-      const verdict = verdictOn(state.running, from, message, out as Diagnostics);
+      const verdict = deduplicateRequest(state.running, from, message, out as Diagnostics);
       if (verdict === "new") tasks.start(from, message);
       else if (verdict !== "ignored") out.send(from, verdict);
     },
@@ -131,29 +138,30 @@ export function sequential(given: Options | Main): Sequential<StateFields> {
 type Options = SequentialOptions<StateFields, {}>;
 type Main = NonNullable<Options["main"]>;
 
-function verdictOn(
+/** Decides whether a request is new, a duplicate to ignore, or a duplicate that gets the returned reply again. */
+function deduplicateRequest(
   { tasks, answered }: Running,
   from: NodeId,
   request: CallRequest,
-  host: Diagnostics,
+  diagnostics: Diagnostics,
 ): ReturnType<typeof admit> {
   const { id } = request;
   if (id === undefined) return "new";
-  const unfinished = tasks.find((task) => task?.from === from && task.request && isRepeat(task.request, request));
-  if (!unfinished) return answered ? admit(answered, from, id, request, host) : "new";
-  remarkOnReusedId(host, unfinished.request!, request);
+  const runningTask = tasks.find((task) => task?.from === from && task.request && isRepeat(task.request, request));
+  if (!runningTask) return answered ? admit(answered, from, id, request, diagnostics) : "new";
+  remarkOnReusedId(diagnostics, runningTask.request!, request);
   return "ignored";
 }
 
-function view({ running, ...own }: StateFields & { running: Running }): NodeView {
+function view({ running, ...userFields }: StateFields & { running: Running }): NodeView {
   const waits = running.waits.flatMap((wait) =>
     wait ? [wait.request ? `${wait.to}.${wait.request.kind}` : "sleep"] : [],
   );
-  return { fields: { ...own, "waits for": waits.join(", ") || "nothing" } };
+  return { fields: { ...userFields, "waits for": waits.join(", ") || "nothing" } };
 }
 
-function checked(options: Options): Options {
-  if (typeof options !== "object" || options === null) throw new OptionError("main", options, generator);
+function validateOptions(options: Options): Options {
+  if (typeof options !== "object" || options === null) throw new OptionError("main", options, generatorRequirement);
   readOptions(sequentialOptions, options);
   const { main, requests } = options;
   if (main !== undefined || requests === undefined) checkGenerator("main", main);
@@ -161,10 +169,10 @@ function checked(options: Options): Options {
   return options;
 }
 
-const generator = "a generator function: function* () { … }";
+const generatorRequirement = "a generator function: function* () { … }";
 
 /** A plain function is fine if it returns a generator, which shows only when it is called. */
 function checkGenerator(name: string, value: unknown): void {
   if (typeof value !== "function" || value.constructor.name.startsWith("Async"))
-    throw new OptionError(name, value, generator);
+    throw new OptionError(name, value, generatorRequirement);
 }

@@ -15,13 +15,14 @@ import { callsTo } from "./typed-calls";
 import type { Callable, TypedCall } from "./typed-calls";
 
 /**
- * What a service's handler returns, having changed nothing, to hold a request until a later one has changed the state.
+ * Return this from a service's handler to postpone the request. The handler runs again after each later request, so it
+ * must not change the state before it returns `notYet`.
  */
 export const notYet: unique symbol = Symbol("not yet");
 
 /** Options of `service`. */
 export interface ServiceDefinition<State, Requests> {
-  /** Default `service`. */
+  /** The protocol's name. Default `service`. */
   readonly name?: string;
   /** The service's state at the first boot. */
   readonly state: State;
@@ -29,7 +30,7 @@ export interface ServiceDefinition<State, Requests> {
   readonly requests: Requests & { readonly [kind: string]: (state: State, request: never, from: NodeId) => unknown };
   /** Whether a repeated request gets the earlier reply, and does not take effect again. Default false. */
   readonly once?: boolean;
-  /** Whether each change is saved before the reply is sent, which takes time in a large state. Default true. */
+  /** Whether each change is saved before the reply is sent, which is slow for a large state. Default true. */
   readonly durable?: boolean;
 }
 
@@ -43,12 +44,13 @@ type ServiceCalls<Requests> = {
     : never;
 };
 
-type Held = { readonly from: NodeId; readonly request: CallRequest };
-type Serving = { held: Held[]; answered: Answered | null };
+type IncomingRequest = { readonly from: NodeId; readonly request: CallRequest };
+/** `held`: requests postponed with `notYet`. `answered`: the deduplication table, or null unless `once` is set. */
+type RequestBookkeeping = { held: IncomingRequest[]; answered: Answered | null };
 
 /** A protocol whose state has the service's own fields, and its request bookkeeping in `serving`. */
 export type Service<State extends InferredFields, Calls> = Protocol<
-  Extract<State, StateFields> & { serving: Serving },
+  Extract<State, StateFields> & { serving: RequestBookkeeping },
   Data,
   never,
   Data
@@ -72,7 +74,7 @@ const serviceOptions = {
 } satisfies TableFor<ServiceDefinition<{}, {}>>;
 
 /**
- * Makes a protocol of a state and a handler for each kind of request.
+ * Makes a protocol from a state and a handler for each kind of request.
  * @throws OptionError where an option is not allowed
  * @example
  * const account = service({
@@ -85,14 +87,14 @@ const serviceOptions = {
 export function service<State extends InferredFields, Requests>(
   options: ServiceDefinition<State, Requests>,
 ): Service<State, ServiceCalls<Requests>> {
-  const { name = "service", requests, once = false, durable = true } = checked(options);
-  const first = frozenCopy(options.state, "state");
+  const { name = "service", requests, once = false, durable = true } = validateOptions(options);
+  const initialState = frozenCopy(options.state, "state");
   const server = new Server(requests as Handlers, durable);
   const protocol: Service<StateFields, ServiceCalls<Requests>> = {
     name,
     isService: true,
     start: (_self, saved) =>
-      thawedCopy(saved ?? { ...first, serving: { held: [], answered: once ? {} : null } }) as Whole,
+      thawedCopy(saved ?? { ...initialState, serving: { held: [], answered: once ? {} : null } }) as ServiceState,
     onMessage: (state, message, from, out) => server.receive(state, { from, request: withKind(message) }, out),
     view: ({ serving: _serving, ...fields }) => ({ fields }),
     at: (node) => callsTo(node, requests),
@@ -100,61 +102,70 @@ export function service<State extends InferredFields, Requests>(
   return withUserCode(protocol, requests) as unknown as Service<State, ServiceCalls<Requests>>;
 }
 
-type Whole = StateFields & { serving: Serving };
+type ServiceState = StateFields & { serving: RequestBookkeeping };
 type Handlers = { readonly [kind: string]: (state: never, request: never, from: NodeId) => unknown };
 type ServiceOut = Out<Data, never, Data> & Diagnostics;
 
-const cannotWait = "a plain function, since a service answers in one step; to wait, use sequential({ requests })";
+const handlerRequirement =
+  "a plain function, since a service answers in one step; to wait, use sequential({ requests })";
 
-/** A service that is not durable may have a large state, so only this many retries of held requests are compared. */
-const comparedMax = 32;
+/**
+ * How many retries of held requests are checked for a mistaken state change, if the service is not durable. The check
+ * serialises the state, which may be large in such a service.
+ */
+const maxCheckedRetries = 32;
 
 /** Executes, holds and deduplicates the requests of a service. */
 class Server {
-  private readonly retries = new WeakMap<Whole, number>();
+  private readonly retries = new WeakMap<ServiceState, number>();
 
   constructor(
     private readonly requests: Handlers,
     private readonly durable: boolean,
   ) {}
 
-  receive(state: Whole, arrived: Held, out: ServiceOut): void {
+  receive(state: ServiceState, incoming: IncomingRequest, out: ServiceOut): void {
     const { serving } = state;
-    const { from, request } = arrived;
+    const { from, request } = incoming;
     const { id } = request;
     const copies = serving.held.filter((held) => held.from === from && isRepeat(held.request, request));
     const original = copies.find((held) => serving.answered || sameData(held.request, request));
     if (original) return remarkOnReusedId(out, original.request, request);
     const verdict = id !== undefined && serving.answered ? admit(serving.answered, from, id, request, out) : "new";
     if (verdict !== "new") return verdict === "ignored" ? undefined : out.send(from, verdict);
-    if (!this.serve(state, arrived, out, this.durable)) {
+    if (!this.serve(state, incoming, out, this.durable)) {
       serving.held = [
         ...serving.held.filter((held) => held.from !== from || !isRenewal(held.request, request)),
-        arrived,
+        incoming,
       ];
       return;
     }
     // Each executed request may unblock a held one.
-    const next = (): number => serving.held.findIndex((held) => this.retry(state, held, out));
-    for (let place = next(); place >= 0; place = next()) serving.held.splice(place, 1);
+    const serveNextHeld = (): number => serving.held.findIndex((held) => this.retry(state, held, out));
+    for (let index = serveNextHeld(); index >= 0; index = serveNextHeld()) serving.held.splice(index, 1);
   }
 
-  private retry(state: Whole, held: Held, out: ServiceOut): boolean {
+  private retry(state: ServiceState, held: IncomingRequest, out: ServiceOut): boolean {
     const retries = this.retries.get(state) ?? 0;
     this.retries.set(state, retries + 1);
-    return this.serve(state, held, out, this.durable || retries < comparedMax);
+    return this.serve(state, held, out, this.durable || retries < maxCheckedRetries);
   }
 
   /** @returns whether the request was executed, and not held */
-  private serve(state: Whole, { from, request }: Held, out: ServiceOut, isCompared: boolean): boolean {
+  private serve(
+    state: ServiceState,
+    { from, request }: IncomingRequest,
+    out: ServiceOut,
+    detectsChanges: boolean,
+  ): boolean {
     const { id, kind } = request;
     const { serving } = state;
-    const before = isCompared ? canonical(ownFields(state), "state") : undefined;
-    const hasChanged = (): boolean => isCompared && before !== canonical(ownFields(state), "state");
+    const stateBefore = detectsChanges ? canonical(ownFields(state), "state") : undefined;
+    const hasChanged = (): boolean => detectsChanges && stateBefore !== canonical(ownFields(state), "state");
     const handler = handlerFor(this.requests, kind);
-    const returned = watchingOperations(out, () => handler(state as never, thawedCopy(request) as never, from));
+    const returnValue = watchingOperations(out, () => handler(state as never, thawedCopy(request) as never, from));
     if (state.serving !== serving) throw new RangeError(`${kind} set state.serving, which service adds; rename yours`);
-    if (returned === notYet) {
+    if (returnValue === notYet) {
       if (hasChanged())
         out.remark?.(
           `${kind} changed the state and returned notYet, so it runs again after each later request. ` +
@@ -162,7 +173,7 @@ class Server {
         );
       return false;
     }
-    const result = resultOf(kind, returned, state, out);
+    const result = resultOf(kind, returnValue, state, out);
     const isRecorded = id !== undefined && serving.answered !== null;
     if (isRecorded) noteResult(serving.answered!, from, id, result, kind);
     if (this.durable && (isRecorded || hasChanged())) out.save({ ...state, serving: { ...serving, held: [] } });
@@ -171,27 +182,29 @@ class Server {
   }
 }
 
-function resultOf(kind: string, returned: unknown, state: Whole, host: Diagnostics): Data {
-  if (isSteps(returned)) throw new TypeError(`${kind} returned a call or a generator; it must be ${cannotWait}`);
-  const result = frozenCopy(ownFields((returned ?? null) as Data), `the result of ${kind}`);
-  const copy = returned as Whole | undefined;
+/** Converts a handler's return value into the reply's result. Warns if the value is a modified copy of the state. */
+function resultOf(kind: string, returnValue: unknown, state: ServiceState, diagnostics: Diagnostics): Data {
+  if (isSteps(returnValue))
+    throw new TypeError(`${kind} returned a call or a generator; it must be ${handlerRequirement}`);
+  const result = frozenCopy(ownFields((returnValue ?? null) as Data), `the result of ${kind}`);
+  const copy = returnValue as ServiceState | undefined;
   if (copy?.serving !== state.serving) return result;
-  const changed = Object.keys(state)
+  const changedField = Object.keys(state)
     .toSorted()
     .find((field) => field in copy && !sameData(copy[field], state[field]));
-  if (changed !== undefined)
-    host.remark?.(
-      `${kind} returns a changed copy of the state, which is only a reply. To change the state, write state.${changed} = ….`,
+  if (changedField !== undefined)
+    diagnostics.remark?.(
+      `${kind} returns a changed copy of the state, which is only a reply. To change the state, write state.${changedField} = ….`,
     );
   return result;
 }
 
-function checked<Options extends object>(options: Options): Options {
+function validateOptions<Options extends object>(options: Options): Options {
   const { requests } = readOptions(serviceOptions, options);
   for (const [kind, handler] of Object.entries(requests)) {
     if (typeof handler !== "function") throw new OptionError(`requests.${kind}`, handler, "a function");
     if (/Async|Generator/.test(handler.constructor.name))
-      throw new OptionError(`requests.${kind}`, handler, cannotWait);
+      throw new OptionError(`requests.${kind}`, handler, handlerRequirement);
   }
   return options;
 }

@@ -1,4 +1,4 @@
-/** The `node` that sequential code is given: its methods, and the checks of their arguments. */
+/** The `node` argument of sequential code (a node written as a generator): its methods and their argument checks. */
 import { checkCount, checkTime, OptionError } from "../options/errors";
 import type { Data, Millis, NodeId } from "../protocol";
 import { withKind } from "./messages";
@@ -16,10 +16,10 @@ export type StateFields = { [field: string]: Data };
 /**
  * Plain data that does not name `boolean`, so that TypeScript infers `boolean` from `{ done: false }`, and not `false`.
  */
-type Widening = null | { valueOf(): boolean } | number | string | readonly Widening[] | InferredFields;
+type WideningData = null | { valueOf(): boolean } | number | string | readonly WideningData[] | InferredFields;
 
 /** The fields of a state whose type is inferred from its first value. */
-export type InferredFields = { readonly [field: string]: Widening };
+export type InferredFields = { readonly [field: string]: WideningData };
 
 type ResultOf<Branch> = Branch extends Steps<infer Result> ? Result : never;
 
@@ -34,20 +34,22 @@ export interface SequentialNode<State = {}> {
   /** Waits for this time, or for a random time in this range. */
   sleep(ms: Millis | readonly [min: Millis, max: Millis]): Steps;
   /**
-   * Runs all at the same time, and gives their results in the order of the list. If one throws, the others are
+   * Runs the branches concurrently, and returns their results in the order of the list. If one throws, the others are
    * abandoned.
    */
   all<List extends readonly [Steps<unknown>, ...Steps<unknown>[]]>(
-    list: List,
-  ): Steps<{ -readonly [Place in keyof List]: ResultOf<List[Place]> }>;
-  all<Result>(list: readonly Steps<Result>[]): Steps<Result[]>;
-  all<Branch extends Steps<unknown>>(list: readonly Branch[]): Steps<ResultOf<Branch>[]>;
-  /** Runs all at the same time, gives the first `count` results as they came, and abandons the others. */
-  first<Result>(count: number, list: readonly Steps<Result>[]): Steps<Result[]>;
-  first<List extends readonly Steps<unknown>[]>(count: number, list: List): Steps<ResultOf<List[number]>[]>;
+    branches: List,
+  ): Steps<{ -readonly [Index in keyof List]: ResultOf<List[Index]> }>;
+  all<Result>(branches: readonly Steps<Result>[]): Steps<Result[]>;
+  all<Branch extends Steps<unknown>>(branches: readonly Branch[]): Steps<ResultOf<Branch>[]>;
   /**
-   * Gives the result, or abandons the steps after `ms` and gives `onTimeout` (default: undefined). Abandoned code runs
-   * only its `finally` blocks. An abandoned call may still take effect.
+   * Runs the branches concurrently, returns the first `count` results in order of completion, and abandons the rest.
+   */
+  first<Result>(count: number, branches: readonly Steps<Result>[]): Steps<Result[]>;
+  first<List extends readonly Steps<unknown>[]>(count: number, branches: List): Steps<ResultOf<List[number]>[]>;
+  /**
+   * Runs `steps` with a timeout: returns their result, or abandons them after `ms` and returns `onTimeout` (default:
+   * undefined). Abandoned code runs only its `finally` blocks. An abandoned call may still take effect.
    */
   within<Result, const Timeout>(ms: Millis, steps: Steps<Result>, onTimeout: Timeout): Steps<Result | Timeout>;
   within<Result>(ms: Millis, steps: Steps<Result>): Steps<Result | undefined>;
@@ -58,6 +60,7 @@ export interface SequentialNode<State = {}> {
   local<Result>(run: (state: State, out: LocalOut) => Result): Steps<Result>;
 }
 
+/** Implements `node.call`: sends a request, with retries, and waits for its reply. */
 export function call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result> {
   return refusing(() => {
     const { kind } = withKind(request);
@@ -97,33 +100,33 @@ function sleep(time: Millis | readonly [Millis, Millis]): Steps<unknown> {
   });
 }
 
-function checkBranches(method: string, list: readonly unknown[]): void {
-  if (!Array.isArray(list)) throw new OptionError(`the list of ${method}`, list, "an array of calls");
-  for (const branch of list) {
+function checkBranches(method: string, branches: readonly unknown[]): void {
+  if (!Array.isArray(branches)) throw new OptionError(`the list of ${method}`, branches, "an array of calls");
+  for (const branch of branches) {
     if (isSteps(branch)) continue;
-    const allowed = "a call or a generator that has not run yet: work(), not work or yield* work()";
-    throw new OptionError(`a branch of ${method}`, branch, allowed);
+    const requirement = "a call or a generator that has not run yet: work(), not work or yield* work()";
+    throw new OptionError(`a branch of ${method}`, branch, requirement);
   }
 }
 
-const asTheyCame = (finished: readonly Finished[]): unknown[] => finished.map(([, result]) => result);
-const asListed = (finished: readonly Finished[]): unknown[] =>
-  asTheyCame(finished.toSorted(([one], [other]) => one - other));
+const resultsInCompletionOrder = (results: readonly Finished[]): unknown[] => results.map(([, result]) => result);
+const resultsInListOrder = (results: readonly Finished[]): unknown[] =>
+  resultsInCompletionOrder(results.toSorted(([left], [right]) => left - right));
 
-function all(list: readonly Steps<unknown>[]): Steps<unknown> {
+function all(branches: readonly Steps<unknown>[]): Steps<unknown> {
   return refusing(() => {
-    checkBranches("node.all", list);
-    return operation("node.all", race(Infinity, list, asListed));
+    checkBranches("node.all", branches);
+    return operation("node.all", race(Infinity, branches, resultsInListOrder));
   });
 }
 
-function first(count: number, list: readonly Steps<unknown>[]): Steps<unknown> {
+function first(count: number, branches: readonly Steps<unknown>[]): Steps<unknown> {
   return refusing(() => {
     checkCount("count", count, 0);
-    checkBranches("node.first", list);
-    if (count > list.length)
-      throw new RangeError(`count is ${count}; it must be at most the list's length, ${list.length}`);
-    return operation("node.first", race(count, list, asTheyCame));
+    checkBranches("node.first", branches);
+    if (count > branches.length)
+      throw new RangeError(`count is ${count}; it must be at most the list's length, ${branches.length}`);
+    return operation("node.first", race(count, branches, resultsInCompletionOrder));
   });
 }
 
@@ -136,6 +139,7 @@ function within(ms: Millis, steps: Steps<unknown>, onTimeout?: unknown): Steps<u
   });
 }
 
+/** Creates the `node` argument for the node of this name. */
 export function nodeFor<State>(self: NodeId): SequentialNode<State> {
   return { self, call, send, sleep, all, first, within, local } as SequentialNode<State>;
 }

@@ -1,7 +1,8 @@
 /**
  * Runs a sequential node's generators, one for its main code and one for each request that it serves. A generator
- * cannot be copied, so the state holds a journal of its inputs, and replaying that journal restores it. That is only
- * needed where a run branches: otherwise the generator itself is still there, and goes on.
+ * cannot be copied, so the state holds a journal of its inputs, and replaying that journal restores it. A replay is
+ * needed only where several runs continue from one state, as in the model checker. Otherwise the suspended generator is
+ * still cached, and is simply resumed.
  */
 import { frozenCopy, sameData, thawedCopy } from "../model/data";
 import { printed } from "../options/errors";
@@ -19,9 +20,11 @@ import type { Steps, StepWish } from "./steps";
 /** One running generator. `request` is null for the main code. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
 
-/** An open call, or a sleep, which has no request. */
+/** A pending call, or a pending sleep, whose `request` is null. */
 export type Wait = {
+  /** The index of the waiting task in the node's `tasks`. */
   readonly task: number;
+  /** The number that identifies this call or sleep within its task. */
   readonly ticket: number;
   readonly to: NodeId;
   readonly request: CallRequest | null;
@@ -30,10 +33,12 @@ export type Wait = {
 /** The execution state of a sequential node. Free slots in its lists are null. */
 export type Running = {
   readonly self: NodeId;
+  /** How many times the node has started. */
   readonly boot: number;
+  /** How many calls the node has made since it last started. */
   calls: number;
   tasks: (Task | null)[];
-  /** The open calls and sleeps, by slot. */
+  /** The pending calls and sleeps. An index into this list is called a slot. */
   waits: (Wait | null)[];
   /** The deduplication table; null unless `once` is set. */
   answered: Answered | null;
@@ -44,8 +49,8 @@ export type Running = {
  */
 export type SequentialSaved = { readonly boot: number; readonly data: Data };
 
-/** A generator, and how many tickets it has been given. */
-interface Live {
+/** A started generator. `tickets` counts its calls and sleeps so far, and is the next ticket number. */
+interface LiveGenerator {
   readonly steps: Steps<unknown>;
   tickets: number;
 }
@@ -53,18 +58,20 @@ interface Live {
 /** The code and caches that all nodes of a protocol share. */
 export interface Program {
   readonly retryMs: Millis;
+  /** Creates the generator for a task. */
   begin(self: NodeId, task: Task): Steps<unknown>;
   /**
-   * Suspended generators, keyed by the identity of their journals. Resuming removes one, so no other branch finds it.
+   * Suspended generators, keyed by the identity of their journals. A generator is removed when it resumes, so that
+   * another run from the same state replays the journal instead.
    */
-  readonly waiting: WeakMap<Journal, Live>;
+  readonly waiting: WeakMap<Journal, LiveGenerator>;
   readonly errors: ThrownErrors;
 }
 
 /** This many commands without a wait are taken for a loop that never ends. */
-const inARowMax = 10_000;
+const maxCommandsWithoutWait = 10_000;
 
-/** One step of a sequential node. */
+/** The scheduler of a sequential node: starts and resumes its tasks. Each handler call creates a new instance. */
 export class Tasks {
   private readonly running: Running;
 
@@ -78,20 +85,22 @@ export class Tasks {
 
   start(from: NodeId, request: CallRequest | null): void {
     const task = { from, request, journal: emptyJournal() };
-    const place = freePlace(this.running.tasks);
-    this.running.tasks[place] = task;
-    watchingOperations(this.out, () => this.goOn(place, { steps: this.begin(task), tickets: 0 }, undefined));
+    const taskIndex = findFreeSlot(this.running.tasks);
+    this.running.tasks[taskIndex] = task;
+    watchingOperations(this.out, () => this.goOn(taskIndex, { steps: this.begin(task), tickets: 0 }, undefined));
   }
 
+  /** Resumes the task that waits for this reply, if there is one. */
   hearReply(from: NodeId, reply: CallRequest): void {
     const slot = this.running.waits.findIndex(
       (wait) => wait?.request && wait.to === from && wait.request["id"] === reply["id"],
     );
     if (slot < 0) return;
-    this.out.cancelTimer(timerOf(this.running.waits[slot]!, slot));
+    this.out.cancelTimer(timerNameOf(this.running.waits[slot]!, slot));
     this.resume(slot, reply["result"] ?? null);
   }
 
+  /** Handles a timer: retries a call, or ends a sleep. */
   fire(timer: string): void {
     const slot = Number(timer.split(" ")[1] ?? 0);
     const wait = this.running.waits[slot];
@@ -106,29 +115,32 @@ export class Tasks {
   }
 
   private resume(slot: number, result: Data): void {
-    const { task: place, ticket } = this.running.waits[slot]!;
-    const task = this.running.tasks[place]!;
-    const live = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayed(place));
+    const { task: taskIndex, ticket } = this.running.waits[slot]!;
+    const task = this.running.tasks[taskIndex]!;
+    const generator = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayed(taskIndex));
     this.program.waiting.delete(task.journal);
-    release(this.running.waits, slot);
+    releaseSlot(this.running.waits, slot);
     task.journal = appended(task.journal, [ticket, result]);
-    watchingOperations(this.out, () => this.goOn(place, live, [ticket, thawedCopy(result)]));
+    watchingOperations(this.out, () => this.goOn(taskIndex, generator, [ticket, thawedCopy(result)]));
   }
 
-  private goOn(place: number, live: Live, given: unknown): void {
-    const task = this.running.tasks[place]!;
-    let answer = given;
-    for (let count = 0; count < inARowMax; count++) {
-      const next = live.steps.next(answer);
-      if (next.done) return this.end(place, next.value);
-      const wish = checked(next.value);
-      if (wish.kind === "refuse") throw wish.error;
-      if (wish.kind === "wait") return void this.program.waiting.set(task.journal, live);
-      if (wish.kind === "call" || wish.kind === "sleep") answer = this.open(place, live.tickets++, wish);
-      else if (wish.kind === "local") answer = this.local(task, wish);
-      else answer = this.cancel(place, wish.tickets);
+  private goOn(taskIndex: number, generator: LiveGenerator, firstInput: unknown): void {
+    const task = this.running.tasks[taskIndex]!;
+    let input = firstInput;
+    for (let count = 0; count < maxCommandsWithoutWait; count++) {
+      const next = generator.steps.next(input);
+      if (next.done) return this.end(taskIndex, next.value);
+      const command = validateCommand(next.value);
+      if (command.kind === "refuse") throw command.error;
+      if (command.kind === "wait") return void this.program.waiting.set(task.journal, generator);
+      if (command.kind === "call" || command.kind === "sleep")
+        input = this.open(taskIndex, generator.tickets++, command);
+      else if (command.kind === "local") input = this.local(task, command);
+      else input = this.cancel(taskIndex, command.tickets);
     }
-    throw new RangeError(`the code took ${inARowMax} steps without waiting; a loop needs a call or node.sleep(…)`);
+    throw new RangeError(
+      `the code took ${maxCommandsWithoutWait} steps without waiting; a loop needs a call or node.sleep(…)`,
+    );
   }
 
   private local(task: Task, { run }: Extract<StepWish, { kind: "local" }>): unknown {
@@ -138,73 +150,82 @@ export class Tasks {
     return outcomeOf(entry, this.program.errors);
   }
 
-  private open(task: number, ticket: number, wish: Extract<StepWish, { kind: "call" | "sleep" }>): number {
+  private open(task: number, ticket: number, command: Extract<StepWish, { kind: "call" | "sleep" }>): number {
     const { running } = this;
-    const slot = freePlace(running.waits);
-    if (wish.kind === "sleep") {
+    const slot = findFreeSlot(running.waits);
+    if (command.kind === "sleep") {
       const wait = (running.waits[slot] = { task, ticket, to: "", request: null });
-      this.out.setTimer(timerOf(wait, slot), [wish.ms, wish.maxMs ?? wish.ms]);
+      this.out.setTimer(timerNameOf(wait, slot), [command.ms, command.maxMs ?? command.ms]);
     } else {
-      const request = frozenCopy({ ...wish.request, id: callId(running.boot, ++running.calls, slot) }, "request");
-      this.ask((running.waits[slot] = { task, ticket, to: wish.to, request }), slot);
+      const request = frozenCopy({ ...command.request, id: callId(running.boot, ++running.calls, slot) }, "request");
+      this.ask((running.waits[slot] = { task, ticket, to: command.to, request }), slot);
     }
     return ticket;
   }
 
   private ask(wait: Wait, slot: number): void {
     this.out.send(wait.to, wait.request);
-    this.out.setTimer(timerOf(wait, slot), [this.program.retryMs, this.program.retryMs]);
+    this.out.setTimer(timerNameOf(wait, slot), [this.program.retryMs, this.program.retryMs]);
   }
 
   private cancel(task: number, tickets: readonly number[]): void {
     for (const [slot, wait] of this.running.waits.entries()) {
       if (wait?.task !== task || !tickets.includes(wait.ticket)) continue;
-      this.out.cancelTimer(timerOf(wait, slot));
-      release(this.running.waits, slot);
+      this.out.cancelTimer(timerNameOf(wait, slot));
+      releaseSlot(this.running.waits, slot);
     }
   }
 
-  private end(place: number, returned: unknown): void {
+  private end(taskIndex: number, returnValue: unknown): void {
     const { tasks, answered } = this.running;
-    const { from, request } = tasks[place]!;
-    release(tasks, place);
+    const { from, request } = tasks[taskIndex]!;
+    releaseSlot(tasks, taskIndex);
     const id = request?.["id"];
-    if (isSteps(returned)) {
+    if (isSteps(returnValue)) {
       const text = `${request?.kind ?? "main"} returned a call or a generator without running it; write return yield* …`;
       if (id !== undefined) throw new TypeError(text);
       remark(text);
     }
     if (id === undefined) return;
-    const result = frozenCopy(nothingAsNull(returned), "the result");
+    const result = frozenCopy(undefinedToNull(returnValue), "the result");
     if (answered) noteResult(answered, from, id, result, request!.kind);
     this.out.send(from, replyTo(id, result));
   }
 
   /** Replays a task's code up to where it waits, without any effects. */
-  private replayed(place: number): Live {
-    const task = this.running.tasks[place]!;
+  private replayed(taskIndex: number): LiveGenerator {
+    const task = this.running.tasks[taskIndex]!;
     const entries = entriesOf(task.journal);
     const steps = this.begin(task);
-    const opened: StepWish[] = [];
-    let used = 0;
+    const startedCommands: StepWish[] = [];
+    let entryIndex = 0;
     let next = steps.next();
-    while (!next.done && used <= entries.length && !(next.value.kind === "wait" && used === entries.length)) {
-      const wish = next.value;
-      if (wish.kind === "call" || wish.kind === "sleep") next = steps.next(opened.push(wish) - 1);
-      else if (wish.kind === "cancel") next = steps.next();
-      else if (wish.kind === "local") next = steps.next(outcomeOf(entries[used++] as LocalEntry, this.program.errors));
-      else if (wish.kind === "wait" && isWakeup(entries[used], wish.tickets))
-        next = steps.next(thawedCopy(entries[used++]));
-      else throw new Error(replayDiffers);
+    while (
+      !next.done &&
+      entryIndex <= entries.length &&
+      !(next.value.kind === "wait" && entryIndex === entries.length)
+    ) {
+      const command = next.value;
+      if (command.kind === "call" || command.kind === "sleep") next = steps.next(startedCommands.push(command) - 1);
+      else if (command.kind === "cancel") next = steps.next();
+      else if (command.kind === "local")
+        next = steps.next(outcomeOf(entries[entryIndex++] as LocalEntry, this.program.errors));
+      else if (command.kind === "wait" && isWakeup(entries[entryIndex], command.tickets))
+        next = steps.next(thawedCopy(entries[entryIndex++]));
+      else throw new Error(replayMismatchMessage);
     }
-    const waits = this.running.waits.filter((wait) => wait?.task === place);
-    if (!next.done && used === entries.length && waits.every((wait) => isSameWait(wait!, opened[wait!.ticket])))
-      return { steps, tickets: opened.length };
-    throw new Error(replayDiffers);
+    const waits = this.running.waits.filter((wait) => wait?.task === taskIndex);
+    if (
+      !next.done &&
+      entryIndex === entries.length &&
+      waits.every((wait) => isSameWait(wait!, startedCommands[wait!.ticket]))
+    )
+      return { steps, tickets: startedCommands.length };
+    throw new Error(replayMismatchMessage);
   }
 }
 
-const replayDiffers =
+const replayMismatchMessage =
   "the code did something else when it was run again on the same replies. A replay does not keep the order of an " +
   "object's fields: loop over Object.keys(…).sort(). Nor does it restore variables that other code changes: keep " +
   "those in the node's state, and return them from node.local(…)";
@@ -212,39 +233,38 @@ const replayDiffers =
 const isWakeup = (entry: Data | undefined, tickets: readonly number[]): boolean =>
   Array.isArray(entry) && entry.length === 2 && tickets.includes(entry[0]);
 
-/**
- * Steps that return nothing give undefined, also in the lists of `node.all` and `node.first`; a message has null for
- * that.
- */
-function nothingAsNull(result: unknown, depth = 0): Data {
+/** Replaces undefined, which a message cannot carry, with null: also in the lists of `node.all` and `node.first`. */
+function undefinedToNull(result: unknown, depth = 0): Data {
   // A list that contains itself is left for `frozenCopy` to refuse.
   const isList = Array.isArray(result) && depth < 4;
-  return isList ? result.map((item) => nothingAsNull(item, depth + 1)) : ((result ?? null) as Data);
+  return isList ? result.map((item) => undefinedToNull(item, depth + 1)) : ((result ?? null) as Data);
 }
 
-function isSameWait({ to, request }: Wait, wish: StepWish | undefined): boolean {
-  if (request === null) return wish?.kind === "sleep";
-  return wish?.kind === "call" && wish.to === to && sameData({ ...wish.request, id: request["id"] }, request);
+function isSameWait({ to, request }: Wait, command: StepWish | undefined): boolean {
+  if (request === null) return command?.kind === "sleep";
+  return command?.kind === "call" && command.to === to && sameData({ ...command.request, id: request["id"] }, request);
 }
 
-function checked(wish: StepWish | undefined): StepWish {
-  if (["call", "sleep", "wait", "cancel", "local", "refuse"].includes(wish?.kind ?? "")) return wish!;
-  if (isSteps(wish)) throw new TypeError("the code has a yield without its star; write yield* before each call");
-  throw new TypeError(`the code yielded ${printed(wish)}; it may only use yield* with a call or a method of its node`);
+function validateCommand(command: StepWish | undefined): StepWish {
+  if (["call", "sleep", "wait", "cancel", "local", "refuse"].includes(command?.kind ?? "")) return command!;
+  if (isSteps(command)) throw new TypeError("the code has a yield without its star; write yield* before each call");
+  throw new TypeError(
+    `the code yielded ${printed(command)}; it may only use yield* with a call or a method of its node`,
+  );
 }
 
-function timerOf({ request }: Wait, slot: number): string {
+function timerNameOf({ request }: Wait, slot: number): string {
   const name = request ? "retry" : "sleep";
   return slot === 0 ? name : `${name} ${slot}`;
 }
 
-function freePlace(list: readonly unknown[]): number {
-  const place = list.indexOf(null);
-  return place < 0 ? list.length : place;
+function findFreeSlot(list: readonly unknown[]): number {
+  const index = list.indexOf(null);
+  return index < 0 ? list.length : index;
 }
 
-/** Frees a slot and trims trailing nulls, so that equal situations are equal states. */
-function release(list: unknown[], place: number): void {
-  list[place] = null;
+/** Frees a slot and trims trailing nulls, so that the model checker sees equivalent states as equal. */
+function releaseSlot(list: unknown[], index: number): void {
+  list[index] = null;
   while (list.at(-1) === null) list.pop();
 }

@@ -3,7 +3,7 @@
  * version has not changed; a client that loses waits and begins again, until all have written once.
  *
  * The server answers any number of calls at once. So the client that never waits is the quickest, and only its calls
- * are wasteful; a server with a limit, `serverMs` above 0, takes that quickness away.
+ * are wasteful; a server with a limit, `serverMs` above 0, removes that advantage.
  *
  * Source: Brooker, "Exponential backoff and jitter", AWS Architecture Blog, 2015, and the simulator published with it:
  * base 5 ms, cap 2000 ms, each way over the network |N(10, 2)| ms, the first retry counted as attempt 1.
@@ -18,6 +18,7 @@ import type { Backoff } from "./flow";
 const contentionOptions = {
   /** How many clients begin at time 0. */
   clients: option.any<number>().by(checkCount, 1),
+  /** The strategy for the delay before a retry. */
   backoff: option.any<Backoff>(),
   /** A source of random numbers in [0, 1). */
   random: option.any<() => number>(),
@@ -27,7 +28,7 @@ const contentionOptions = {
   capMs: option.any<number>().default(2000),
   /** Mean and standard deviation of the one-way latency, in ms. Default [10, 2]. */
   networkMs: option.any<readonly [mean: number, standardDeviation: number]>().default([10, 2]),
-  /** How long the server is busy with one call, one after the other. Default 0: no limit. */
+  /** The server's processing time per call. Above 0, calls queue up. Default 0: unlimited capacity. */
   serverMs: option.any<number>().default(0),
 };
 
@@ -56,35 +57,36 @@ type Call = {
  */
 export function simulateContention(options: ContentionOptions): ContentionResult {
   const { clients, backoff, random, baseMs, capMs, networkMs, serverMs } = readOptions(contentionOptions, options);
-  const wayMs = (): number => Math.abs(networkMs[0] + networkMs[1] * standardNormal(random(), random()));
-  const waits = Array.from({ length: clients }, () => ({ attempt: 0, previousMs: baseMs }));
-  const calls = createCalls();
-  for (let client = 0; client < clients; client++) calls.push({ atMs: wayMs(), client, kind: "read", version: 0 });
-  let [version, writeAttempts, completedMs, freeAtMs] = [0, 0, 0, 0];
+  const sampleLatencyMs = (): number => Math.abs(networkMs[0] + networkMs[1] * standardNormal(random(), random()));
+  const retryStates = Array.from({ length: clients }, () => ({ attempt: 0, previousMs: baseMs }));
+  const calls = createCallQueue();
+  for (let client = 0; client < clients; client++)
+    calls.push({ atMs: sampleLatencyMs(), client, kind: "read", version: 0 });
+  let [version, writeAttempts, completedMs, serverFreeAtMs] = [0, 0, 0, 0];
   for (let call = calls.pop(); call !== undefined; call = calls.pop()) {
-    freeAtMs = Math.max(freeAtMs, call.atMs) + serverMs;
-    const answeredMs = freeAtMs + wayMs();
-    if (serverMs === 0) freeAtMs = 0;
+    serverFreeAtMs = Math.max(serverFreeAtMs, call.atMs) + serverMs;
+    const replyAtMs = serverFreeAtMs + sampleLatencyMs();
+    if (serverMs === 0) serverFreeAtMs = 0;
     if (call.kind === "read") {
-      calls.push({ ...call, kind: "write", atMs: answeredMs + wayMs(), version });
+      calls.push({ ...call, kind: "write", atMs: replyAtMs + sampleLatencyMs(), version });
       continue;
     }
     writeAttempts += 1;
     if (call.version === version) {
       version += 1;
-      completedMs = Math.max(completedMs, answeredMs);
+      completedMs = Math.max(completedMs, replyAtMs);
       continue;
     }
-    const wait = waits[call.client]!;
-    wait.attempt += 1;
-    wait.previousMs = backoffMs(backoff, wait.attempt, wait.previousMs, { baseMs, capMs, random });
-    calls.push({ ...call, kind: "read", atMs: answeredMs + wait.previousMs + wayMs() });
+    const retryState = retryStates[call.client]!;
+    retryState.attempt += 1;
+    retryState.previousMs = backoffMs(backoff, retryState.attempt, retryState.previousMs, { baseMs, capMs, random });
+    calls.push({ ...call, kind: "read", atMs: replyAtMs + retryState.previousMs + sampleLatencyMs() });
   }
   return { writeAttempts, completedMs };
 }
 
 /** Calls in the order in which they reach the server: a binary heap by time, then by insertion order. */
-function createCalls(): { push(call: Call): void; pop(): Call | undefined } {
+function createCallQueue(): { push(call: Call): void; pop(): Call | undefined } {
   const heap: { readonly call: Call; readonly order: number }[] = [];
   let order = 0;
   const isBefore = (left: number, right: number): boolean => {
@@ -97,18 +99,20 @@ function createCalls(): { push(call: Call): void; pop(): Call | undefined } {
   return {
     push(call) {
       heap.push({ call, order: order++ });
-      for (let at = heap.length - 1; at > 0 && isBefore(at, (at - 1) >> 1); at = (at - 1) >> 1) swap(at, (at - 1) >> 1);
+      for (let index = heap.length - 1; index > 0 && isBefore(index, (index - 1) >> 1); index = (index - 1) >> 1)
+        swap(index, (index - 1) >> 1);
     },
     pop() {
       if (heap.length === 0) return undefined;
       swap(0, heap.length - 1);
       const { call } = heap.pop()!;
-      for (let at = 0; ;) {
-        let least = at;
-        for (const child of [2 * at + 1, 2 * at + 2]) if (child < heap.length && isBefore(child, least)) least = child;
-        if (least === at) return call;
-        swap(at, least);
-        at = least;
+      for (let index = 0; ;) {
+        let smallest = index;
+        for (const child of [2 * index + 1, 2 * index + 2])
+          if (child < heap.length && isBefore(child, smallest)) smallest = child;
+        if (smallest === index) return call;
+        swap(index, smallest);
+        index = smallest;
       }
     },
   };

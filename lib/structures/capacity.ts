@@ -1,12 +1,12 @@
 /**
- * Arithmetic of availability and of scaling: what redundancy buys, and why the tenth machine helps less than the second.
+ * Formulas for availability and scaling: what redundancy buys, and why the tenth machine helps less than the second.
  *
  * Sources: Barlow and Proschan, "Mathematical theory of reliability", 1965, chapter 2 (series, parallel, k of n);
  * Amdahl, AFIPS 1967; Gunther, "Guerrilla capacity planning", 2007, chapter 4 (universal scalability law).
  */
 import { checkCount, OptionError } from "../options/errors";
 
-/** A year of 365 days. */
+/** The number of hours in a year of 365 days. */
 export const hoursAYear: number = 365 * 24;
 
 /**
@@ -16,7 +16,7 @@ export const hoursAYear: number = 365 * 24;
  * inSeries(0.5, 0.5); // → 0.25
  */
 export function inSeries(...availabilities: readonly number[]): number {
-  return availabilities.map(requireChance).reduce((product, availability) => product * availability, 1);
+  return availabilities.map(requireAvailability).reduce((product, availability) => product * availability, 1);
 }
 
 /**
@@ -26,7 +26,12 @@ export function inSeries(...availabilities: readonly number[]): number {
  * inParallel(0.5, 0.5); // → 0.75
  */
 export function inParallel(...availabilities: readonly number[]): number {
-  return 1 - availabilities.map(requireChance).reduce((down, availability) => down * (1 - availability), 1);
+  return (
+    1 -
+    availabilities
+      .map(requireAvailability)
+      .reduce((allDownChance, availability) => allDownChance * (1 - availability), 1)
+  );
 }
 
 /**
@@ -39,7 +44,7 @@ export function kOutOfN(needed: number, ...availabilities: readonly number[]): n
   checkCount("needed", needed, 0);
   // chances[up] is the chance that exactly `up` of the machines looked at so far work.
   let chances = [1];
-  for (const availability of availabilities.map(requireChance)) {
+  for (const availability of availabilities.map(requireAvailability)) {
     chances = Array.from(
       { length: chances.length + 1 },
       (_, up) => (chances[up] ?? 0) * (1 - availability) + (chances[up - 1] ?? 0) * availability,
@@ -49,9 +54,9 @@ export function kOutOfN(needed: number, ...availabilities: readonly number[]): n
 }
 
 /**
- * A component's availability, from its mean time to failure and its mean time to repair, in the same unit.
- * Halving the repair helps as much as doubling the time between failures. Throws a RangeError unless the first is above
- * 0 and the second from 0.
+ * A component's availability, from its mean time to failure and its mean time to repair, in the same unit. Halving the
+ * repair time helps as much as doubling the time between failures. Throws a RangeError unless `untilFailure` is above 0
+ * and `repair` is 0 or more.
  * @example
  * availabilityOf(99, 1); // → 0.99
  */
@@ -68,18 +73,18 @@ export function availabilityOf(untilFailure: number, repair: number): number {
  * downtimeHoursAYear(0.999).toFixed(2); // → "8.76"
  */
 export function downtimeHoursAYear(availability: number): number {
-  return (1 - requireChance(availability)) * hoursAYear;
+  return (1 - requireAvailability(availability)) * hoursAYear;
 }
 
 /**
- * Amdahl's law: how much faster `machines` are than one if a share of the work cannot be divided. However many there
- * are, never more than 1 / `serialShare`. Throws a RangeError unless `machines` is from 1 and the share from 0 to 1.
+ * Amdahl's law: how much faster `machines` are than one if a share of the work cannot be divided. The speed-up never
+ * exceeds 1 / `serialShare`. Throws a RangeError unless `machines` is from 1 and the share from 0 to 1.
  * @example
  * amdahlSpeedup(5, 0.25); // → 2.5
  */
 export function amdahlSpeedup(machines: number, serialShare: number): number {
   requireMachines(machines);
-  requireShare("serialShare", serialShare);
+  requireFraction("serialShare", serialShare);
   return machines / (1 + serialShare * (machines - 1));
 }
 
@@ -94,25 +99,25 @@ export function amdahlSpeedup(machines: number, serialShare: number): number {
  */
 export function scalability(machines: number, contention: number, coherence: number): number {
   requireMachines(machines);
-  requireShare("contention", contention);
-  requireShare("coherence", coherence);
+  requireFraction("contention", contention);
+  requireFraction("coherence", coherence);
   return machines / (1 + contention * (machines - 1) + coherence * machines * (machines - 1));
 }
 
 /**
- * The number of machines at which `scalability` is highest: √((1 − contention) / coherence), not rounded; Infinity where
- * `coherence` is 0. Both from 0 to 1, or a RangeError is thrown.
+ * The number of machines at which `scalability` is highest: √((1 − contention) / coherence), not rounded; Infinity
+ * where `coherence` is 0. Both arguments must be from 0 to 1, or a RangeError is thrown.
  * @example
  * scalabilityPeak(0.19, 0.0001); // → 90
  */
 export function scalabilityPeak(contention: number, coherence: number): number {
-  requireShare("contention", contention);
-  requireShare("coherence", coherence);
+  requireFraction("contention", contention);
+  requireFraction("coherence", coherence);
   return Math.sqrt((1 - contention) / coherence);
 }
 
 /**
- * How many machines are needed to be `speed` times as fast as one, by `scalability`; Infinity where no number is enough.
+ * How many machines are needed to be `speed` times as fast as one, by `scalability`; Infinity if no number is enough.
  * Throws a RangeError unless `speed` is above 0 and both shares are from 0 to 1.
  * @example
  * machinesFor(2, 0.02, 0.0001); // → 3
@@ -120,23 +125,25 @@ export function scalabilityPeak(contention: number, coherence: number): number {
  */
 export function machinesFor(speed: number, contention: number, coherence: number): number {
   if (!(speed > 0)) throw new OptionError("speed", speed, "a number above 0");
-  requireShare("contention", contention);
-  requireShare("coherence", coherence);
+  requireFraction("contention", contention);
+  requireFraction("coherence", coherence);
   if (speed <= 1) return 1;
   // scalability(n) ≥ speed is a·n² − b·n + c ≤ 0: the smallest solution is the smaller root, rounded up.
   const [a, b, c] = [speed * coherence, 1 + speed * (coherence - contention), speed * (1 - contention)];
   const root = (2 * c) / (b + Math.sqrt(b * b - 4 * a * c));
   if (!(b > 0 && root < Infinity)) return Infinity;
-  const fewest = Math.max(1, Math.floor(root));
-  const enough = [fewest, fewest + 1].find((machines) => scalability(machines, contention, coherence) >= speed);
-  return enough ?? Infinity;
+  const lowerBound = Math.max(1, Math.floor(root));
+  const machineCount = [lowerBound, lowerBound + 1].find(
+    (machines) => scalability(machines, contention, coherence) >= speed,
+  );
+  return machineCount ?? Infinity;
 }
 
-function requireChance(value: number): number {
-  return requireShare("availability", value);
+function requireAvailability(value: number): number {
+  return requireFraction("availability", value);
 }
 
-function requireShare(name: string, value: number): number {
+function requireFraction(name: string, value: number): number {
   if (value >= 0 && value <= 1) return value;
   throw new OptionError(name, value, "from 0 to 1");
 }

@@ -1,11 +1,12 @@
 /**
- * A year in a large data centre: how often each thing fails, how many machines that stops and for how long; and from
- * that, for how many hours of the year nothing at all is broken.
+ * A year in a large data centre: how often each component fails, how many machines that stops and for how long; and
+ * from that, for how many hours of the year nothing at all is broken.
  *
- * Source: Dean, "Designs, lessons and advice from building large distributed systems", LADIS 2009. It does not say how
- * long the repair of one machine takes, so that is an argument; a router's reload, "a couple of minutes", counts as two.
- * Left out are entries without a duration (racks that lose packets, slow disks, bad memory), planned maintenance,
- * interruptions of half a minute, and disks, of which thousands fail: redundancy inside a machine hides them.
+ * Source: Dean, "Designs, lessons and advice from building large distributed systems", LADIS 2009. The talk does not
+ * say how long the repair of one machine takes, so that is an argument; a router's reload, "a couple of minutes",
+ * counts as two. Left out are entries without a duration (racks that lose packets, slow disks, bad memory), planned
+ * maintenance, interruptions of half a minute, and disks, of which thousands fail: redundancy inside a machine hides
+ * them.
  */
 import { exp } from "../math";
 import { hoursAYear } from "./capacity";
@@ -14,7 +15,7 @@ import { hoursAYear } from "./capacity";
 export type FailureKind = {
   readonly name: string;
   readonly perYear: number;
-  /** How long each stays broken, in hours; the middle of the range that the source gives. */
+  /** How long one such failure lasts, in hours; the middle of the range that the source gives. */
   readonly repairHours: number;
   /** How many machines one such failure stops, in words. */
   readonly machines?: string;
@@ -38,17 +39,17 @@ export function dataCentreFailures(machineRepairHours: number): readonly Failure
 }
 
 /**
- * Hours of a year in which nothing is broken, if things break at random and independently: the number that is broken
- * at a moment then has a Poisson distribution, and is 0 with the chance e^−(rate × repair time), summed over the kinds.
+ * Hours of a year in which nothing is broken, if failures are random and independent: the number of ongoing failures at
+ * a moment then has a Poisson distribution, and is 0 with the chance e^−(rate × repair time), summed over the kinds.
  * Throws a RangeError where a rate or a repair time is negative or no number.
  * @example
  * wholeHoursAYear([]); // → 8760
  * Math.round(wholeHoursAYear(dataCentreFailures(24))); // → 556
  */
 export function wholeHoursAYear(failures: readonly FailureKind[]): number {
-  const broken = failures.reduce((sum, { name, perYear, repairHours }) => {
+  const meanOngoingFailures = failures.reduce((sum, { name, perYear, repairHours }) => {
     if (perYear >= 0 && repairHours >= 0) return sum + (perYear * repairHours) / hoursAYear;
     throw new RangeError(`${name}: perYear is ${perYear}, repairHours ${repairHours}; both must be 0 or more`);
   }, 0);
-  return hoursAYear * exp(-broken);
+  return hoursAYear * exp(-meanOngoingFailures);
 }

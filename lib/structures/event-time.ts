@@ -3,11 +3,11 @@
  *
  * Each value has two times: when it happened and when it arrived. A *window* collects the values that happened within
  * it. The *watermark* says when a window is due: it is a guess of the time before which everything has arrived. What a
- * window emits is a *pane*: early, from time to time, while the guess is still awaited; on time, when the watermark
- * passes its end; late, for each value that comes after that.
+ * window emits is a *pane*: early, from time to time, before the watermark reaches the window's end; on time, when the
+ * watermark passes its end; late, for each value that comes after that.
  *
- * Written as a definition, from the whole input: a program that runs for ever handles one value after the other, and
- * must give the same panes.
+ * This is a reference implementation, which sees the whole input. A stream processor handles one value after the other,
+ * and must give the same panes.
  *
  * Source: Akidau and others, "The Dataflow Model", VLDB 2015, sections 2.2 and 2.3; Akidau, Chernyak and Lax,
  * "Streaming Systems", 2018, chapter 2, whose figures the tests reproduce. Simplified: windows of one length without
@@ -19,14 +19,14 @@ import type { OptionsOf } from "../options/table";
 
 /** A value of a stream. All times are numbers in one unit of your choice, such as seconds. */
 export interface TimedValue {
-  /** When it happened: its event time. */
+  /** The value's event time: when the event happened. */
   readonly happened: number;
-  /** When it arrived: its processing time. */
+  /** The value's processing time: when the value arrived. */
   readonly arrived: number;
   readonly value: number;
 }
 
-/** The watermark, from `arrived` on: everything that happened before `happened` is believed to have arrived. */
+/** A watermark step: at processing time `arrived`, all values before event time `happened` are believed to be in. */
 export interface Watermark {
   readonly happened: number;
   readonly arrived: number;
@@ -37,7 +37,7 @@ export interface WindowPane {
   /** Where the window begins, in event time. */
   readonly window: number;
   readonly timing: "early" | "on time" | "late";
-  /** When it is emitted, in processing time. */
+  /** When the pane is emitted, in processing time. */
   readonly emitted: number;
   readonly sum: number;
 }
@@ -45,13 +45,13 @@ export interface WindowPane {
 const windowOptions = {
   /** How long a window is, in event time. */
   length: option.any<number>().by(checkPositive),
-  /** The watermark's steps, in order. It never goes back. */
+  /** The watermark's steps, in order. A watermark never goes back. */
   watermark: option.any<readonly Watermark[]>(),
   /** An early pane comes this long after the first value that no pane contains yet. Default: no early panes. */
   earlyAfter: option.that<number>((after) => after > 0, "a number above 0").optional(),
   /** Whether late values give late panes (`emit`) or are ignored (`drop`). Default `drop`. */
   late: option.any<"emit" | "drop">().optional(),
-  /** Whether a pane has the sum of all values so far (`accumulate`) or of the new ones (`discard`). Default `accumulate`. */
+  /** Whether a pane sums all values so far (`accumulate`) or only the new ones (`discard`). Default `accumulate`. */
   panes: option.any<"accumulate" | "discard">().optional(),
 };
 
@@ -69,33 +69,33 @@ export function windowSums(values: readonly TimedValue[], options: WindowSumsOpt
   const windowOf = ({ happened }: TimedValue): number => Math.floor(happened / length) * length;
   const windows = [...new Set(values.map(windowOf))].toSorted((left, right) => left - right);
   return windows.flatMap((window) => {
-    const inWindow = values.filter((value) => windowOf(value) === window);
+    const windowValues = values.filter((value) => windowOf(value) === window);
     return panesOf(
       window,
-      inWindow.toSorted((left, right) => left.arrived - right.arrived),
+      windowValues.toSorted((left, right) => left.arrived - right.arrived),
       options,
     );
   });
 }
 
 function panesOf(window: number, values: readonly TimedValue[], options: WindowSumsOptions): readonly WindowPane[] {
-  const { length, watermark, earlyAfter = Infinity, late = "drop", panes: kind = "accumulate" } = options;
-  const due = watermark.find(({ happened }) => happened >= window + length)?.arrived ?? Infinity;
+  const { length, watermark, earlyAfter = Infinity, late = "drop", panes: paneMode = "accumulate" } = options;
+  const dueTime = watermark.find(({ happened }) => happened >= window + length)?.arrived ?? Infinity;
   const panes: WindowPane[] = [];
-  let emitted = 0;
-  /** Emits what has arrived by now. */
+  let emittedCount = 0;
+  /** Emits a pane for the values that have arrived by `now`. */
   const emit = (timing: WindowPane["timing"], now: number): void => {
-    const arrived = values.filter(({ arrived: at }) => at <= now).length;
-    const summed = values.slice(kind === "accumulate" ? 0 : emitted, arrived);
-    panes.push({ window, timing, emitted: now, sum: summed.reduce((sum, { value }) => sum + value, 0) });
-    emitted = arrived;
+    const arrivedCount = values.filter(({ arrived: at }) => at <= now).length;
+    const paneValues = values.slice(paneMode === "accumulate" ? 0 : emittedCount, arrivedCount);
+    panes.push({ window, timing, emitted: now, sum: paneValues.reduce((sum, { value }) => sum + value, 0) });
+    emittedCount = arrivedCount;
   };
-  while (emitted < values.length && values[emitted]!.arrived + earlyAfter < due) {
-    emit("early", values[emitted]!.arrived + earlyAfter);
+  while (emittedCount < values.length && values[emittedCount]!.arrived + earlyAfter < dueTime) {
+    emit("early", values[emittedCount]!.arrived + earlyAfter);
   }
-  if (due === Infinity) return panes;
-  if (values[0]!.arrived <= due) emit("on time", due);
-  if (late === "emit") while (emitted < values.length) emit("late", values[emitted]!.arrived);
+  if (dueTime === Infinity) return panes;
+  if (values[0]!.arrived <= dueTime) emit("on time", dueTime);
+  if (late === "emit") while (emittedCount < values.length) emit("late", values[emittedCount]!.arrived);
   return panes;
 }
 

@@ -38,8 +38,8 @@ export function createTokenBucket(capacity: number, perSecond: number, nowMs = 0
 }
 
 /**
- * Takes `cost` tokens if they are there, all or none. A clock that goes back neither adds nor removes tokens.
- * Throws a RangeError unless `cost` is from 0 to the bucket's capacity: more could never be had.
+ * Takes `cost` tokens if they are there, all or none. A clock that goes back neither adds nor removes tokens. Throws a
+ * RangeError unless `cost` is from 0 to the bucket's capacity: a higher cost could never be paid.
  * @param cost default 1
  */
 export function takeTokens(
@@ -52,10 +52,10 @@ export function takeTokens(
   }
   const elapsedMs = Math.max(0, nowMs - bucket.atMs);
   const tokens = Math.min(bucket.capacity, bucket.tokens + (elapsedMs * bucket.perSecond) / 1000);
-  const filled = { ...bucket, tokens, atMs: Math.max(nowMs, bucket.atMs) };
+  const refilledBucket = { ...bucket, tokens, atMs: Math.max(nowMs, bucket.atMs) };
   return tokens >= cost
-    ? { bucket: { ...filled, tokens: tokens - cost }, taken: true }
-    : { bucket: filled, taken: false };
+    ? { bucket: { ...refilledBucket, tokens: tokens - cost }, taken: true }
+    : { bucket: refilledBucket, taken: false };
 }
 
 /** A FIFO queue that rejects items beyond its `capacity`, instead of growing without limit. */
@@ -97,14 +97,14 @@ export function takeFromQueue<Item>(queue: BoundedQueue<Item>): {
 }
 
 /**
- * How long to wait after the n-th failure, before the cap: "none" not at all; "exponential" base · 2^n; "full jitter"
- * anything from 0 to that; "equal jitter" half of it and anything up to the other half; "decorrelated" anything from
- * base to three times the wait before.
+ * A strategy for the delay after the n-th failure, up to a cap. "none": 0. "exponential": base · 2^n. "full jitter":
+ * random, from 0 to the exponential delay. "equal jitter": random, from half of the exponential delay to all of it.
+ * "decorrelated": random, from base to three times the previous delay.
  */
 export type Backoff = "none" | "exponential" | "full jitter" | "equal jitter" | "decorrelated";
 
 const backoffOptions = {
-  /** The first wait is about this, in ms: above 0. */
+  /** The base delay in ms, from which the waits grow; above 0. */
   baseMs: option.any<number>().by(checkPositive),
   /** The maximum wait in ms; at least `baseMs`. */
   capMs: option.any<number>(),
@@ -119,7 +119,7 @@ export interface BackoffOptions extends OptionsOf<typeof backoffOptions> {}
  * How long to wait before the next try, in ms. Throws a RangeError for an attempt that is no whole number from 1, a
  * base that is not above 0, or a cap below the base.
  * @param attempt how many tries have failed: 1 or more
- * @param previousMs the wait before; only "decorrelated" looks at it (baseMs before the first)
+ * @param previousMs the previous wait, or `baseMs` at first; only "decorrelated" uses it
  * @example
  * const options = { baseMs: 5, capMs: 2000, random: () => 0.5 };
  * [1, 2, 3].map((attempt) => backoffMs("exponential", attempt, 0, options)); // → [10, 20, 40]
@@ -151,7 +151,7 @@ function powerOfTwo(exponent: number): number {
   return power;
 }
 
-/** Closed: calls pass. Open: they fail at once. Half-open: one call may try. */
+/** A circuit breaker's state. Closed: calls pass. Open: calls fail at once. Half-open: one trial call passes. */
 export type CircuitBreaker = {
   readonly state: "closed" | "open" | "half-open";
   /** Failures in a row. */
@@ -179,7 +179,7 @@ export function createCircuitBreaker(threshold: number, cooldownMs: number): Cir
   return { state: "closed", failures: 0, openedAtMs: 0, threshold, cooldownMs };
 }
 
-/** Whether a call may be made now. After the cool-down the first to ask becomes the trial; the others still wait. */
+/** Whether a call may be made now. After the cool-down, one trial call is allowed; others are still refused. */
 export function mayCall(
   breaker: CircuitBreaker,
   nowMs: number,
@@ -192,13 +192,13 @@ export function mayCall(
 }
 
 /**
- * The breaker after a call has succeeded or failed. While it is open only the trial counts: an answer to a call from
- * before it opened says nothing new.
+ * The breaker after a call has succeeded or failed. An open breaker ignores results, since they belong to calls from
+ * before it opened.
  */
 export function recordCall(breaker: CircuitBreaker, succeeded: boolean, nowMs: number): CircuitBreaker {
   if (breaker.state === "open") return breaker;
   if (succeeded) return { ...breaker, state: "closed", failures: 0 };
   const failures = breaker.failures + 1;
-  const opens = breaker.state === "half-open" || failures >= breaker.threshold;
-  return opens ? { ...breaker, state: "open", failures, openedAtMs: nowMs } : { ...breaker, failures };
+  const shouldOpen = breaker.state === "half-open" || failures >= breaker.threshold;
+  return shouldOpen ? { ...breaker, state: "open", failures, openedAtMs: nowMs } : { ...breaker, failures };
 }

@@ -1,8 +1,9 @@
 /**
  * Counter CRDTs: replicas update them independently, and merge them in any order, any number of times.
  *
- * A grow-only counter keeps one number for each replica, and each replica raises only its own. Merging takes the
- * larger of each: merging the same state twice changes nothing. A counter that can also go down is two of them.
+ * A grow-only counter keeps one number for each replica, and each replica raises only its own. Merging takes the larger
+ * of each: merging the same state twice changes nothing. A counter that can also go down (a PN-counter) is a pair of
+ * grow-only counters.
  *
  * Source: Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of convergent and commutative replicated
  * data types", INRIA RR-7506, 2011, specifications 6 and 7.
@@ -11,11 +12,12 @@
 import { countOf, mergeCounts } from "./record";
 import { OptionError } from "../options/errors";
 
-/** How much each replica has counted, from 0. Begins as `{}`. */
+/** A grow-only counter: the sum of each replica's increments. Begins as `{}`. */
 export type GCounter = { readonly [replica: string]: number };
 
 /**
- * Counts at `replica`. Throws a RangeError if `by` is negative or not a number: a grow-only counter only grows.
+ * Adds `by` to the count of `replica`. Throws a RangeError if `by` is negative or not a number: a grow-only counter
+ * only grows.
  * @param by default 1
  * @example
  * const likes = mergeGCounters(incrementGCounter({}, "A", 2), incrementGCounter({}, "B"));
@@ -36,14 +38,14 @@ export function gCounterValue(counter: GCounter): number {
   return Object.values(counter).reduce((sum, count) => sum + count, 0);
 }
 
-/** A counter that can also decrease: one grow-only counter for increments, and one for decrements. */
+/** A counter that can also decrease: grow-only counters of the increments (`added`) and the decrements (`taken`). */
 export type PNCounter = { readonly added: GCounter; readonly taken: GCounter };
 
 /** A PN-counter with the value 0. */
 export const emptyPNCounter: PNCounter = { added: {}, taken: {} };
 
 /**
- * Counts at `replica`. Throws a RangeError unless `by` is a number; it may be negative.
+ * Adds `by` to the counter at `replica`. Throws a RangeError unless `by` is a number; it may be negative.
  * @example
  * pnCounterValue(addPNCounter(addPNCounter(emptyPNCounter, "A", 5), "B", -2)); // → 3
  */
@@ -53,7 +55,7 @@ export function addPNCounter(counter: PNCounter, replica: string, by: number): P
     : { ...counter, added: incrementGCounter(counter.added, replica, by) };
 }
 
-/** Both halves merged, each a grow-only counter. */
+/** Merges two PN-counters: their increments and their decrements separately. */
 export function mergePNCounters(left: PNCounter, right: PNCounter): PNCounter {
   return { added: mergeGCounters(left.added, right.added), taken: mergeGCounters(left.taken, right.taken) };
 }

@@ -11,14 +11,14 @@
 import { hash53 } from "./hash";
 import { checkCount } from "../options/errors";
 
-/** The positions on the ring in order, each with its node. */
+/** A consistent-hashing ring. `places` lists the virtual nodes, sorted by position. */
 export type HashRing = {
   readonly places: readonly { readonly position: number; readonly node: string }[];
 };
 
 /**
  * The ring of these nodes. Throws a RangeError unless `virtualNodes` is a whole number from 1.
- * @param nodes names, each once; a name's positions do not depend on the others
+ * @param nodes distinct node names; a node's positions do not depend on the other nodes
  * @param virtualNodes the number of positions per node; default 100
  * @example
  * const before = createHashRing(["A", "B", "C"]);
@@ -29,28 +29,28 @@ export type HashRing = {
  */
 export function createHashRing(nodes: readonly string[], virtualNodes = 100): HashRing {
   checkCount("virtualNodes", virtualNodes, 1);
-  const places = nodes.flatMap((node) =>
-    Array.from({ length: virtualNodes }, (_, copy) => ({ position: hash53(`${node}#${copy}`), node })),
+  const points = nodes.flatMap((node) =>
+    Array.from({ length: virtualNodes }, (_, index) => ({ position: hash53(`${node}#${index}`), node })),
   );
   return {
-    places: places.toSorted((left, right) => left.position - right.position || (left.node < right.node ? -1 : 1)),
+    places: points.toSorted((left, right) => left.position - right.position || (left.node < right.node ? -1 : 1)),
   };
 }
 
 /** The node that `key` belongs to. Throws a RangeError on an empty ring. */
 export function ringOwner(ring: HashRing, key: string): string {
-  return ring.places[placeAfter(ring, hash53(key, 1))]!.node;
+  return ring.places[successorIndex(ring, hash53(key, 1))]!.node;
 }
 
 /**
- * The first `count` different nodes clockwise from `key`: where its replicas go, its owner first. All nodes, where
- * there are fewer. Throws a RangeError on an empty ring.
+ * The first `count` different nodes clockwise from `key`: where its replicas go, its owner first. Returns all nodes if
+ * there are fewer than `count`. Throws a RangeError on an empty ring.
  */
 export function ringOwners(ring: HashRing, key: string, count: number): readonly string[] {
   const owners: string[] = [];
-  const first = placeAfter(ring, hash53(key, 1));
+  const ownerIndex = successorIndex(ring, hash53(key, 1));
   for (let step = 0; step < ring.places.length && owners.length < count; step++) {
-    const { node } = ring.places[(first + step) % ring.places.length]!;
+    const { node } = ring.places[(ownerIndex + step) % ring.places.length]!;
     if (!owners.includes(node)) owners.push(node);
   }
   return owners;
@@ -58,11 +58,11 @@ export function ringOwners(ring: HashRing, key: string, count: number): readonly
 
 /** The share of the ring that each node owns; they add up to 1. */
 export function ringShares(ring: HashRing): { readonly [node: string]: number } {
-  const whole = 0x20000000000000;
+  const ringSize = 0x20000000000000;
   const shares = new Map<string, number>();
   ring.places.forEach(({ position, node }, index) => {
-    const before = ring.places[index - 1]?.position ?? ring.places.at(-1)!.position - whole;
-    shares.set(node, (shares.get(node) ?? 0) + (position - before) / whole);
+    const previousPosition = ring.places[index - 1]?.position ?? ring.places.at(-1)!.position - ringSize;
+    shares.set(node, (shares.get(node) ?? 0) + (position - previousPosition) / ringSize);
   });
   return Object.fromEntries(shares);
 }
@@ -80,7 +80,8 @@ export function ringStandardError(nodes: number, virtualNodes: number): number {
   return Math.sqrt((nodes - 1) / (virtualNodes * nodes + 1));
 }
 
-function placeAfter(ring: HashRing, position: number): number {
+/** The index of the first virtual node at or after `position`, wrapping round at the end of the ring. */
+function successorIndex(ring: HashRing, position: number): number {
   if (ring.places.length === 0) throw new RangeError("the ring is empty; a key needs at least one node");
   let low = 0;
   let high = ring.places.length;

@@ -1,16 +1,16 @@
 /**
  * A message authentication code: a short text that only somebody who knows the key can make for a message, and that
- * fits no other message. Here it is HMAC over SHA-256, written out, since the library needs it synchronous and the same
- * everywhere. For learning only: real programs use their platform's own, which takes care not to leak the key through
- * timing.
+ * fits no other message. Here it is HMAC over SHA-256, implemented in full, since the library needs a synchronous
+ * version for both Node and browsers. For learning only: real programs use their platform's own, which takes care not
+ * to leak the key through timing.
  *
  * Sources: FIPS 180-4 (2015), section 6.2, for SHA-256; RFC 2104 (1997), section 2, for HMAC.
  */
 
 /** The first 32 bits of the fractional parts of the cube roots of the first 64 primes (FIPS 180-4, section 4.2.2). */
-const roundConstants = Uint32Array.from(primes(64), (prime) => fraction(Math.cbrt(prime)));
+const roundConstants = Uint32Array.from(firstPrimes(64), (prime) => fractionBits(Math.cbrt(prime)));
 /** The first 32 bits of the fractional parts of the square roots of the first 8 primes (section 5.3.3). */
-const initialHash = Uint32Array.from(primes(8), (prime) => fraction(Math.sqrt(prime)));
+const initialHash = Uint32Array.from(firstPrimes(8), (prime) => fractionBits(Math.sqrt(prime)));
 
 const blockBytes = 64;
 
@@ -20,7 +20,7 @@ const blockBytes = 64;
  * sha256("abc").slice(0, 8); // → "ba7816bf"
  */
 export function sha256(text: string): string {
-  return hexadecimal(digest(utf8(text)));
+  return toHex(digest(encodeUtf8(text)));
 }
 
 /**
@@ -29,65 +29,65 @@ export function sha256(text: string): string {
  * hmacSha256("key", "3 bicycles") === hmacSha256("key", "4 bicycles"); // → false
  */
 export function hmacSha256(key: string, text: string): string {
-  const long = utf8(key);
-  const secret = Uint8Array.from({ length: blockBytes }, () => 0);
-  secret.set(long.length > blockBytes ? digest(long) : long);
-  const inner = digest(
-    joined(
-      secret.map((byte) => byte ^ 0x36),
-      utf8(text),
+  const keyBytes = encodeUtf8(key);
+  const paddedKey = Uint8Array.from({ length: blockBytes }, () => 0);
+  paddedKey.set(keyBytes.length > blockBytes ? digest(keyBytes) : keyBytes);
+  const innerHash = digest(
+    concatBytes(
+      paddedKey.map((byte) => byte ^ 0x36),
+      encodeUtf8(text),
     ),
   );
-  return hexadecimal(
+  return toHex(
     digest(
-      joined(
-        secret.map((byte) => byte ^ 0x5c),
-        inner,
+      concatBytes(
+        paddedKey.map((byte) => byte ^ 0x5c),
+        innerHash,
       ),
     ),
   );
 }
 
-function primes(count: number): number[] {
-  const found: number[] = [];
-  for (let candidate = 2; found.length < count; candidate++) {
-    if (found.every((prime) => candidate % prime !== 0)) found.push(candidate);
+function firstPrimes(count: number): number[] {
+  const primes: number[] = [];
+  for (let candidate = 2; primes.length < count; candidate++) {
+    if (primes.every((prime) => candidate % prime !== 0)) primes.push(candidate);
   }
-  return found;
+  return primes;
 }
 
-function fraction(root: number): number {
+function fractionBits(root: number): number {
   return Math.floor((root - Math.floor(root)) * 0x100000000);
 }
 
-/** The text in UTF-8. A surrogate without its other half becomes U+FFFD, as everywhere. */
-function utf8(text: string): Uint8Array {
+/** The text in UTF-8. A surrogate without its other half becomes U+FFFD, as with `TextEncoder`. */
+function encodeUtf8(text: string): Uint8Array {
   const bytes: number[] = [];
   for (const character of text) {
     const point = character.codePointAt(0)!;
     const code = point >= 0xd800 && point <= 0xdfff ? 0xfffd : point;
-    const tail = (shift: number): number => 0x80 | ((code >> shift) & 0x3f);
+    const continuationByte = (shift: number): number => 0x80 | ((code >> shift) & 0x3f);
     if (code < 0x80) bytes.push(code);
-    else if (code < 0x800) bytes.push(0xc0 | (code >> 6), tail(0));
-    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), tail(6), tail(0));
-    else bytes.push(0xf0 | (code >> 18), tail(12), tail(6), tail(0));
+    else if (code < 0x800) bytes.push(0xc0 | (code >> 6), continuationByte(0));
+    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), continuationByte(6), continuationByte(0));
+    else bytes.push(0xf0 | (code >> 18), continuationByte(12), continuationByte(6), continuationByte(0));
   }
   return Uint8Array.from(bytes);
 }
 
-function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const both = new Uint8Array(first.length + second.length);
-  both.set(first);
-  both.set(second, first.length);
-  return both;
+function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(first.length + second.length);
+  bytes.set(first);
+  bytes.set(second, first.length);
+  return bytes;
 }
 
-function hexadecimal(bytes: Uint8Array): string {
+function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** The padded message: a 1 bit, zeros, and the length in bits at the end of the last block. */
-function padded(message: Uint8Array): DataView {
+function padMessage(message: Uint8Array): DataView {
   const length = Math.ceil((message.length + 9) / blockBytes) * blockBytes;
   const bytes = new Uint8Array(length);
   bytes.set(message);
@@ -99,39 +99,39 @@ function padded(message: Uint8Array): DataView {
 }
 
 function digest(message: Uint8Array): Uint8Array {
-  const blocks = padded(message);
+  const blocks = padMessage(message);
   const hash = Uint32Array.from(initialHash);
-  for (let offset = 0; offset < blocks.byteLength; offset += blockBytes) addBlock(hash, blocks, offset);
+  for (let offset = 0; offset < blocks.byteLength; offset += blockBytes) compressBlock(hash, blocks, offset);
   const view = new DataView(new ArrayBuffer(32));
-  hash.forEach((word, place) => view.setUint32(place * 4, word));
+  hash.forEach((word, index) => view.setUint32(index * 4, word));
   return new Uint8Array(view.buffer);
 }
 
-const rotated = (word: number, by: number): number => (word >>> by) | (word << (32 - by));
+const rotateRight = (word: number, bits: number): number => (word >>> bits) | (word << (32 - bits));
 
-/** One block's sixty-four rounds; the paper's names for the eight working variables are a to h. */
-function addBlock(hash: Uint32Array, blocks: DataView, offset: number): void {
-  const words = schedule(blocks, offset);
+/** The compression function: mixes one block into `hash`. The working variables a to h are named as in FIPS 180-4. */
+function compressBlock(hash: Uint32Array, blocks: DataView, offset: number): void {
+  const words = messageSchedule(blocks, offset);
   let [a, b, c, d, e, f, g, h] = hash as unknown as [number, number, number, number, number, number, number, number];
   for (let round = 0; round < 64; round++) {
     const choice = (e & f) ^ (~e & g);
     const majority = (a & b) ^ (a & c) ^ (b & c);
-    const mixedE = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25);
-    const mixedA = rotated(a, 2) ^ rotated(a, 13) ^ rotated(a, 22);
-    const first = (h + mixedE + choice + roundConstants[round]! + words[round]!) | 0;
-    [a, b, c, d, e, f, g, h] = [(first + mixedA + majority) | 0, a, b, c, (d + first) | 0, e, f, g];
+    const sum1 = rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25);
+    const sum0 = rotateRight(a, 2) ^ rotateRight(a, 13) ^ rotateRight(a, 22);
+    const temp1 = (h + sum1 + choice + roundConstants[round]! + words[round]!) | 0;
+    [a, b, c, d, e, f, g, h] = [(temp1 + sum0 + majority) | 0, a, b, c, (d + temp1) | 0, e, f, g];
   }
-  [a, b, c, d, e, f, g, h].forEach((word, place) => (hash[place]! += word));
+  [a, b, c, d, e, f, g, h].forEach((word, index) => (hash[index]! += word));
 }
 
-function schedule(blocks: DataView, offset: number): Uint32Array {
+function messageSchedule(blocks: DataView, offset: number): Uint32Array {
   const words = new Uint32Array(64);
-  for (let place = 0; place < 16; place++) words[place] = blocks.getUint32(offset + place * 4);
-  for (let place = 16; place < 64; place++) {
-    const [early, late] = [words[place - 15]!, words[place - 2]!];
-    const mixedEarly = rotated(early, 7) ^ rotated(early, 18) ^ (early >>> 3);
-    const mixedLate = rotated(late, 17) ^ rotated(late, 19) ^ (late >>> 10);
-    words[place] = words[place - 16]! + mixedEarly + words[place - 7]! + mixedLate;
+  for (let index = 0; index < 16; index++) words[index] = blocks.getUint32(offset + index * 4);
+  for (let index = 16; index < 64; index++) {
+    const [olderWord, newerWord] = [words[index - 15]!, words[index - 2]!];
+    const sigma0 = rotateRight(olderWord, 7) ^ rotateRight(olderWord, 18) ^ (olderWord >>> 3);
+    const sigma1 = rotateRight(newerWord, 17) ^ rotateRight(newerWord, 19) ^ (newerWord >>> 10);
+    words[index] = words[index - 16]! + sigma0 + words[index - 7]! + sigma1;
   }
   return words;
 }

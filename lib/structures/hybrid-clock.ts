@@ -8,7 +8,10 @@
  * Source: Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical physical clocks", OPODIS 2014, figure 5.
  */
 
-/** `wallMs`, in ms, is the paper's *l*; `counter`, from 0, its *c*. Begins as `{ wallMs: 0, counter: 0 }`. */
+/**
+ * A hybrid timestamp: the largest physical time seen (`wallMs`, the paper's *l*) and a `counter` that breaks ties (the
+ * paper's *c*). Begins as `{ wallMs: 0, counter: 0 }`.
+ */
 export type HybridTimestamp = { readonly wallMs: number; readonly counter: number };
 
 /**
@@ -37,7 +40,7 @@ export function receiveHybrid(last: HybridTimestamp, received: HybridTimestamp, 
 }
 
 /**
- * Negative where `left` is earlier, positive where it is later, 0 where equal.
+ * Compares two timestamps: negative where `left` is earlier, positive where it is later, 0 where equal.
  * @example
  * compareHybrid({ wallMs: 10, counter: 5 }, { wallMs: 11, counter: 0 }) < 0; // → true
  */

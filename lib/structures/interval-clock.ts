@@ -15,7 +15,7 @@ import type { OptionsOf } from "../options/table";
 export type TimeInterval = { readonly earliestMs: number; readonly latestMs: number };
 
 const clockOptions = {
-  /** Uncertainty just after asking a time master, in ms. Spanner: 1. */
+  /** Uncertainty just after synchronising with a time server, in ms. Spanner: 1. */
   atSyncMs: option.any<number>(),
   /** How fast the local clock may drift, in microseconds per second. Spanner assumes 200. */
   driftMicrosPerSecond: option.any<number>(),
@@ -25,8 +25,8 @@ const clockOptions = {
 export interface IntervalClockOptions extends OptionsOf<typeof clockOptions> {}
 
 /**
- * The half-width of the interval, `sinceSyncMs` after the last synchronisation, in ms: it grows until the clock asks
- * again, a saw-tooth. Throws a RangeError where a number is negative.
+ * The half-width of the interval, `sinceSyncMs` after the last synchronisation, in ms: it grows linearly until the next
+ * synchronisation. Throws a RangeError where a number is negative.
  * @example
  * uncertaintyMs(30_000, { atSyncMs: 1, driftMicrosPerSecond: 200 }); // → 7
  */
@@ -44,8 +44,8 @@ export function uncertaintyMs(sinceSyncMs: number, options: IntervalClockOptions
  * intervalNow(1000, 0, { atSyncMs: 1, driftMicrosPerSecond: 200 }); // → { earliestMs: 999, latestMs: 1001 }
  */
 export function intervalNow(localMs: number, sinceSyncMs: number, options: IntervalClockOptions): TimeInterval {
-  const half = uncertaintyMs(sinceSyncMs, options);
-  return { earliestMs: localMs - half, latestMs: localMs + half };
+  const halfWidthMs = uncertaintyMs(sinceSyncMs, options);
+  return { earliestMs: localMs - halfWidthMs, latestMs: localMs + halfWidthMs };
 }
 
 /** Whether `timestampMs` has certainly passed (TrueTime's `after`). */
@@ -54,7 +54,7 @@ export function hasPassed(timestampMs: number, now: TimeInterval): boolean {
 }
 
 /**
- * Whether `left` was certainly before `right`: they do not even touch.
+ * Whether `left` was certainly before `right`: the intervals neither overlap nor touch.
  * @example
  * certainlyBefore({ earliestMs: 1, latestMs: 3 }, { earliestMs: 3, latestMs: 5 }); // → false
  */

@@ -1,14 +1,14 @@
 /**
- * Lamport's clock: a counter that never lags behind anything that its owner has heard of.
+ * Lamport's clock: a counter that stays ahead of every timestamp that its node has received.
  *
- * Every event gets a number. A message carries its sender's; the receiver jumps past it. So an event that could have
- * caused another has the smaller number. The reverse does not hold: of two events that know nothing of each other,
- * one has the smaller number all the same.
+ * Every event gets a number. A message carries its sender's number; the receiver jumps past it. So an event that could
+ * have caused another has the smaller number. The reverse does not hold: of two concurrent events, one may have the
+ * smaller number all the same.
  *
  * Source: Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
  */
 
-/** The number of the last event; 0 before the first. */
+/** A Lamport clock: the timestamp of the node's last event; 0 before the first. */
 export type LamportClock = number;
 
 /**

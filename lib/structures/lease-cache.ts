@@ -32,7 +32,7 @@ export type LeaseLookup =
   | { readonly kind: "wait" };
 
 /**
- * Reads `key` for one reader: a hit; or a miss with a lease, and the reader should fetch and fill; or "wait", ask again.
+ * Looks up `key`. After a miss, the reader should read the database and call `fillLeased`; after a wait, retry.
  * @example
  * const { cache, lookup } = lookUpLeased(emptyLeaseCache, "bob");
  * lookup; // → { kind: "miss", lease: 1 }

@@ -2,12 +2,13 @@
  * Load balancing policies: round robin, random, least loaded, and two random choices. The last compares two random
  * servers and takes the shorter queue, which is almost as good as comparing all.
  *
- * Source: Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001. What it gains
- * is `twoChoicesTime`, in queueing.ts. A balancer may have state (round robin does): make a new one for each run.
+ * Source: Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
+ * `twoChoicesTime`, in queueing.ts, computes the resulting response time. A balancer may have state (round robin does):
+ * make a new one for each run.
  */
 import { checkCount } from "../options/errors";
 
-/** A rule for spreading requests. */
+/** A policy for spreading requests over servers. */
 export interface LoadBalancer {
   readonly name: string;
   /**
@@ -44,7 +45,7 @@ export function randomServer(random: () => number): LoadBalancer {
 }
 
 /**
- * The first of the least loaded, or a random one of them if `random` is given.
+ * Picks the least loaded server. Ties go to the first, or to a random one if `random` is given.
  * @example
  * leastLoaded().pick([3, 1, 2, 1]); // → 1
  */
@@ -53,17 +54,17 @@ export function leastLoaded(random?: () => number): LoadBalancer {
     name: "least loaded",
     pick(loads) {
       requireServers(loads);
-      let [best, equals] = [0, 1];
+      let [best, tieCount] = [0, 1];
       for (let server = 1; server < loads.length; server++) {
-        if (loads[server]! < loads[best]!) [best, equals] = [server, 1];
-        else if (loads[server] === loads[best]) equals += 1;
+        if (loads[server]! < loads[best]!) [best, tieCount] = [server, 1];
+        else if (loads[server] === loads[best]) tieCount += 1;
       }
       if (!random) return best;
-      let skipped = Math.floor(random() * equals);
+      let tiesToSkip = Math.floor(random() * tieCount);
       let server = best;
-      while (skipped > 0) {
+      while (tiesToSkip > 0) {
         server += 1;
-        if (loads[server] === loads[best]) skipped -= 1;
+        if (loads[server] === loads[best]) tiesToSkip -= 1;
       }
       return server;
     },
@@ -71,7 +72,7 @@ export function leastLoaded(random?: () => number): LoadBalancer {
 }
 
 /**
- * The least loaded of `choices` servers drawn at random, with replacement; the first drawn among equals. Throws a
+ * Picks the least loaded of `choices` random servers, sampled with replacement. Ties go to the first sample. Throws a
  * RangeError unless `choices` is a whole number from 1.
  * @param random a source of random numbers in [0, 1)
  * @param choices default 2
@@ -82,9 +83,9 @@ export function randomChoices(random: () => number, choices = 2): LoadBalancer {
     name: `${choices} random choices`,
     pick(loads) {
       let best = Math.floor(random() * requireServers(loads));
-      for (let draw = 1; draw < choices; draw++) {
-        const other = Math.floor(random() * loads.length);
-        if (loads[other]! < loads[best]!) best = other;
+      for (let sample = 1; sample < choices; sample++) {
+        const candidate = Math.floor(random() * loads.length);
+        if (loads[candidate]! < loads[best]!) best = candidate;
       }
       return best;
     },
@@ -101,14 +102,14 @@ export function randomChoices(random: () => number, choices = 2): LoadBalancer {
  */
 export function withReportsEvery(requests: number, balancer: LoadBalancer): LoadBalancer {
   checkCount("requests", requests, 1);
-  let reported: readonly number[] = [];
-  let picked = 0;
+  let reportedLoads: readonly number[] = [];
+  let pickCount = 0;
   return {
     name: balancer.name,
     pick(loads) {
-      if (picked % requests === 0) reported = [...loads];
-      picked += 1;
-      return balancer.pick(reported);
+      if (pickCount % requests === 0) reportedLoads = [...loads];
+      pickCount += 1;
+      return balancer.pick(reportedLoads);
     },
   };
 }

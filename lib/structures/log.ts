@@ -1,14 +1,14 @@
 /**
  * A log that is cheap to save: an array cut into chunks.
  *
- * A protocol saves its log at every entry. If the log were one array, each save would copy it all. Here full chunks
- * are never written to again, so a host that has frozen one shares it from then on, and a save costs what is new.
- * The log can forget a prefix (a snapshot stands for it), and then begins at a later index.
+ * A protocol saves its log at every entry. If the log were one array, each save would copy it all. Here full chunks are
+ * never written to again, so successive saves share them, and a save copies only the new data. The log can discard a
+ * prefix that a snapshot covers, and then begins at a later index.
  *
  * Indexes count from 1, as in the Raft paper.
  */
 
-/** Plain data: put it into states and messages. Do not write to it; the functions below return a new one. */
+/** An immutable log, as plain data for states and messages. The functions below return a new log. */
 export type ChunkedLog<Entry> = {
   /** The index before the first entry that is still there: 0, or the last index of the snapshot. */
   readonly base: number;
@@ -28,7 +28,7 @@ export function lastIndex<Entry>(log: ChunkedLog<Entry>): number {
   return log.base + log.length;
 }
 
-/** The entry at `index`, or undefined where it has been forgotten or is not there yet. */
+/** The entry at `index`, or undefined where it has been discarded or not yet appended. */
 export function entryAt<Entry>(log: ChunkedLog<Entry>, index: number): Entry | undefined {
   const offset = index - log.base - 1;
   if (offset < 0 || offset >= log.length) return undefined;
@@ -40,9 +40,9 @@ export function append<Entry>(log: ChunkedLog<Entry>, ...entries: readonly Entry
   // Spread, not sliced: V8 slices a frozen array twenty times as slowly.
   const chunks = [...log.chunks];
   for (const entry of entries) {
-    const last = chunks.at(-1);
-    if (last === undefined || last.length === chunkSize) chunks.push([entry]);
-    else chunks[chunks.length - 1] = [...last, entry];
+    const lastChunk = chunks.at(-1);
+    if (lastChunk === undefined || lastChunk.length === chunkSize) chunks.push([entry]);
+    else chunks[chunks.length - 1] = [...lastChunk, entry];
   }
   return { base: log.base, chunks, length: log.length + entries.length };
 }
@@ -52,21 +52,22 @@ export function truncateAfter<Entry>(log: ChunkedLog<Entry>, index: number): Chu
   const length = Math.max(0, index - log.base);
   if (length >= log.length) return log;
   const chunks = log.chunks.slice(0, Math.ceil(length / chunkSize));
-  const rest = length % chunkSize;
-  if (rest > 0) chunks[chunks.length - 1] = chunks.at(-1)!.slice(0, rest);
+  const lastChunkLength = length % chunkSize;
+  if (lastChunkLength > 0) chunks[chunks.length - 1] = chunks.at(-1)!.slice(0, lastChunkLength);
   return { base: log.base, chunks, length };
 }
 
-/** The log without the entries up to and including `index`: a snapshot holds them. May reach past the end. */
+/** The log without the entries up to and including `index`: a snapshot holds them. `index` may be past the end. */
 export function forgetUpTo<Entry>(log: ChunkedLog<Entry>, index: number): ChunkedLog<Entry> {
   if (index <= log.base) return log;
   return append(emptyLog<Entry>(index), ...entriesFrom(log, index + 1));
 }
 
-/** The entries from `index` on, at most `most` of them. */
-export function entriesFrom<Entry>(log: ChunkedLog<Entry>, index: number, most = Infinity): Entry[] {
-  const found: Entry[] = [];
-  const end = Math.min(lastIndex(log), index + most - 1);
-  for (let at = Math.max(index, log.base + 1); at <= end; at++) found.push(entryAt(log, at)!);
-  return found;
+/** The entries from `index` on, at most `maxCount` of them. */
+export function entriesFrom<Entry>(log: ChunkedLog<Entry>, index: number, maxCount = Infinity): Entry[] {
+  const entries: Entry[] = [];
+  const end = Math.min(lastIndex(log), index + maxCount - 1);
+  for (let entryIndex = Math.max(index, log.base + 1); entryIndex <= end; entryIndex++)
+    entries.push(entryAt(log, entryIndex)!);
+  return entries;
 }

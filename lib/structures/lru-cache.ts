@@ -29,12 +29,12 @@ export class LruCache<Key, Value> {
     checkCount("capacity", capacity, 1);
   }
 
-  /** How many entries are there now. */
+  /** The current number of entries. */
   get size(): number {
     return this.entries.size;
   }
 
-  /** The value, which is now the most recently used; undefined, and a miss, where there is none. */
+  /** Returns the key's value and marks it as most recently used. A missing key gives undefined and counts as a miss. */
   get(key: Key): Value | undefined {
     if (!this.entries.has(key)) {
       this.misses += 1;

@@ -1,6 +1,6 @@
 /**
- * Declares the ES2023 array methods, which every supported Node has but tslab's older TypeScript lacks. With them, an
- * answer that compiles in its exercise file compiles in a cell too.
+ * Declares the ES2023 array methods, which every supported Node has but the older TypeScript of tslab (a Jupyter
+ * kernel) lacks. With them, a learner's code that compiles in an exercise file compiles in a notebook cell too.
  */
 
 /** Methods that return a changed copy. */

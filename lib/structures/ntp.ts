@@ -8,7 +8,7 @@
  * Source: Mills et al., "Network Time Protocol version 4", RFC 5905, section 8 (on-wire protocol), section 10 (filter).
  */
 
-/** One exchange. All in milliseconds; t1 and t4 by the client's clock, t2 and t3 by the server's. */
+/** The timestamps of one request and reply, in ms: t1 and t4 by the client's clock, t2 and t3 by the server's. */
 export type NtpSample = { readonly t1: number; readonly t2: number; readonly t3: number; readonly t4: number };
 
 /** The clock offset and network delay estimated from one exchange. */
@@ -39,7 +39,7 @@ export function bestEstimate(samples: readonly NtpSample[]): NtpEstimate {
 }
 
 /**
- * The true offset is within the estimate ± this, in ms: one way may have taken all of the delay.
+ * The maximum error of the estimated offset, in ms: half the delay, since one direction may have taken all of it.
  * @example
  * offsetErrorBoundMs(estimateOffset({ t1: 0, t2: 110, t3: 115, t4: 25 })); // → 10
  */

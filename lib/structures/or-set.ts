@@ -14,14 +14,16 @@ import { countOf, withoutField } from "./record";
 import { mergeVectors } from "./vector-clock";
 import type { VectorClock } from "./vector-clock";
 
-/** An addition: the `number`-th by `replica`. */
+/** The unique id of an addition: the `number`-th one made by `replica`. */
 export type Tag = { readonly replica: string; readonly number: number };
 
 /** A replica's set. Begins as `emptyOrSet`. */
 export type OrSet = {
   /** Each element's tags that have not been removed. */
   readonly elements: { readonly [element: string]: readonly Tag[] };
-  /** How many additions of each replica are known, removed ones too. A replica must save its own count before reuse. */
+  /**
+   * How many additions of each replica are known, removed ones too. A replica's own count must survive its restarts.
+   */
   readonly seen: VectorClock;
 };
 
@@ -29,8 +31,8 @@ export type OrSet = {
 export const emptyOrSet: OrSet = { elements: {}, seen: {} };
 
 /**
- * Adds `element` at `replica`. The new tag replaces those of the element that this replica has seen: they say nothing
- * more. A replica that starts again must have saved its set, or it would give out the same tags a second time.
+ * Adds `element` at `replica`. The new tag replaces the element's existing tags, which it makes redundant. A replica
+ * that starts again must have saved its set, or it would give out the same tags a second time.
  * @example
  * const cart = addToOrSet(emptyOrSet, "milk", "A");
  * const removed = removeFromOrSet(cart, "milk");
@@ -53,20 +55,20 @@ export function removeFromOrSet(set: OrSet, element: string): OrSet {
 /** Merges two sets. A tag survives if both have it, or if one has it and the other has never seen it. */
 export function mergeOrSets(left: OrSet, right: OrSet): OrSet {
   const elements = Object.keys({ ...left.elements, ...right.elements }).flatMap((element) => {
-    const living = livingTags(left, right, element);
-    return living.length === 0 ? [] : [[element, living] as const];
+    const tags = survivingTags(left, right, element);
+    return tags.length === 0 ? [] : [[element, tags] as const];
   });
   return { elements: Object.fromEntries(elements), seen: mergeVectors(left.seen, right.seen) };
 }
 
-function livingTags(left: OrSet, right: OrSet, element: string): readonly Tag[] {
-  const ours = ownField(left.elements, element) ?? [];
-  const theirs = ownField(right.elements, element) ?? [];
-  const living = [
-    ...ours.filter((tag) => includesTag(theirs, tag) || !hasSeen(right, tag)),
-    ...theirs.filter((tag) => !includesTag(ours, tag) && !hasSeen(left, tag)),
+function survivingTags(left: OrSet, right: OrSet, element: string): readonly Tag[] {
+  const leftTags = ownField(left.elements, element) ?? [];
+  const rightTags = ownField(right.elements, element) ?? [];
+  const tags = [
+    ...leftTags.filter((tag) => includesTag(rightTags, tag) || !hasSeen(right, tag)),
+    ...rightTags.filter((tag) => !includesTag(leftTags, tag) && !hasSeen(left, tag)),
   ];
-  return living.toSorted(compareTags);
+  return tags.toSorted(compareTags);
 }
 
 /** The elements, sorted. */

@@ -3,8 +3,8 @@
  *
  * A write goes to all N replicas and is acknowledged after W answers; a read that begins t later goes to all N and
  * takes the first R answers. It is stale if the write has reached none of these before the read did. So each trial
- * draws four legs for each replica: the write's way there (W), the acknowledgement's way back (A), the read's way
- * there (R) and its answer's way back (S), and yields one number: the least t at which that read is not stale.
+ * samples four one-way latencies (legs) for each replica: of the write (W), its acknowledgement (A), the read (R) and
+ * its response (S). A trial yields one number: the least t at which that read is not stale.
  *
  * Source: Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically bounded staleness for practical
  * partial quorums", PVLDB 5(8), 2012, section 5 and the fits of table 3.
@@ -13,10 +13,7 @@ import { exp, log } from "../math";
 import { checkWhole } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
-/**
- * A one-way latency: a Pareto distribution with `paretoChance`, an exponential one otherwise: the shape of the paper's
- * fits.
- */
+/** The distribution of a one-way latency: a mixture of a Pareto and an exponential distribution, as in the paper. */
 export interface PbsLeg {
   /** The probability of sampling the Pareto distribution, from 0 to 1. */
   readonly paretoChance: number;
@@ -39,7 +36,7 @@ const pbsOptions = {
   write: option.any<PbsLeg>(),
   /** The latency of acknowledgements, read requests and read responses. */
   other: option.any<PbsLeg>(),
-  /** Default 100,000. */
+  /** How many pairs of a write and a read are simulated. Default 100,000. */
   trials: option.any<number>().by(checkWhole, 1, Infinity).default(100_000),
   /** A source of random numbers in [0, 1), for example `createRandom(1).next`. */
   random: option.any<() => number>(),
@@ -56,14 +53,14 @@ export interface PbsResult {
   waitMsFor(chance: number): number;
 }
 
-const solidState: PbsLeg = { paretoChance: 0.9122, leastMs: 0.235, alpha: 10, rate: 1.66 };
+const ssdLatency: PbsLeg = { paretoChance: 0.9122, leastMs: 0.235, alpha: 10, rate: 1.66 };
 
 /** The paper's fits to LinkedIn's and Yammer's latencies: `write` and `other` of the options. */
 export const pbsFits: {
   readonly [name in "linkedInSolidState" | "linkedInDisk" | "yammer"]: Pick<PbsOptions, "write" | "other">;
 } = {
-  linkedInSolidState: { write: solidState, other: solidState },
-  linkedInDisk: { write: { paretoChance: 0.38, leastMs: 1.05, alpha: 1.51, rate: 0.183 }, other: solidState },
+  linkedInSolidState: { write: ssdLatency, other: ssdLatency },
+  linkedInDisk: { write: { paretoChance: 0.38, leastMs: 1.05, alpha: 1.51, rate: 0.183 }, other: ssdLatency },
   yammer: {
     write: { paretoChance: 0.939, leastMs: 3, alpha: 3.35, rate: 0.0028 },
     other: { paretoChance: 0.982, leastMs: 1.5, alpha: 3.8, rate: 0.0217 },
@@ -71,38 +68,42 @@ export const pbsFits: {
 };
 
 /**
- * Draws `trials` writes, each with a read.
+ * Estimates how stale reads from partial quorums are, by simulating `trials` writes, each followed by a read.
  * @throws RangeError where a quorum is not from 1 to `replicas`, or `trials` is not a whole number from 1
  */
 export function simulatePbs(options: PbsOptions): PbsResult {
   const { replicas, trials, random } = readOptions(pbsOptions, options);
   checkWhole("writeQuorum", options.writeQuorum, 1, replicas);
   checkWhole("readQuorum", options.readQuorum, 1, replicas);
-  const draw = (leg: PbsLeg): number => drawLeg(leg, random);
-  const waits = Array.from({ length: trials }, () => leastWait(options, replicas, draw)).toSorted((a, b) => a - b);
+  const sample = (leg: PbsLeg): number => sampleLatency(leg, random);
+  const waits = Array.from({ length: trials }, () => sampleMinWait(options, replicas, sample)).toSorted(
+    (a, b) => a - b,
+  );
   return {
     consistentAfter: (afterMs) => waits.filter((wait) => wait <= afterMs).length / trials,
     waitMsFor: (chance) => Math.max(0, waits[Math.min(trials - 1, Math.max(0, Math.ceil(chance * trials) - 1))]!),
   };
 }
 
-/** The least time after its acknowledgement at which one write is seen by one read; below 0: at once. */
-function leastWait(options: PbsOptions, replicas: number, draw: (leg: PbsLeg) => number): number {
+/** One trial: how long after a write's acknowledgement a read must start to see the write. Negative means no wait. */
+function sampleMinWait(options: PbsOptions, replicas: number, sample: (leg: PbsLeg) => number): number {
   const { write, other, writeQuorum, readQuorum } = options;
-  const copies = Array.from({ length: replicas }, () => {
-    const writtenMs = draw(write);
-    const acknowledgedMs = writtenMs + draw(other);
-    const askedMs = draw(other);
-    return { writtenMs, acknowledgedMs, askedMs, answeredMs: askedMs + draw(other) };
+  const timings = Array.from({ length: replicas }, () => {
+    const writtenMs = sample(write);
+    const acknowledgedMs = writtenMs + sample(other);
+    const readArrivalMs = sample(other);
+    return { writtenMs, acknowledgedMs, askedMs: readArrivalMs, answeredMs: readArrivalMs + sample(other) };
   });
-  const acknowledged = copies.map((copy) => copy.acknowledgedMs).toSorted((a, b) => a - b)[writeQuorum - 1]!;
-  const first = copies.toSorted((a, b) => a.answeredMs - b.answeredMs).slice(0, readQuorum);
-  return Math.min(...first.map(({ writtenMs, askedMs }) => writtenMs - acknowledged - askedMs));
+  const commitMs = timings.map((timing) => timing.acknowledgedMs).toSorted((a, b) => a - b)[writeQuorum - 1]!;
+  const firstResponders = timings.toSorted((a, b) => a.answeredMs - b.answeredMs).slice(0, readQuorum);
+  return Math.min(
+    ...firstResponders.map(({ writtenMs, askedMs: readArrivalMs }) => writtenMs - commitMs - readArrivalMs),
+  );
 }
 
-function drawLeg({ paretoChance, leastMs, alpha, rate }: PbsLeg, next: () => number): number {
-  const isPareto = next() < paretoChance;
-  // 1 - next() is never 0; the root is taken by logarithms, which lib/math.ts computes alike everywhere.
-  const logarithm = log(1 - next());
+function sampleLatency({ paretoChance, leastMs, alpha, rate }: PbsLeg, random: () => number): number {
+  const isPareto = random() < paretoChance;
+  // 1 - random() is never 0. `exp` and `log` replace `Math.pow`, whose last digit differs between engines.
+  const logarithm = log(1 - random());
   return isPareto ? leastMs * exp(-logarithm / alpha) : -logarithm / rate;
 }

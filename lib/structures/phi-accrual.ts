@@ -3,10 +3,11 @@
  *
  * It remembers the times between heartbeats and asks: if the node is alive and goes on as before, how likely is a
  * silence as long as this one? phi is minus the decimal logarithm of that chance: at phi 1, 2, 3 a suspicion is wrong
- * in 10, 1, 0.1% of cases, *if the model of arrivals holds*. Each reader of phi chooses its own threshold.
+ * in 10, 1, 0.1% of cases, *if the model of arrivals holds*. Each application chooses its own threshold.
  *
  * Source: Hayashibara, Défago, Yared and Katayama, "The phi accrual failure detector", SRDS 2004, section 4. Akka's
- * detector replaces the normal distribution's tail by a logistic approximation; both are here, named as such.
+ * detector replaces the normal distribution's tail by a logistic approximation; `phi` is exact, and `phiLogistic` is
+ * Akka's.
  */
 import { exp, log, log1p } from "../math";
 import { checkCount } from "../options/errors";
@@ -22,15 +23,15 @@ export type PhiDetector = {
   readonly minStdDevMs: number;
 };
 
-const duration = option.that<number>((ms) => ms > 0, "a time above 0");
+const positiveTimeOption = option.that<number>((ms) => ms > 0, "a time above 0");
 const detectorOptions = {
   window: option.any<number>().by(checkCount, 1).default(1000),
-  minStdDevMs: duration.default(50),
-  firstIntervalMs: duration.optional(),
+  minStdDevMs: positiveTimeOption.default(50),
+  firstIntervalMs: positiveTimeOption.optional(),
 };
 
 /**
- * A detector that has heard nothing yet. Throws a RangeError for an option out of range.
+ * A detector that has received no heartbeat yet. Throws a RangeError for an option out of range.
  * @param options `window`: how many intervals are kept, default 1000; `minStdDevMs`: default 50; `firstIntervalMs`: a
  * guess to start with, remembered as two intervals a quarter below and above it
  * @example
@@ -43,21 +44,24 @@ export function createPhiDetector(
   options: { readonly window?: number; readonly minStdDevMs?: number; readonly firstIntervalMs?: number } = {},
 ): PhiDetector {
   const { window, minStdDevMs, firstIntervalMs } = readOptions(detectorOptions, options);
-  const guess = firstIntervalMs === undefined ? [] : [firstIntervalMs * 0.75, firstIntervalMs * 1.25];
-  return { intervalsMs: guess, lastHeartbeatMs: null, window, minStdDevMs };
+  const initialIntervals = firstIntervalMs === undefined ? [] : [firstIntervalMs * 0.75, firstIntervalMs * 1.25];
+  return { intervalsMs: initialIntervals, lastHeartbeatMs: null, window, minStdDevMs };
 }
 
-/** The detector after a heartbeat at `nowMs`, by the clock of the node that listens. */
+/** The detector after a heartbeat at `nowMs`, by the clock of the monitoring node. */
 export function recordHeartbeat(detector: PhiDetector, nowMs: number): PhiDetector {
   const { lastHeartbeatMs, intervalsMs, window } = detector;
   if (lastHeartbeatMs === null) return { ...detector, lastHeartbeatMs: nowMs };
   return { ...detector, lastHeartbeatMs: nowMs, intervalsMs: [...intervalsMs, nowMs - lastHeartbeatMs].slice(-window) };
 }
 
-/** The suspicion at `nowMs`, with the exact tail of the normal distribution; 0 as long as nothing is known. */
+/**
+ * The suspicion at `nowMs`, with the exact tail of the normal distribution; 0 until a heartbeat and an interval are
+ * known.
+ */
 export function phi(detector: PhiDetector, nowMs: number): number {
-  const surprise = standardisedSilence(detector, nowMs);
-  return surprise === undefined ? 0 : -logNormalTail(surprise) / Math.LN10;
+  const zScore = silenceZScore(detector, nowMs);
+  return zScore === undefined ? 0 : -logNormalTail(zScore) / Math.LN10;
 }
 
 /**
@@ -65,7 +69,7 @@ export function phi(detector: PhiDetector, nowMs: number): number {
  * at 4.5, a fifth too high at 9.
  */
 export function phiLogistic(detector: PhiDetector, nowMs: number): number {
-  const y = standardisedSilence(detector, nowMs);
+  const y = silenceZScore(detector, nowMs);
   if (y === undefined) return 0;
   const exponent = y * (1.5976 + 0.070566 * y * y);
   // The chance of a longer silence is 1 / (1 + e^exponent); its logarithm is taken without forming it.
@@ -73,7 +77,7 @@ export function phiLogistic(detector: PhiDetector, nowMs: number): number {
 }
 
 /** How many standard deviations the present silence lies above the mean interval. */
-function standardisedSilence(detector: PhiDetector, nowMs: number): number | undefined {
+function silenceZScore(detector: PhiDetector, nowMs: number): number | undefined {
   const { intervalsMs, lastHeartbeatMs, minStdDevMs } = detector;
   if (lastHeartbeatMs === null || intervalsMs.length === 0) return undefined;
   const mean = intervalsMs.reduce((sum, interval) => sum + interval, 0) / intervalsMs.length;
@@ -82,7 +86,7 @@ function standardisedSilence(detector: PhiDetector, nowMs: number): number | und
   return (nowMs - lastHeartbeatMs - mean) / Math.max(Math.sqrt(variance), minStdDevMs);
 }
 
-/** The natural logarithm of the chance that a standard normal variable exceeds `z`; right to 12 digits, however small. */
+/** The natural logarithm of the chance that a standard normal variable exceeds `z`; accurate to 12 digits. */
 export function logNormalTail(z: number): number {
   const logDensity = -0.5 * z * z - 0.5 * log(2 * Math.PI);
   if (z < -3) return log1p(-exp(logNormalTail(-z)));

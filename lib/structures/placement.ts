@@ -1,6 +1,6 @@
 /**
- * Other ways to give keys to nodes: modulo, rendezvous and jump; and copysets, which place replicas so that few sets
- * of nodes hold all copies of anything.
+ * Ways to assign keys to nodes without a hash ring: modulo, rendezvous and jump hashing. Also copysets, which place
+ * replicas so that few sets of nodes hold all copies of anything.
  *
  * Sources: Thaler and Ravishankar, "Using name-based mappings to increase hit rates", IEEE/ACM ToN 6(1), 1998
  * (rendezvous); Lamping and Veach, "A fast, minimal memory, consistent hash algorithm", 2014, figure 1 (jump);
@@ -35,7 +35,7 @@ export function rendezvousOwner(nodes: readonly string[], key: string): string {
   return rendezvousOwners(nodes, key, 1)[0]!;
 }
 
-/** The `count` nodes of highest hash: where the key's replicas go. All nodes, where there are fewer. */
+/** The `count` nodes of highest hash: where the key's replicas go. Returns all nodes if there are fewer. */
 export function rendezvousOwners(nodes: readonly string[], key: string, count: number): readonly string[] {
   requireNodes(nodes);
   return nodes
@@ -45,6 +45,7 @@ export function rendezvousOwners(nodes: readonly string[], key: string, count: n
     .map(({ node }) => node);
 }
 
+/** The multiplier of jump hash's linear congruential generator. */
 const multiplier = 2862933555777941757n;
 const mask64 = (1n << 64n) - 1n;
 
@@ -74,13 +75,15 @@ export function jumpHash(key: number | bigint, buckets: number): number {
   return bucket;
 }
 
-/** A set of nodes that together hold all copies of some chunk: when all fail at once, it is lost. */
+/** A set of nodes that together hold all copies of some chunk: when all fail at once, the chunk is lost. */
 export type Copyset = readonly string[];
 
 const copysetOptions = {
   /** Copies of each chunk (R). */
   replicas: option.any<number>(),
-  /** How many other nodes share chunks with a node (S). More is faster recovery and more ways to lose something. */
+  /**
+   * How many other nodes share chunks with a node (S). A higher value speeds up recovery, but loses data more often.
+   */
   scatterWidth: option.any<number>().by(checkCount, 1),
   /** A source of random numbers in [0, 1). */
   random: option.any<() => number>(),
@@ -115,11 +118,11 @@ export function copysets(nodes: readonly string[], options: CopysetOptions): rea
 }
 
 /**
- * The chance that data are lost when `down` nodes, drawn at random, fail at once: that at least one copyset is wholly
- * among them. Random replication of very many chunks makes nearly every set of nodes a copyset.
+ * The chance that data are lost when `down` random nodes fail at once: that at least one copyset is wholly among them.
+ * Random replication of very many chunks makes nearly every set of nodes a copyset.
  *
- * Each of `sets` copysets dies with the chance C(down, R) / C(nodes, R); they are taken to be independent, which for
- * the rare ones they very nearly are.
+ * Each of `sets` copysets fails with the chance C(down, R) / C(nodes, R); they are taken to be independent, which is
+ * very nearly true when that chance is small.
  * @example
  * const failure = { nodes: 5000, replicas: 3, down: 50 };
  * chanceOfDataLoss({ ...failure, sets: 5000 / 3 }).toFixed(4); // → "0.0016"
@@ -134,16 +137,14 @@ export function chanceOfDataLoss(options: {
   refuseUnknown("", options, ["nodes", "replicas", "down", "sets"]);
   const { nodes, replicas, down, sets } = options;
   for (const [name, value] of Object.entries({ nodes, replicas, down })) {
-    const least = name === "down" ? 0 : 1;
-    if (Number.isInteger(value) && value >= least && value <= nodes) continue;
-    throw new RangeError(
-      `${name} is ${value}; it must be a whole number from ${least} to the number of nodes, ${nodes}`,
-    );
+    const min = name === "down" ? 0 : 1;
+    if (Number.isInteger(value) && value >= min && value <= nodes) continue;
+    throw new RangeError(`${name} is ${value}; it must be a whole number from ${min} to the number of nodes, ${nodes}`);
   }
   if (!(sets >= 0)) throw new OptionError("sets", sets, "0 or more");
-  let dies = 1;
-  for (let copy = 0; copy < replicas; copy++) dies *= Math.max(0, down - copy) / (nodes - copy);
-  return sets === 0 || dies === 0 ? 0 : -expm1(sets * log1p(-dies));
+  let copysetLossChance = 1;
+  for (let copy = 0; copy < replicas; copy++) copysetLossChance *= Math.max(0, down - copy) / (nodes - copy);
+  return sets === 0 || copysetLossChance === 0 ? 0 : -expm1(sets * log1p(-copysetLossChance));
 }
 
 /** The Fisher–Yates shuffle. */

@@ -1,14 +1,14 @@
 /**
- * Items that are not equally popular: under Zipf's law the second is asked for half as often as the first, and the tenth
- * a tenth as often.
+ * Skewed workloads: under Zipf's law the second most popular item is requested half as often as the first, and the
+ * tenth a tenth as often.
  *
  * Source: Breslau et al., "Web caching and Zipf-like distributions: evidence and implications", INFOCOM 1999.
  */
 import { checkCount } from "../options/errors";
 
 /**
- * A function that draws an item, from 0 (the most popular) to `items` − 1, with a chance of 1 / (item + 1) relative to
- * the first. Throws a RangeError unless `items` is a whole number from 1.
+ * Returns a function that picks a random item, from 0 (the most popular) to `items` − 1, with a chance of 1 / (item +
+ * 1) relative to the first. Throws a RangeError unless `items` is a whole number from 1.
  * @param random a source of random numbers in [0, 1)
  * @example
  * const draw = zipf(2, () => 0.6);

@@ -1,6 +1,6 @@
 /**
- * Queueing theory: how long a request is in the system, tail latency under fan-out, and a model of
- * several servers behind a load balancer to try both on.
+ * Queueing theory: how long a request is in the system, tail latency under fan-out, and a simulation of several servers
+ * behind a load balancer.
  *
  * Sources: Kleinrock, "Queueing systems", volume 1, 1975, section 3.2 (M/M/1); Dean and Barroso, "The tail at scale",
  * CACM 56(2), 2013; Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
@@ -13,7 +13,8 @@ import type { LoadBalancer } from "./load-balancers";
 
 /**
  * One server, random arrivals, random service (M/M/1): the mean time in the system, in service times: 1 / (1 − load).
- * There is no knee, only steepness. Throws a RangeError unless `load` is from 0 up to, not including, 1.
+ * The time rises ever more steeply with the load, without a threshold. Throws a RangeError unless `load` is from 0 up
+ * to, not including, 1.
  * @param load the utilisation: arrivals per service time
  * @example
  * singleServerTime(0.5); // → 2
@@ -42,8 +43,8 @@ export function twoChoicesTime(load: number): number {
 }
 
 /**
- * The chance that at least one of `calls` independent calls is slow, if each is with this chance: a page that needs
- * 100 servers sees the worst hundredth of them in most of its calls.
+ * The chance that at least one of `calls` independent calls is slow, if each is slow with `chanceEach`. A page that
+ * needs 100 servers usually waits for a response from the slowest 1%.
  * @param chanceEach from 0 to 1
  * @param calls a whole number from 0
  * @example
@@ -52,14 +53,14 @@ export function twoChoicesTime(load: number): number {
 export function chanceOfAny(chanceEach: number, calls: number): number {
   if (!(chanceEach >= 0 && chanceEach <= 1)) throw new OptionError("chanceEach", chanceEach, "from 0 to 1");
   checkCount("calls", calls, 0);
-  // By logarithms: 1 − (1 − p)^n loses all its digits where p is small.
+  // Use logarithms, because 1 − (1 − p)^n loses all its digits where p is small.
   return calls === 0 ? 0 : -expm1(calls * log1p(-chanceEach)) + 0;
 }
 
 const balancingOptions = {
   /** How many servers, each with its own queue. */
   servers: option.any<number>().by(checkCount, 1),
-  /** Arrivals for each server in a service time: from 0 up to, not including, 1. */
+  /** The utilisation, in arrivals per server and service time: from 0 up to, not including, 1. */
   load: option.any<number>().to(requireLoad),
   balancer: option.any<LoadBalancer>(),
   /** A source of random numbers in [0, 1). */
@@ -77,34 +78,34 @@ export interface BalancingOptions extends OptionsOf<typeof balancingOptions> {}
  * The mean time in the system, in service times, of requests that a balancer spreads over servers. Arrivals and
  * service are random (exponential), queues first come, first served.
  *
- * Only the queues' lengths are followed: at every event a request comes, or some server, if it has any, finishes one.
- * By Little's law the mean time is the mean number in the system for each arrival in a service time.
+ * Only the queues' lengths are tracked: at every event a request comes, or some server, if it has any, finishes one. By
+ * Little's law the mean time is the mean number in the system divided by the arrival rate.
  * @example
  * simulateBalancing({ servers: 1, load: 0, balancer: roundRobin(), random: () => 0.5, requests: 10 }); // → 1
  */
 export function simulateBalancing(options: BalancingOptions): number {
   const { servers, load, balancer, random, requests, warmUp = requests } = readOptions(balancingOptions, options);
   if (load === 0) return 1;
-  const queues = Array.from({ length: servers }, () => 0);
+  const queueLengths = Array.from({ length: servers }, () => 0);
   const arrivalChance = load / (1 + load);
-  let [inSystem, area, events] = [0, 0, 0];
-  for (let arrived = 0; arrived < warmUp + requests;) {
-    if (arrived >= warmUp) {
-      area += inSystem;
+  let [inSystem, inSystemSum, events] = [0, 0, 0];
+  for (let arrivals = 0; arrivals < warmUp + requests;) {
+    if (arrivals >= warmUp) {
+      inSystemSum += inSystem;
       events += 1;
     }
     if (random() < arrivalChance) {
-      queues[balancer.pick(queues)]! += 1;
+      queueLengths[balancer.pick(queueLengths)]! += 1;
       inSystem += 1;
-      arrived += 1;
+      arrivals += 1;
     } else {
       const server = Math.floor(random() * servers);
-      if (queues[server] === 0) continue;
-      queues[server]! -= 1;
+      if (queueLengths[server] === 0) continue;
+      queueLengths[server]! -= 1;
       inSystem -= 1;
     }
   }
-  return area / events / (servers * load);
+  return inSystemSum / events / (servers * load);
 }
 
 function requireLoad(load: number): number {

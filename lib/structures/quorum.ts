@@ -1,9 +1,9 @@
 /**
  * Quorum arithmetic: which sets of nodes may decide, and what a set of answers amounts to.
  *
- * Two majorities of the same nodes share a node; that one node is why a majority may act for all. A joint quorum is
- * one in each of two memberships, for the moment of changing from one to the other. Flexible quorums need only that
- * every read set meets every write set.
+ * Two majorities of the same nodes share a node; that one node is why a majority may act for all. A joint quorum is a
+ * majority in each of two memberships, used while changing from one to the other. Flexible quorums need only that every
+ * read set meets every write set.
  *
  * Sources: Gifford, "Weighted voting for replicated data", SOSP 1979 (R + W > N); Ongaro, "Consensus: bridging theory
  * and practice", 2014, section 4.3 (joint consensus); Howard, Malkhi and Spiegelman, "Flexible Paxos", OPODIS 2016.
@@ -29,25 +29,25 @@ export function toleratedFailures(nodes: number): number {
   return nodes - majority(nodes);
 }
 
-/** Whether `answered` holds a majority of `members`. Names that are not members, or come twice, do not count. */
-export function hasMajority(members: readonly string[], answered: readonly string[]): boolean {
-  return countMembers(members, answered) >= majority(members.length);
+/** Whether `responders` holds a majority of `members`. Names that are not members, or come twice, do not count. */
+export function hasMajority(members: readonly string[], responders: readonly string[]): boolean {
+  return countMembers(members, responders) >= majority(members.length);
 }
 
-/** Whether `answered` holds a majority of both memberships. */
+/** Whether `responders` holds a majority of both memberships. */
 export function hasJointMajority(
   oldMembers: readonly string[],
   newMembers: readonly string[],
-  answered: readonly string[],
+  responders: readonly string[],
 ): boolean {
-  return hasMajority(oldMembers, answered) && hasMajority(newMembers, answered);
+  return hasMajority(oldMembers, responders) && hasMajority(newMembers, responders);
 }
 
-function countMembers(members: readonly string[], answered: readonly string[]): number {
-  return members.filter((member) => answered.includes(member)).length;
+function countMembers(members: readonly string[], responders: readonly string[]): number {
+  return members.filter((member) => responders.includes(member)).length;
 }
 
-/** A vote that can still go either way is pending. */
+/** The outcome of a vote: `pending` while it can still go either way. */
 export type VoteOutcome = "won" | "lost" | "pending";
 
 /**
@@ -69,9 +69,12 @@ export function voteOutcome(
  * @example
  * committedIndex(["A", "B", "C"], { A: 7, B: 5 }); // → 5
  */
-export function committedIndex(members: readonly string[], reached: { readonly [member: string]: number }): number {
+export function committedIndex(
+  members: readonly string[],
+  matchIndexes: { readonly [member: string]: number },
+): number {
   if (members.length === 0) return 0;
-  const indexes = members.map((member) => countOf(reached, member)).toSorted((left, right) => right - left);
+  const indexes = members.map((member) => countOf(matchIndexes, member)).toSorted((left, right) => right - left);
   return indexes[majority(members.length) - 1]!;
 }
 
@@ -79,16 +82,16 @@ export function committedIndex(members: readonly string[], reached: { readonly [
 export function jointCommittedIndex(
   oldMembers: readonly string[],
   newMembers: readonly string[],
-  reached: { readonly [member: string]: number },
+  matchIndexes: { readonly [member: string]: number },
 ): number {
-  return Math.min(committedIndex(oldMembers, reached), committedIndex(newMembers, reached));
+  return Math.min(committedIndex(oldMembers, matchIndexes), committedIndex(newMembers, matchIndexes));
 }
 
-/** What a choice of N, R and W promises, and what it does not. */
+/** The guarantees of N nodes with read quorums of size R and write quorums of size W. */
 export type QuorumPromises = {
-  /** R + W > N: every read set meets every write set. By itself this is not linearizability. */
+  /** R + W > N: every read quorum overlaps every write quorum. By itself this is not linearizability. */
   readonly readsMeetWrites: boolean;
-  /** W > N / 2: two writes meet, so that they can be put in order. */
+  /** W > N / 2: any two write quorums overlap, so that writes can be put in order. */
   readonly writesMeetWrites: boolean;
   /** How many nodes may fail while reads still find a quorum. */
   readonly readsSurvive: number;
@@ -97,8 +100,8 @@ export type QuorumPromises = {
 };
 
 /**
- * What N nodes with read quorums of R and write quorums of W promise. Throws a RangeError unless N, R and W are whole,
- * 1 ≤ R ≤ N and 1 ≤ W ≤ N.
+ * Computes the guarantees of N nodes with read quorums of R and write quorums of W. Throws a RangeError unless N, R and
+ * W are whole, 1 ≤ R ≤ N and 1 ≤ W ≤ N.
  * @example
  * quorumPromises(3, 2, 2).readsMeetWrites; // → true
  * quorumPromises(3, 1, 1).readsMeetWrites; // → false

@@ -1,5 +1,6 @@
 /**
- * Helpers for records with user-supplied keys, such as vector clocks. They ignore inherited fields (see `ownField`).
+ * Helpers for records with user-supplied keys, such as vector clocks. They ignore inherited fields, so a key such as
+ * `constructor` works like any other.
  */
 import { ownField } from "../model/data";
 

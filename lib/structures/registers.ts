@@ -34,12 +34,12 @@ export function writeLww<Value>(
   time: number,
   replica: string,
 ): LwwRegister<Value> {
-  const written = { value, time, replica };
-  if (register === null) return written;
+  const newRegister = { value, time, replica };
+  if (register === null) return newRegister;
   if (register.time === time && register.replica === replica) {
     throw new OptionError("time", time, `a time that ${replica} has not used for an earlier write`);
   }
-  return mergeLww(register, written);
+  return mergeLww(register, newRegister);
 }
 
 /**
@@ -66,7 +66,7 @@ export function writeMv<Value>(register: MvRegister<Value>, value: Value, replic
 
 /** Merges two registers into the values that no write has replaced, sorted by writer so that replicas converge. */
 export function mergeMv<Value>(left: MvRegister<Value>, right: MvRegister<Value>): MvRegister<Value> {
-  return syncVersions(left, right).toSorted(byDot);
+  return syncVersions(left, right).toSorted(compareDots);
 }
 
 /**
@@ -78,7 +78,8 @@ export function mvValues<Value>(register: MvRegister<Value>): readonly Value[] {
   return register.map((version) => version.value);
 }
 
-function byDot<Value>({ dot: left }: Version<Value>, { dot: right }: Version<Value>): number {
+/** Orders versions by their dots. A dot is a write's id: its replica, and its sequence number there. */
+function compareDots<Value>({ dot: left }: Version<Value>, { dot: right }: Version<Value>): number {
   if (left.replica !== right.replica) return left.replica < right.replica ? -1 : 1;
   return left.number - right.number;
 }

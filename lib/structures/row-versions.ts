@@ -7,14 +7,14 @@
  * ends.
  *
  * The levels differ in four rules, which are the table `rules` below. *Snapshot isolation* reads all rows as they were
- * when the transaction began, and refuses to overwrite what has changed since. *Serializable* is the same, but looks
+ * when the transaction began, and refuses to overwrite what has changed since. *Serializable* is the same, but checks
  * again when a transaction commits, and refuses it if anything that it has read has changed (*optimistic validation*).
  * *Two-phase locking* reaches the same goal without old versions: a transaction also locks what it reads.
  *
  * Source: Berenson and others, "A critique of ANSI SQL isolation levels", SIGMOD 1995, tables 2 and 4; validation: Kung
- * and Robinson, "On optimistic methods for concurrency control", ACM TODS 6(2), 1981. Simplified: values are numbers,
- * a query counts the rows whose names begin alike, and old versions are kept for ever. PostgreSQL's serializable level
- * refuses fewer transactions: Cahill and others, "Serializable isolation for snapshot databases", SIGMOD 2008.
+ * and Robinson, "On optimistic methods for concurrency control", ACM TODS 6(2), 1981. Simplified: values are numbers, a
+ * query counts the rows whose names have a given prefix, and old versions are kept for ever. PostgreSQL's serializable
+ * level refuses fewer transactions: Cahill and others, "Serializable isolation for snapshot databases", SIGMOD 2008.
  */
 import { ownField } from "../model/data";
 
@@ -30,7 +30,7 @@ export const isolationLevels = [
 /** What a transaction may see of others, from the weakest level to the strictest. */
 export type IsolationLevel = (typeof isolationLevels)[number];
 
-interface Rules {
+interface IsolationRules {
   /** Which versions a read can see, besides the transaction's own. */
   readonly sees: "all" | "committed before the statement" | "committed before the transaction";
   /** What a read locks until the transaction ends. A locked range admits no new rows. */
@@ -41,8 +41,8 @@ interface Rules {
   readonly validates: boolean;
 }
 
-/** "repeatable read" is the one of the SQL standard and of locks. PostgreSQL's level of that name is "snapshot". */
-const rules: { readonly [Level in IsolationLevel]: Rules } = {
+/** "repeatable read" is the SQL standard's lock-based level. PostgreSQL's level of that name is "snapshot". */
+const rules: { readonly [Level in IsolationLevel]: IsolationRules } = {
   "read uncommitted": { sees: "all", readLocks: "nothing", overwrites: true, validates: false },
   "read committed": {
     sees: "committed before the statement",
@@ -58,18 +58,18 @@ const rules: { readonly [Level in IsolationLevel]: Rules } = {
 
 /** A row as one transaction wrote it. */
 export type RowVersion = {
-  /** Null: the row was removed. */
+  /** The row's value, or null if this version removes the row. */
   readonly value: number | null;
-  /** The transaction that wrote it. */
+  /** The name of the transaction that wrote this version. */
   readonly writer: string;
-  /** Commits are numbered 1, 2, 3 …; null as long as the writer has not committed. */
+  /** The sequence number of the writer's commit (1, 2, 3 …); null as long as the writer has not committed. */
   committed: number | null;
 };
 
 /** A statement of a transaction. `rows` is a prefix of row names: `job/` means `job/1`, `job/2` and so on. */
 export type Statement =
   | { kind: "Read"; row: string }
-  /** How many such rows there are. */
+  /** Counts the rows with this prefix. */
   | { kind: "Count"; rows: string }
   /** Changes a row, or inserts it. */
   | { kind: "Write"; row: string; value: number }
@@ -88,20 +88,21 @@ export type Answer =
   | { kind: "Aborted" }
   | { kind: "Refused"; why: "deadlock" | "a row has changed" };
 
+/** A lock on the row named `on`, or, if `range` is set, on all rows with that prefix. */
 type Lock = { readonly on: string; readonly range: boolean; readonly mode: "read" | "write" };
 
 type RunningTransaction = {
   readonly name: string;
-  /** How many commits there were when it began: it sees these, and no later ones. */
+  /** The number of commits when the transaction began. Its snapshot includes these, and no later ones. */
   readonly snapshot: number;
   locks: Lock[];
-  /** The rows and ranges that it has read. */
+  /** The rows and ranges that the transaction has read. */
   read: { readonly on: string; readonly range: boolean }[];
   /** The statement that has to wait for a lock. */
   waitsWith: Statement | null;
 };
 
-/** Plain data, so that it can be the state of a node. */
+/** A multi-version database with its running transactions. It is plain data, so it can be a node's state. */
 export type VersionedRows = {
   commits: number;
   /** Each row's versions, from the oldest to the newest. */
@@ -148,8 +149,8 @@ export function committedRows(database: VersionedRows): { [row: string]: number 
 }
 
 /**
- * Runs one statement of a transaction, which begins with its first one.
- * @param mayWrite takes the place of the level's own rule
+ * Runs one statement of a transaction, and begins the transaction if this is its first statement.
+ * @param mayWrite replaces the isolation level's rule for write conflicts
  * @returns the answers that are ready, with their recipients. A transaction that waits for a lock is answered later,
  * when another one ends.
  */
@@ -160,16 +161,16 @@ export function execute(
   statement: Statement,
   mayWrite?: MayWrite,
 ): { readonly to: string; readonly answer: Answer }[] {
-  const transaction = database.running.find((one) => one.name === name) ?? begin(database, name);
+  const transaction = database.running.find((other) => other.name === name) ?? beginTransaction(database, name);
   transaction.waitsWith = statement;
-  const told = [];
+  const replies = [];
   // A transaction's end may unblock others, so the waiting ones are retried.
   for (let next: RunningTransaction | undefined = transaction; next !== undefined;) {
-    const answer = attempt(database, level, next, mayWrite);
-    if (answer !== null) told.push({ to: next.name, answer });
+    const answer = tryStatement(database, level, next, mayWrite);
+    if (answer !== null) replies.push({ to: next.name, answer });
     next = nextToTry(database, level);
   }
-  return told;
+  return replies;
 }
 
 /**
@@ -177,12 +178,12 @@ export function execute(
  * statement: when a transaction ends, a waiting `Lock` may want another row than before.
  */
 function nextToTry(database: VersionedRows, level: IsolationLevel): RunningTransaction | undefined {
-  const waiting = database.running.filter(({ waitsWith }) => waitsWith !== null);
-  const free = waiting.find((one) => blockersOf(database, level, one).length === 0);
-  return free ?? waiting.findLast((one) => waitsForItself(database, level, one));
+  const waiters = database.running.filter(({ waitsWith }) => waitsWith !== null);
+  const unblockedWaiter = waiters.find((waiter) => blockersOf(database, level, waiter).length === 0);
+  return unblockedWaiter ?? waiters.findLast((waiter) => isDeadlocked(database, level, waiter));
 }
 
-function begin(database: VersionedRows, name: string): RunningTransaction {
+function beginTransaction(database: VersionedRows, name: string): RunningTransaction {
   const transaction: RunningTransaction = {
     name,
     snapshot: database.commits,
@@ -195,7 +196,7 @@ function begin(database: VersionedRows, name: string): RunningTransaction {
 }
 
 /** Tries the transaction's pending statement. Returns null if it must wait. */
-function attempt(
+function tryStatement(
   database: VersionedRows,
   level: IsolationLevel,
   transaction: RunningTransaction,
@@ -207,17 +208,17 @@ function attempt(
       ? mayWrite(ownField(database.versions, row) ?? [], transaction)
       : rules[level].overwrites || !hasChanged(database, transaction, { on: row, range: false });
   if (blockersOf(database, level, transaction).length > 0) {
-    return waitsForItself(database, level, transaction) ? refuse(database, transaction, "deadlock") : null;
+    return isDeadlocked(database, level, transaction) ? refuse(database, transaction, "deadlock") : null;
   }
   transaction.waitsWith = null;
   transaction.locks.push(...locksFor(database, level, transaction, statement));
   switch (statement.kind) {
     case "Read":
       transaction.read.push({ on: statement.row, range: false });
-      return { kind: "Found", value: valueOf(database, level, transaction, statement.row) };
+      return { kind: "Found", value: readRow(database, level, transaction, statement.row) };
     case "Count":
       transaction.read.push({ on: statement.rows, range: true });
-      return { kind: "Found", value: existing(database, level, transaction, statement.rows).length };
+      return { kind: "Found", value: visibleRows(database, level, transaction, statement.rows).length };
     case "Lock": {
       const row = rowToLock(database, level, transaction, statement);
       if (!statement.skipLocked) transaction.read.push({ on: statement.rows, range: true });
@@ -238,7 +239,7 @@ function attempt(
       return { kind: "Done" };
     }
     case "Commit":
-      if (rules[level].validates && hasWritten(database, transaction) && hasReadOldRows(database, transaction)) {
+      if (rules[level].validates && hasWritten(database, transaction) && hasStaleReads(database, transaction)) {
         return refuse(database, transaction, "a row has changed");
       }
       commit(database, transaction);
@@ -259,11 +260,11 @@ function refuse(
 }
 
 function abort(database: VersionedRows, { name }: RunningTransaction): void {
-  const kept = Object.entries(database.versions).map(([row, versions]) => {
+  const remainingVersions = Object.entries(database.versions).map(([row, versions]) => {
     return [row, versions.filter(({ writer, committed }) => writer !== name || committed !== null)] as const;
   });
-  database.versions = Object.fromEntries(kept.filter(([, versions]) => versions.length > 0));
-  database.running = database.running.filter((one) => one.name !== name);
+  database.versions = Object.fromEntries(remainingVersions.filter(([, versions]) => versions.length > 0));
+  database.running = database.running.filter((other) => other.name !== name);
 }
 
 function commit(database: VersionedRows, transaction: RunningTransaction): void {
@@ -271,11 +272,11 @@ function commit(database: VersionedRows, transaction: RunningTransaction): void 
   for (const version of Object.values(database.versions).flat()) {
     if (version.writer === transaction.name) version.committed ??= database.commits;
   }
-  database.running = database.running.filter((one) => one.name !== transaction.name);
+  database.running = database.running.filter((other) => other.name !== transaction.name);
 }
 
-/** What the transaction reads in a row; null where there is none. */
-function valueOf(
+/** The row's value as the transaction sees it; null if it sees no such row. */
+function readRow(
   database: VersionedRows,
   level: IsolationLevel,
   { name, snapshot }: RunningTransaction,
@@ -284,34 +285,41 @@ function valueOf(
   const versions = ownField(database.versions, row) ?? [];
   const { sees } = rules[level];
   if (sees === "all") return versions.at(-1)?.value ?? null;
-  const since = sees === "committed before the transaction" ? snapshot : database.commits;
-  return visibleVersion(versions, { name, snapshot: since })?.value ?? null;
+  const visibleCommits = sees === "committed before the transaction" ? snapshot : database.commits;
+  return visibleVersion(versions, { name, snapshot: visibleCommits })?.value ?? null;
 }
 
 /** The rows with this prefix that the transaction sees. */
-function existing(
+function visibleRows(
   database: VersionedRows,
   level: IsolationLevel,
   transaction: RunningTransaction,
-  rows: string,
+  prefix: string,
 ): string[] {
-  const names = Object.keys(database.versions).filter((row) => row.startsWith(rows));
-  return names.toSorted().filter((row) => valueOf(database, level, transaction, row) !== null);
+  const names = Object.keys(database.versions).filter((row) => row.startsWith(prefix));
+  return names.toSorted().filter((row) => readRow(database, level, transaction, row) !== null);
 }
 
-/** A locking reader must also wait for a row that another transaction is removing: that one may abort. */
-function existingOrRemoved(
+/**
+ * The visible rows with this prefix, and those that other transactions have write-locked. A locking reader must also
+ * wait for a row that is being removed, because the removal may be aborted.
+ */
+function visibleOrLockedRows(
   database: VersionedRows,
   level: IsolationLevel,
   transaction: RunningTransaction,
-  rows: string,
+  prefix: string,
 ): string[] {
-  const written = othersLocks(database, transaction).filter(({ on, mode }) => mode === "write" && on.startsWith(rows));
-  return [...new Set([...existing(database, level, transaction, rows), ...written.map(({ on }) => on)])].toSorted();
+  const writeLocks = othersLocks(database, transaction).filter(
+    ({ on, mode }) => mode === "write" && on.startsWith(prefix),
+  );
+  return [
+    ...new Set([...visibleRows(database, level, transaction, prefix), ...writeLocks.map(({ on }) => on)]),
+  ].toSorted();
 }
 
 const othersLocks = (database: VersionedRows, { name }: RunningTransaction): Lock[] =>
-  database.running.flatMap((one) => (one.name === name ? [] : one.locks));
+  database.running.flatMap((other) => (other.name === name ? [] : other.locks));
 
 function rowToLock(
   database: VersionedRows,
@@ -319,9 +327,9 @@ function rowToLock(
   transaction: RunningTransaction,
   { rows, skipLocked }: { readonly rows: string; readonly skipLocked?: true },
 ): string | null {
-  const sees = rules[level].readLocks === "nothing" ? existing : existingOrRemoved;
-  const taken = new Set(skipLocked ? othersLocks(database, transaction).map(({ on }) => on) : []);
-  return sees(database, level, transaction, rows).find((row) => !taken.has(row)) ?? null;
+  const listRows = rules[level].readLocks === "nothing" ? visibleRows : visibleOrLockedRows;
+  const lockedRows = new Set(skipLocked ? othersLocks(database, transaction).map(({ on }) => on) : []);
+  return listRows(database, level, transaction, rows).find((row) => !lockedRows.has(row)) ?? null;
 }
 
 /** The locks that a statement needs. */
@@ -339,7 +347,7 @@ function locksFor(
     case "Count":
       if (readLocks === "ranges") return [lock(statement.rows, "read", true)];
       if (readLocks === "nothing") return [];
-      return existingOrRemoved(database, level, transaction, statement.rows).map((row) => lock(row, "read"));
+      return visibleOrLockedRows(database, level, transaction, statement.rows).map((row) => lock(row, "read"));
     case "Write":
     case "Remove":
       return [lock(statement.row, "write")];
@@ -355,10 +363,12 @@ function locksFor(
 }
 
 /** Whether two locks conflict: read locks are shared, and write locks are exclusive. */
-function conflict(one: Lock, other: Lock): boolean {
+function locksConflict(left: Lock, right: Lock): boolean {
   const overlap =
-    one.on === other.on || (one.range && other.on.startsWith(one.on)) || (other.range && one.on.startsWith(other.on));
-  return overlap && (one.mode === "write" || other.mode === "write");
+    left.on === right.on ||
+    (left.range && right.on.startsWith(left.on)) ||
+    (right.range && left.on.startsWith(right.on));
+  return overlap && (left.mode === "write" || right.mode === "write");
 }
 
 /** The transactions that hold the locks which this one waits for. */
@@ -368,37 +378,43 @@ function blockersOf(
   transaction: RunningTransaction,
 ): RunningTransaction[] {
   if (transaction.waitsWith === null) return [];
-  const wanted = locksFor(database, level, transaction, transaction.waitsWith);
+  const neededLocks = locksFor(database, level, transaction, transaction.waitsWith);
   const others = database.running.filter(({ name }) => name !== transaction.name);
-  return others.filter(({ locks }) => locks.some((held) => wanted.some((lock) => conflict(held, lock))));
+  return others.filter(({ locks }) =>
+    locks.some((heldLock) => neededLocks.some((lock) => locksConflict(heldLock, lock))),
+  );
 }
 
 /** Whether the transaction is on a cycle of the waits-for graph: a deadlock. */
-function waitsForItself(database: VersionedRows, level: IsolationLevel, transaction: RunningTransaction): boolean {
-  const met = new Set<RunningTransaction>();
-  const visit = (one: RunningTransaction): boolean =>
-    blockersOf(database, level, one).some((blocker) => {
+function isDeadlocked(database: VersionedRows, level: IsolationLevel, transaction: RunningTransaction): boolean {
+  const visited = new Set<RunningTransaction>();
+  const visit = (waiter: RunningTransaction): boolean =>
+    blockersOf(database, level, waiter).some((blocker) => {
       if (blocker === transaction) return true;
-      if (met.has(blocker)) return false;
-      met.add(blocker);
+      if (visited.has(blocker)) return false;
+      visited.add(blocker);
       return visit(blocker);
     });
   return visit(transaction);
 }
 
-/** Whether another transaction has changed something here and committed since this one's snapshot. */
+/** Whether another transaction has changed this row or range and committed since this one's snapshot. */
 function hasChanged(
   database: VersionedRows,
   { name, snapshot }: RunningTransaction,
   { on, range }: { readonly on: string; readonly range: boolean },
 ): boolean {
   const rows = Object.entries(database.versions).filter(([row]) => (range ? row.startsWith(on) : row === on));
-  return rows.some(([, versions]) => versions.some((one) => one.writer !== name && (one.committed ?? 0) > snapshot));
+  return rows.some(([, versions]) =>
+    versions.some((version) => version.writer !== name && (version.committed ?? 0) > snapshot),
+  );
 }
 
-const hasReadOldRows = (database: VersionedRows, transaction: RunningTransaction): boolean =>
+const hasStaleReads = (database: VersionedRows, transaction: RunningTransaction): boolean =>
   transaction.read.some((read) => hasChanged(database, transaction, read));
 
 /** A read-only transaction needs no validation, because its snapshot is consistent. */
 const hasWritten = (database: VersionedRows, { name }: RunningTransaction): boolean =>
-  Object.values(database.versions).some((all) => all.some((one) => one.writer === name && one.committed === null));
+  Object.values(database.versions).some((versions) =>
+    versions.some((version) => version.writer === name && version.committed === null),
+  );

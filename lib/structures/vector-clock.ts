@@ -8,10 +8,10 @@
 
 import { countOf, mergeCounts } from "./record";
 
-/** How many events of each node are known. */
+/** A vector clock: how many events of each node are known. */
 export type VectorClock = { readonly [node: string]: number };
 
-/** How two clocks stand to each other: `left` is … `right`. */
+/** The result of `compareVectors`: "before" means that its first clock happened before its second. */
 export type CausalOrder = "before" | "after" | "equal" | "concurrent";
 
 /**
@@ -44,18 +44,18 @@ export function receiveVector(clock: VectorClock, received: VectorClock, node: s
  * compareVectors({ A: 1 }, { A: 1, B: 1 }); // → "before"
  */
 export function compareVectors(left: VectorClock, right: VectorClock): CausalOrder {
-  let less = false;
-  let more = false;
+  let hasSmallerCount = false;
+  let hasLargerCount = false;
   for (const node of Object.keys({ ...left, ...right })) {
     const difference = countOf(left, node) - countOf(right, node);
-    if (difference < 0) less = true;
-    if (difference > 0) more = true;
+    if (difference < 0) hasSmallerCount = true;
+    if (difference > 0) hasLargerCount = true;
   }
-  if (less && more) return "concurrent";
-  return less ? "before" : more ? "after" : "equal";
+  if (hasSmallerCount && hasLargerCount) return "concurrent";
+  return hasSmallerCount ? "before" : hasLargerCount ? "after" : "equal";
 }
 
-/** Whether all that `clock` knows is known by `other` too: before or equal. */
+/** Whether `clock` is before or equal to `other`: none of its counters is larger. */
 export function isCoveredBy(clock: VectorClock, other: VectorClock): boolean {
   return Object.entries(clock).every(([node, count]) => count <= countOf(other, node));
 }

@@ -18,7 +18,7 @@ export type Version<Value> = {
   readonly value: Value;
   /** The `number`-th write, from 1, to this item by `replica`. */
   readonly dot: { readonly replica: string; readonly number: number };
-  /** What the writer had read, the dot not included. */
+  /** The causal context: the writes that the writer had read, without this version's own dot. */
   readonly context: VectorClock;
 };
 
@@ -40,33 +40,34 @@ export function writeVersion<Value>(
   context: VectorClock,
   replica: string,
 ): readonly Version<Value>[] {
-  const unread = siblings.filter((sibling) => !hasRead(context, sibling));
+  const concurrentSiblings = siblings.filter((sibling) => !hasRead(context, sibling));
   // The number must be one that this replica has never given out, even to siblings that the client had not read.
   const number = countOf(mergeVectors(contextOf(siblings), context), replica) + 1;
-  return [...unread, { value, dot: { replica, number }, context }];
+  return [...concurrentSiblings, { value, dot: { replica, number }, context }];
 }
 
-/** The versions after two replicas have exchanged theirs: those that no other one replaces, each once. */
+/** Merges the versions of two replicas, dropping duplicates and versions that another one replaces. */
 export function syncVersions<Value>(
   left: readonly Version<Value>[],
   right: readonly Version<Value>[],
 ): readonly Version<Value>[] {
-  const all = [...left, ...right];
-  return all.filter(
+  const versions = [...left, ...right];
+  return versions.filter(
     (version, index) =>
-      !all.some((other) => hasRead(other.context, version)) &&
-      all.findIndex((other) => isSameDot(other, version)) === index,
+      !versions.some((other) => hasRead(other.context, version)) &&
+      versions.findIndex((other) => isSameDot(other, version)) === index,
   );
 }
 
 /**
- * What a reader of these siblings has read: the context of its next write.
+ * The causal context of a client that has read these siblings, to pass to its next write.
  * @example
  * contextOf(writeVersion([], "milk", {}, "R1")); // → { R1: 1 }
  */
 export function contextOf<Value>(siblings: readonly Version<Value>[]): VectorClock {
   return siblings.reduce<VectorClock>(
-    (known, { dot, context }) => mergeVectors(known, mergeVectors(context, { [dot.replica]: dot.number })),
+    (mergedContext, { dot, context }) =>
+      mergeVectors(mergedContext, mergeVectors(context, { [dot.replica]: dot.number })),
     {},
   );
 }

@@ -1,6 +1,6 @@
-/** One line on standard error that says how far something long has come. It is written only to a terminal. */
+/** A progress line for long computations. It is written to standard error, and only if that is a terminal. */
 
-const erase = "\r\u001b[K";
+const eraseLineSequence = "\r\u001b[K";
 
 export class StatusLine {
   private isShown = false;
@@ -8,12 +8,12 @@ export class StatusLine {
   /** Replaces the line's text. */
   show(text: string): void {
     if (!process.stderr.isTTY) return;
-    process.stderr.write(erase + text);
+    process.stderr.write(eraseLineSequence + text);
     this.isShown = true;
   }
 
   clear(): void {
-    if (this.isShown) process.stderr.write(erase);
+    if (this.isShown) process.stderr.write(eraseLineSequence);
     this.isShown = false;
   }
 }

@@ -16,7 +16,7 @@ export interface ChangedRow {
   readonly changed: boolean;
 }
 
-/** A part of a trace around one event. */
+/** The result of `aroundViolation`: the violation, its cause, and the nodes' fields before and after. */
 export interface Around {
   /** The violation's message. */
   readonly what: string;
@@ -34,15 +34,15 @@ export interface Around {
  */
 export function aroundViolation(run: Traced): Around {
   const { events } = run.trace;
-  const end = events.findIndex(({ kind }) => kind === "violation" || kind === "fail");
-  const wrong = events[end];
-  if (wrong?.kind !== "violation" && wrong?.kind !== "fail") {
+  const violationIndex = events.findIndex(({ kind }) => kind === "violation" || kind === "fail");
+  const violation = events[violationIndex];
+  if (violation?.kind !== "violation" && violation?.kind !== "fail") {
     throw new RangeError(`run has no violation among its ${events.length} events; it must be a run that went wrong`);
   }
-  const cause = events.slice(0, end).findLastIndex(isCause);
-  const rows = changedRows(run, cause, end);
-  const event = cause < 0 ? undefined : eventText(events[cause]!);
-  return { what: wrong.what, event, rows, toString: () => textOf(wrong.what, event, rows) };
+  const causeIndex = events.slice(0, violationIndex).findLastIndex(isCause);
+  const rows = compareNodeFields(run, causeIndex, violationIndex);
+  const event = causeIndex < 0 ? undefined : eventText(events[causeIndex]!);
+  return { what: violation.what, event, rows, toString: () => formatViolation(violation.what, event, rows) };
 }
 
 /** Whether the event is an input or a fault, as opposed to an effect of a handler. */
@@ -50,18 +50,20 @@ function isCause({ kind }: TraceEvent): boolean {
   return kind === "start" || kind === "deliver" || kind === "timer" || kind === "crash" || kind === "lose";
 }
 
-function changedRows(run: Traced, cause: number, end: number): readonly ChangedRow[] {
+function compareNodeFields(run: Traced, causeIndex: number, violationIndex: number): readonly ChangedRow[] {
   const before = new Map<NodeId, Data>();
   const after = new Map<NodeId, Data>();
   for (const { event, node, state } of snapshots(run)) {
-    if (event >= end) break;
-    if (event < cause) before.set(node, state);
+    if (event >= violationIndex) break;
+    if (event < causeIndex) before.set(node, state);
     after.set(node, state);
   }
   return run.trace.nodes.flatMap((node) => {
-    const old = fieldsOf(run, node, before.get(node) ?? null);
-    const now = fieldsOf(run, node, after.get(node) ?? null);
-    return [...new Set([...Object.keys(old), ...Object.keys(now)])].map((field) => rowOf(node, field, old, now));
+    const oldFields = fieldsOf(run, node, before.get(node) ?? null);
+    const newFields = fieldsOf(run, node, after.get(node) ?? null);
+    return [...new Set([...Object.keys(oldFields), ...Object.keys(newFields)])].map((field) =>
+      rowOf(node, field, oldFields, newFields),
+    );
   });
 }
 
@@ -72,14 +74,18 @@ function fieldsOf(run: Traced, node: NodeId, state: Data): Fields {
   return { ...(role === undefined ? {} : { role }), ...fields, ...(decided === undefined ? {} : { decided }) };
 }
 
-function rowOf(node: NodeId, field: string, old: Fields, now: Fields): ChangedRow {
+function rowOf(node: NodeId, field: string, oldFields: Fields, newFields: Fields): ChangedRow {
   const text = (fields: Fields): string => (Object.hasOwn(fields, field) ? dataText(fields[field]!) : "–");
-  const changed = !(Object.hasOwn(old, field) && Object.hasOwn(now, field) && sameData(old[field], now[field]));
-  return { node, field, before: text(old), after: text(now), changed };
+  const changed = !(
+    Object.hasOwn(oldFields, field) &&
+    Object.hasOwn(newFields, field) &&
+    sameData(oldFields[field], newFields[field])
+  );
+  return { node, field, before: text(oldFields), after: text(newFields), changed };
 }
 
-function textOf(what: string, event: string | undefined, rows: readonly ChangedRow[]): string {
-  const changed = rows.filter((row) => row.changed);
-  const lines = changed.map(({ node, field, before, after }) => `  ${node}  ${field}: ${before} → ${after}`);
-  return [event ?? "from the beginning", ...lines, what].join("\n");
+function formatViolation(message: string, event: string | undefined, rows: readonly ChangedRow[]): string {
+  const changes = rows.filter((row) => row.changed);
+  const lines = changes.map(({ node, field, before, after }) => `  ${node}  ${field}: ${before} → ${after}`);
+  return [event ?? "from the beginning", ...lines, message].join("\n");
 }

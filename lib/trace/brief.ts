@@ -51,40 +51,41 @@ const traceStyle: ValueStyle = {
   },
 };
 
-/** JSON without quotes where none are needed, and with six digits of numbers that are not whole. */
+/** Formats data like JSON, but without needless quotes, and with non-integers rounded to six significant digits. */
 export function dataText(value: Data): string {
   return formatValue(value, traceStyle);
 }
 
-/** The kind, then the fields: `RequestVote term=1 lastLogIndex=0`. */
+/** Formats a message as its kind, then its fields: `RequestVote term=1 lastLogIndex=0`. */
 export function messageText(message: Data): string {
   if (!isFields(message)) return dataText(message);
   const fields = Object.entries(message).filter(([name]) => name !== "kind");
   return [kindOf(message), ...fields.map(([name, value]) => `${name}=${dataText(value)}`)].join(" ");
 }
 
-/** As `dataText`, in about `width` characters at most. The longest parts are cut first, so numbers stay. */
+/** Abbreviates `dataText` to about `width` characters. The longest parts are cut first, so numbers stay. */
 export function briefData(value: Data, width: number): string {
-  const whole = dataText(value);
-  if (whole.length <= (typeof value === "string" ? Math.min(width, 81) : width)) return whole;
-  if (isList(value)) return briefList(value, width);
-  if (isFields(value)) return width < 16 ? "{…}" : `{${briefFields(Object.entries(value), ": ", width).join(", ")}}`;
+  const fullText = dataText(value);
+  if (fullText.length <= (typeof value === "string" ? Math.min(width, 81) : width)) return fullText;
+  if (isList(value)) return abbreviateList(value, width);
+  if (isFields(value))
+    return width < 16 ? "{…}" : `{${abbreviateFields(Object.entries(value), ": ", width).join(", ")}}`;
   const half = Math.min(40, Math.max(6, width >> 1));
-  return whole.length <= 2 * half + 1 ? whole : `${whole.slice(0, half)}…${whole.slice(-half)}`;
+  return fullText.length <= 2 * half + 1 ? fullText : `${fullText.slice(0, half)}…${fullText.slice(-half)}`;
 }
 
-/** As `messageText`, in about `width` characters at most. */
+/** Abbreviates `messageText` to about `width` characters. */
 export function briefMessage(message: Data, width: number): string {
-  const whole = messageText(message);
-  if (whole.length <= width) return whole;
+  const fullText = messageText(message);
+  if (fullText.length <= width) return fullText;
   if (!isFields(message)) return briefData(message, width);
   const kind = kindOf(message);
   const fields = Object.entries(message).filter(([name]) => name !== "kind");
-  return [kind, ...briefFields(fields, "=", width - kind.length)].join(" ");
+  return [kind, ...abbreviateFields(fields, "=", width - kind.length)].join(" ");
 }
 
 /** Abbreviates a list. It prefers the last item, which is usually the newest. */
-function briefList(items: readonly Data[], width: number): string {
+function abbreviateList(items: readonly Data[], width: number): string {
   if (width < 28) return `[${counted(items.length, "item")}]`;
   if (items.length * 28 <= width || items.length === 1) {
     return `[${items.map((item) => briefData(item, width / items.length - 2)).join(", ")}]`;
@@ -92,13 +93,17 @@ function briefList(items: readonly Data[], width: number): string {
   return `[… ${items.length - 1} more, ${briefData(items.at(-1)!, width - 14)}]`;
 }
 
-function briefFields(fields: readonly (readonly [string, Data])[], sign: string, width: number): readonly string[] {
-  const shown = fields.slice(0, Math.max(6, width >> 3));
-  const lengths = shown.map(([, value]) => dataText(value).length).toSorted((one, other) => one - other);
-  let left = width - shown.reduce((sum, [name]) => sum + name.length + sign.length + 1, 0);
-  // Short values are written whole, and the others share what is left.
-  while (lengths.length > 1 && lengths[0]! <= left / lengths.length) left -= lengths.shift()!;
-  const each = Math.max(8, left / lengths.length);
-  const texts = shown.map(([name, value]) => `${name}${sign}${briefData(value, each)}`);
-  return shown.length < fields.length ? [...texts, "…"] : texts;
+function abbreviateFields(
+  fields: readonly (readonly [string, Data])[],
+  separator: string,
+  width: number,
+): readonly string[] {
+  const visibleFields = fields.slice(0, Math.max(6, width >> 3));
+  const lengths = visibleFields.map(([, value]) => dataText(value).length).toSorted((a, b) => a - b);
+  let remainingWidth = width - visibleFields.reduce((sum, [name]) => sum + name.length + separator.length + 1, 0);
+  // Short values are written whole, and the others share the remaining width.
+  while (lengths.length > 1 && lengths[0]! <= remainingWidth / lengths.length) remainingWidth -= lengths.shift()!;
+  const valueWidth = Math.max(8, remainingWidth / lengths.length);
+  const texts = visibleFields.map(([name, value]) => `${name}${separator}${briefData(value, valueWidth)}`);
+  return visibleFields.length < fields.length ? [...texts, "…"] : texts;
 }

@@ -1,4 +1,7 @@
-/** Describes a run's steps in sentences, for scheduled runs and for the model checker's counterexamples. */
+/**
+ * Describes a run's steps in sentences, for the model checker's counterexamples and for scheduled runs. A scheduled run
+ * follows a list of moves, each a choice of what happens next, such as a delivery or a crash.
+ */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
 import { ownFields } from "../model/own-fields";
@@ -18,31 +21,35 @@ export interface ValueFormats {
   saved(saved: Data): string;
 }
 
-const inFull: ValueFormats = { received: messageText, sent: messageText, saved: (saved) => dataText(ownFields(saved)) };
+const fullFormats: ValueFormats = {
+  received: messageText,
+  sent: messageText,
+  saved: (saved) => dataText(ownFields(saved)),
+};
 
 /**
  * Describes a move of a scheduled run, combining repeated sends and saves.
  * @param events the events that the move adds to the trace
  */
-export function describeMove(events: readonly TraceEvent[], formats: ValueFormats = inFull): MoveDescription {
+export function describeMove(events: readonly TraceEvent[], formats: ValueFormats = fullFormats): MoveDescription {
   const parts: string[] = [];
-  for (const [place, one] of events.entries()) {
-    const before = events[place - 1];
+  for (const [index, traceEvent] of events.entries()) {
+    const previous = events[index - 1];
     // A message that goes to several nodes is mentioned once.
-    if (one.kind === "send" && before?.kind === "send" && sameData(one.message, before.message)) {
-      parts.push(`${parts.pop()} and ${one.to}`);
+    if (traceEvent.kind === "send" && previous?.kind === "send" && sameData(traceEvent.message, previous.message)) {
+      parts.push(`${parts.pop()} and ${traceEvent.to}`);
       continue;
     }
     // Only the last of consecutive saves is shown.
-    if (isPlainSave(one) && isPlainSave(events[place + 1])) continue;
-    const text = describeEvent(one, place === 0, formats);
+    if (isSuccessfulSave(traceEvent) && isSuccessfulSave(events[index + 1])) continue;
+    const text = describeEvent(traceEvent, index === 0, formats);
     if (text !== undefined) parts.push(text);
   }
   const [event = "nothing visible happens", ...effects] = parts;
   return { event, effects };
 }
 
-const isPlainSave = (event: TraceEvent | undefined): boolean => event?.kind === "save" && event.fate === undefined;
+const isSuccessfulSave = (event: TraceEvent | undefined): boolean => event?.kind === "save" && event.fate === undefined;
 
 /**
  * Describes an action of the model checker on one line. Every send and save is listed, since a crash can follow each.
@@ -51,8 +58,8 @@ const isPlainSave = (event: TraceEvent | undefined): boolean => event?.kind === 
  */
 export function describeAction(events: readonly TraceEvent[], leavesCopy: boolean): string {
   const first = events[0]!;
-  const parts = events.flatMap((event) => describeEvent(event, event === first, inFull) ?? []);
-  // The only condition that the checker records is a lost disk.
+  const parts = events.flatMap((event) => describeEvent(event, event === first, fullFormats) ?? []);
+  // The only `condition` event that the checker records is a lost disk.
   const losesDisk = events.at(-1)!.kind === "condition";
   if (first.kind === "crash" && losesDisk) return `${parts[0]} and loses its saved data`;
   if (first.kind === "lose" && first.why === "down") return `${parts[0]}: ${first.to} is down`;

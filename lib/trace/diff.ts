@@ -1,11 +1,11 @@
-/** Describes the differences between two values. */
+/** Describes in words how a value changed, such as a node's state in one step. */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
 import { briefData, isFields, isList } from "./brief";
 import type { Fields } from "./brief";
 
 /** The maximum width of a value in a diff, in characters. */
-const valueWidth = 140;
+const maxValueWidth = 140;
 
 /**
  * A field-by-field diff: `term 1 → 2`, `log gains [x]`.
@@ -13,34 +13,48 @@ const valueWidth = 140;
  */
 export function differences(before: Data | undefined, after: Data | undefined, path = ""): readonly string[] {
   if (before === after) return [];
-  const named = (text: string): readonly string[] => [path === "" ? text : `${path} ${text}`];
+  const withPath = (text: string): readonly string[] => [path === "" ? text : `${path} ${text}`];
   if (isFields(before) && isFields(after)) {
     const names = [...new Set([...Object.keys(after), ...Object.keys(before)])];
-    const own = (fields: Fields, name: string): Data | undefined =>
+    const fieldOf = (fields: Fields, name: string): Data | undefined =>
       Object.hasOwn(fields, name) ? fields[name] : undefined;
-    return names.flatMap((name) => differences(own(before, name), own(after, name), path ? `${path}.${name}` : name));
+    return names.flatMap((name) =>
+      differences(fieldOf(before, name), fieldOf(after, name), path ? `${path}.${name}` : name),
+    );
   }
-  if (isList(before) && isList(after)) return listChanges(before, after).flatMap(named);
-  if (after === undefined) return named("is removed");
-  if (before === undefined) return named(`= ${briefData(after, valueWidth)}`);
-  return sameData(before, after) ? [] : named(`${briefData(before, valueWidth)} → ${briefData(after, valueWidth)}`);
+  if (isList(before) && isList(after)) return describeListChanges(before, after).flatMap(withPath);
+  if (after === undefined) return withPath("is removed");
+  if (before === undefined) return withPath(`= ${briefData(after, maxValueWidth)}`);
+  return sameData(before, after)
+    ? []
+    : withPath(`${briefData(before, maxValueWidth)} → ${briefData(after, maxValueWidth)}`);
 }
 
-function listChanges(before: readonly Data[], after: readonly Data[]): readonly string[] {
-  const text = (items: readonly Data[]): string => briefData(items, valueWidth);
-  const common = (from: number): number => {
+function describeListChanges(before: readonly Data[], after: readonly Data[]): readonly string[] {
+  const formatItems = (items: readonly Data[]): string => briefData(items, maxValueWidth);
+  const matchLengthFrom = (from: number): number => {
     let count = 0;
-    const most = Math.min(before.length - from, after.length);
-    while (count < most && sameData(before[from + count], after[count])) count += 1;
+    const maxCount = Math.min(before.length - from, after.length);
+    while (count < maxCount && sameData(before[from + count], after[count])) count += 1;
     return count;
   };
-  const same = common(0);
-  const gains = (from: number): readonly string[] => (from < after.length ? [`gains ${text(after.slice(from))}`] : []);
-  if (same === before.length) return gains(same);
+  const commonPrefixLength = matchLengthFrom(0);
+  const describeAppended = (from: number): readonly string[] =>
+    from < after.length ? [`gains ${formatItems(after.slice(from))}`] : [];
+  if (commonPrefixLength === before.length) return describeAppended(commonPrefixLength);
   // Detect a removed prefix, as when a snapshot truncates a log.
-  const front = same > 0 ? -1 : before.findIndex((_, from) => from > 0 && common(from) === before.length - from);
-  if (front > 0) return [`loses ${text(before.slice(0, front))} at its front`, ...gains(before.length - front)];
-  if (same === after.length) return [`loses ${text(before.slice(same))}`];
-  if (same === 0) return [`${text(before)} → ${text(after)}`];
-  return [`ends in ${text(after.slice(same))} instead of ${text(before.slice(same))}`];
+  const removedPrefixLength =
+    commonPrefixLength > 0
+      ? -1
+      : before.findIndex((_, from) => from > 0 && matchLengthFrom(from) === before.length - from);
+  if (removedPrefixLength > 0)
+    return [
+      `loses ${formatItems(before.slice(0, removedPrefixLength))} at its front`,
+      ...describeAppended(before.length - removedPrefixLength),
+    ];
+  if (commonPrefixLength === after.length) return [`loses ${formatItems(before.slice(commonPrefixLength))}`];
+  if (commonPrefixLength === 0) return [`${formatItems(before)} → ${formatItems(after)}`];
+  return [
+    `ends in ${formatItems(after.slice(commonPrefixLength))} instead of ${formatItems(before.slice(commonPrefixLength))}`,
+  ];
 }

@@ -1,4 +1,4 @@
-/** A run at one of its moments: the states of all nodes, and what has happened so far. */
+/** Reconstructs a run as it was after any of its events, for figures: the nodes' states, and the trace so far. */
 import { OptionError } from "../options/errors";
 import type { Data, NodeId, Operation } from "../protocol";
 import { historyOf } from "./history";
@@ -6,11 +6,11 @@ import type { Traced } from "./replay";
 import { snapshots, stepAgain } from "./replay";
 import type { TraceEvent } from "./trace";
 
-type ByNode = { readonly [node: NodeId]: Data };
+type DataByNode = { readonly [node: NodeId]: Data };
 
 /** A run just after one of its events. Write `RunMoment<typeof run>` to get the types of its states. */
 export interface RunMoment<Run = Traced> {
-  /** In milliseconds, or in steps of the checker. */
+  /** The moment's time: in milliseconds, or in steps of the model checker. */
   readonly at: number;
   /** The event's index in the trace. */
   readonly event: number;
@@ -19,9 +19,9 @@ export interface RunMoment<Run = Traced> {
   /** A node that is down has its last state before the crash, and one that has not started yet has its first state. */
   readonly states: Run extends { readonly states: infer States extends object }
     ? { readonly [Node in keyof States]: NonNullable<States[Node]> }
-    : ByNode;
+    : DataByNode;
   /** What is on each node's disk; null if it has not saved yet. */
-  readonly saved: Run extends { readonly saved: infer Saved } ? Saved : ByNode;
+  readonly saved: Run extends { readonly saved: infer Saved } ? Saved : DataByNode;
   readonly isDown: (node: NodeId) => boolean;
   /** The trace so far. */
   readonly events: readonly TraceEvent[];
@@ -29,7 +29,7 @@ export interface RunMoment<Run = Traced> {
   readonly history: readonly Operation[];
 }
 
-/** A time, an end of the run, an event by its index, or the first moment at which a condition holds. */
+/** Selects a moment: by time, as the run's start or end, by event index, or as the first at which a condition holds. */
 export type When<Run = Traced> =
   | number
   | "start"
@@ -44,35 +44,38 @@ export function momentsOf<Run extends Traced>(run: Run): (event: number) => RunM
   const { trace } = run;
   const changes = snapshots(run).filter(({ event }) => trace.events[event]!.kind !== "crash");
   const changeAt = new Map(changes.map((change) => [change.event, change]));
-  const first = new Map(changes.toReversed().map(({ node, state }) => [node, state]));
+  const initialStates = new Map(changes.toReversed().map(({ node, state }) => [node, state]));
   // A node that crashes at 0 ms never starts. It gets the state with which it would have started.
   for (const event of trace.events)
-    if (event.kind === "crash" && !first.has(event.node) && Object.hasOwn(run.protocols, event.node))
-      first.set(event.node, stepAgain(run, null, { kind: "start", at: 0, node: event.node, saved: null }).state);
-  const nodes = trace.nodes.filter((node) => first.has(node));
-  const start = () => ({
+    if (event.kind === "crash" && !initialStates.has(event.node) && Object.hasOwn(run.protocols, event.node))
+      initialStates.set(
+        event.node,
+        stepAgain(run, null, { kind: "start", at: 0, node: event.node, saved: null }).state,
+      );
+  const nodes = trace.nodes.filter((node) => initialStates.has(node));
+  const createCursor = () => ({
     next: 0,
-    states: new Map<NodeId, Data>(nodes.map((node) => [node, first.get(node)!])),
+    states: new Map<NodeId, Data>(nodes.map((node) => [node, initialStates.get(node)!])),
     saved: new Map<NodeId, Data>(nodes.map((node) => [node, null])),
     down: new Set<NodeId>(),
   });
-  let now = start();
+  let cursor = createCursor();
   return (index) => {
-    if (index + 1 < now.next) now = start();
-    for (; now.next <= index; now.next++) {
-      const [event, change] = [trace.events[now.next]!, changeAt.get(now.next)];
-      if (change) now.states.set(change.node, change.state);
-      if (event.kind === "save" || event.kind === "start") now.saved.set(event.node, event.saved);
-      if (event.kind === "start") now.down.delete(event.node);
-      if (event.kind === "crash") now.down.add(event.node);
+    if (index + 1 < cursor.next) cursor = createCursor();
+    for (; cursor.next <= index; cursor.next++) {
+      const [event, change] = [trace.events[cursor.next]!, changeAt.get(cursor.next)];
+      if (change) cursor.states.set(change.node, change.state);
+      if (event.kind === "save" || event.kind === "start") cursor.saved.set(event.node, event.saved);
+      if (event.kind === "start") cursor.down.delete(event.node);
+      if (event.kind === "crash") cursor.down.add(event.node);
     }
-    const down = new Set(now.down);
+    const down = new Set(cursor.down);
     const moment: RunMoment = {
       at: trace.events[index]!.at,
       event: index,
       nodes,
-      states: Object.fromEntries(now.states),
-      saved: Object.fromEntries(now.saved),
+      states: Object.fromEntries(cursor.states),
+      saved: Object.fromEntries(cursor.saved),
       isDown: (node) => down.has(node),
       get events() {
         return trace.events.slice(0, index + 1);
@@ -96,34 +99,42 @@ export function endOfStep({ trace: { events } }: Traced, event: number): number 
   return last;
 }
 
-/** Finds moments in order, searching for each condition from the previous moment. Undefined if it never holds. */
+/**
+ * Finds the moment for each selector. The search for a condition starts at the previous selector's moment, and gives
+ * undefined if the condition never holds.
+ */
 export function findMoments<Run extends Traced>(
   run: Run,
-  wanted: readonly When<Run>[],
+  selectors: readonly When<Run>[],
 ): readonly (RunMoment<Run> | undefined)[] {
   const momentAt = momentsOf(run);
   const { events } = run.trace;
-  const find = (when: When<Run>, from: number): RunMoment<Run> | undefined => {
-    if (when === "start" || when === "end") return momentAt(when === "start" ? 0 : events.length - 1);
-    if (typeof when === "number" && when >= 0) {
+  const find = (selector: When<Run>, from: number): RunMoment<Run> | undefined => {
+    if (selector === "start" || selector === "end") return momentAt(selector === "start" ? 0 : events.length - 1);
+    if (typeof selector === "number" && selector >= 0) {
       const moment = momentAt(
         Math.max(
           0,
-          events.findLastIndex(({ at }) => at <= when),
+          events.findLastIndex(({ at }) => at <= selector),
         ),
       );
-      return when === Infinity ? moment : Object.assign(moment, { at: when });
+      return selector === Infinity ? moment : Object.assign(moment, { at: selector });
     }
-    if (typeof when === "object" && Number.isInteger(when?.event) && when.event in events) return momentAt(when.event);
-    if (typeof when !== "function")
-      throw new OptionError("at", when, `a time, "start", "end", { event: 0 to ${events.length - 1} } or a function`);
+    if (typeof selector === "object" && Number.isInteger(selector?.event) && selector.event in events)
+      return momentAt(selector.event);
+    if (typeof selector !== "function")
+      throw new OptionError(
+        "at",
+        selector,
+        `a time, "start", "end", { event: 0 to ${events.length - 1} } or a function`,
+      );
     for (let event = from; event < events.length; event++)
-      if (when(momentAt(event))) return momentAt(endOfStep(run, event));
+      if (selector(momentAt(event))) return momentAt(endOfStep(run, event));
     return undefined;
   };
   let from = 0;
-  return wanted.map((when) => {
-    const moment = find(when, from);
+  return selectors.map((selector) => {
+    const moment = find(selector, from);
     from = moment?.event ?? from;
     return moment;
   });

@@ -20,8 +20,13 @@ export interface Traced {
   readonly scalings?: Scalings;
 }
 
-/** The scale factors of load and latency with their start times, in order. Omitted if the run cannot be scaled so. */
-export type Scalings = { readonly [what in "load" | "latency"]?: readonly (readonly [atMs: number, factor: number])[] };
+/**
+ * The factors by which load and latency were multiplied, each with its start time, in order. A field is missing if the
+ * run does not support scaling that quantity.
+ */
+export type Scalings = {
+  readonly [Quantity in "load" | "latency"]?: readonly (readonly [atMs: number, factor: number])[];
+};
 
 /** A node's state after an event of the trace; null while the node is down. */
 export interface Snapshot {
@@ -32,23 +37,23 @@ export interface Snapshot {
 }
 
 /**
- * Every change of a node's state, in the order of the trace. Throws where a protocol does not replay: it is not pure.
- * @param from begins with this event, before which the nodes had these states
+ * Every change of a node's state, in the order of the trace. May throw if a protocol's handlers are not pure.
+ * @param from the index of the first event to replay, and the nodes' states before that event
  */
 export function snapshots(
   run: Traced,
   from?: { readonly event: number; readonly states: ReadonlyMap<NodeId, Data> },
 ): readonly Snapshot[] {
   const states = new Map(from?.states);
-  const found: Snapshot[] = [];
+  const changes: Snapshot[] = [];
   const { events } = run.trace;
   for (let index = from?.event ?? 0; index < events.length; index++) {
-    const next = stateAfter(run, states, events[index]!);
-    if (next === undefined) continue;
-    states.set(next.node, next.state);
-    found.push({ event: index, node: next.node, state: next.state });
+    const change = stateAfter(run, states, events[index]!);
+    if (change === undefined) continue;
+    states.set(change.node, change.state);
+    changes.push({ event: index, node: change.node, state: change.state });
   }
-  return found;
+  return changes;
 }
 
 function stateAfter(
@@ -61,17 +66,17 @@ function stateAfter(
   if (!ownField(run.protocols, event.node)) return undefined;
   // A node that crashed within the step has no state after it: the crash event follows.
   if (event.effectsKept !== undefined) return undefined;
-  const before = states.get(event.node) ?? null;
-  return { node: event.node, state: stepAgain(run, before, event).state };
+  const stateBefore = states.get(event.node) ?? null;
+  return { node: event.node, state: stepAgain(run, stateBefore, event).state };
 }
 
 /** Runs the handler of an event once more, on a copy of the state that its node had before. */
 export function stepAgain(
   { protocols }: Traced,
-  before: Data,
+  stateBefore: Data,
   event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>,
 ): Transition {
-  return step(protocols[event.node]!, event.node, before, inputOf(event), environmentOf(event));
+  return step(protocols[event.node]!, event.node, stateBefore, inputOf(event), environmentOf(event));
 }
 
 function inputOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>): Input {
@@ -86,10 +91,10 @@ function inputOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer
 }
 
 function environmentOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>): Environment {
-  let next = 0;
+  let choiceIndex = 0;
   return {
     localTime: () => event.clockMs ?? event.at,
-    choose: () => event.choices?.[next++] ?? 0,
+    choose: () => event.choices?.[choiceIndex++] ?? 0,
   };
 }
 

@@ -15,7 +15,7 @@ import type { Trace, TraceEvent } from "./trace";
 
 /** The options of `traceText`. */
 export interface TraceTextOptions {
-  /** Leaves out what was sent, and shows only what arrived or was lost. Default false. */
+  /** Leaves out sends, so that a message appears only when it arrives or is lost. Default false. */
   readonly arrivalsOnly?: boolean;
   /** Leaves out saves. Default false. */
   readonly withoutSaves?: boolean;
@@ -26,16 +26,18 @@ const traceTextOptions = { arrivalsOnly: unchecked, withoutSaves: unchecked } sa
 /** Formats the whole trace, one line per event. */
 export function traceText(trace: Trace, options: TraceTextOptions = {}): string {
   readOptions(traceTextOptions, options);
-  const wanted = trace.events.filter(
+  const visibleEvents = trace.events.filter(
     (event) => !(options.arrivalsOnly && event.kind === "send") && !(options.withoutSaves && event.kind === "save"),
   );
-  const times = wanted.map((event) => timeText(event.at, trace.time));
+  const times = visibleEvents.map((event) => formatTime(event.at, trace.time));
   const width = times.reduce((widest, time) => Math.max(widest, time.length), 6);
   const messages = new Map(trace.events.flatMap((event) => (event.kind === "send" ? [[event.id, event.message]] : [])));
-  return wanted.map((event, index) => `${times[index]!.padStart(width)}  ${eventText(event, messages)}\n`).join("");
+  return visibleEvents
+    .map((event, index) => `${times[index]!.padStart(width)}  ${eventText(event, messages)}\n`)
+    .join("");
 }
 
-function timeText(at: number, time: Trace["time"]): string {
+function formatTime(at: number, time: Trace["time"]): string {
   return time === "steps" ? String(at) : at.toFixed(2);
 }
 
@@ -46,18 +48,18 @@ function timeText(at: number, time: Trace["time"]): string {
 export function eventText(event: TraceEvent, messages?: ReadonlyMap<number, Data>): string {
   switch (event.kind) {
     case "start":
-      return `${event.node} ${event.saved === null ? "starts" : `restarts with ${dataText(event.saved)}`}${extras(event)}`;
+      return `${event.node} ${event.saved === null ? "starts" : `restarts with ${dataText(event.saved)}`}${formatDetails(event)}`;
     case "timer":
-      return `${event.node} timer ${event.timer}${extras(event)}`;
+      return `${event.node} timer ${event.timer}${formatDetails(event)}`;
     case "deliver":
-      return `${event.node} ← ${event.from}  ${messageText(event.message)}${extras(event)}`;
+      return `${event.node} ← ${event.from}  ${messageText(event.message)}${formatDetails(event)}`;
     case "send":
       return `${event.node} → ${event.to}  ${messageText(event.message)}`;
     case "lose":
-      return `${event.from} ✕ ${event.to}  ${messageText(event.message)} (${lossWords[event.why]})`;
+      return `${event.from} ✕ ${event.to}  ${messageText(event.message)} (${lossLabels[event.why]})`;
     case "duplicate":
     case "corrupt":
-      return `${event.from} → ${event.to}  ${named(event.id, messages)} is ${event.kind === "corrupt" ? "corrupted" : "duplicated"} on the way`;
+      return `${event.from} → ${event.to}  ${formatMessageById(event.id, messages)} is ${event.kind === "corrupt" ? "corrupted" : "duplicated"} on the way`;
     case "save":
       return event.fate === undefined
         ? `${event.node} saves ${dataText(event.saved)}`
@@ -71,7 +73,7 @@ export function eventText(event: TraceEvent, messages?: ReadonlyMap<number, Data
       return `${event.node} ${event.what}`;
     case "cut":
     case "heal":
-      return `${event.kind === "cut" ? "cut" : "healed"}: ${event.groups ? event.groups.map((group) => group.join(" ")).join(" | ") : linksText(event.links)}`;
+      return `${event.kind === "cut" ? "cut" : "healed"}: ${event.groups ? event.groups.map((group) => group.join(" ")).join(" | ") : formatLinks(event.links)}`;
     case "invoke":
       return `${event.node} calls ${dataText(event.operation)} (operation ${event.op})`;
     case "complete":
@@ -83,18 +85,18 @@ export function eventText(event: TraceEvent, messages?: ReadonlyMap<number, Data
   }
 }
 
-function named(id: number, messages: ReadonlyMap<number, Data> | undefined): string {
+function formatMessageById(id: number, messages: ReadonlyMap<number, Data> | undefined): string {
   const message = messages?.get(id);
   return message === undefined ? `message ${id}` : messageText(message);
 }
 
-const lossWords = { loss: "lost", drop: "dropped", cut: "link cut", down: "receiver down" } as const;
+const lossLabels = { loss: "lost", drop: "dropped", cut: "link cut", down: "receiver down" } as const;
 
-function linksText(links: readonly (readonly [string, string])[]): string {
+function formatLinks(links: readonly (readonly [string, string])[]): string {
   return links.map(([from, to]) => `${from}→${to}`).join(" ");
 }
 
-function extras(event: Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }>): string {
+function formatDetails(event: Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }>): string {
   const parts = [
     ...(event.choices ? [`chose ${event.choices.join(", ")}`] : []),
     ...(event.clockMs === undefined ? [] : [`its clock ${event.clockMs.toFixed(2)}`]),

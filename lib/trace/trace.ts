@@ -1,9 +1,9 @@
 /**
  * The trace: everything that happened in a run, in order. Everything a reader sees of a run is drawn from it, and the
- * simulator, the checker and real processes all write the same one.
+ * simulator, the checker and real processes all write the same format.
  *
- * A trace records what every node was given (boots, messages, timers, the choices it drew, the clock it read), not
- * the states that resulted: because handlers are pure, `replay` finds any state again.
+ * A trace records what every node was given (boots, messages, timers, its random choices, the clock it read), not the
+ * states that resulted: because handlers are pure, `replay.ts` can reconstruct any state.
  */
 import type { Data, NodeId } from "../protocol";
 
@@ -14,21 +14,21 @@ export interface Trace {
   readonly time: "ms" | "steps";
   /** Ordered by `at`; events at the same time are in the order in which they happened. */
   readonly events: readonly TraceEvent[];
-  /** For captions and replay lines, for example `seed 7`. */
+  /** Where the run came from, for example `seed 7`. Shown in captions and in instructions for replaying the run. */
   readonly origin: string;
 }
 
-interface At {
-  /** When, in the trace's own unit. */
+interface TimedEvent {
+  /** The event's time, in the unit that `Trace.time` names. */
   readonly at: number;
 }
 
-interface AtNode extends At {
+interface EventAtNode extends TimedEvent {
   readonly node: NodeId;
 }
 
-/** A handler ran: its inputs beyond the event itself. */
-interface Handled extends AtNode {
+/** An event that ran a handler, with the further inputs that a replay of the handler needs. */
+interface HandlerEvent extends EventAtNode {
   /** The indices that `choose` picked, if it was called. */
   readonly choices?: readonly number[];
   /** The node's local time, if the handler read it. */
@@ -37,20 +37,20 @@ interface Handled extends AtNode {
   readonly effectsKept?: number;
 }
 
-/** A node's boot or reboot, with what it found saved. */
-export interface StartEvent extends Handled {
+/** A node's boot or reboot, with the data that it read from its disk. */
+export interface StartEvent extends HandlerEvent {
   readonly kind: "start";
   readonly saved: Data;
 }
 
 /** A timer fired. */
-export interface TimerEvent extends Handled {
+export interface TimerEvent extends HandlerEvent {
   readonly kind: "timer";
   readonly timer: string;
 }
 
-/** A message was handled. `id` is that of its `send` event; a duplicate has the same. */
-export interface DeliverEvent extends Handled {
+/** A message was handled. `id` is that of its `send` event; a duplicate has the same id. */
+export interface DeliverEvent extends HandlerEvent {
   readonly kind: "deliver";
   readonly id: number;
   readonly from: NodeId;
@@ -58,7 +58,7 @@ export interface DeliverEvent extends Handled {
 }
 
 /** A message was sent. Ids count from 1 in the order of sending. */
-export interface SendEvent extends AtNode {
+export interface SendEvent extends EventAtNode {
   readonly kind: "send";
   readonly id: number;
   readonly to: NodeId;
@@ -66,7 +66,7 @@ export interface SendEvent extends AtNode {
 }
 
 /** A copy of a message will never arrive. */
-export interface LoseEvent extends At {
+export interface LoseEvent extends TimedEvent {
   readonly kind: "lose";
   readonly id: number;
   readonly from: NodeId;
@@ -77,7 +77,7 @@ export interface LoseEvent extends At {
 }
 
 /** The network duplicated or corrupted a message. */
-export interface MeddleEvent extends At {
+export interface MeddleEvent extends TimedEvent {
   readonly kind: "duplicate" | "corrupt";
   readonly id: number;
   readonly from: NodeId;
@@ -88,46 +88,46 @@ export interface MeddleEvent extends At {
  * The node saved: `saved` is the content of its disk now. A `fate` means that the write failed silently: nothing was
  * written (`lost`), or only half (`torn`). This event also follows a crash that damaged the disk.
  */
-export interface SaveEvent extends AtNode {
+export interface SaveEvent extends EventAtNode {
   readonly kind: "save";
   readonly saved: Data;
   readonly fate?: "lost" | "torn";
 }
 
 /** A node crashed, and is down until its next `start`; or it was paused or resumed, without noticing. */
-export interface NodeEvent extends AtNode {
+export interface NodeEvent extends EventAtNode {
   readonly kind: "crash" | "pause" | "resume";
 }
 
 /** A node's handling became slower, or its clock was set, skewed or made to drift: `what` says it in words. */
-export interface ConditionEvent extends AtNode {
+export interface ConditionEvent extends EventAtNode {
   readonly kind: "condition";
   readonly what: string;
 }
 
-/** Links were cut (`id` names the cut) or healed. `groups` are there where the cut is a whole partition. */
-export interface CutEvent extends At {
+/** Links were cut (`id` names the cut) or healed. If the cut is a complete partition, `groups` lists its sides. */
+export interface CutEvent extends TimedEvent {
   readonly kind: "cut" | "heal";
   readonly id: number;
   readonly links: readonly (readonly [from: NodeId, to: NodeId])[];
   readonly groups?: readonly (readonly NodeId[])[];
 }
 
-/** A client's operation began (`operation`) or returned (`result`); `op` ties the two together. */
-export interface InvokeEvent extends AtNode {
+/** A client's operation began. `op` is the operation's id, which its `complete` event repeats. */
+export interface InvokeEvent extends EventAtNode {
   readonly kind: "invoke";
   readonly op: number;
   readonly operation: Data;
 }
 /** A client's operation returned (`result`); `op` ties it to its `invoke`. */
-export interface CompleteEvent extends AtNode {
+export interface CompleteEvent extends EventAtNode {
   readonly kind: "complete";
   readonly op: number;
   readonly result: Data;
 }
 
-/** A handler threw or did what it may not; or a property failed here. `what` is a sentence. */
-export interface FailureEvent extends At {
+/** A handler threw or broke a rule (`fail`), or a property failed (`violation`). `what` is the message. */
+export interface FailureEvent extends TimedEvent {
   readonly kind: "fail" | "violation";
   readonly node?: NodeId;
   readonly what: string;

@@ -9,15 +9,16 @@ export interface FailOver {
   readonly to: NodeId;
   /** The time from the crash until another server, in a higher term, sends as the leader. */
   readonly leaderMs: Millis;
-  /** The time from the crash until the first operation afterwards is answered; null where none was. */
+  /** The time from the crash until the first operation completes under the new leader; null if none does. */
   readonly answerMs: Millis | null;
 }
 
-/** What `clusterFigures` reads from a run. All times are milliseconds, virtual or real. */
+/** The statistics that `clusterFigures` computes from a run. All times are milliseconds, virtual or real. */
 export interface ClusterFigures {
   readonly failOvers: readonly FailOver[];
-  /** Operations that were answered before the first crash, and how long each took. */
+  /** How many operations completed before the first crash. */
   readonly operations: number;
+  /** The latency of each operation that completed before the first crash. */
   readonly operationMs: readonly Millis[];
   /** Messages per operation before the first crash, including heartbeats. */
   readonly messagesPerOperation: number;
@@ -30,86 +31,100 @@ export interface ClusterFigures {
   readonly hopMs: readonly Millis[];
 }
 
-const hopsMax = 2000;
+const maxHopSamples = 2000;
 
 /**
- * Reads a trace of Raft and its clients. Crashes of others than the leader, and those after which nobody led until the
- * next crash, are left out.
+ * Computes statistics from a trace of Raft and its clients. A crash counts as a fail-over only if the leader crashed
+ * and another leader followed.
  * @throws RangeError where the trace counts steps instead of milliseconds, or nothing was answered before a crash
  */
 export function clusterFigures(trace: Trace): ClusterFigures {
   if (trace.time !== "ms") throw new RangeError(`trace.time is ${trace.time}; it must be ms`);
   const { events } = trace;
-  const crashed = events.findIndex(({ kind }) => kind === "crash");
-  return { failOvers: failOversOf(events), ...calmFigures(crashed < 0 ? events : events.slice(0, crashed)) };
+  const firstCrashIndex = events.findIndex(({ kind }) => kind === "crash");
+  return {
+    failOvers: failOversOf(events),
+    ...steadyStateFigures(firstCrashIndex < 0 ? events : events.slice(0, firstCrashIndex)),
+  };
 }
 
-type Fields = { readonly kind?: Data; readonly term?: Data; readonly entries?: Data; readonly matchIndex?: Data };
+type RaftMessageFields = {
+  readonly kind?: Data;
+  readonly term?: Data;
+  readonly entries?: Data;
+  readonly matchIndex?: Data;
+};
 
-const fieldsOf = (message: Data): Fields => (message ?? {}) as Fields;
+const fieldsOf = (message: Data): RaftMessageFields => (message ?? {}) as RaftMessageFields;
 
 /** The sender's term if the event sends an AppendEntries, which shows that the sender leads. */
-function leadershipOf(event: TraceEvent): number | undefined {
+function leaderTermOf(event: TraceEvent): number | undefined {
   if (event.kind !== "send") return undefined;
   const { kind, term } = fieldsOf(event.message);
   return kind === "AppendEntries" && typeof term === "number" ? term : undefined;
 }
 
 function failOversOf(events: readonly TraceEvent[]): readonly FailOver[] {
-  const found: { -readonly [Field in keyof FailOver]: FailOver[Field] }[] = [];
+  const failOvers: { -readonly [Field in keyof FailOver]: FailOver[Field] }[] = [];
   let leader: NodeId | undefined;
-  let highest = 0;
-  /** `open`: a crash with no new leader yet. `silent`: a fail-over with no completed operation yet. */
-  let open: { readonly at: number; readonly from: NodeId } | undefined;
-  let silent: { readonly at: number; readonly index: number } | undefined;
+  let highestTerm = 0;
+  /** A leader's crash that no new leader has followed yet. */
+  let pendingCrash: { readonly at: number; readonly from: NodeId } | undefined;
+  /** A fail-over after which no operation has completed yet. */
+  let unansweredFailOver: { readonly at: number; readonly index: number } | undefined;
   for (const event of events) {
-    const term = leadershipOf(event);
+    const term = leaderTermOf(event);
     if (event.kind === "crash" && event.node === leader) {
-      open = { at: event.at, from: event.node };
-      silent = undefined;
+      pendingCrash = { at: event.at, from: event.node };
+      unansweredFailOver = undefined;
       leader = undefined;
-    } else if (event.kind === "send" && term !== undefined && term > highest) {
-      highest = term;
+    } else if (event.kind === "send" && term !== undefined && term > highestTerm) {
+      highestTerm = term;
       leader = event.node;
-      if (open === undefined) continue;
-      found.push({ from: open.from, to: leader, leaderMs: rounded(event.at - open.at), answerMs: null });
-      silent = { at: open.at, index: found.length - 1 };
-      open = undefined;
-    } else if (event.kind === "complete" && silent !== undefined) {
-      found[silent.index]!.answerMs = rounded(event.at - silent.at);
-      silent = undefined;
+      if (pendingCrash === undefined) continue;
+      failOvers.push({
+        from: pendingCrash.from,
+        to: leader,
+        leaderMs: roundToThousandths(event.at - pendingCrash.at),
+        answerMs: null,
+      });
+      unansweredFailOver = { at: pendingCrash.at, index: failOvers.length - 1 };
+      pendingCrash = undefined;
+    } else if (event.kind === "complete" && unansweredFailOver !== undefined) {
+      failOvers[unansweredFailOver.index]!.answerMs = roundToThousandths(event.at - unansweredFailOver.at);
+      unansweredFailOver = undefined;
     }
   }
-  return found;
+  return failOvers;
 }
 
-function calmFigures(events: readonly TraceEvent[]): Omit<ClusterFigures, "failOvers"> {
-  const invoked = new Map<number, number>();
+function steadyStateFigures(events: readonly TraceEvent[]): Omit<ClusterFigures, "failOvers"> {
+  const invokeTimes = new Map<number, number>();
   const operationMs: number[] = [];
-  let last = -1;
+  let lastCompleteIndex = -1;
   for (const [index, event] of events.entries()) {
-    if (event.kind === "invoke") invoked.set(event.op, event.at);
+    if (event.kind === "invoke") invokeTimes.set(event.op, event.at);
     if (event.kind !== "complete") continue;
-    operationMs.push(rounded(event.at - invoked.get(event.op)!));
-    last = index;
+    operationMs.push(roundToThousandths(event.at - invokeTimes.get(event.op)!));
+    lastCompleteIndex = index;
   }
-  const first = events.findIndex(({ kind }) => kind === "invoke");
-  if (last < 0)
+  const firstInvokeIndex = events.findIndex(({ kind }) => kind === "invoke");
+  if (lastCompleteIndex < 0)
     throw new RangeError("trace has no operation that was answered before a crash; it must have at least one");
-  const within = events.slice(first, last + 1);
-  const sent = within.filter((event) => event.kind === "send");
+  const eventsUnderLoad = events.slice(firstInvokeIndex, lastCompleteIndex + 1);
+  const sends = eventsUnderLoad.filter((event) => event.kind === "send");
   return {
     operations: operationMs.length,
     operationMs,
-    messagesPerOperation: rounded(sent.length / operationMs.length),
-    entryMessagesPerOperation: rounded(carriers(sent) / operationMs.length),
-    hopMs: hopsOf(within),
+    messagesPerOperation: roundToThousandths(sends.length / operationMs.length),
+    entryMessagesPerOperation: roundToThousandths(countEntryMessages(sends) / operationMs.length),
+    hopMs: sampleHopTimes(eventsUnderLoad),
   };
 }
 
 /** Counts client requests and replies, and AppendEntries with entries, each with the reply that it gets. */
-function carriers(sent: readonly SendEvent[]): number {
-  return sent.reduce((count, { message }) => {
+function countEntryMessages(sends: readonly SendEvent[]): number {
+  return sends.reduce((count, { message }) => {
     const { kind, entries } = fieldsOf(message);
     if (kind === "ClientRequest" || kind === "ClientReply") return count + 1;
     return kind === "AppendEntries" && Array.isArray(entries) && entries.length > 0 ? count + 2 : count;
@@ -117,21 +132,21 @@ function carriers(sent: readonly SendEvent[]): number {
 }
 
 /** Hop times, sampled evenly over the run, so that a long run does not make a long list. */
-function hopsOf(events: readonly TraceEvent[]): readonly Millis[] {
-  const handledAt = new Map<NodeId, number>();
-  const decidedAt = new Map<number, number>();
+function sampleHopTimes(events: readonly TraceEvent[]): readonly Millis[] {
+  const lastHandlerTimes = new Map<NodeId, number>();
+  const hopStartTimes = new Map<number, number>();
   const hops: number[] = [];
   for (const event of events) {
-    if (event.kind === "send") decidedAt.set(event.id, handledAt.get(event.node) ?? event.at);
+    if (event.kind === "send") hopStartTimes.set(event.id, lastHandlerTimes.get(event.node) ?? event.at);
     if (event.kind === "deliver") {
-      const decided = decidedAt.get(event.id);
-      if (decided !== undefined) hops.push(rounded(event.at - decided));
+      const startMs = hopStartTimes.get(event.id);
+      if (startMs !== undefined) hops.push(roundToThousandths(event.at - startMs));
     }
     if (event.kind === "deliver" || event.kind === "timer" || event.kind === "start")
-      handledAt.set(event.node, event.at);
+      lastHandlerTimes.set(event.node, event.at);
   }
-  const stride = Math.ceil(hops.length / hopsMax) || 1;
+  const stride = Math.ceil(hops.length / maxHopSamples) || 1;
   return hops.filter((_, index) => index % stride === 0);
 }
 
-const rounded = (value: number): number => Math.round(value * 1000) / 1000;
+const roundToThousandths = (value: number): number => Math.round(value * 1000) / 1000;

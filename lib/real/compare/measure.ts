@@ -1,4 +1,7 @@
-/** Measures the Raft store as real processes. Cells that call this have the tag `real-time`. */
+/**
+ * Measures the Raft store as real processes. The times differ in every run, so notebook cells that call this have the
+ * tag `real-time`, which excludes their outputs from comparisons.
+ */
 import { checkWhole } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
@@ -29,7 +32,10 @@ export interface MeasuredCluster extends ClusterFigures {
   /** How many operations were acknowledged, and how many have an unknown outcome. */
   readonly acknowledged: number;
   readonly unknown: number;
-  /** How many journal writes were acknowledged. Every fifth write goes to its client's journal. */
+  /**
+   * How many journal writes were acknowledged. Every fifth write appends to its client's journal, a key that is read at
+   * the end to detect lost writes.
+   */
   readonly journal: number;
   /** How many acknowledged journal writes were missing in the final read. */
   readonly lost: number;
@@ -42,6 +48,6 @@ export interface MeasuredCluster extends ClusterFigures {
  * @throws RangeError where an option is not allowed; Error where a process fails
  */
 export async function measureCluster(options: MeasureClusterOptions = {}): Promise<MeasuredCluster | null> {
-  const wanted = readOptions(measureOptions, options);
-  return (await askProgram({ program: "cluster", options: wanted })) as MeasuredCluster | null;
+  const config = readOptions(measureOptions, options);
+  return (await askProgram({ program: "cluster", options: config })) as MeasuredCluster | null;
 }

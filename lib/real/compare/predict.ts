@@ -29,12 +29,13 @@ const predictOptions = {
 export interface PredictClusterOptions extends OptionsOf<typeof predictOptions> {}
 
 /** The duration of fault-free load before each crash. */
-const calmMs = 1000;
-const patienceMs = 3000;
+const beforeCrashMs = 1000;
+/** How long the simulation continues after the crash. */
+const afterCrashMs = 3000;
 
 /**
- * The same Raft with the same timeouts and the same load as `measureCluster`'s, in the simulator: in each run the
- * leader crashes once, at a moment that has nothing to do with its heartbeats.
+ * Simulates the experiment of `measureCluster`, with the same Raft, timeouts and load. In each run the leader crashes
+ * once, at a random moment between two heartbeats.
  * @throws OptionError where an option is not allowed
  * @example
  * const { failOvers } = predictCluster({ runs: 2 });
@@ -42,21 +43,21 @@ const patienceMs = 3000;
  */
 export function predictCluster(options: PredictClusterOptions = {}): ClusterFigures {
   const { nodes, clients, runs, latencyMs } = readOptions(predictOptions, options);
-  const each = Array.from({ length: runs }, (_, index) => oneRun(index + 1, nodes, clients, latencyMs));
-  const operations = sum(each.map((figures) => figures.operations));
-  const per = (field: "messagesPerOperation" | "entryMessagesPerOperation"): number =>
-    Math.round((sum(each.map((figures) => figures[field] * figures.operations)) / operations) * 1000) / 1000;
+  const runFigures = Array.from({ length: runs }, (_, index) => simulateFailOver(index + 1, nodes, clients, latencyMs));
+  const operations = sum(runFigures.map((figures) => figures.operations));
+  const weightedMean = (field: "messagesPerOperation" | "entryMessagesPerOperation"): number =>
+    Math.round((sum(runFigures.map((figures) => figures[field] * figures.operations)) / operations) * 1000) / 1000;
   return {
-    failOvers: each.flatMap(({ failOvers }): readonly FailOver[] => failOvers),
+    failOvers: runFigures.flatMap(({ failOvers }): readonly FailOver[] => failOvers),
     operations,
-    operationMs: each.flatMap(({ operationMs }) => operationMs),
-    messagesPerOperation: per("messagesPerOperation"),
-    entryMessagesPerOperation: per("entryMessagesPerOperation"),
-    hopMs: each[0]!.hopMs,
+    operationMs: runFigures.flatMap(({ operationMs }) => operationMs),
+    messagesPerOperation: weightedMean("messagesPerOperation"),
+    entryMessagesPerOperation: weightedMean("entryMessagesPerOperation"),
+    hopMs: runFigures[0]!.hopMs,
   };
 }
 
-function oneRun(seed: number, nodes: number, clients: number, latencyMs: Latency): ClusterFigures {
+function simulateFailOver(seed: number, nodes: number, clients: number, latencyMs: Latency): ClusterFigures {
   const server = measuredRaft(nodes);
   const servers = server.members!;
   const protocol: { [node: string]: AnyProtocol } = {};
@@ -69,8 +70,8 @@ function oneRun(seed: number, nodes: number, clients: number, latencyMs: Latency
     }));
     protocol[`c${index}`] = measuredClient(servers, operations, measuredPauseMs) as unknown as AnyProtocol;
   }
-  const atMs = calmMs + createRandom(seed, "crash").between(0, paperTimeouts.heartbeatMs);
-  const untilMs = atMs + patienceMs;
+  const atMs = beforeCrashMs + createRandom(seed, "crash").between(0, paperTimeouts.heartbeatMs);
+  const untilMs = atMs + afterCrashMs;
   const run = simulate({
     protocol,
     seed,

@@ -1,6 +1,6 @@
 /**
- * The store that is measured and predicted: one description, run by the simulator and as real processes alike, so that
- * differences come from the environment and not from the protocol.
+ * The Raft configuration that `measureCluster` (real processes) and `predictCluster` (the simulator) share, so that
+ * their differences come from the environment and not from the protocol.
  */
 import type { Millis, NodeId } from "../../protocol";
 import { raft } from "../../protocols/raft/complete";
@@ -18,12 +18,12 @@ export const paperTimeouts: {
 /** The range of the random pause between a client's operations. */
 export const measuredPauseMs: readonly [min: Millis, max: Millis] = [10, 30];
 
-/** A server of the store that is measured. */
+/** The Raft server that `measureCluster` and `predictCluster` run. */
 export function measuredRaft(members: number): Raft {
   return raft({ ...paperTimeouts, members, snapshotAfter: 1000 });
 }
 
-/** A client of the store that is measured: it asks another server after 100 ms without an answer. */
+/** The client of `measureCluster` and `predictCluster`. It tries another server after 100 ms without a reply. */
 export function measuredClient(
   servers: readonly NodeId[],
   operations: readonly KeyValueOperation[],

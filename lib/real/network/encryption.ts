@@ -15,20 +15,20 @@ const nonceBytes = 12;
  * @throws RangeError where `number` is not a whole number from 0
  */
 export async function encrypt(key: string, number: number, text: string): Promise<string> {
-  const parameters = { name: "AES-GCM", iv: nonce(number) };
-  const bytes = await platform().encrypt(parameters, await imported(key), new TextEncoder().encode(text));
+  const parameters = { name: "AES-GCM", iv: nonceOf(number) };
+  const bytes = await subtleCrypto().encrypt(parameters, await deriveKey(key), new TextEncoder().encode(text));
   return Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /**
- * The text that was encrypted with this key and this number.
- * @throws Error where the key or the number is another one, or the message was changed
+ * Decrypts the result of `encrypt`, given the same key and message number.
+ * @throws Error where the key or the number is wrong, or the message was changed
  */
-export async function decrypt(key: string, number: number, secret: string): Promise<string> {
-  const parameters = { name: "AES-GCM", iv: nonce(number) };
-  const bytes = Uint8Array.from(secret.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
-  const secretKey = await imported(key);
-  const text = await platform()
+export async function decrypt(key: string, number: number, ciphertext: string): Promise<string> {
+  const parameters = { name: "AES-GCM", iv: nonceOf(number) };
+  const bytes = Uint8Array.from(ciphertext.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
+  const secretKey = await deriveKey(key);
+  const text = await subtleCrypto()
     .decrypt(parameters, secretKey, bytes)
     .catch(() => {
       throw new Error(`message ${number} cannot be decrypted: it was changed, or it has another key or number`);
@@ -36,20 +36,20 @@ export async function decrypt(key: string, number: number, secret: string): Prom
   return new TextDecoder().decode(text);
 }
 
-/** @throws Error in a browser whose page came over plain HTTP: it has no encryption there */
-function platform() {
+/** @throws Error in a browser whose page came over plain HTTP, where Web Crypto is unavailable */
+function subtleCrypto() {
   const { subtle } = crypto as { readonly subtle?: typeof crypto.subtle };
   if (subtle !== undefined) return subtle;
   throw new Error("browsers encrypt only on pages that came over HTTPS: open the course at an address with https://");
 }
 
-async function imported(key: string) {
-  const hash = await platform().digest("SHA-256", new TextEncoder().encode(key));
-  return platform().importKey("raw", hash, "AES-GCM", false, ["encrypt", "decrypt"]);
+async function deriveKey(key: string) {
+  const hash = await subtleCrypto().digest("SHA-256", new TextEncoder().encode(key));
+  return subtleCrypto().importKey("raw", hash, "AES-GCM", false, ["encrypt", "decrypt"]);
 }
 
 /** The message's number as the bytes that make its encryption unique. */
-function nonce(number: number): Uint8Array {
+function nonceOf(number: number): Uint8Array {
   if (!Number.isSafeInteger(number) || number < 0) {
     throw new OptionError("number", number, "a whole number, 0 or more");
   }

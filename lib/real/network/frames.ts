@@ -1,5 +1,5 @@
 /**
- * Framing: delimits messages in a byte stream. Pure: no sockets here.
+ * Framing: delimits messages in a byte stream. Used on the TCP connections between processes; does no I/O.
  *
  * A frame is a length (4 bytes, most significant first), a checksum of the body (CRC-32, 4 bytes) and the body. A
  * length above the limit is refused as soon as it is read, before a byte of the body is buffered: a peer that sends
@@ -18,11 +18,11 @@ export class FrameError extends Error {
 }
 
 /**
- * One frame around `body`.
- * @throws FrameError where the body is longer than `bytesMax`
+ * Prefixes `body` with a frame header.
+ * @throws FrameError where the body is longer than `maxBytes`
  */
-export function encodeFrame(body: Uint8Array, bytesMax: number = frameBytesMax): Uint8Array {
-  if (body.length > bytesMax) throw tooLong(body.length, bytesMax);
+export function encodeFrame(body: Uint8Array, maxBytes: number = frameBytesMax): Uint8Array {
+  if (body.length > maxBytes) throw frameTooLongError(body.length, maxBytes);
   const frame = Buffer.allocUnsafe(headerBytes + body.length);
   frame.writeUInt32BE(body.length, 0);
   frame.writeUInt32BE(crc32(body), 4);
@@ -40,7 +40,7 @@ export class FrameDecoder {
   /** @param bytesMax how long a body may be */
   constructor(private readonly bytesMax: number = frameBytesMax) {}
 
-  /** Bytes that have come and are not part of a whole frame yet. Never more than a header, a body and one chunk. */
+  /** How many bytes of an incomplete frame are buffered. Never more than a header, a body and one chunk. */
   get heldBytes(): number {
     return this.held;
   }
@@ -53,33 +53,33 @@ export class FrameDecoder {
     this.chunks.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength));
     this.held += chunk.length;
     if (this.held < this.wanted) return;
-    const all = this.chunks.length === 1 ? this.chunks[0]! : Buffer.concat(this.chunks, this.held);
-    this.cut(all, onBody);
+    const buffer = this.chunks.length === 1 ? this.chunks[0]! : Buffer.concat(this.chunks, this.held);
+    this.cut(buffer, onBody);
   }
 
-  private cut(all: Buffer, onBody: (body: Uint8Array) => void): void {
-    let at = 0;
+  private cut(buffer: Buffer, onBody: (body: Uint8Array) => void): void {
+    let offset = 0;
     this.wanted = headerBytes;
-    while (all.length - at >= headerBytes) {
-      const length = all.readUInt32BE(at);
-      if (length > this.bytesMax) throw tooLong(length, this.bytesMax);
-      if (all.length - at < headerBytes + length) {
+    while (buffer.length - offset >= headerBytes) {
+      const length = buffer.readUInt32BE(offset);
+      if (length > this.bytesMax) throw frameTooLongError(length, this.bytesMax);
+      if (buffer.length - offset < headerBytes + length) {
         this.wanted = headerBytes + length;
         break;
       }
-      const body = all.subarray(at + headerBytes, at + headerBytes + length);
-      if (crc32(body) !== all.readUInt32BE(at + 4)) {
+      const body = buffer.subarray(offset + headerBytes, offset + headerBytes + length);
+      if (crc32(body) !== buffer.readUInt32BE(offset + 4)) {
         throw new FrameError(`a frame of ${length} bytes does not match its checksum: it is damaged or not a frame`);
       }
       onBody(body);
-      at += headerBytes + length;
+      offset += headerBytes + length;
     }
-    const rest = all.subarray(at);
+    const rest = buffer.subarray(offset);
     this.chunks = rest.length === 0 ? [] : [rest];
     this.held = rest.length;
   }
 }
 
-function tooLong(length: number, bytesMax: number): FrameError {
-  return new FrameError(`a frame of ${length} bytes; the limit is ${bytesMax}`);
+function frameTooLongError(length: number, maxBytes: number): FrameError {
+  return new FrameError(`a frame of ${length} bytes; the limit is ${maxBytes}`);
 }

@@ -1,6 +1,7 @@
 /**
  * A link to another process: one outgoing TCP connection that carries messages in order, and reconnects with backoff.
- * Messages in flight when it breaks may or may not arrive, and are never resent.
+ * Messages in flight when it breaks may or may not arrive, and are never resent. A `Parcel` is a message with its
+ * sender, receiver and id.
  */
 import { createConnection } from "node:net";
 import type { Socket } from "node:net";
@@ -17,7 +18,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** Why messages were lost: see `LoseEvent`. */
+/** Why messages were lost: a full queue or an oversized message (`loss`), a cut link, or a peer that is down. */
 export type LossCause = "loss" | "cut" | "down";
 
 export interface LinkOptions {
@@ -35,7 +36,7 @@ export interface LinkOptions {
   readonly onPushBack: (pushesBack: boolean) => void;
 }
 
-const parcelsPerFrame = 512;
+const maxParcelsPerFrame = 512;
 
 export class Link {
   /** An artificial delay for outgoing messages. */
@@ -66,7 +67,7 @@ export class Link {
 
   send(parcel: Parcel): void {
     if (this.delayMs === 0 && this.delayed.length === 0) return this.enqueue(parcel);
-    // A link that was made faster again still delivers in order.
+    // Never overtake an earlier message, even if `delayMs` has been lowered since.
     const dueMs = Math.max(machineClock() + this.delayMs, this.delayed.at(-1)?.dueMs ?? 0);
     this.delayed.push({ parcel, dueMs });
     if (this.delayed.length === 1) this.waitForDelayed();
@@ -75,13 +76,13 @@ export class Link {
   private waitForDelayed(): void {
     const [first] = this.delayed;
     if (first === undefined) return;
-    const look = (): void => {
+    const enqueueDue = (): void => {
       const now = machineClock();
-      const count = this.delayed.findIndex(({ dueMs }) => dueMs > now);
-      for (const { parcel } of this.delayed.splice(0, count < 0 ? Infinity : count)) this.enqueue(parcel);
+      const dueCount = this.delayed.findIndex(({ dueMs }) => dueMs > now);
+      for (const { parcel } of this.delayed.splice(0, dueCount < 0 ? Infinity : dueCount)) this.enqueue(parcel);
       this.waitForDelayed();
     };
-    this.delaying = setTimeout(look, Math.max(0, Math.ceil(first.dueMs - machineClock())));
+    this.delaying = setTimeout(enqueueDue, Math.max(0, Math.ceil(first.dueMs - machineClock())));
   }
 
   private enqueue(parcel: Parcel): void {
@@ -107,14 +108,17 @@ export class Link {
     if (socket === undefined || !this.connected || this.draining || this.outbox.length === 0) return;
     this.options.beforeSend();
     while (this.outbox.length > 0 && !this.draining) {
-      const parcels = this.outbox.take(parcelsPerFrame);
+      const parcels = this.outbox.take(maxParcelsPerFrame);
       this.draining = !this.write(socket, parcels);
     }
     if (this.draining) this.watchStall(socket);
     this.tellPushBack();
   }
 
-  /** Writes the messages as one frame, or as one frame each if together they are too long. */
+  /**
+   * Writes the messages as one frame, or as one frame each if together they are too long. Returns false if the socket's
+   * buffer is full.
+   */
   private write(socket: Socket, parcels: readonly Parcel[]): boolean {
     try {
       return socket.write(encodeFrame(encodeParcels(parcels)));
@@ -169,8 +173,8 @@ export class Link {
     if (this.closed) return;
     this.failures += 1;
     // The peer is down or stalled. Drop its queued messages, which would be stale when it returns.
-    const lost = this.outbox.take();
-    if (lost.length > 0) this.options.onLoss(lost, "down");
+    const lostParcels = this.outbox.take();
+    if (lostParcels.length > 0) this.options.onLoss(lostParcels, "down");
     this.tellPushBack();
     this.retry = setTimeout(
       () => {

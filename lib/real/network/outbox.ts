@@ -1,11 +1,11 @@
-/** The bounded send queue of one link. Pure. */
+/** The bounded queue of outgoing messages (parcels) for one connection between processes, and its reconnect backoff. */
 import type { Parcel } from "./wire";
 
 /** How many messages a link queues for a slow or unreachable peer. */
 export interface OutboxLimits {
   /** The queue's capacity; further messages are dropped. */
   readonly messagesMax: number;
-  /** Back pressure starts at this queue length: a peer that does not read its replies gets no more requests read. */
+  /** The queue length at which back pressure starts: this process then stops reading that peer's requests. */
   readonly pushBackFrom: number;
 }
 
@@ -20,6 +20,7 @@ export class Outbox {
     return this.parcels.length;
   }
 
+  /** Whether the queue is long enough for back pressure. */
   get pushesBack(): boolean {
     return this.parcels.length >= this.limits.pushBackFrom;
   }
@@ -31,20 +32,20 @@ export class Outbox {
     return true;
   }
 
-  /** Dequeues up to `most` messages. */
-  take(most: number = Infinity): readonly Parcel[] {
-    if (most >= this.parcels.length) {
+  /** Dequeues up to `maxCount` messages. */
+  take(maxCount: number = Infinity): readonly Parcel[] {
+    if (maxCount >= this.parcels.length) {
       const all = this.parcels;
       this.parcels = [];
       return all;
     }
-    return this.parcels.splice(0, most);
+    return this.parcels.splice(0, maxCount);
   }
 }
 
 /** How long to wait before a link is tried again: doubles from 20 ms to 1 s, less a random part of up to a half. */
 export function backoffMs(failures: number, random: () => number): number {
-  let wait = 20;
-  for (let time = 1; time < failures && wait < 1000; time++) wait *= 2;
-  return Math.min(wait, 1000) * (1 - random() / 2);
+  let delayMs = 20;
+  for (let attempt = 1; attempt < failures && delayMs < 1000; attempt++) delayMs *= 2;
+  return Math.min(delayMs, 1000) * (1 - random() / 2);
 }

@@ -1,5 +1,6 @@
 /**
- * Messages between the nodes of several processes: a listener, a link to each other process, and the set of cut links.
+ * Carries messages between the nodes of several processes over TCP: a listener, a link to each other process, and the
+ * links that are cut to simulate a partition. A `Parcel` is a message with its sender, receiver and id.
  */
 import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -19,12 +20,14 @@ export interface TransportOptions {
   readonly random: () => number;
   readonly limits?: OutboxLimits;
   readonly frameBytesMax?: number;
+  /** A connection that does not drain for this long is closed. */
   readonly stalledMs?: number;
   /** Called before anything is sent. */
   readonly beforeSend: () => void;
   readonly onParcel: (parcel: Parcel) => void;
-  readonly onLoss: (parcel: Parcel, why: LossCause) => void;
-  readonly onRefusal: (why: string) => void;
+  readonly onLoss: (parcel: Parcel, reason: LossCause) => void;
+  /** Called when a peer's connection is rejected, with the reason. */
+  readonly onRefusal: (reason: string) => void;
 }
 
 /** Where the nodes are: the processes with their addresses, and each node's process. */
@@ -59,6 +62,7 @@ export class Transport {
     this.directory = directory;
   }
 
+  /** Whether the directory has a node of this name. */
   knows(node: NodeId): boolean {
     return Object.hasOwn(this.directory.processOf, node);
   }
@@ -87,8 +91,8 @@ export class Transport {
   }
 
   /** Pauses or resumes reading from all peers. Meanwhile their messages queue up at the sender. */
-  holdAll(holds: boolean): void {
-    this.listener.holdAll(holds);
+  holdAll(isPaused: boolean): void {
+    this.listener.holdAll(isPaused);
   }
 
   async close(): Promise<void> {
@@ -101,13 +105,13 @@ export class Transport {
   }
 
   private link(process: string): Link {
-    const known = this.links.get(process);
-    if (known !== undefined) return known;
+    const existingLink = this.links.get(process);
+    if (existingLink !== undefined) return existingLink;
     const { onLoss } = this.options;
     const link = new Link(() => ownField(this.directory.addresses, process), {
       ...this.options,
-      onLoss: (parcels, why) => {
-        for (const parcel of parcels) onLoss(parcel, why);
+      onLoss: (parcels, reason) => {
+        for (const parcel of parcels) onLoss(parcel, reason);
       },
       onPushBack: (pushesBack) => this.listener.hold(process, pushesBack),
     });
@@ -131,14 +135,13 @@ interface ListenerOptions {
   readonly cluster: string;
   /** How long a frame may be, in bytes. */
   readonly frameBytesMax?: number;
-  /** May throw a WireError, and the link is closed. */
+  /** Called with each batch of received messages. If it throws a WireError, the connection is closed. */
   readonly onParcels: (parcels: readonly Parcel[], process: string) => void;
   /** Called when a connection is closed because of invalid data or a missing handshake. */
-  readonly onRefusal: (why: string) => void;
+  readonly onRefusal: (reason: string) => void;
 }
 
-/** The timeout for a peer's handshake. */
-const greetingMs = 5000;
+const handshakeTimeoutMs = 5000;
 
 /** Accepts connections from other processes and decodes their messages. Closes a connection on invalid data. */
 export class Listener {
@@ -160,8 +163,9 @@ export class Listener {
   async listen({ host, port }: Address): Promise<Address> {
     await new Promise<void>((resolve, reject) => {
       this.server.once("error", (error: NodeJS.ErrnoException) => {
-        const why = error.code === "EADDRINUSE" ? "is in use by another program" : `cannot be used: ${error.message}`;
-        reject(new Error(`port ${port} of ${host} ${why}`, { cause: error }));
+        const reason =
+          error.code === "EADDRINUSE" ? "is in use by another program" : `cannot be used: ${error.message}`;
+        reject(new Error(`port ${port} of ${host} ${reason}`, { cause: error }));
       });
       this.server.listen({ host, port, exclusive: true }, resolve);
     });
@@ -169,15 +173,15 @@ export class Listener {
   }
 
   /** Pauses or resumes reading from a process. Meanwhile its messages queue up at the sender. */
-  hold(process: string, holds: boolean): void {
-    if (holds) this.held.add(process);
+  hold(process: string, isPaused: boolean): void {
+    if (isPaused) this.held.add(process);
     else this.held.delete(process);
     this.settle(process);
   }
 
   /** Pauses or resumes reading from all processes. */
-  holdAll(holds: boolean): void {
-    this.holdsAll = holds;
+  holdAll(isPaused: boolean): void {
+    this.holdsAll = isPaused;
     for (const process of this.callers.keys()) this.settle(process);
   }
 
@@ -196,7 +200,7 @@ export class Listener {
     const decoder = new FrameDecoder(this.options.frameBytesMax);
     let process: string | undefined;
     this.sockets.add(socket);
-    socket.setTimeout(greetingMs, () => this.refuse(socket, "a caller did not say who it is"));
+    socket.setTimeout(handshakeTimeoutMs, () => this.refuse(socket, "a caller did not say who it is"));
     socket.on("error", () => undefined);
     socket.on("close", () => {
       this.sockets.delete(socket);
@@ -225,8 +229,8 @@ export class Listener {
     return process;
   }
 
-  private refuse(socket: Socket, why: string): void {
+  private refuse(socket: Socket, reason: string): void {
     socket.destroy();
-    this.options.onRefusal(why);
+    this.options.onRefusal(reason);
   }
 }

@@ -1,4 +1,4 @@
-/** The wire format of messages between processes. Pure. All input is validated before it is used. */
+/** Encodes and decodes the messages between processes, as JSON. All input is validated before it is used. */
 import { frozenCopy } from "../../model/data";
 import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -7,7 +7,7 @@ import type { NodeId } from "../../protocol";
 export interface Hello {
   readonly kind: "hello";
   readonly version: 1;
-  /** Processes of another cluster are refused. */
+  /** The cluster's name. Processes of another cluster are refused. */
   readonly cluster: string;
   /** The name of the connecting process. */
   readonly process: string;
@@ -32,7 +32,7 @@ export function encodeHello(cluster: string, process: string): Uint8Array {
 
 /** @throws WireError if the body is not a handshake, or is for another cluster or version */
 export function decodeHello(body: Uint8Array, cluster: string): Hello {
-  const hello = parsed(body) as Partial<Hello> | null;
+  const hello = parseJson(body) as Partial<Hello> | null;
   if (hello?.kind !== "hello" || typeof hello.process !== "string")
     throw new WireError("a link did not begin with a greeting");
   if (hello.version !== 1) throw new WireError(`${hello.process} speaks version ${String(hello.version)}, this is 1`);
@@ -47,18 +47,18 @@ export function encodeParcels(parcels: readonly Parcel[]): Uint8Array {
 
 /** @throws WireError if the body is not a list of messages with plain data */
 export function decodeParcels(body: Uint8Array): readonly Parcel[] {
-  const list = parsed(body);
+  const list = parseJson(body);
   if (!Array.isArray(list)) throw new WireError("a frame does not contain a list of messages");
   return list.map((item: unknown) => {
     const [from, to, id, message] = Array.isArray(item) ? (item as readonly unknown[]) : [];
     if (typeof from !== "string" || typeof to !== "string" || !Number.isSafeInteger(id) || message === undefined) {
       throw new WireError("a frame contains something that is not a message");
     }
-    return { from, to, id: id as number, message: plain(message) };
+    return { from, to, id: id as number, message: toPlainData(message) };
   });
 }
 
-function plain(message: unknown): Data {
+function toPlainData(message: unknown): Data {
   try {
     return frozenCopy(message as Data, "message");
   } catch (error) {
@@ -66,7 +66,7 @@ function plain(message: unknown): Data {
   }
 }
 
-function parsed(body: Uint8Array): unknown {
+function parseJson(body: Uint8Array): unknown {
   const text = Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString("utf8");
   try {
     return JSON.parse(text) as unknown;

@@ -4,10 +4,11 @@
  * Prepared transactions, which two-phase commit needs, are off by default in PostgreSQL and take a restart to be turned
  * on; `openPostgres` does that. A transaction that was prepared survives closing and opening the folder, as it survives
  * a crash. One trap: a plain `update` of a row that a prepared transaction holds waits for ever, and the whole process
- * with it; ask with `for update nowait`, which fails with the code 55P03.
+ * with it; lock the row first with `for update nowait`, which fails with the code 55P03.
  *
- * Where `DISTLAB_POSTGRES` holds the address of a server, that is used instead. There all databases share the names of
- * their prepared transactions, so two banks need two names, and `pg_prepared_xacts` shows those of both.
+ * Where `DISTLAB_POSTGRES` holds the address of a server, that server is used instead. All its databases share one
+ * namespace for prepared transactions, so two databases must use different transaction names, and `pg_prepared_xacts`
+ * shows those of both.
  */
 import { rm } from "node:fs/promises";
 import { openOnServer } from "./server";
@@ -15,23 +16,23 @@ import type { PostgresDatabase } from "./database";
 
 export type { PostgresDatabase } from "./database";
 
-interface Server {
+interface PGliteInstance {
   query(sql: string): Promise<{ rows: { [column: string]: unknown }[] }>;
   close(): Promise<void>;
 }
 
 const packageName = "@electric-sql/pglite";
-const preparedMax = 10;
+const maxPreparedTransactions = 10;
 
-interface Engine {
-  create(options: { dataDir: string }): Promise<Server>;
+interface PGliteClass {
+  create(options: { dataDir: string }): Promise<PGliteInstance>;
 }
 
 /** Loads PGlite, or returns why it is unavailable. */
-function load(): Engine | string {
+function loadPGlite(): PGliteClass | string {
   try {
     // Loaded at run time, because a minimal installation may lack the package.
-    return (require(packageName) as { PGlite: Engine }).PGlite;
+    return (require(packageName) as { PGlite: PGliteClass }).PGlite;
   } catch (error) {
     const { code, message } = error as { readonly code?: unknown; readonly message: string };
     if (code === "MODULE_NOT_FOUND")
@@ -42,7 +43,7 @@ function load(): Engine | string {
   }
 }
 
-/** Databases without a folder that this process has opened on a server. */
+/** How many temporary databases this process has opened on a server. */
 let temporaryCount = 0;
 
 /**
@@ -60,29 +61,29 @@ export async function openPostgres(folder?: string): Promise<PostgresDatabase | 
     const temporary = await openOnServer(`temporary ${process.pid} ${temporaryCount}`, address);
     return { ...temporary, close: () => temporary.remove() };
   }
-  const engine = load();
-  if (typeof engine === "string") {
-    console.log(`${engine} The rest of the chapter works without it.`);
+  const pgliteOrError = loadPGlite();
+  if (typeof pgliteOrError === "string") {
+    console.log(`${pgliteOrError} The rest of the chapter works without it.`);
     return null;
   }
   if (folder === undefined) {
-    const inMemory = await engine.create({ dataDir: "memory://" });
+    const inMemory = await pgliteOrError.create({ dataDir: "memory://" });
     const close = (): Promise<void> => inMemory.close();
     return { query: async (sql) => (await inMemory.query(sql)).rows, close, remove: close };
   }
-  let server = await engine.create({ dataDir: folder });
+  let server = await pgliteOrError.create({ dataDir: folder });
   const [setting] = (await server.query("show max_prepared_transactions")).rows;
   if (setting?.["max_prepared_transactions"] === "0") {
-    await server.query(`alter system set max_prepared_transactions = ${preparedMax}`);
+    await server.query(`alter system set max_prepared_transactions = ${maxPreparedTransactions}`);
     await server.close();
-    server = await engine.create({ dataDir: folder });
+    server = await pgliteOrError.create({ dataDir: folder });
   }
-  const open = server;
+  const readyServer = server;
   return {
-    query: async (sql) => (await open.query(sql)).rows,
-    close: () => open.close(),
+    query: async (sql) => (await readyServer.query(sql)).rows,
+    close: () => readyServer.close(),
     async remove() {
-      await open.close();
+      await readyServer.close();
       await rm(folder, { recursive: true, maxRetries: 5 });
     },
   };

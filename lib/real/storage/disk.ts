@@ -1,4 +1,6 @@
-/** The file system interface of save files, so that tests can tear writes, fill disks and damage bytes. */
+/**
+ * The file system interface of a node's durable storage. Tests replace it to tear writes, fill disks and damage bytes.
+ */
 import { open, readFile, rm } from "node:fs/promises";
 import type { FileHandle } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -6,10 +8,8 @@ import { renameWithPatience } from "./rename";
 
 /** A file that is open for appending. */
 export interface OpenFile {
-  /**
-   * Writes bytes at the offset `place`, which is the end. Rejects, with part of them written, where the disk is full.
-   */
-  write(bytes: Uint8Array, place: number): Promise<void>;
+  /** Writes bytes at `offset`, the end of the file. If the disk is full, it rejects after a partial write. */
+  write(bytes: Uint8Array, offset: number): Promise<void>;
   /** Resolves once everything written is on the disk itself. */
   sync(): Promise<void>;
   /** Shortens the file to `length` bytes. */
@@ -21,20 +21,25 @@ export interface OpenFile {
 export interface Disk {
   /** The whole file, or undefined where there is none. */
   read(path: string): Promise<Uint8Array | undefined>;
-  /** Opens or creates a file; `empty` truncates it. */
-  open(path: string, empty: boolean): Promise<OpenFile>;
-  /** Renames `by` to `path`, atomically and durably. */
-  replace(path: string, by: string): Promise<void>;
+  /** Opens or creates a file; `shouldTruncate` truncates it. */
+  open(path: string, shouldTruncate: boolean): Promise<OpenFile>;
+  /** Renames `sourcePath` to `path`, atomically and durably. */
+  replace(path: string, sourcePath: string): Promise<void>;
   remove(path: string): Promise<void>;
 }
 
 class RealFile implements OpenFile {
   constructor(private readonly handle: FileHandle) {}
 
-  async write(bytes: Uint8Array, place: number): Promise<void> {
-    for (let done = 0; done < bytes.length;) {
-      const { bytesWritten } = await this.handle.write(bytes, done, bytes.length - done, place + done);
-      done += bytesWritten;
+  async write(bytes: Uint8Array, offset: number): Promise<void> {
+    for (let writtenCount = 0; writtenCount < bytes.length;) {
+      const { bytesWritten } = await this.handle.write(
+        bytes,
+        writtenCount,
+        bytes.length - writtenCount,
+        offset + writtenCount,
+      );
+      writtenCount += bytesWritten;
     }
   }
 
@@ -62,20 +67,20 @@ export const realDisk: Disk = {
       throw error;
     }
   },
-  async open(path, empty) {
-    const handle = await openOrMake(path, empty);
+  async open(path, shouldTruncate) {
+    const handle = await openOrCreate(path, shouldTruncate);
     await syncFolder(path);
     return new RealFile(handle);
   },
-  async replace(path, by) {
-    await renameWithPatience(by, path);
+  async replace(path, sourcePath) {
+    await renameWithPatience(sourcePath, path);
     await syncFolder(path);
   },
   remove: (path) => rm(path, { force: true }),
 };
 
-async function openOrMake(path: string, empty: boolean): Promise<FileHandle> {
-  if (empty) return open(path, "w+");
+async function openOrCreate(path: string, shouldTruncate: boolean): Promise<FileHandle> {
+  if (shouldTruncate) return open(path, "w+");
   try {
     return await open(path, "r+");
   } catch (error) {

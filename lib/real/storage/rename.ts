@@ -2,9 +2,9 @@
 import { rename } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 
-const attempts = 6;
+const maxAttempts = 6;
 
-/** Windows refuses a rename while another program has the file open; it lets go within moments. */
+/** Retries only on Windows, which refuses a rename while another program has the file open, usually briefly. */
 export async function renameWithPatience(
   from: string,
   to: string,
@@ -18,8 +18,8 @@ export async function renameWithPatience(
       return await move(from, to);
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code ?? "";
-      const isHeld = platform === "win32" && ["EPERM", "EACCES", "EBUSY"].includes(code);
-      if (!isHeld || attempt === attempts) throw error;
+      const isLocked = platform === "win32" && ["EPERM", "EACCES", "EBUSY"].includes(code);
+      if (!isLocked || attempt === maxAttempts) throw error;
       await delay(20 * attempt * attempt);
     }
   }

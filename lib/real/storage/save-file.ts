@@ -22,7 +22,7 @@ export interface SaveFileOptions {
   /** The file's owner. A file of another node or protocol is refused. */
   readonly node: NodeId;
   readonly protocol: string;
-  /** Whether saves that wait share one fsync. Default true. */
+  /** Whether queued saves share one fsync. Default true. */
   readonly groupCommit?: boolean;
   /** The file is compacted when it has grown by this factor since it was opened or compacted. From 2, default 8. */
   readonly compactAtFactor?: number;
@@ -32,24 +32,24 @@ export interface SaveFileOptions {
 }
 
 /** The first record, which names the file's owner. */
-interface Head {
+interface FileHeader {
   readonly format: "distlab save 1";
   readonly protocol: string;
   readonly node: NodeId;
 }
 
-interface Waiting {
+interface PendingSave {
   readonly saved: Data;
   readonly onDisk: () => void;
 }
 
-/** One node's save file, open. */
+/** A node's open save file. A save is *confirmed* once its fsync has returned. */
 export class SaveFile {
   /** Counts of fsyncs, confirmed saves, bytes written and compactions. */
   readonly counts = { syncs: 0, saves: 0, bytes: 0, compactions: 0 };
   /** Called once, when the disk fails. */
   onFailure: (error: Error) => void = () => undefined;
-  private waiting: Waiting[] = [];
+  private waiting: PendingSave[] = [];
   private busy: Promise<void> | undefined;
   private failure: Error | undefined;
   private confirmed: number;
@@ -62,7 +62,7 @@ export class SaveFile {
     /** The value that is on the disk. */
     private held: Data,
     private length: number,
-    /** How many bytes of a torn write were cut off when it was opened. */
+    /** How many bytes of a torn write were cut off when the file was opened. */
     readonly tornBytes: number,
   ) {
     this.confirmed = length;
@@ -73,24 +73,24 @@ export class SaveFile {
    * Opens a node's file, or makes it; a torn write at its end is cut off.
    * @throws CorruptSaveError where something that had been confirmed is damaged, or the file is another node's
    */
-  static async open(given: SaveFileOptions): Promise<SaveFile> {
-    const options = withDefaults(given);
+  static async open(partialOptions: SaveFileOptions): Promise<SaveFile> {
+    const options = withDefaults(partialOptions);
     const { disk, path } = options;
-    // A compaction that a crash cut short: the old file is still whole.
+    // Remove the leftover of a compaction that a crash interrupted. The old file is still intact.
     await disk.remove(`${path}.new`);
     const bytes = (await disk.read(path)) ?? new Uint8Array(0);
-    const { bodies, end, torn } = named(path, () => scanRecords(bytes));
-    const [head, ...rest] = bodies.map((body) => JSON.parse(Buffer.from(body).toString("utf8")) as unknown);
-    if (head !== undefined) checkHead(head as Head, options);
-    const held = named(path, () =>
-      rest.reduce<Data>((value, change) => withDifference(value, change as Difference), null),
+    const { bodies, end, torn } = wrapReadErrors(path, () => scanRecords(bytes));
+    const [header, ...changes] = bodies.map((body) => JSON.parse(Buffer.from(body).toString("utf8")) as unknown);
+    if (header !== undefined) checkHeader(header as FileHeader, options);
+    const savedValue = wrapReadErrors(path, () =>
+      changes.reduce<Data>((value, change) => withDifference(value, change as Difference), null),
     );
     const file = await disk.open(path, false);
     if (torn > 0) await file.truncate(end);
     // A killed process's writes may be readable but not yet durable, and the node will now rely on them.
     await file.sync();
-    const saveFile = new SaveFile(options, file, frozenCopy(held), end, torn);
-    if (head === undefined) await saveFile.begin();
+    const saveFile = new SaveFile(options, file, frozenCopy(savedValue), end, torn);
+    if (header === undefined) await saveFile.begin();
     return saveFile;
   }
 
@@ -106,7 +106,7 @@ export class SaveFile {
     this.busy ??= this.work();
   }
 
-  /** Waits for what is being written, and closes the file. What has not been confirmed may or may not be there. */
+  /** Waits for pending writes, and closes the file. Unconfirmed saves may or may not be on the disk. */
   async close(): Promise<void> {
     await this.busy;
     this.failure ??= new Error("the save file is closed");
@@ -122,7 +122,7 @@ export class SaveFile {
 
   private headRecord(): Uint8Array {
     const { protocol, node } = this.options;
-    return record({ format: "distlab save 1", protocol, node } satisfies Head, 0, 0);
+    return encodeJsonRecord({ format: "distlab save 1", protocol, node } satisfies FileHeader, 0, 0);
   }
 
   private async work(): Promise<void> {
@@ -152,7 +152,7 @@ export class SaveFile {
     if (change !== undefined) {
       if (this.isTooLong()) await this.compact(saved);
       else {
-        await this.add(record(change, this.confirmed, this.length));
+        await this.add(encodeJsonRecord(change, this.confirmed, this.length));
         await this.file.sync();
         this.counts.syncs += 1;
       }
@@ -167,7 +167,10 @@ export class SaveFile {
     this.counts.bytes += bytes.length;
   }
 
-  /** Appends a confirmation record while idle. It gets no fsync of its own. */
+  /**
+   * Appends an empty record that states the confirmed length, so that recovery can distinguish corruption from a torn
+   * write. The record gets no fsync of its own.
+   */
   private async tellConfirmed(): Promise<void> {
     await this.add(confirmation(this.confirmed, this.length));
   }
@@ -180,16 +183,16 @@ export class SaveFile {
   /** Writes the whole value to a new file, then renames it over the old one. */
   private async compact(saved: Data): Promise<void> {
     const { disk, path } = this.options;
-    const head = this.headRecord();
-    const full = record([0, saved] satisfies Difference, head.length, head.length);
+    const header = this.headRecord();
+    const snapshotRecord = encodeJsonRecord([0, saved] satisfies Difference, header.length, header.length);
     const file = await disk.open(`${path}.new`, true);
-    await file.write(head, 0);
-    await file.write(full, head.length);
+    await file.write(header, 0);
+    await file.write(snapshotRecord, header.length);
     await file.sync();
     await disk.replace(path, `${path}.new`);
     await this.file.close();
     this.file = file;
-    this.length = this.fullBytes = head.length + full.length;
+    this.length = this.fullBytes = header.length + snapshotRecord.length;
     this.counts.bytes += this.length;
     this.counts.syncs += 1;
     this.counts.compactions += 1;
@@ -203,12 +206,18 @@ export class SaveFile {
   }
 }
 
-function record(content: unknown, confirmed: number, place: number): Uint8Array {
-  return encodeRecord({ body: Buffer.from(JSON.stringify(content)), confirmed }, place);
+function encodeJsonRecord(content: unknown, confirmed: number, offset: number): Uint8Array {
+  return encodeRecord({ body: Buffer.from(JSON.stringify(content)), confirmed }, offset);
 }
 
-function withDefaults(given: SaveFileOptions): Required<SaveFileOptions> {
-  const options = { groupCommit: true, compactAtFactor: 8, compactFromBytes: 1024 * 1024, disk: realDisk, ...given };
+function withDefaults(partialOptions: SaveFileOptions): Required<SaveFileOptions> {
+  const options = {
+    groupCommit: true,
+    compactAtFactor: 8,
+    compactFromBytes: 1024 * 1024,
+    disk: realDisk,
+    ...partialOptions,
+  };
   const { compactAtFactor, compactFromBytes } = options;
   if (!(compactAtFactor >= 2)) throw new OptionError("compactAtFactor", compactAtFactor, "2 or more");
   if (!(compactFromBytes >= 0)) {
@@ -217,7 +226,8 @@ function withDefaults(given: SaveFileOptions): Required<SaveFileOptions> {
   return options;
 }
 
-function named<T>(path: string, read: () => T): T {
+/** Runs `read`, and rethrows any error as a CorruptSaveError that names the file. */
+function wrapReadErrors<T>(path: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -225,10 +235,10 @@ function named<T>(path: string, read: () => T): T {
   }
 }
 
-function checkHead(head: Head, { path, node, protocol }: SaveFileOptions): void {
-  if (head.format !== "distlab save 1") throw new CorruptSaveError(`${path} is not a save file of this version`);
-  if (head.node === node && head.protocol === protocol) return;
+function checkHeader(header: FileHeader, { path, node, protocol }: SaveFileOptions): void {
+  if (header.format !== "distlab save 1") throw new CorruptSaveError(`${path} is not a save file of this version`);
+  if (header.node === node && header.protocol === protocol) return;
   throw new CorruptSaveError(
-    `${path} belongs to node ${head.node} of ${head.protocol}, and this is node ${node} of ${protocol}`,
+    `${path} belongs to node ${header.node} of ${header.protocol}, and this is node ${node} of ${protocol}`,
   );
 }

@@ -1,15 +1,15 @@
 /**
- * The format of a save file: records one after the other, each with a checksum. Pure: no files here.
+ * The format of a save file, a node's durable storage: a sequence of records, each with a checksum. Does no I/O.
  *
  * A record is a magic number (4 bytes), the body's length (4), a checksum (4), how much of the file had been confirmed
- * by the disk when the record was written (8), and the body. The checksum covers the offset in the file too, so that a
- * record that turns up elsewhere, or that is left over from an earlier file, is invalid.
+ * (made durable by fsync) when the record was written (8), and the body. The checksum covers the offset in the file
+ * too, so that a record that turns up elsewhere, or that is left over from an earlier file, is invalid.
  *
- * After a crash the end of the file may be anything: a record that was being written is torn, and of several some may
- * be there and others not. None of these were confirmed, so no other node learned of them, and they are truncated. But
- * where a later record says that the damaged range *had* been confirmed, the disk has lost what it promised to keep. A
- * node that went on without it would break its own promises (vote twice, forget what it acknowledged), so this is an
- * error.
+ * After a crash the end of the file may be anything: a record that was being written is torn, and of several such
+ * records any may be missing. None of these were confirmed, so no other node learned of them, and they are truncated.
+ * But where a later record says that the damaged range *had* been confirmed, the disk has lost what it promised to
+ * keep. A node that went on without that data would break its own promises (vote twice, forget what it acknowledged),
+ * so this is an error.
  *
  * A torn write is indistinguishable from damage to the very last records before their confirmation was written:
  * `confirmation` records keep that window short. Compare Alagappan et al., "Protocol-aware recovery for consensus-based
@@ -17,10 +17,10 @@
  */
 import { crc32 } from "node:zlib";
 
-const mark = Buffer.from("dsv1", "latin1");
+const magicNumber = Buffer.from("dsv1", "latin1");
 const headerBytes = 20;
 /** Longer bodies are refused when they are written, and taken for damage when they are read: 1 GiB. */
-const bodyBytesMax = 1024 * 1024 * 1024;
+const maxBodyBytes = 1024 * 1024 * 1024;
 
 export interface SaveRecord {
   readonly body: Uint8Array;
@@ -30,9 +30,9 @@ export interface SaveRecord {
 
 /** The result of `scanRecords`. */
 export interface ScannedFile {
-  /** The bodies of the records before the first that is broken; confirmations have none. */
+  /** The bodies of the records before the first damaged one. Empty (confirmation) records are left out. */
   readonly bodies: readonly Uint8Array[];
-  /** Where the last good record ends: what comes after is to be cut off. */
+  /** The offset at which the last intact record ends, and at which the file must be truncated. */
   readonly end: number;
   /** How many bytes are to be cut off: a write that was torn, and was never confirmed. */
   readonly torn: number;
@@ -44,48 +44,48 @@ export class CorruptSaveError extends Error {
 }
 
 /**
- * One record as bytes.
- * @param place the record's offset in the file
+ * Encodes one record, with its header and checksum.
+ * @param offset the record's offset in the file
  * @throws RangeError where the body is longer than 1 GiB
  */
-export function encodeRecord({ body, confirmed }: SaveRecord, place: number): Uint8Array {
-  if (body.length > bodyBytesMax) {
-    throw new RangeError(`the saved data has ${body.length} bytes; the limit is ${bodyBytesMax}`);
+export function encodeRecord({ body, confirmed }: SaveRecord, offset: number): Uint8Array {
+  if (body.length > maxBodyBytes) {
+    throw new RangeError(`the saved data has ${body.length} bytes; the limit is ${maxBodyBytes}`);
   }
   const record = Buffer.allocUnsafe(headerBytes + body.length);
-  mark.copy(record);
+  magicNumber.copy(record);
   record.writeUInt32BE(body.length, 4);
-  writePlace(record, confirmed, 12);
+  writeUint64(record, confirmed, 12);
   record.set(body, headerBytes);
-  record.writeUInt32BE(checksum(record, place), 8);
+  record.writeUInt32BE(checksum(record, offset), 8);
   return record;
 }
 
 /** An empty record that only states the confirmed length. */
-export function confirmation(confirmed: number, place: number): Uint8Array {
-  return encodeRecord({ body: new Uint8Array(0), confirmed }, place);
+export function confirmation(confirmed: number, offset: number): Uint8Array {
+  return encodeRecord({ body: new Uint8Array(0), confirmed }, offset);
 }
 
 /** Writes a file offset (below 2^53) as 64 bits, big-endian. */
-function writePlace(into: Buffer, place: number, at: number): void {
-  into.writeUInt32BE(Math.floor(place / 2 ** 32), at);
-  into.writeUInt32BE(place % 2 ** 32, at + 4);
+function writeUint64(buffer: Buffer, value: number, position: number): void {
+  buffer.writeUInt32BE(Math.floor(value / 2 ** 32), position);
+  buffer.writeUInt32BE(value % 2 ** 32, position + 4);
 }
 
-function checksum(record: Buffer, place: number): number {
-  const start = Buffer.allocUnsafe(8);
-  writePlace(start, place, 0);
-  const head = crc32(record.subarray(4, 8), crc32(start));
-  return crc32(record.subarray(12), head);
+function checksum(record: Buffer, offset: number): number {
+  const offsetBytes = Buffer.allocUnsafe(8);
+  writeUint64(offsetBytes, offset, 0);
+  const headerChecksum = crc32(record.subarray(4, 8), crc32(offsetBytes));
+  return crc32(record.subarray(12), headerChecksum);
 }
 
-/** The record at the offset `place`, or undefined if no intact record starts there. */
-function recordAt(file: Buffer, place: number): (SaveRecord & { readonly end: number }) | undefined {
-  if (file.length - place < headerBytes || file.compare(mark, 0, 4, place, place + 4) !== 0) return undefined;
-  const end = place + headerBytes + file.readUInt32BE(place + 4);
+/** The record at `offset`, or undefined if no intact record starts there. */
+function recordAt(file: Buffer, offset: number): (SaveRecord & { readonly end: number }) | undefined {
+  if (file.length - offset < headerBytes || file.compare(magicNumber, 0, 4, offset, offset + 4) !== 0) return undefined;
+  const end = offset + headerBytes + file.readUInt32BE(offset + 4);
   if (end > file.length) return undefined;
-  const record = file.subarray(place, end);
-  if (checksum(record, place) !== record.readUInt32BE(8)) return undefined;
+  const record = file.subarray(offset, end);
+  if (checksum(record, offset) !== record.readUInt32BE(8)) return undefined;
   const confirmed = record.readUInt32BE(12) * 2 ** 32 + record.readUInt32BE(16);
   return { body: record.subarray(headerBytes), confirmed, end };
 }
@@ -102,7 +102,7 @@ export function scanRecords(bytes: Uint8Array): ScannedFile {
     if (record.body.length > 0) bodies.push(record.body);
     end = record.end;
   }
-  const confirmed = end === file.length ? 0 : confirmedLater(file, end);
+  const confirmed = end === file.length ? 0 : maxConfirmedAfter(file, end);
   if (confirmed > end) {
     throw new CorruptSaveError(
       `the save file is damaged at byte ${end}, though the disk had confirmed ${confirmed} bytes: ` +
@@ -113,10 +113,10 @@ export function scanRecords(bytes: Uint8Array): ScannedFile {
 }
 
 /** The greatest confirmed length in any intact record after `from`; 0 if there is none. */
-function confirmedLater(file: Buffer, from: number): number {
-  let most = 0;
-  for (let place = file.indexOf(mark, from); place >= 0; place = file.indexOf(mark, place + 1)) {
-    most = Math.max(most, recordAt(file, place)?.confirmed ?? 0);
+function maxConfirmedAfter(file: Buffer, from: number): number {
+  let max = 0;
+  for (let offset = file.indexOf(magicNumber, from); offset >= 0; offset = file.indexOf(magicNumber, offset + 1)) {
+    max = Math.max(max, recordAt(file, offset)?.confirmed ?? 0);
   }
-  return most;
+  return max;
 }

@@ -26,17 +26,17 @@ const keyValueOptions = {
 /** Options of `keyValueService`. */
 export interface KeyValueServiceOptions extends OptionsOf<typeof keyValueOptions> {}
 
-type Stored = { values: { [key: string]: Data } };
+type KeyValueState = { values: { [key: string]: Data } };
 
-const read = ({ values }: Stored, { key }: { key: string }): Data => ownField(values, key) ?? null;
+const read = ({ values }: KeyValueState, { key }: { key: string }): Data => ownField(values, key) ?? null;
 
-function write({ values }: Stored, { key, value }: { key: string; value: Data }): void {
+function write({ values }: KeyValueState, { key, value }: { key: string; value: Data }): void {
   if (typeof key !== "string" || key === "__proto__")
     throw new RangeError(`key is ${key}; it must be a text other than __proto__`);
   values[key] = frozenCopy(value);
 }
 
-function compareAndSet(state: Stored, { key, from, to }: { key: string; from: Data; to: Data }): boolean {
+function compareAndSet(state: KeyValueState, { key, from, to }: { key: string; from: Data; to: Data }): boolean {
   if (!sameData(read(state, { key }), from)) return false;
   write(state, { key, value: to });
   return true;
@@ -49,12 +49,12 @@ function compareAndSet(state: Stored, { key, from, to }: { key: string; from: Da
  * const ann = sequential(() => kv.compareAndSet("owner", null, "Ann"));
  * simulate({ protocol: { ann, kv: keyValueService() } }).states.kv?.values; // → { owner: "Ann" }
  */
-export function keyValueService(options: KeyValueServiceOptions = {}): Service<Stored, KeyValueCalls> {
+export function keyValueService(options: KeyValueServiceOptions = {}): Service<KeyValueState, KeyValueCalls> {
   const { values = {}, durable } = readOptions(keyValueOptions, options);
-  const state: Stored = { values };
+  const state: KeyValueState = { values };
   return {
     ...service({ name: "key-value service", state, requests: { read, write, compareAndSet }, once: true, durable }),
-    view: (now) => ({ fields: now.values }),
+    view: (currentState) => ({ fields: currentState.values }),
     at: (node) => ({
       read: (key) => call(node, { kind: "read", key }),
       write: (key, value) => call(node, { kind: "write", key, value }),

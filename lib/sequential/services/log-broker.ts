@@ -1,4 +1,4 @@
-/** A broker with one topic of one partition, and the committed offset of one consumer group. */
+/** A message broker like Kafka, with one topic of one partition, and the committed offset of one consumer group. */
 import { checkCount } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
@@ -9,18 +9,18 @@ import type { Steps } from "../steps";
 
 /** The calls to a broker. */
 export interface LogBrokerCalls {
-  /** Gives the record's offset. A retry appends the record again. */
+  /** Appends a record and returns its offset. A retry appends the record again. */
   append(record: string): Steps<number>;
-  /** The next records from this offset on. At the end of the log it waits for one. */
+  /** Returns the next records from this offset on. At the end of the log, the call waits for a new record. */
   poll(offset: number): Steps<string[]>;
-  /** A late retry can set the offset back. */
+  /** Stores the consumer group's offset. A late retry can set the offset back. */
   commit(offset: number): Steps;
   /** The offset that was committed last; 0 at first. */
   committed(): Steps<number>;
 }
 
 const brokerOptions = {
-  /** The records, or how many there are: `#0`, `#1` and so on. Default: none. */
+  /** The initial records, or how many there are: `#0`, `#1` and so on. Default: none. */
   records: option
     .that<number | readonly string[]>(
       (records) => typeof records === "number" || Array.isArray(records),
@@ -28,7 +28,7 @@ const brokerOptions = {
     )
     .by((name, records) => Array.isArray(records) || checkCount(name, records, 0))
     .default(0),
-  /** The most records that one poll returns. Default 4. */
+  /** The maximum number of records that one poll returns. Default 4. */
   batch: option.any<number>().by(checkCount, 1).default(4),
 };
 
@@ -38,7 +38,7 @@ export interface LogBrokerOptions extends OptionsOf<typeof brokerOptions> {}
 type Topic = { records: string[]; committed: number };
 
 /**
- * A broker. Its view shows where the log ends, the committed offset and the lag.
+ * A message broker with one log. Its view shows where the log ends, the committed offset and the lag.
  * @example
  * const broker = logBroker({ records: 3 });
  * const shop = sequential(() => broker.at("broker").append("lamp"));
@@ -46,7 +46,7 @@ type Topic = { records: string[]; committed: number };
  */
 export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBrokerCalls> {
   const { records, batch } = readOptions(brokerOptions, options);
-  const first =
+  const initialRecords =
     typeof records === "number" ? Array.from({ length: records }, (_, offset) => `#${offset}`) : [...records];
   const requests = {
     append: (topic: Topic, { record }: { record: string }) => ({ offset: topic.records.push(record) - 1 }),
@@ -58,7 +58,7 @@ export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBro
     committed: (topic: Topic) => ({ offset: topic.committed }),
   };
   return {
-    ...service({ name: "broker", state: { records: first, committed: 0 }, requests }),
+    ...service({ name: "broker", state: { records: initialRecords, committed: 0 }, requests }),
     view: ({ records: { length: end }, committed }) => ({ fields: { end, committed, lag: end - committed } }),
     at: (node) => ({
       append: (record) => offsetOf(call(node, { kind: "append", record })),

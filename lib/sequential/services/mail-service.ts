@@ -1,4 +1,4 @@
-/** A mail service: what it has delivered cannot be taken back. */
+/** A simulated email service for sequential code: an example of a side effect that cannot be undone. */
 import { ownField } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { CallRequest } from "../messages";
@@ -8,11 +8,11 @@ import type { Service } from "../service";
 import { call, send } from "../steps";
 import type { Steps } from "../steps";
 
-/** The calls to a mail service. It drops an email whose idempotency `key` it has seen before. */
+/** The calls to a mail service. The service drops an email whose idempotency `key` it has seen before. */
 export interface MailCalls {
   /** Sends the request once, and expects no reply. */
   send(text: string, options?: { readonly key?: string }): Steps;
-  /** Retries until the service acknowledges. */
+  /** Sends the request, and retries until the service acknowledges it. */
   sendAndWait(text: string, options?: { readonly key?: string }): Steps;
 }
 

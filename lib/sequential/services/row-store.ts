@@ -1,4 +1,4 @@
-/** A database with one row. */
+/** A simulated database with one row, which sequential code loads and saves. */
 import { frozenCopy } from "../../model/data";
 import type { Data } from "../../protocol";
 import { service } from "../service";
@@ -21,13 +21,13 @@ export interface RowStoreCalls<Row> {
  * simulate({ protocol: { ann, db } }).states.db?.count; // → 4
  */
 export function rowStore<Row extends StateFields>(row: Row): Service<Row, RowStoreCalls<Row>> {
-  const names = Object.keys(row ?? {});
+  const columnNames = Object.keys(row ?? {});
   const requests = {
-    load: (state: StateFields): Data => Object.fromEntries(names.map((name) => [name, state[name]!])),
+    load: (state: StateFields): Data => Object.fromEntries(columnNames.map((name) => [name, state[name]!])),
     save(state: StateFields, { columns }: { columns: StateFields }): void {
-      const unknown = Object.keys(columns).find((name) => !names.includes(name));
-      if (unknown !== undefined)
-        throw new RangeError(`save names the column ${unknown}; the row has ${names.join(", ")}`);
+      const unknownColumn = Object.keys(columns).find((name) => !columnNames.includes(name));
+      if (unknownColumn !== undefined)
+        throw new RangeError(`save names the column ${unknownColumn}; the row has ${columnNames.join(", ")}`);
       Object.assign(state, frozenCopy(columns));
     },
   };

@@ -55,7 +55,7 @@ export interface CheckParts {
   /** The file's type errors; none if the compiler is unavailable. */
   typeFaults(file: TypedFile): Promise<readonly TypeFault[]>;
   /** Runs the checks in a process or worker that can be killed, whatever the answer does. */
-  judge(task: Task, limits: JudgeLimits, root: string, watching?: Watching): Promise<Found>;
+  judge(task: Task, limits: JudgeLimits, root: string, progressOptions?: Watching): Promise<Found>;
 }
 
 /** An answer, and the exercise that it belongs to. */
@@ -128,11 +128,11 @@ export async function checkAnswer(
     exports: exercise.exports,
     lines: lines || (exercise.stages !== undefined && verdictOf === undefined),
   };
-  const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...compileOptions });
+  const compilation = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...compileOptions });
   const diagnostics = types
     ? parts.typeFaults({ root, path, content: typeof source === "string" ? source : undefined })
     : [];
-  const compiled = await compiling;
+  const compiled = await compilation;
   const instrumented = compiled.kind === "bundled" ? compiled.counted : undefined;
   const judgement = {
     ...(instrumented === undefined ? {} : { counted: instrumented.script, onlyStoryboards: !lines }),
@@ -163,16 +163,9 @@ export async function checkAnswer(
   }
   const typeErrors = formatNewTypeErrors(await diagnostics, [...problems, ...results.map(({ message }) => message)]);
   const milliseconds = Math.round(performance.now() - startMs);
-  const unjudgedFlag =
+  const unjudged =
     compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
-  const details = {
-    ...unjudgedFlag,
-    problems,
-    printed: report.printed,
-    typeErrors,
-    milliseconds,
-    ...startedFrom(source),
-  };
+  const details = { ...unjudged, problems, printed: report.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...details, isQuick } : details);
 }
 

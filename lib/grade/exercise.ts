@@ -75,7 +75,7 @@ export interface Check {
   /** Judges the answer. Any exception, including AnswerError and Wrong, fails the check. */
   run(answer: Answer, setting: Setting): Outcome;
   /** Replays an earlier failure from its stored `Outcome.keep`. Returns undefined if that is no longer possible. */
-  again?(answer: Answer, kept: Data): Outcome | undefined;
+  again?(answer: Answer, storedFailure: Data): Outcome | undefined;
   /** The check's stage, from 1. */
   readonly stage?: number;
 }

@@ -29,7 +29,10 @@ function hasEffect(code: string, changedNames: ReadonlySet<string>): boolean {
   );
 }
 
-/** The heads of the blocks around a line, and the early exits before it. @param previousLines the lines that ran before it */
+/**
+ * The heads of the blocks around a line, and the early exits before it.
+ * @param previousLines the lines that ran before it
+ */
 function conditionsAround(line: Line, previousLines: readonly Line[]): readonly Line[] {
   let indent = indentOf(line);
   return previousLines.toReversed().filter((other) => {

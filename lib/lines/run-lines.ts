@@ -21,7 +21,10 @@ export const partEvents = 5000;
 /** How a counter identifies its file: a cell's full source, or the key of a library file that the page already has. */
 export type CountedFile = CodeFile | string;
 
-/** Replays a run and returns each step's lines. @param targetEvent for a long run, an event index in the part to cover */
+/**
+ * Replays a run and returns each step's lines.
+ * @param targetEvent for a long run, an event index in the part to cover
+ */
 export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> {
   const { events } = run.trace;
   const first = Math.floor(Math.min(targetEvent, events.length - 1) / partEvents) * partEvents;
@@ -114,8 +117,8 @@ function tryStep(perform: () => Transition): Transition | undefined {
 function isAsRecorded(events: readonly TraceEvent[], index: number, transition: Transition | undefined): boolean {
   const { node, effectsKept } = events[index] as TraceEvent & { readonly node: NodeId; readonly effectsKept?: number };
   const [sent, saved]: [Data[], Data[]] = [[], []];
-  for (let at = index + 1; at < events.length && !isHandlerEvent(events[at]!); at++) {
-    const event = events[at]!;
+  for (let eventIndex = index + 1; eventIndex < events.length && !isHandlerEvent(events[eventIndex]!); eventIndex++) {
+    const event = events[eventIndex]!;
     if (event.kind === "fail") return true;
     if (event.kind === "send" && event.node === node) sent.push([event.to, event.message]);
     // After a disk fault, the disk's content differs from what the node saved.

@@ -153,7 +153,7 @@ function sizeOf(args: unknown): number {
 
 /**
  * Narrows a result to its wrong part, so that feedback is short: the first wrong item of a list with one result per
- * step, or the differing fields of a record. `noted` is the comparison to store in the call log.
+ * step, or the differing fields of a record. `logEntry` is the comparison to store in the call log.
  * @param hasSeveralCalls whether the answer was called several times
  */
 function wrongPart(
@@ -165,8 +165,12 @@ function wrongPart(
   if (hasSeveralCalls && Array.isArray(expected) && Array.isArray(happened) && expected.length === happened.length) {
     const index = firstDifferent<Data>(happened, expected, isSame);
     const step = expected.length === 1 ? "" : `; result ${index + 1} of ${expected.length}`;
-    const noted = { expected: (happened as Data[]).with(index, expected[index] as Data), happened, isStepwise: true };
-    return { step, expected: expected[index] as Data, happened: happened[index] as Data, noted };
+    const logEntry = {
+      expected: (happened as Data[]).with(index, expected[index] as Data),
+      happened,
+      isStepwise: true,
+    };
+    return { step, expected: expected[index] as Data, happened: happened[index] as Data, noted: logEntry };
   }
   const [expectedPart = expected, actualPart = happened] = differingFields(expected, happened, isSame);
   const [field] =

@@ -66,7 +66,7 @@ export function expectEqual(actual: Data, expected: Data, label: string): void {
   throw new Wrong({ message: `${label}${place}: expected ${texts.expected}, got ${texts.happened}`, ...texts });
 }
 
-/** Asserts that `happened` is a number from `min` to `max`, inclusive. @throws Wrong otherwise */
+/** Asserts that `actual` is a number from `min` to `max`, inclusive. @throws Wrong otherwise */
 export function expectBetween(actual: Data, min: number, max: number, label: string): void {
   if (typeof actual === "number" && actual >= min && actual <= max) return callLog()?.met();
   const expected = `from ${min} to ${max}`;
@@ -110,6 +110,7 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
       const seedList = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
       const { check: claim, ...baseOptions } = simulate(answer);
       const checkRun = claim && ((run: Run) => verdictOf(() => claim(run)));
+      // Only one failing run is shown, so `unread` skips the costly explanations during the search.
       const checkDuringSearch = checkRun && ((run: Run) => unread(() => checkRun(run)));
       // With a custom `check`, only the properties that the exercise lists apply, not the protocol's default ones.
       const options = {

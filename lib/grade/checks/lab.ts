@@ -29,6 +29,7 @@ const stageOptions = {
   checks: option.any<readonly Check[]>().optional(),
   /** How seeds are numbered. Default: 7403 is the seventh run of stage 4's trial 3. */
   seeds: option.any<StagePlan["seeds"]>().optional(),
+  /** An exhaustive search that runs before the seeds. */
   search: option.any<StagePlan["search"]>().optional(),
 };
 

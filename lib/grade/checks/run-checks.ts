@@ -58,7 +58,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   // A mutated argument fails only the first check that sees it; this list is then emptied.
   let pure = exercise.pure ?? [];
   // Likewise, hidden state between calls fails only one check.
-  let memory: Memory = exercise.stateless === true ? "not seen" : "allowed";
+  let hiddenState: Memory = exercise.stateless === true ? "not seen" : "allowed";
   const selected = selectChecks(exercise, options);
   const isBrief = options.verdictOf !== undefined;
   const isQuick = options.isQuick === true && exercise.stages !== undefined;
@@ -69,19 +69,19 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     const setting = { seedOffset, exports, isQuick, onProgress, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
-    const guardedAnswer = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
+    const wrapped = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
     const tryCheck = (variant: Check, brief: boolean): Outcome => {
       const log = new CallLog();
-      const first = logged(log, () =>
-        runCheck(variant, guardedAnswer, { ...setting, isBrief: brief }, () => isCalled, log),
+      const rawOutcome = logged(log, () =>
+        runCheck(variant, wrapped, { ...setting, isBrief: brief }, () => isCalled, log),
       );
-      const [outcome, newMemory] = reviewOutcome(variant, first, log, answer, memory, brief);
-      memory = newMemory;
+      const [outcome, newStatus] = reviewOutcome(variant, rawOutcome, log, answer, hiddenState, brief);
+      hiddenState = newStatus;
       if (!outcome.passed) failedLog = log.trimmed();
       return outcome.passed ? (runLargeCase(variant, answer, setting) ?? outcome) : outcome;
     };
     const retryStored = (): Outcome | undefined =>
-      replayStored(check, options.kept?.[check.name], (one) => tryCheck(one, false));
+      replayStored(check, options.kept?.[check.name], (variant) => tryCheck(variant, false));
     const outcome = (isQuick ? retryStored() : undefined) ?? tryCheck(check, isBrief);
     if (!outcome.passed) failedStage = Math.min(failedStage, check.stage ?? Infinity);
     hasPassed ||= outcome.passed;
@@ -93,9 +93,9 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   // Small cases and (in a thorough check) stored failures run last, so that their calls cannot change a verdict.
   const outcomes = verdicts.map(
     ({ check, outcome: original, replay, tried: tryCheck, again: retryStored, failedLog }) => {
-      const small = isBrief ? original : preferSmallCase(check, original, (one) => tryCheck(one, false));
+      const smallOutcome = isBrief ? original : preferSmallCase(check, original, (one) => tryCheck(one, false));
       const log = failedLog();
-      const outcome = original.passed && !isQuick ? withStoredNote(original, retryStored()) : small;
+      const outcome = original.passed && !isQuick ? withStoredNote(original, retryStored()) : smallOutcome;
       if (outcome !== original) options.onResult?.(resultOf(check, outcome, replay));
       if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log });
       return { check, outcome, replay };
@@ -173,15 +173,15 @@ function withStoredNote(passed: Outcome, stored: Outcome | undefined): Outcome {
 function preferSmallCase(
   { name, points, smallCase }: Check,
   outcome: Outcome,
-  tryCheck: (small: Check) => Outcome,
+  tryCheck: (smallOutcome: Check) => Outcome,
 ): Outcome {
   if (outcome.passed || smallCase === undefined) return outcome;
-  const small = tryCheck(example({ name, points, run: (answer) => void smallCase.run(answer) }));
-  if (small.passed) return outcome;
+  const smallOutcome = tryCheck(example({ name, points, run: (answer) => void smallCase.run(answer) }));
+  if (smallOutcome.passed) return outcome;
   const { hint } = smallCase;
   return {
     ...(hint === undefined ? {} : { hint }),
-    ...small,
+    ...smallOutcome,
     ...(outcome.coverage === undefined ? {} : { coverage: outcome.coverage }),
     ...(outcome.points === undefined ? {} : { points: outcome.points }),
   };

@@ -178,7 +178,7 @@ export function expectBroken(answer: Answer, faultySystem: SimulateOptions, expo
 }
 
 /**
- * As `expectBroken`, with at most `most` moves.
+ * As `expectBroken`, with at most `maxMoves` moves.
  * @throws Wrong that shows a longer schedule move by move
  */
 export function expectShort(answer: Answer, wrong: SimulateOptions, maxMoves: number, exported = "schedule"): void {

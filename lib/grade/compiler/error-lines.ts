@@ -56,7 +56,10 @@ class LineTracker {
     this.factory = typescript.factory;
   }
 
-  /** Puts a line assignment before each statement. @param fallbackLine the line to use for compiler-generated statements */
+  /**
+   * Puts a line assignment before each statement.
+   * @param fallbackLine the line to use for compiler-generated statements
+   */
   statements(statements: readonly ts.Statement[], fallbackLine: number): ts.Statement[] {
     const { typescript, factory } = this;
     return statements.flatMap((statement) => {

@@ -97,9 +97,9 @@ export function makeOrigins() {
     /** Returns the origins found since the last call. With a probe, the next step is tracked. */
     take(probe?: Probe): Origins {
       recordChanges();
-      const { found } = tracking;
+      const { found: origins } = tracking;
       tracking = newTracking(probe);
-      return found;
+      return origins;
     },
   };
 }

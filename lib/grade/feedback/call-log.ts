@@ -33,7 +33,7 @@ export interface Call {
  */
 export type WhichCopy = "judged" | "fresh" | "any";
 
-/** Replays a call in a copy of the answer, and returns the reply as JSON. `asked` overrides the recorded request. */
+/** Replays a call in a copy of the answer, and returns the reply as JSON. `requestJson` overrides the request. */
 export type Copy = (call: Call, requestJson?: string) => string;
 
 /** The values that a check compared when it failed. */
@@ -148,7 +148,9 @@ export const replyOf = ({ said }: Pick<Call, "said">): GuestReply => JSON.parse(
 export const argumentsOf = ({ asked }: Pick<Call, "asked">): readonly Data[] =>
   (JSON.parse(asked) as { readonly args?: readonly Data[] }).args ?? [];
 
-/** The calls that the latest assertion covers, and those they depend on, in order. Empty if there are over `maxCalls`. */
+/**
+ * The calls that the latest assertion covers, and those they depend on, in order. Empty if there are over `maxCalls`.
+ */
 export function failingCalls({ calls = [], from }: Pick<CallLog, "calls" | "from">, maxCalls: number): readonly Call[] {
   const needed = new Set(calls.slice(from));
   const objectIds = new Set<number>();

@@ -87,9 +87,9 @@ export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies):
   const origins: { [event: number]: unknown } = {};
   const states = new Map<NodeId, Data>();
   const replayRun = (run: Traced): void => {
-    for (const [at, event] of run.trace.events.slice(0, Math.max(...storyEventIds) + 1).entries()) {
+    for (const [index, event] of run.trace.events.slice(0, Math.max(...storyEventIds) + 1).entries()) {
       const [step] = nodeStepsIn(() => handleAgain(run, event, states));
-      if (step && storyEventIds.has(at)) origins[at] = (step.seenIn(counted, true) as SeenInStep).origins;
+      if (step && storyEventIds.has(index)) origins[index] = (step.seenIn(counted, true) as SeenInStep).origins;
     }
   };
   if (storyEventIds.size > 0)
@@ -163,10 +163,13 @@ function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected
   const calls = allCalls.slice(0, mark === undefined ? undefined : mark.at + 1);
   const { shared, written: formatCall } = callWriter(calls);
   const comparison = expected === undefined || expected === happened ? "" : `expected ${expected}, got ${happened}`;
-  const steps = calls.flatMap((call, at) => {
+  const steps = calls.flatMap((call, callIndex) => {
     const reply = replyOf(call);
     const [state] = call.request.draft === true ? argumentsOf(call) : [];
-    const parts = splitBatch(call).slice(0, at === mark?.at && mark.part !== undefined ? mark.part + 1 : undefined);
+    const parts = splitBatch(call).slice(
+      0,
+      callIndex === mark?.at && mark.part !== undefined ? mark.part + 1 : undefined,
+    );
     const titles = formatCall(call);
     return parts.map((part, index): Omit<PlannedStep, "event"> => ({
       calls: [part],
@@ -175,13 +178,13 @@ function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected
       given: [...(state === undefined ? [] : [`state = ${codeText(state)}`]), ...shared],
       changes: state !== undefined && reply.kind === "handled" ? changesBetween(state, reply.state) : [],
       effects: effectsOf(call),
-      ...(at === mark?.at && index === parts.length - 1
+      ...(callIndex === mark?.at && index === parts.length - 1
         ? { wrong: mark.text === "fails" ? "" : mark.text === "wrong" ? comparison : mark.text }
         : {}),
     }));
   });
-  const numbered = steps.map((step, event) => ({ ...step, event }));
-  return { ...lastSteps(numbered), kind: "calls" };
+  const numberedSteps = steps.map((step, event) => ({ ...step, event }));
+  return { ...lastSteps(numberedSteps), kind: "calls" };
 }
 
 function lastSteps(steps: readonly PlannedStep[]): Omit<Plan, "kind"> {
@@ -203,12 +206,12 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
   const { events } = run.trace;
   const states = new Map<NodeId, Data>();
   const playerSteps = stepsOf(run).steps;
-  const steps = playerSteps.map(({ event, text, log }, at): PlannedStep => {
+  const steps = playerSteps.map(({ event, text, log }, index): PlannedStep => {
     const first = events[event]!;
     const node = "node" in first ? (first.node ?? "") : "";
     const before = states.get(node) ?? null;
     const stepLog = new CallLog();
-    const stepEvents = events.slice(event, playerSteps[at + 1]?.event);
+    const stepEvents = events.slice(event, playerSteps[index + 1]?.event);
     const nodeSteps = logged(stepLog, () =>
       nodeStepsIn(() => {
         for (const stepEvent of stepEvents) handleAgain(run, stepEvent, states);
@@ -245,7 +248,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
   return {
     kind: "run",
     before: [],
-    steps: steps.filter(({ event }, at) => at >= from || storyEventIds.has(event)),
+    steps: steps.filter(({ event }, index) => index >= from || storyEventIds.has(event)),
     isPart: from > 0,
   };
 }

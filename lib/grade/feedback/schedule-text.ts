@@ -73,7 +73,9 @@ export function impossibleCase(options: SimulateOptions, moves: readonly Move[])
   };
 }
 
-/** Feedback for a schedule that breaks `faultySystem` but is too long. It marks moves that can all be removed together. */
+/**
+ * Feedback for a schedule that breaks `faultySystem` but is too long. It marks moves that can all be removed together.
+ */
 export function longCase(faultySystem: SimulateOptions, moves: readonly Move[]): CaseFeedback {
   if (moves.length > maxMoves) return {};
   const { lines } = playMoves(faultySystem, moves);

@@ -61,8 +61,8 @@ export interface Code {
 }
 
 /**
- * Creates an argument, such as a callback, by running `factory(given)` in the answer's realm. `factory` is sent as source
- * text, so it must use no outer variables.
+ * Creates an argument, such as a callback, by running `factory(data)` in the answer's realm. `factory` is sent as
+ * source text, so it must use no outer variables.
  * @example
  * grading.code((offset: number) => (value: number) => value + offset, 3).$code; // → "((offset) => (value) => value + offset)(3)"
  */

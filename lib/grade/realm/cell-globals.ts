@@ -33,8 +33,8 @@ function forbiddenHostFunctions(): readonly Unsteady[] {
 
 /** Runs `run` with the globals wrapped. @param active its `guest` is set only while the answer's own code runs */
 export function lentTo<Result>(active: ActiveGuest, run: () => Result): Result {
-  const throwIfInAnswer = (what: string, why: keyof typeof reasons): void => {
-    if (active.guest !== undefined) throw new TypeError(`${what} is not available in an answer: ${reasons[why]}`);
+  const throwIfInAnswer = (apiName: string, reason: keyof typeof reasons): void => {
+    if (active.guest !== undefined) throw new TypeError(`${apiName} is not available in an answer: ${reasons[reason]}`);
   };
   const undoFunctions = [
     ...[...unsteadyFunctions(), ...forbiddenHostFunctions()].map(({ owner, name, what, why }) =>

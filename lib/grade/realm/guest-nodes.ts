@@ -145,7 +145,8 @@ function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
     if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? max - 1 : notPlain;
     let left = depth > 200 ? notPlain : max - 2;
     if (isArray(value)) {
-      for (let at = 0; at < value.length && left >= 0; at++) left = remainingLength(value[at], left, depth + 1);
+      for (let index = 0; index < value.length && left >= 0; index++)
+        left = remainingLength(value[index], left, depth + 1);
       return left;
     }
     const parent = getPrototypeOf(value) as object | null;
@@ -171,7 +172,7 @@ function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
   };
   const deepFreeze = (value: unknown): unknown => {
     if (!isObject(value)) return value;
-    if (isArray(value)) for (let at = 0; at < value.length; at++) deepFreeze(value[at]);
+    if (isArray(value)) for (let index = 0; index < value.length; index++) deepFreeze(value[index]);
     else for (const field in value) deepFreeze(value[field]);
     return freeze(value);
   };
@@ -181,7 +182,7 @@ function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
     if (copies.has(value)) return copies.get(value);
     const copy = (isArray(value) ? value.slice() : { ...value }) as Fields;
     copies.set(value, copy);
-    if (isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], copies);
+    if (isArray(copy)) for (let index = 0; index < copy.length; index++) copy[index] = deepCopy(copy[index], copies);
     else for (const field in copy) copy[field] = deepCopy(copy[field], copies);
     return copy;
   };
@@ -205,8 +206,9 @@ interface JsonCache {
 function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
   const { getPrototypeOf, isFrozen, prototype } = Object;
   const { stringify } = JSON;
-  const mutable = {};
-  const blank = (): JsonCache => ({ value: mutable, text: "", fields: undefined, parts: [], count: 0, name: "" });
+  /** Stands in the cache for a mutable object, whose parts must be compared again at each save. */
+  const mutableMarker = {};
+  const blank = (): JsonCache => ({ value: mutableMarker, text: "", fields: undefined, parts: [], count: 0, name: "" });
   /** @returns whether the text has changed */
   const write = (value: unknown, cache: JsonCache, max: number, depth: number): boolean => {
     if (value === cache.value) return false;
@@ -216,7 +218,7 @@ function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
       return true;
     }
     const fields = isArray(value) ? undefined : (cache.fields ?? []);
-    let isDirty = cache.value !== mutable || cache.text === "" || fields !== cache.fields;
+    let isDirty = cache.value !== mutableMarker || cache.text === "" || fields !== cache.fields;
     let count = 0;
     const { parts } = cache;
     if (fields === undefined) {
@@ -232,11 +234,11 @@ function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
     }
     if (!isDirty && count === cache.count) return false;
     let text = "";
-    for (let at = 0; at < count; at++)
-      text += `${at === 0 ? "" : ","}${fields ? `${parts[at]!.name}` : ""}${parts[at]!.text}`;
+    for (let index = 0; index < count; index++)
+      text += `${index === 0 ? "" : ","}${fields ? `${parts[index]!.name}` : ""}${parts[index]!.text}`;
     if (text.length > max) throw new RangeError("too long");
     cache.text = fields ? `{${text}}` : `[${text}]`;
-    cache.value = mutable;
+    cache.value = mutableMarker;
     cache.fields = fields;
     cache.count = count;
     return true;
@@ -312,10 +314,10 @@ function makeOut(
     if (++step.count > max) throw new Fault("", `called out more than ${max} times; look for a loop that floods`);
     step.effects += `\n${effect}`;
   };
-  const queryHost = (options: number): number => {
+  const queryHost = (optionCount: number): number => {
     const { step } = current;
-    const answer = step.told[options === 0 ? 0 : ++step.choices] ?? null;
-    if (answer === null) throw new HostQuery([(step.asks ??= options)]);
+    const answer = step.told[optionCount === 0 ? 0 : ++step.choices] ?? null;
+    if (answer === null) throw new HostQuery([(step.asks ??= optionCount)]);
     return answer;
   };
   const refuse = (method: string) => (): never => {
@@ -429,33 +431,30 @@ function makeAccounting(
   };
   /** Collects the instrumented answer's line hits and variables. The steps that this takes are refunded. */
   const collectCoverage = (node: NodeInstance, probe?: Probe): unknown => {
-    const left = program.left();
+    const remaining = program.left();
     program.grant(node.limits.stepsInCall);
-    const seen = program.lookAtStep?.([node.state, out], probe);
-    program.grant(left);
-    return seen ?? null;
+    const coverage = program.lookAtStep?.([node.state, out], probe);
+    program.grant(remaining);
+    return coverage ?? null;
   };
   /** Computes the view in the middle of a handler, where it may throw. The steps that this takes are refunded. */
   const tryView = ({ viewOf, state }: NodeInstance): unknown => {
-    const left = program.left();
+    const remaining = program.left();
     try {
       return viewOf?.(state) ?? null;
     } catch {
       return null;
     } finally {
-      program.grant(left);
+      program.grant(remaining);
     }
   };
   const runObserved = (
     node: NodeInstance,
     feedback: { printed: string[]; seen: unknown },
     run: () => void,
-    trackedStep?: { readonly count: number },
+    step?: { readonly count: number },
   ): void => {
-    collectCoverage(
-      node,
-      trackedStep && (() => ({ effects: trackedStep.count, state: node.state, view: tryView(node) })),
-    );
+    collectCoverage(node, step && (() => ({ effects: step.count, state: node.state, view: tryView(node) })));
     consoleMode.lines = feedback.printed;
     try {
       run();
@@ -515,10 +514,10 @@ function makeNodeHandler(
   };
   return (request) => {
     // Node steps do not count against the check's budget.
-    const left = program.left();
+    const remaining = program.left();
     consoleMode.isQuiet = true;
     const reply = replyTo(parse(request) as NodeRequest);
-    program.grant(left);
+    program.grant(remaining);
     return reply;
   };
 }

@@ -53,7 +53,10 @@ export type GuestReply =
   | { readonly kind: "printed"; readonly lines: readonly string[] }
   | { readonly kind: "granted" };
 
-/** Creates a guest in the caller's realm. @param codeArguments the evaluated `Code` arguments, such as callbacks, by id */
+/**
+ * Creates a guest in the caller's realm.
+ * @param codeArguments the evaluated `Code` arguments, such as callbacks, by id
+ */
 export function guestHere(program: Program, codeArguments: readonly unknown[]): Guest {
   const textTools = makeTextTools();
   const data = makeDataTools(textTools, codeArguments);
@@ -151,8 +154,8 @@ function makeTextTools() {
 }
 
 /**
- * Creates `plain`, which validates outgoing plain data, and `received`, which decodes arguments. A `Fault` is thrown
- * for an error of the answer, and an `Asks` to abort a handler that needs a value from the host.
+ * Creates the functions that validate outgoing plain data and decode incoming arguments. A `Fault` is thrown
+ * for an error of the answer, and a `HostQuery` to abort a handler that needs a value from the host.
  */
 function makeDataTools({ describe, shorten }: TextTools, codeArguments: readonly unknown[]) {
   const [{ keys, getPrototypeOf }, { isArray }, { isFinite }] = [Object, Array, Number];
@@ -168,8 +171,8 @@ function makeDataTools({ describe, shorten }: TextTools, codeArguments: readonly
   }
   const plainDataText = "null, a boolean, a finite number, a string, or an array or object of these";
   const classAdvice = "plain data: use an array for a Set, and an object literal for a Map or a class";
-  const reject = (path: string, what: string, allowed = plainDataText): never => {
-    throw new Fault("not plain data", `${shorten(path)} is ${what}; it must be ${allowed}`);
+  const reject = (path: string, description: string, allowed = plainDataText): never => {
+    throw new Fault("not plain data", `${shorten(path)} is ${description}; it must be ${allowed}`);
   };
   const checkFields = (value: object, path: string, depth: number): void => {
     if (isArray(value)) {
@@ -259,8 +262,8 @@ function makeObjectTable({ Fault, Asks: HostQuery }: DataTools, { told: formatEr
     // Members inherited from `Object.prototype` are not exports.
     return member === plainPrototype[name] ? undefined : member;
   };
-  const missing = (name: string, what: string) =>
-    new Fault("missing", `the answer has no ${name}; it should be ${what}`);
+  const missing = (name: string, expected: string) =>
+    new Fault("missing", `the answer has no ${name}; it should be ${expected}`);
   const run = ({ objectId, name }: GuestRequest, args: unknown[]): unknown => {
     const callee = find(objectId, name);
     if (typeof callee !== "function") throw missing(name, "a function");

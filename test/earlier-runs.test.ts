@@ -10,9 +10,9 @@ import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
 import { readNotebook } from "../app/notebook/notebook";
 import { checksumOf } from "../app/page/model/link";
-import { linkIn } from "../app/page/model/link-address";
-import { readLinkTo } from "../app/page/model/link-course";
-import { cellsAlone, receivedIn } from "../app/page/model/sent-cells";
+import { parseLinkAddress } from "../app/page/model/link-address";
+import { resolveSharedLink } from "../app/page/model/link-course";
+import { selfContainedCells, rebuildNotebook } from "../app/page/model/sent-cells";
 import { snapshots } from "../lib/trace/replay";
 import { answerRequest } from "../lib/what-if";
 
@@ -77,10 +77,10 @@ const repaired = /^multi-leader: Request from Ben to B is duplicated/;
 
 test.each(links)("the link to $name", async ({ name, chapter, link }) => {
   const course = chapter === null ? null : readNotebook(read(`../notebooks/${chapter}.ipynb`));
-  const sent = await readLinkTo(chapter, course, linkIn(link)!);
-  const { run, isWhole } = sent.linked;
-  const { notebook, id } = receivedIn(sent.course, sent.linked);
-  const player = playerOf(cellsAlone(notebook, id).map(({ source }) => source));
+  const sent = await resolveSharedLink(chapter, course, parseLinkAddress(link)!);
+  const { run, appliesCleanly: isWhole } = sent.link;
+  const { notebook, id } = rebuildNotebook(sent.course, sent.link);
+  const player = playerOf(selfContainedCells(notebook, id).map(({ source }) => source));
   const future = answerRequest({ player, event: 0, changes: run!.changes, show: true });
   const isSame = future.kind === "changed" ? checksumOf(future) === run!.checksum : future;
   expect([isWhole, isSame]).toEqual([true, !repaired.test(name)]);

@@ -1,16 +1,16 @@
 /** Runs cells one at a time in a web worker, and posts their output to the page as Jupyter messages. */
-import { Cell } from "../kernel/cell";
+import { CellExecution } from "../kernel/cell";
 import { CellRunner } from "../kernel/cell-runner";
 import type { Outcome } from "../kernel/cell-runner";
-import { carryCells, currentCell, leaveCell, runAs } from "../kernel/context";
-import { answerControls, readControls } from "../kernel/controls";
+import { installCellContext, currentCell, leaveCell, runInCell } from "../kernel/context";
+import { installControlHook, readControls } from "../kernel/controls";
 import type { Header } from "../kernel/messages";
-import { uncaughtText } from "../notebook/uncaught";
-import { printTo } from "./console";
-import type { FromCells, RunMessage } from "./messages";
+import { formatUncaughtError } from "../notebook/uncaught";
+import { redirectConsole } from "./console";
+import type { FromCellsWorker, RunMessage } from "./messages";
 import { evaluate } from "./evaluate";
 import { CellModules } from "./modules";
-import { courseRoot, scope } from "./scope";
+import { courseRoot, workerScope } from "./scope";
 
 const maxPrintedBytes = 1_000_000;
 // The native `setTimeout`, saved before the timers are wrapped for cells.
@@ -21,44 +21,44 @@ function headerOf(run: string): Header {
 }
 
 export class CellHost {
-  readonly #post: (message: FromCells) => void;
+  readonly #post: (message: FromCellsWorker) => void;
   readonly #runner: CellRunner;
   /** The latest cell. It receives output that belongs to no other cell. */
-  #newestCell: Cell | undefined;
+  #newestCell: CellExecution | undefined;
   /** Runs by execution count, which a rerun reuses. The references are weak, so that ended runs can be collected. */
-  readonly #runs = new Map<number, WeakRef<Cell>>();
-  #running: { readonly cell: Cell; settle(outcome: () => Outcome): void } | undefined;
+  readonly #runs = new Map<number, WeakRef<CellExecution>>();
+  #running: { readonly cell: CellExecution; settle(outcome: () => Outcome): void } | undefined;
 
-  constructor(post: (message: FromCells) => void) {
+  constructor(post: (message: FromCellsWorker) => void) {
     this.#post = post;
-    const outputCell = (): Cell | undefined => currentCell() ?? this.#newestCell;
+    const outputCell = (): CellExecution | undefined => currentCell() ?? this.#newestCell;
     this.#runner = new CellRunner({
       root: courseRoot,
       kernelFolder: `${courseRoot}/app/dist`,
-      guard: { user: (work) => work() },
+      guard: { runUserCode: (work) => work() },
       evaluate,
-      linesBefore: 1,
+      wrapperLines: 1,
       modules: new CellModules((content, update) => outputCell()?.display(content, update)),
-      textBytesMax: maxPrintedBytes,
+      maxTextBytes: maxPrintedBytes,
     });
-    answerControls();
-    carryCells();
-    printTo({ print: (name, text) => outputCell()?.print(name, text), clear: () => outputCell()?.clear() });
-    scope.addEventListener("error", (event) => this.#onUncaught(event.error, "exception", event));
-    scope.addEventListener("unhandledrejection", (event) => this.#onUncaught(event.reason, "rejection", event));
+    installControlHook();
+    installCellContext();
+    redirectConsole({ print: (name, text) => outputCell()?.print(name, text), clear: () => outputCell()?.clear() });
+    workerScope.addEventListener("error", (event) => this.#onUncaught(event.error, "exception", event));
+    workerScope.addEventListener("unhandledrejection", (event) => this.#onUncaught(event.reason, "rejection", event));
   }
 
   run({ run, code, executionCount, cell: preparedCell, silent, controls }: RunMessage): void {
     const publish = (_: Header, type: string, content: object): void =>
       this.#post({ kind: "said", run, type, content: JSON.stringify(content) });
     const print = (parent: Header, name: string, text: string): void => publish(parent, "stream", { name, text });
-    const { held: controlValues } = readControls({ controls });
-    const cell = new Cell({
+    const { controlValues } = readControls({ controls });
+    const cell = new CellExecution({
       parent: headerOf(run),
       executionCount,
       silent,
-      printedBytesMax: maxPrintedBytes,
-      held: controlValues,
+      maxPrintedBytes,
+      controlValues,
       publish,
       print,
     });
@@ -73,7 +73,7 @@ export class CellHost {
       nativeSetTimeout(() => this.#finish(run, cell, result), 0);
     };
     this.#running = { cell, settle };
-    runAs(cell, () => {
+    runInCell(cell, () => {
       const state = this.#runner.run(code, executionCount, preparedCell);
       if (state.kind !== "waiting") return settle(() => state);
       state.promise.then(
@@ -84,12 +84,12 @@ export class CellHost {
   }
 
   /** Records a run, and stops the previous run's timers when a changed slider or choice reruns the cell. */
-  #recordRun(executionCount: number, cell: Cell): void {
+  #recordRun(executionCount: number, cell: CellExecution): void {
     this.#runs.get(executionCount)?.deref()?.stop();
     this.#runs.set(executionCount, new WeakRef(cell));
   }
 
-  #finish(run: string, cell: Cell, outcome: Outcome): void {
+  #finish(run: string, cell: CellExecution, outcome: Outcome): void {
     cell.end();
     if (outcome.kind === "failed") cell.publish("error", { ...outcome.error });
     else if (outcome.value !== undefined) {
@@ -106,8 +106,8 @@ export class CellHost {
     leaveCell();
     if (cell === undefined) return;
     const running = this.#running;
-    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failed(error));
-    const { traceback } = this.#runner.reporter.thrown(error);
-    cell.print("stderr", uncaughtText(kind, cell.ended ? cell.executionCount : undefined, traceback));
+    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failureOf(error));
+    const { traceback } = this.#runner.reporter.formatThrown(error);
+    cell.print("stderr", formatUncaughtError(kind, cell.ended ? cell.executionCount : undefined, traceback));
   }
 }

@@ -1,17 +1,17 @@
 /** The entry point of the web worker that runs cells: sets up the library, and dispatches the page's messages. */
 import seedrandom from "seedrandom";
-import { answerTo } from "../kernel/asked";
+import { callCommHandler } from "../kernel/asked";
 import { CellHost } from "./cell-host";
 import { evaluate } from "./evaluate";
-import { prepareGlobals } from "./globals";
+import { installNodeGlobals } from "./globals";
 import { addExercises, judge, writeAnswer } from "./grade";
-import { addLibraryPart, loadLibrary, provideLibrary } from "./library";
-import type { AskMessage, FromCells, PartMessage, PublishedExercises, ToCells } from "./messages";
-import { provideNode } from "./node/provided";
-import { provide } from "./node/require";
-import { takeReply } from "./page";
+import { addLibraryPart, loadLibrary, registerLibrary } from "./library";
+import type { LibraryRequest, FromCellsWorker, PartMessage, PublishedExercises, ToCellsWorker } from "./messages";
+import { registerNodeModules } from "./node/provided";
+import { registerModule } from "./node/require";
+import { handlePageReply } from "./page";
 import { postgresInMemory, type PGliteModule } from "./postgres";
-import { hasWebAssembly, hear, tell } from "./scope";
+import { hasWebAssembly, onPageMessage, postToPage } from "./scope";
 
 /** Some browsers disable WebAssembly in their high-security mode. */
 function throwNoWebAssembly(): never {
@@ -23,49 +23,49 @@ function throwNoWebAssembly(): never {
 function addPart({ name, script, files }: PartMessage): void {
   if (name === "exercises") return addExercises(JSON.parse(script) as PublishedExercises);
   if (name !== "pglite" && name !== "vega") return addLibraryPart(name, script);
-  if (name === "pglite" && !hasWebAssembly()) return provide("@electric-sql/pglite", throwNoWebAssembly);
+  if (name === "pglite" && !hasWebAssembly()) return registerModule("@electric-sql/pglite", throwNoWebAssembly);
   const part = evaluate(`${script};part`, `${name}.js`);
   if (name === "vega") {
     const { vega, vegaLite } = part as { readonly vega: unknown; readonly vegaLite: unknown };
-    provide("vega", () => vega);
-    provide("vega-lite", () => vegaLite);
+    registerModule("vega", () => vega);
+    registerModule("vega-lite", () => vegaLite);
   } else {
     const engine = postgresInMemory(part as PGliteModule, files);
-    provide("@electric-sql/pglite", () => engine);
+    registerModule("@electric-sql/pglite", () => engine);
   }
 }
 
-prepareGlobals();
-provideNode();
-provide("seedrandom", () => seedrandom);
-provideLibrary();
-const host = new CellHost(tell);
+installNodeGlobals();
+registerNodeModules();
+registerModule("seedrandom", () => seedrandom);
+registerLibrary();
+const host = new CellHost(postToPage);
 
-function handleLibraryRequest({ number, target, question }: AskMessage): FromCells {
+function handleLibraryRequest({ number, target, question }: LibraryRequest): FromCellsWorker {
   let answer: unknown = null;
   try {
     loadLibrary();
-    answer = answerTo(target, question) ?? null;
+    answer = callCommHandler(target, question) ?? null;
   } catch {
     // Reply with null, as for an unknown target.
   }
   return { kind: "answered", number, answer };
 }
 
-hear((data) => {
-  const message = data as ToCells;
+onPageMessage((data) => {
+  const message = data as ToCellsWorker;
   switch (message.kind) {
     case "run":
       return host.run(message);
     case "part":
       return addPart(message);
     case "ask":
-      return tell(handleLibraryRequest(message));
+      return postToPage(handleLibraryRequest(message));
     case "file":
       return writeAnswer(message.path, message.content);
     case "judge":
       return judge(message.task);
     case "reply":
-      return takeReply(message);
+      return handlePageReply(message);
   }
 });

@@ -7,10 +7,10 @@ import { faultsBy } from "../../lib/grade/compiler/type-service";
 import { Compiler } from "../kernel/compiler";
 import { completeReply, inspectReply } from "../kernel/language";
 import { setCompilerFiles } from "./compiler-system";
-import { prepareGlobals } from "./globals";
-import type { FromCompiler, Question, ToCompiler } from "./messages";
-import { courseRoot, hear, tell } from "./scope";
-import { partsInTab } from "./tslab";
+import { installNodeGlobals } from "./globals";
+import type { FromCompiler, CompilerRequest, ToCompiler } from "./messages";
+import { courseRoot, onPageMessage, postToPage } from "./scope";
+import { browserCompilerDependencies } from "./tslab";
 
 let compilerInstance: Compiler | undefined;
 let hasReceivedRequest = false;
@@ -21,14 +21,14 @@ let hasReceivedRequest = false;
  */
 const narrowingErrorPattern = /\||\b(?:null|undefined|unknown)\b/;
 
-function handleRequest(compiler: Compiler, request: Question): unknown {
+function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   if (request.kind === "answer") return compileExerciseAnswer(compiler, request.answer, request.library);
   if (request.kind === "types") {
     const errors = faultsBy(compiler.tslab.typescript, courseRoot, request.path, request.content);
     return errors.filter(({ message }) => !narrowingErrorPattern.test(message));
   }
-  if (request.kind === "objections") return compiler.objections(request.draft, request.declarations);
-  if (request.kind === "forget") return compiler.without(request.names, request.declarations);
+  if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
+  if (request.kind === "forget") return compiler.removeDeclarations(request.names, request.declarations);
   const { code, declarations } = request;
   if (request.kind === "prepare") return compiler.prepare(code, declarations, request.repeats);
   const content = { code, cursor_pos: request.position };
@@ -58,14 +58,14 @@ function onMessage({ number, question: request }: ToCompiler): void {
   } catch (error) {
     reply = { number, failure: error instanceof Error ? error.message : String(error) };
   }
-  tell(reply);
+  postToPage(reply);
 }
 
-prepareGlobals();
-hear((data) => {
+installNodeGlobals();
+onPageMessage((data) => {
   if (compilerInstance === undefined) {
     setCompilerFiles(JSON.parse(data as string) as { [path: string]: string });
-    compilerInstance = new Compiler(courseRoot, partsInTab);
+    compilerInstance = new Compiler(courseRoot, browserCompilerDependencies);
     setTimeout(warmUp);
   } else onMessage(data as ToCompiler);
 });

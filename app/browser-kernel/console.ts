@@ -9,7 +9,7 @@ export interface Printer {
 const timerStarts = new Map<string, number>();
 const counts = new Map<string, number>();
 
-export function printTo({ print, clear }: Printer): void {
+export function redirectConsole({ print, clear }: Printer): void {
   let indent = "";
   const createLogger =
     (name: "stdout" | "stderr") =>

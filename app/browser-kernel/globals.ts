@@ -39,7 +39,7 @@ const processPolyfill = {
   },
 };
 
-export function prepareGlobals(): void {
+export function installNodeGlobals(): void {
   Object.assign(globalThis, {
     process: processPolyfill,
     Buffer,

@@ -10,9 +10,9 @@ import type { Found, Task } from "../../lib/grade/processes/messages";
 import { evaluate } from "./evaluate";
 import { mkdirSync, readFileSync, writeFileSync } from "./node/fs";
 import { requireFrom } from "./node/require";
-import { askPage } from "./page";
-import { tell } from "./scope";
-import type { FromCells, PublishedExercises } from "./messages";
+import { requestFromPage } from "./page";
+import { postToPage } from "./scope";
+import type { FromCellsWorker, PublishedExercises } from "./messages";
 
 /** Loads grader files from the cells' copy of the library. An `import` would bundle a second copy into this worker. */
 const requireGrader = requireFrom("/course/lib/dist/grade/check.js");
@@ -24,10 +24,10 @@ const checks = new Map<string, string>();
 const readText = (path: string): string => String(readFileSync(path, "utf8"));
 
 const browserGraderParts: GraderParts = {
-  compile: (answer) => askPage({ compile: answer }) as Promise<Bundled>,
+  compile: (answer) => requestFromPage({ compile: answer }) as Promise<Bundled>,
   typeFaults: ({ root, path, content = readText(path) }) =>
-    askPage({ types: { root, path, content } }) as Promise<readonly TypeFault[]>,
-  judge: (task, limits) => askPage({ judge: task, limits }) as Promise<Found>,
+    requestFromPage({ types: { root, path, content } }) as Promise<readonly TypeFault[]>,
+  judge: (task, limits) => requestFromPage({ judge: task, limits }) as Promise<Found>,
   checksText: (_root, path) => checks.get(path) ?? "",
 
   async answerModule(root, path, id) {
@@ -48,18 +48,18 @@ const browserGraderParts: GraderParts = {
 
   /** Reports the time limit to the page, which terminates this worker if it is exceeded. */
   withTimeLimit(limitMs, run) {
-    tell({ kind: "limit", limitMs } satisfies FromCells);
+    postToPage({ kind: "limit", limitMs } satisfies FromCellsWorker);
     try {
       return run();
     } finally {
-      tell({ kind: "limit", limitMs: null } satisfies FromCells);
+      postToPage({ kind: "limit", limitMs: null } satisfies FromCellsWorker);
     }
   },
 };
 
 /** Makes `check(id)` in a cell count as progress: see lib/grade/check.ts. */
 const checkAndRecord = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
-  askPage({ recordedCheck: id, isQuick });
+  requestFromPage({ recordedCheck: id, isQuick });
 
 /** Call this as soon as the grader's files are loaded. */
 export function prepareGrader(): void {
@@ -95,5 +95,5 @@ export function judge({ checks: module, judgement }: Task): void {
     withTimeLimit: (_limitMs, run) => run(),
   };
   const exercise = loader().exerciseOf(module);
-  judgeScript(exercise, judgement, (report) => tell({ kind: "told", told: report } satisfies FromCells), confinement);
+  judgeScript(exercise, judgement, (report) => postToPage({ kind: "told", told: report } satisfies FromCellsWorker), confinement);
 }

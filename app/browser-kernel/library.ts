@@ -5,28 +5,28 @@
 import { evaluate } from "./evaluate";
 import { prepareGrader } from "./grade";
 import type { LibraryPart } from "./messages";
-import { provide, provideFiles, requireFrom, type ProvidedFiles } from "./node/require";
+import { registerModule, registerFiles, requireFrom, type BundledFiles } from "./node/require";
 
 /** The library's core files, which the build prepends to the worker's script. */
-declare const distlabLibrary: ProvidedFiles;
+declare const distlabLibrary: BundledFiles;
 /** The bundled script of the player, the interactive view that steps through a run. The build defines it. */
 declare const PLAYER_VIEW: string;
 /** The remaining files. Defined only if the part "library" was prepended to the worker's script. */
-declare const distlabLaterFiles: ProvidedFiles | undefined;
+declare const distlabLaterFiles: BundledFiles | undefined;
 
 const requireLibrary = requireFrom("/course/lib/dist/index.js");
 
-export function provideLibrary(): void {
-  provideFiles(distlabLibrary);
-  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) provide(entry, () => requireLibrary("./index"));
+export function registerLibrary(): void {
+  registerFiles(distlabLibrary);
+  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) registerModule(entry, () => requireLibrary("./index"));
   (requireLibrary("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
   if (typeof distlabLaterFiles === "undefined") return;
-  provideFiles(distlabLaterFiles);
+  registerFiles(distlabLaterFiles);
   prepareGrader();
 }
 
 export function addLibraryPart(name: LibraryPart, script: string): void {
-  provideFiles(evaluate(`(() => {${script};return distlabLaterFiles;})()`, `${name}.js`) as ProvidedFiles);
+  registerFiles(evaluate(`(() => {${script};return distlabLaterFiles;})()`, `${name}.js`) as BundledFiles);
   if (name === "library") prepareGrader();
 }
 

@@ -4,7 +4,7 @@ import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-
 import type { Bundled } from "../../lib/grade/compiler/compile";
 import type { Outline } from "../../lib/grade/score";
 import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/processes/messages";
-import type { Draft } from "../kernel/asked";
+import type { CellDraft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
 /** A lazily loaded part of the library: all of it, the figures, or the protocols of one subject. */
@@ -38,7 +38,7 @@ export interface PartMessage {
 }
 
 /** A request to the library, made outside any cell. */
-export interface AskMessage {
+export interface LibraryRequest {
   readonly kind: "ask";
   /** The request's id, which the reply repeats. */
   readonly number: number;
@@ -62,10 +62,10 @@ export interface PublishedExercise {
 /** Exercises by id. */
 export type PublishedExercises = { readonly [id: string]: PublishedExercise };
 
-export type ToCells =
+export type ToCellsWorker =
   | RunMessage
   | PartMessage
-  | AskMessage
+  | LibraryRequest
   /** Writes a file where cells find it, such as the reader's answer to an exercise. */
   | { readonly kind: "file"; readonly path: string; readonly content: string }
   /** Runs an exercise's checks on a compiled answer. */
@@ -85,7 +85,7 @@ export type PageRequest =
 
 export type PageReply = Bundled | readonly TypeFault[] | Found | ExerciseResult | null;
 
-export type FromCells =
+export type FromCellsWorker =
   /** An output of a run, as a Jupyter message whose content is JSON text. */
   | { readonly kind: "said"; readonly run: string; readonly type: string; readonly content: string }
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
@@ -94,11 +94,11 @@ export type FromCells =
   | { readonly kind: "told"; readonly told: Told }
   /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
-  /** The reply to an `AskMessage`; `answer` is null if no handler replied. */
+  /** The reply to an `LibraryRequest`; `answer` is null if no handler replied. */
   | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
 
 /** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
-export type Question =
+export type CompilerRequest =
   /** Compiles an exercise's answer. */
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
   /** Type-checks an answer. */
@@ -106,7 +106,7 @@ export type Question =
   /** Compiles a cell. `declarations` is the .d.ts text of earlier cells; `repeats` marks a rerun of the same code. */
   | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
   /** Lists the compiler's errors in a cell that is being edited. */
-  | { readonly kind: "objections"; readonly draft: Draft; readonly declarations: string }
+  | { readonly kind: "objections"; readonly draft: CellDraft; readonly declarations: string }
   /** Removes names from the declarations. */
   | { readonly kind: "forget"; readonly names: readonly string[]; readonly declarations: string }
   | {
@@ -119,7 +119,7 @@ export type Question =
 
 export interface ToCompiler {
   readonly number: number;
-  readonly question: Question;
+  readonly question: CompilerRequest;
 }
 
 export interface FromCompiler {

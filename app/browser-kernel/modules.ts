@@ -1,12 +1,12 @@
 /** The `require` of cells in a browser: the library, tslab's display, a small part of Node, and `@module` cells. */
-import type { Modules } from "../kernel/cell-runner";
+import type { ModuleLoader } from "../kernel/cell-runner";
 import type { DisplayContent, SideOutput } from "../kernel/tslab";
 import { evaluate } from "./evaluate";
-import { requireModule, loaded, provide } from "./node/require";
+import { requireModule, requireCache, registerModule } from "./node/require";
 
 type ModuleFunction = (exports: object, require: (id: string) => unknown, module: { exports: object }) => void;
 
-export class CellModules implements Modules {
+export class CellModules implements ModuleLoader {
   readonly require: (id: string) => unknown;
   readonly #sources = new Map<string, string>();
   readonly #moduleCache = new Map<string, { exports: object }>();
@@ -49,6 +49,6 @@ function connectDisplay(write: DisplayWriter): void {
   const jupyter = require("tslab/dist/jupyter.js") as { lastWriteDisplayData: DisplayWriter };
   jupyter.lastWriteDisplayData = write;
   // The library looks for its kernel under this path in the module cache.
-  loaded["/tslab/dist/jupyter.js"] = { exports: jupyter };
-  provide("tslab", () => require("tslab/dist/public.js") as unknown);
+  requireCache["/tslab/dist/jupyter.js"] = { exports: jupyter };
+  registerModule("tslab", () => require("tslab/dist/public.js") as unknown);
 }

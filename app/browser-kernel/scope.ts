@@ -12,13 +12,13 @@ interface ScopeEvent {
   preventDefault(): void;
 }
 
-export const scope = globalThis as unknown as WorkerScope;
+export const workerScope = globalThis as unknown as WorkerScope;
 
 /** Posts a message to the page. */
-export const tell = (message: unknown): void => scope.postMessage(message, []);
+export const postToPage = (message: unknown): void => workerScope.postMessage(message, []);
 
 /** Sets the handler for the page's messages. It replaces the bootstrap handler, which would evaluate them as code. */
-export function hear(listener: (message: unknown) => void): void {
+export function onPageMessage(listener: (message: unknown) => void): void {
   Reflect.set(globalThis, "onmessage", ({ data }: { readonly data: unknown }) => listener(data));
 }
 

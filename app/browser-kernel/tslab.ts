@@ -1,11 +1,11 @@
 /** Loads tslab's converter in a browser, over in-memory files. */
-import type { CompilerParts, Tslab } from "../kernel/tslab";
+import type { CompilerDependencies, Tslab } from "../kernel/tslab";
 import { withOverrides } from "../kernel/overrides";
 import type { Overrides, TypeScript } from "../kernel/overrides";
 import { compilerSystem } from "./compiler-system";
 import { courseRoot } from "./scope";
 
-export const partsInTab: CompilerParts = { loadTslab, libraryFolder: `${courseRoot}/lib`, nodeTypesFolder: "/types" };
+export const browserCompilerDependencies: CompilerDependencies = { loadTslab, libraryFolder: `${courseRoot}/lib`, nodeTypesFolder: "/types" };
 
 /** Loads tslab, which takes half a second: its compiler reads the types of everything that cells see. */
 function loadTslab(overrides: Overrides): Tslab {

@@ -1,8 +1,8 @@
 /** The dependencies of a command. Tests substitute the terminal, the folders and the kernel. */
 import { join } from "node:path";
 import { homeVariable } from "../course/places";
-import type { Places } from "../course/places";
-import type { Unsaved } from "../work/record";
+import type { CourseFolders } from "../course/places";
+import type { SaveErrorHandler } from "../work/record";
 import type { CellRunner } from "../notebook/run";
 import type { Environment, Writer } from "./terminal";
 
@@ -14,7 +14,7 @@ export interface Kernel extends CellRunner {
   shutdown(): Promise<void>;
 }
 
-export interface KernelWanted {
+export interface KernelRequest {
   readonly kernel: KernelKind;
   /** The working directory of the kernel's cells, from which their imports are resolved. */
   readonly root: string;
@@ -30,19 +30,19 @@ export interface Context {
   readonly environment: Environment;
   readonly out: Writer;
   readonly error: Writer;
-  startKernel(request: KernelWanted): Promise<Kernel>;
+  startKernel(request: KernelRequest): Promise<Kernel>;
   /** Calls `stop` at the first Ctrl-C or termination signal. Returns a function that removes the handler. */
   onInterrupt(stop: () => void): () => void;
 }
 
 /** Formats a path in the learner's folder: relative if that folder is the course or the cwd, otherwise absolute. */
-export const shownPath = ({ root, learner, cwd }: Context, path: string): string =>
+export const displayPath = ({ root, learner, cwd }: Context, path: string): string =>
   learner === root || learner === cwd ? path : join(learner, path);
 
-export const placesOf = ({ root, learner }: Context): Places => ({ course: root, learner });
+export const courseFoldersOf = ({ root, learner }: Context): CourseFolders => ({ course: root, learner });
 
 /** Makes a callback that warns of a failed save. The command still succeeds. */
-export const tellUnsaved =
-  ({ error, learner }: Context): Unsaved =>
+export const saveFailureReporter =
+  ({ error, learner }: Context): SaveErrorHandler =>
   (_path, code) =>
     error.line(`not saved: ${learner} cannot be written (${code}); ${homeVariable} names another folder`);

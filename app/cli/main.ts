@@ -3,7 +3,7 @@ import type { Context } from "./context";
 import { exitCodes } from "./errors";
 import { runCommandLine } from "./program";
 import { linkLibrary } from "../course/library-link";
-import { findPlaces, homeVariable } from "../course/places";
+import { findCourseFolders, homeVariable } from "../course/places";
 import { Writer } from "./terminal";
 
 function onInterrupt(stop: () => void): () => void {
@@ -21,7 +21,7 @@ function onInterrupt(stop: () => void): () => void {
   };
 }
 
-const { course, learner } = findPlaces();
+const { course, learner } = findCourseFolders();
 const context: Context = {
   root: course,
   learner,

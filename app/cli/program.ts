@@ -7,7 +7,7 @@ import { commands } from "./commands";
 import type { Context } from "./context";
 import { CommandError, exitCodes, UsageError } from "./errors";
 import { nearest } from "./suggest";
-import { settle } from "./settle";
+import { configureCommand } from "./settle";
 
 const helpFooter = `
 Examples:
@@ -52,9 +52,9 @@ function createProgram(context: Context): Command {
     .helpCommand("help [command]", "show the help of a command")
     .addHelpText("after", helpFooter)
     .usage("<command> [options]");
-  settle(program, context);
+  configureCommand(program, context);
   for (const { name, usage, summary } of commands) {
-    settle(program.command(name).description(summary).usage(usage), context);
+    configureCommand(program.command(name).description(summary).usage(usage), context);
   }
   return program;
 }

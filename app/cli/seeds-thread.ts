@@ -1,42 +1,42 @@
 /** A worker thread of `distlab seeds`: loads the user's file, and checks the seeds that the main thread sends. */
 import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
-import { attacked } from "./own/attacked";
-import { load, toSimulate, withLine } from "./own/file";
-import type { OwnFile } from "./own/file";
-import { answerLooks } from "./own/watchdog";
+import { seedOptionsWithAdversary } from "./own/attacked";
+import { loadUserFile, seedOptionsOf, messageWithLine } from "./own/file";
+import type { UserFile } from "./own/file";
+import { installPollHook } from "./own/watchdog";
 
 /** The thread's `workerData`. */
-export interface Task {
+export interface SeedsWorkerData {
   /** The URL of the bundle of the user's file. */
   readonly url: string;
   /** Whether `--adversary` replaces the file's own faults. */
-  readonly isAttacked: boolean;
+  readonly usesAdversary: boolean;
 }
 
-const task = workerData as Task;
+const task = workerData as SeedsWorkerData;
 
 /** A request to a thread: `try` checks seeds; `tell` shrinks the first failing runs and formats the report. */
-export type Asked =
+export type SeedsRequest =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
-  | { readonly kind: "tell"; readonly found: Tried; readonly alike: readonly number[] };
+  | { readonly kind: "tell"; readonly found: SeedResults; readonly seedsToShrink: readonly number[] };
 
 /** The result of checking some seeds, without shrinking. */
-export type Tried = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
+export type SeedResults = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
 
-export interface Told {
+export interface FormattedReport {
   readonly text: string;
   /** The code of a notebook cell that replays the smallest failing run. */
   readonly replay: string;
 }
 
-export type Answer =
-  | ({ readonly kind: "tried" } & Tried)
-  | ({ readonly kind: "told" } & Told)
+export type SeedsResponse =
+  | ({ readonly kind: "tried" } & SeedResults)
+  | ({ readonly kind: "told" } & FormattedReport)
   | { readonly kind: "failed"; readonly message: string };
 
-function handleRequest(request: Asked, file: OwnFile): Answer {
-  const options = { ...(task.isAttacked ? attacked : toSimulate)(file), onProgress: () => undefined };
+function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
+  const options = { ...(task.usesAdversary ? seedOptionsWithAdversary : seedOptionsOf)(file), onProgress: () => undefined };
   if (request.kind === "try") {
     const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
@@ -45,23 +45,23 @@ function handleRequest(request: Asked, file: OwnFile): Answer {
     });
     return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
-  const shrunkReport = request.alike.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.alike });
+  const shrunkReport = request.seedsToShrink.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.seedsToShrink });
   const report = new SeedsReport({ ...shrunkReport, ...request.found });
   const diagrams = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
   // The generated replay code calls `run(seed)`. If the file exports no `run`, use its `setup` instead.
-  const replay = file.runIn
+  const replay = file.runExport
     ? report.replay
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");
   return { kind: "told", text: [report, ...diagrams].join("\n\n"), replay };
 }
 
-answerLooks((message) => parentPort!.postMessage({ kind: "failed", message } satisfies Answer, []));
+installPollHook((message) => parentPort!.postMessage({ kind: "failed", message } satisfies SeedsResponse, []));
 
-let filePromise: Promise<OwnFile> | undefined;
+let filePromise: Promise<UserFile> | undefined;
 
-parentPort!.on("message", (request: Asked) => {
-  void (filePromise ??= load(task.url))
+parentPort!.on("message", (request: SeedsRequest) => {
+  void (filePromise ??= loadUserFile(task.url))
     .then((file) => handleRequest(request, file))
-    .catch((error: unknown): Answer => ({ kind: "failed", message: withLine(error) }))
+    .catch((error: unknown): SeedsResponse => ({ kind: "failed", message: messageWithLine(error) }))
     .then((reply) => parentPort!.postMessage(reply, []));
 });

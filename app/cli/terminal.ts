@@ -24,7 +24,7 @@ const ansiCodes: Readonly<Record<Style, readonly [on: number, off: number]>> = {
 };
 
 /** Whether to use colours. FORCE_COLOR and NO_COLOR take precedence; by default only a terminal gets colours. */
-export function wantsColours(sink: Sink, environment: Environment): boolean {
+export function shouldUseColours(sink: Sink, environment: Environment): boolean {
   const forceColour = environment["FORCE_COLOR"];
   if (forceColour !== undefined && forceColour !== "") return forceColour !== "0" && forceColour !== "false";
   if ((environment["NO_COLOR"] ?? "") !== "") return false;
@@ -36,12 +36,12 @@ const minWidth = 40;
 
 /** Writes to an output stream, with ANSI colours if the stream supports them. */
 export class Writer {
-  readonly colours: boolean;
+  readonly usesColours: boolean;
   readonly #sink: Sink;
 
   constructor(sink: Sink, environment: Environment) {
     this.#sink = sink;
-    this.colours = wantsColours(sink, environment);
+    this.usesColours = shouldUseColours(sink, environment);
   }
 
   get isTerminal(): boolean {
@@ -64,7 +64,7 @@ export class Writer {
 
   style(style: Style, text: string): string {
     const [on, off] = ansiCodes[style];
-    return this.colours && text !== "" ? `\u001B[${on}m${text}\u001B[${off}m` : text;
+    return this.usesColours && text !== "" ? `\u001B[${on}m${text}\u001B[${off}m` : text;
   }
 }
 
@@ -101,13 +101,13 @@ export function truncate(text: string, width: number): string {
 const barWidth = 20;
 
 /** Formats a fraction from 0 to 1 as a progress bar: `[████████░░░░░░░░░░░░]`. */
-export function bar(fraction: number): string {
+export function formatProgressBar(fraction: number): string {
   const filledWidth = Math.round(Math.min(1, Math.max(0, fraction)) * barWidth);
   return `[${"█".repeat(filledWidth)}${"░".repeat(barWidth - filledWidth)}]`;
 }
 
 /** Formats a duration in a suitable unit: "850 ms", "4.2 s", "72 s", "5 min 3 s". */
-export function duration(milliseconds: number): string {
+export function formatDuration(milliseconds: number): string {
   if (milliseconds < 1000) return `${Math.round(milliseconds)} ms`;
   const seconds = milliseconds / 1000;
   if (seconds < 9.95) return `${seconds.toFixed(1)} s`;
@@ -116,7 +116,7 @@ export function duration(milliseconds: number): string {
 }
 
 /** Aligns a table's columns by visible width, ignoring colour codes. The last column is not padded. */
-export function columns(rows: readonly (readonly string[])[], gap = 2): string[] {
+export function alignColumns(rows: readonly (readonly string[])[], gap = 2): string[] {
   const widths: number[] = [];
   for (const row of rows)
     row.forEach((cell, index) => (widths[index] = Math.max(widths[index] ?? 0, visibleLength(cell))));
@@ -133,6 +133,6 @@ export function columns(rows: readonly (readonly string[])[], gap = 2): string[]
 const visibleLength = (text: string): number => [...stripVTControlCharacters(text)].length;
 
 /** Formats a count with its noun in the singular or plural: "1 cell", "2 cells". */
-export function counted(count: number, singular: string, plural = `${singular}s`): string {
+export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
   return `${count} ${count === 1 ? singular : plural}`;
 }

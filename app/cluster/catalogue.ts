@@ -19,7 +19,7 @@ export interface ClusterProtocol {
   readonly name: string;
   /** Describes the protocol in a few words. */
   readonly summary: string;
-  readonly nodesDefault: number;
+  readonly defaultNodeCount: number;
   /** Each node's protocol. */
   servers(count: number): { readonly [node: NodeId]: AnyProtocol };
   /** Creates a client that requests these operations. A protocol without clients has no load and no history. */
@@ -55,7 +55,7 @@ function keyValueStore(
   return {
     name,
     summary,
-    nodesDefault: 5,
+    defaultNodeCount: 5,
     servers: (count) => assignToNodes(nodeNames(count), createProtocol({ ...raftOptions, members: count })),
     client: (servers, operations, pauseMs) =>
       asAnyProtocol(raftClient({ servers, operations, pauseMs, timeoutMs: 500 })),
@@ -74,7 +74,7 @@ function withoutClients(
   defaultNodeCount: number,
   createProtocol: (count: number) => unknown,
 ): ClusterProtocol {
-  return { name, summary, nodesDefault: defaultNodeCount, servers: (count) => serversOf(createProtocol(count), count) };
+  return { name, summary, defaultNodeCount, servers: (count) => serversOf(createProtocol(count), count) };
 }
 
 function serversOf(protocol: unknown, count: number): { readonly [node: NodeId]: AnyProtocol } {
@@ -86,7 +86,7 @@ export const catalogue: readonly ClusterProtocol[] = [
   {
     name: "raft-paper",
     summary: "the same with the timeouts of the Raft paper",
-    nodesDefault: 5,
+    defaultNodeCount: 5,
     servers: (count) => assignToNodes(nodeNames(count), measuredRaft(count)),
     client: (servers, operations, pauseMs) => asAnyProtocol(measuredClient(servers, operations, pauseMs)),
   },
@@ -103,7 +103,7 @@ export const catalogue: readonly ClusterProtocol[] = [
 ];
 
 /** @throws RangeError if the catalogue has no such protocol */
-export function protocolNamed(name: string): ClusterProtocol {
+export function findProtocol(name: string): ClusterProtocol {
   const protocol = catalogue.find((entry) => entry.name === name);
   if (protocol === undefined) {
     throw new RangeError(`protocol is ${name}; it must be one of ${catalogue.map((entry) => entry.name).join(", ")}`);

@@ -14,14 +14,14 @@ import type {
   Traced,
   TraceEvent,
 } from "distlab";
-import { protocolNamed } from "./catalogue";
+import { findProtocol } from "./catalogue";
 import type { ClusterProtocol } from "./catalogue";
-import type { Part, TraceLevel } from "./control";
+import type { ProcessJob, TraceLevel } from "./control";
 import { Member } from "./member";
-import { clientNames, operationsOf, readerName, typistName } from "./operations";
+import { clientNames, operationsOf, readerName, commandClientName } from "./operations";
 import type { LoadOptions } from "./operations";
-import { visitorFor } from "./visitors";
-import type { Errand, Replies } from "./visitors";
+import { oneShotClient } from "./visitors";
+import type { ClientTask, Replies } from "./visitors";
 
 export interface ClusterOptions {
   /** A name in the catalogue, or any other protocol. */
@@ -36,9 +36,9 @@ export interface ClusterOptions {
   /** Whether pending saves share one fsync. Default true. */
   readonly groupCommit?: boolean;
   /** Called with a message when a process fails. */
-  readonly onNews?: (message: string) => void;
+  readonly onFailure?: (message: string) => void;
   /** Called with other messages: a line that a process printed, or that it was killed from outside. */
-  readonly onRemark?: (message: string) => void;
+  readonly onLog?: (message: string) => void;
 }
 
 /** The name of the process in which a load's clients run. */
@@ -48,7 +48,7 @@ const noClientsMessage = (name: string): string =>
   `${name} has no clients; raft has, and so has a store. To send it a message, type send <node> <JSON>`;
 
 export class Cluster {
-  readonly entry: ClusterProtocol;
+  readonly protocol: ClusterProtocol;
   readonly servers: readonly NodeId[];
   /** The current or most recent client workload. */
   load: LoadOptions | undefined;
@@ -56,21 +56,21 @@ export class Cluster {
   readonly typedKeys = new Set<string>();
   private readonly protocols: { [node: NodeId]: AnyProtocol };
   private readonly members = new Map<string, Member>();
-  private readonly lives = new Map<string, number>();
+  private readonly startCounts = new Map<string, number>();
   private readonly processOf: { [node: NodeId]: string } = {};
   /** Fault events, which only this controlling process can record. */
   private readonly events: TraceEvent[] = [];
   private readonly id: string = randomUUID();
   private readonly epochMs = machineClock();
-  private cuts: readonly (readonly [NodeId, NodeId])[] = [];
+  private cutLinks: readonly (readonly [NodeId, NodeId])[] = [];
   private cutId = 0;
-  private readers = 0;
-  private typists = 0;
-  private readonly ending = new AbortController();
+  private readerCount = 0;
+  private commandClientCount = 0;
+  private readonly shutdown = new AbortController();
 
   private constructor(readonly options: ClusterOptions) {
-    this.entry = typeof options.protocol === "string" ? protocolNamed(options.protocol) : options.protocol;
-    this.protocols = { ...this.entry.servers(options.nodes) };
+    this.protocol = typeof options.protocol === "string" ? findProtocol(options.protocol) : options.protocol;
+    this.protocols = { ...this.protocol.servers(options.nodes) };
     this.servers = Object.keys(this.protocols);
   }
 
@@ -82,11 +82,11 @@ export class Cluster {
     const cluster = new Cluster(options);
     await mkdir(options.folder, { recursive: true });
     try {
-      await Promise.all(cluster.servers.map((node) => cluster.open(node, { kind: "server", node }, [node])));
-      cluster.routeAll();
+      await Promise.all(cluster.servers.map((node) => cluster.startProcess(node, { kind: "server", node }, [node])));
+      cluster.broadcastRoutes();
       // A status round trip ensures that every process has its routes before the first message.
-      await cluster.look();
-      for (const node of cluster.servers) cluster.members.get(node)!.tell({ kind: "start" });
+      await cluster.refreshStatus();
+      for (const node of cluster.servers) cluster.members.get(node)!.send({ kind: "start" });
     } catch (error) {
       await cluster.end(false);
       throw error;
@@ -100,8 +100,8 @@ export class Cluster {
   }
 
   /** A signal that is aborted when shutdown begins, to cancel waits. */
-  get ended(): AbortSignal {
-    return this.ending.signal;
+  get shutdownSignal(): AbortSignal {
+    return this.shutdown.signal;
   }
 
   member(node: NodeId): Member | undefined {
@@ -109,14 +109,14 @@ export class Cluster {
   }
 
   /** The processes, servers first. */
-  get all(): readonly Member[] {
+  get processes(): readonly Member[] {
     const names = [...new Set([...this.servers, ...this.members.keys()])];
     return names.flatMap((name) => this.members.get(name) ?? []);
   }
 
   /** Refreshes the status of every running process. */
-  async look(): Promise<void> {
-    await Promise.all(this.all.map((member) => member.look()));
+  async refreshStatus(): Promise<void> {
+    await Promise.all(this.processes.map((member) => member.refreshStatus()));
   }
 
   /** Resolves a node's name or a role to a server, using the last known statuses. */
@@ -141,9 +141,9 @@ export class Cluster {
 
   async restart(node: NodeId): Promise<void> {
     if (this.members.get(node)!.up) throw new RangeError(`${node} is up; crash it first`);
-    await this.open(node, { kind: "server", node }, [node]);
-    this.routeAll();
-    this.members.get(node)!.tell({ kind: "start" });
+    await this.startProcess(node, { kind: "server", node }, [node]);
+    this.broadcastRoutes();
+    this.members.get(node)!.send({ kind: "start" });
   }
 
   pause(node: NodeId): void {
@@ -162,34 +162,34 @@ export class Cluster {
 
   /** Cuts every link between servers of different groups; clients reach everybody. */
   partition(groups: readonly (readonly NodeId[])[]): void {
-    if (this.cuts.length > 0) this.heal();
+    if (this.cutLinks.length > 0) this.heal();
     const links = groups.flatMap((group) =>
       groups
         .filter((other) => other !== group)
         .flatMap((other) => group.flatMap((from) => other.map((to) => [from, to] as const))),
     );
-    this.cuts = links;
+    this.cutLinks = links;
     this.cutId += 1;
     this.events.push({ kind: "cut", at: this.nowMs, id: this.cutId, links, groups });
-    for (const member of this.all) member.tell({ kind: "cut", links });
+    for (const member of this.processes) member.send({ kind: "cut", links });
   }
 
   heal(): void {
-    if (this.cuts.length === 0) return;
-    for (const member of this.all) member.tell({ kind: "cut", links: [] });
-    this.events.push({ kind: "heal", at: this.nowMs, id: this.cutId, links: this.cuts });
-    this.cuts = [];
+    if (this.cutLinks.length === 0) return;
+    for (const member of this.processes) member.send({ kind: "cut", links: [] });
+    this.events.push({ kind: "heal", at: this.nowMs, id: this.cutId, links: this.cutLinks });
+    this.cutLinks = [];
   }
 
   /** Delays messages from one server to another; 0 removes the delay. */
   slow(from: NodeId, to: NodeId, delayMs: number): void {
-    this.members.get(from)!.tell({ kind: "slow", node: to, delayMs });
+    this.members.get(from)!.send({ kind: "slow", node: to, delayMs });
     this.events.push({ kind: "condition", at: this.nowMs, node: from, what: `sends to ${to} ${delayMs} ms later` });
   }
 
   /** @throws RangeError if this protocol has no clients, or a load has already been started */
   async startLoad(load: LoadOptions): Promise<void> {
-    const { client, name } = this.entry;
+    const { client, name } = this.protocol;
     if (client === undefined) throw new RangeError(noClientsMessage(name));
     if (this.members.get(loadProcessName)?.up) throw new RangeError("a load runs already; stop it first");
     if (this.load !== undefined) throw new RangeError("a load has run; its clients' numbers are used up");
@@ -197,9 +197,9 @@ export class Cluster {
     const names = clientNames(load.clients);
     for (const clientName of names)
       this.protocols[clientName] = client(this.servers, operationsOf(clientName, load), load.pauseMs);
-    await this.open(loadProcessName, { kind: "load", load }, names);
-    this.routeAll();
-    this.members.get(loadProcessName)!.tell({ kind: "start" });
+    await this.startProcess(loadProcessName, { kind: "load", load }, names);
+    this.broadcastRoutes();
+    this.members.get(loadProcessName)!.send({ kind: "start" });
   }
 
   async stopLoad(): Promise<void> {
@@ -207,7 +207,7 @@ export class Cluster {
   }
 
   /** How many operations the load's clients have completed. */
-  get completed(): number {
+  get completedOperations(): number {
     return this.members.get(loadProcessName)?.status?.counts.completed ?? 0;
   }
 
@@ -215,7 +215,7 @@ export class Cluster {
   async readAll(keys: readonly string[], timeoutMs: number): Promise<boolean> {
     const operations = keys.map((key) => ({ kind: "get" as const, key }));
     const isDone = ({ counts }: HostStatus): boolean => counts.completed === keys.length;
-    const status = await this.visit(readerName(++this.readers), { kind: "operations", operations }, timeoutMs, isDone);
+    const status = await this.runOneShotClient(readerName(++this.readerCount), { kind: "operations", operations }, timeoutMs, isDone);
     return status !== undefined && isDone(status);
   }
 
@@ -224,17 +224,17 @@ export class Cluster {
    * @throws RangeError if this protocol has no clients
    */
   async request(operation: KeyValueOperation, timeoutMs: number): Promise<Data | undefined> {
-    if (this.entry.client === undefined) throw new RangeError(noClientsMessage(this.entry.name));
-    const node = typistName(++this.typists);
+    if (this.protocol.client === undefined) throw new RangeError(noClientsMessage(this.protocol.name));
+    const node = commandClientName(++this.commandClientCount);
     this.typedKeys.add(operation.key);
     const task = { kind: "operations", operations: [operation] } as const;
-    return (await this.visit(node, task, timeoutMs, ({ counts }) => counts.completed > 0))?.results?.[node];
+    return (await this.runOneShotClient(node, task, timeoutMs, ({ counts }) => counts.completed > 0))?.results?.[node];
   }
 
   /** Sends a message from a new node, and waits for the first replies. */
   async send(to: NodeId, message: Data, timeoutMs: number): Promise<Replies> {
-    const node = typistName(++this.typists);
-    const status = await this.visit(
+    const node = commandClientName(++this.commandClientCount);
+    const status = await this.runOneShotClient(
       node,
       { kind: "message", to, message },
       timeoutMs,
@@ -244,25 +244,25 @@ export class Cluster {
   }
 
   /** Runs a short-lived client until it is done or times out. @returns its last status */
-  private async visit(
+  private async runOneShotClient(
     node: NodeId,
-    task: Errand,
+    task: ClientTask,
     timeoutMs: number,
     isDone: (status: HostStatus) => boolean,
   ): Promise<HostStatus | undefined> {
-    this.protocols[node] = visitorFor(this.entry, this.servers, task);
-    await this.open(node, { kind: "visitor", node, errand: task }, [node]);
+    this.protocols[node] = oneShotClient(this.protocol, this.servers, task);
+    await this.startProcess(node, { kind: "visitor", node, errand: task }, [node]);
     const member = this.members.get(node);
     // The cluster has ended meanwhile.
     if (member === undefined) return undefined;
-    this.routeAll();
+    this.broadcastRoutes();
     // A server needs the new client's address before it can reply.
-    await this.look();
-    member.tell({ kind: "start" });
+    await this.refreshStatus();
+    member.send({ kind: "start" });
     const deadline = this.nowMs + timeoutMs;
     do {
       await new Promise((resolve) => setTimeout(resolve, 20));
-      await member.look();
+      await member.refreshStatus();
     } while (member.up && this.nowMs < deadline && !(member.status && isDone(member.status)));
     await member.stop();
     return member.status;
@@ -270,24 +270,24 @@ export class Cluster {
 
   /** Ends every process. A graceful stop completes the traces; otherwise the processes get SIGKILL. */
   async end(graceful: boolean): Promise<void> {
-    this.ending.abort();
-    await Promise.all(this.all.map((member) => (graceful ? member.stop() : member.kill())));
+    this.shutdown.abort();
+    await Promise.all(this.processes.map((member) => (graceful ? member.stop() : member.kill())));
   }
 
   /** Merges the traces of all processes. Call it after `end`. */
-  async merged(): Promise<Traced> {
+  async mergedTrace(): Promise<Traced> {
     const traces: ProcessTrace[] = [{ format: "distlab trace 1", process: "cluster", nodes: [], events: this.events }];
     for (const name of await this.traceFiles()) {
       traces.push(parseTraceFile(await readFile(join(this.options.folder, name), "utf8"), name));
     }
-    const trace: Trace = mergeTraces(traces, { nodes: this.servers, origin: `${this.entry.name}, real processes` });
+    const trace: Trace = mergeTraces(traces, { nodes: this.servers, origin: `${this.protocol.name}, real processes` });
     return { trace, protocols: this.protocols };
   }
 
   /** Each start of a process writes a new trace file; they are read in the order in which they were written. */
   private async traceFiles(): Promise<readonly string[]> {
     const existingFiles = new Set(await readdir(this.options.folder));
-    const names = [...this.lives].flatMap(([process, startCount]) =>
+    const names = [...this.startCounts].flatMap(([process, startCount]) =>
       Array.from({ length: startCount }, (_, index) => traceFileName(process, index + 1)),
     );
     return names.filter((name) => existingFiles.has(name));
@@ -297,15 +297,15 @@ export class Cluster {
     await rm(this.options.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  private async open(process: string, job: Part, nodes: readonly NodeId[]): Promise<void> {
-    const { folder, entry, trace = "all", groupCommit = true, onNews: onFailure, onRemark: onLog } = this.options;
-    const incarnation = (this.lives.get(process) ?? 0) + 1;
-    this.lives.set(process, incarnation);
+  private async startProcess(process: string, job: ProcessJob, nodes: readonly NodeId[]): Promise<void> {
+    const { folder, entry, trace = "all", groupCommit = true, onFailure, onLog } = this.options;
+    const incarnation = (this.startCounts.get(process) ?? 0) + 1;
+    this.startCounts.set(process, incarnation);
     for (const node of nodes) this.processOf[node] = process;
     const { epochMs, id: cluster } = this;
     const spec = {
-      protocol: this.entry.name,
-      module: this.entry.module,
+      protocol: this.protocol.name,
+      module: this.protocol.module,
       servers: this.options.nodes,
       part: job,
       process,
@@ -324,14 +324,14 @@ export class Cluster {
       onPrint: (line) => onLog?.(`${process}: ${line}`),
     });
     // The cluster may have been shut down while this process was starting.
-    if (this.ending.signal.aborted) return member.kill();
+    if (this.shutdown.signal.aborted) return member.kill();
     this.members.set(process, member);
-    if (this.cuts.length > 0) member.tell({ kind: "cut", links: this.cuts });
+    if (this.cutLinks.length > 0) member.send({ kind: "cut", links: this.cutLinks });
   }
 
   /** Sends every process the current addresses of all processes. */
-  private routeAll(): void {
+  private broadcastRoutes(): void {
     const addresses = Object.fromEntries([...this.members].map(([name, { address }]) => [name, address!]));
-    for (const member of this.all) member.tell({ kind: "route", directory: { addresses, processOf: this.processOf } });
+    for (const member of this.processes) member.send({ kind: "route", directory: { addresses, processOf: this.processOf } });
   }
 }

@@ -2,13 +2,13 @@
 import type { Address, Directory, HostStatus, NodeId } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
 import type { LoadOptions } from "./operations";
-import type { Errand } from "./visitors";
+import type { ClientTask } from "./visitors";
 
 /** A process's job: one server, the clients of a load, or a one-shot client (`visitor`) with its task (`errand`). */
-export type Part =
+export type ProcessJob =
   | { readonly kind: "server"; readonly node: NodeId }
   | { readonly kind: "load"; readonly load: LoadOptions }
-  | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: Errand };
+  | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: ClientTask };
 
 /** Which events are traced: see `RealHostOptions`. */
 export type TraceLevel = "all" | "history" | "none";
@@ -20,7 +20,7 @@ export interface ProcessSpec {
   /** The number of servers in the cluster. */
   readonly servers: number;
   /** The nodes that this process runs. */
-  readonly part: Part;
+  readonly part: ProcessJob;
   /** The process's name. */
   readonly process: string;
   /** The cluster's unique id. */

@@ -8,7 +8,7 @@ export function runFolder(root: string, name: string): string {
 }
 
 /** Removes a run's folder, and its parent if that is then empty. */
-export async function removeRun(folder: string): Promise<void> {
+export async function removeRunFolder(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   await rmdir(dirname(folder)).catch(() => undefined);
 }

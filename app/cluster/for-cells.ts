@@ -3,19 +3,19 @@ import { fileURLToPath } from "node:url";
 import type { ProgramAnswer, ProgramRequest } from "distlab";
 import { etcdFigures } from "../etcd/main";
 import type { EtcdRunOptions } from "../etcd/run";
-import { etcdMissing } from "../etcd/servers";
-import { measure } from "./measure";
+import { etcdMissingMessage } from "../etcd/servers";
+import { measureFailover } from "./measure";
 import type { MeasureOptions } from "./measure";
 
 async function handleRequest({ program, options }: ProgramRequest): Promise<ProgramAnswer> {
   switch (program) {
     case "cluster": {
       const entry = fileURLToPath(new URL("process.js", import.meta.url));
-      return { kind: "measured", figures: await measure(options as MeasureOptions, entry) };
+      return { kind: "measured", figures: await measureFailover(options as MeasureOptions, entry) };
     }
     case "etcd": {
       const figures = await etcdFigures(options as Omit<EtcdRunOptions, "folder" | "version">);
-      return figures === undefined ? { kind: "missing", why: etcdMissing } : { kind: "measured", figures };
+      return figures === undefined ? { kind: "missing", why: etcdMissingMessage } : { kind: "measured", figures };
     }
   }
 }

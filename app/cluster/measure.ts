@@ -9,7 +9,7 @@ import type { ClusterFigures, MeasuredCluster, NodeId, Trace } from "distlab";
 import { Cluster } from "./cluster";
 import { keysOf } from "./operations";
 import type { LoadOptions } from "./operations";
-import { judge } from "./verdict";
+import { judgeClientHistory } from "./verdict";
 
 export interface MeasureOptions {
   readonly nodes: number;
@@ -26,14 +26,14 @@ const settleMs = 200;
 const maxElectionMs = 10_000;
 
 /** @throws Error if a process fails, or no leader is elected */
-export async function measure(options: MeasureOptions, entry: string): Promise<MeasuredCluster> {
+export async function measureFailover(options: MeasureOptions, entry: string): Promise<MeasuredCluster> {
   const { nodes, clients, seed, seconds } = options;
   const folder = mkdtempSync(join(tmpdir(), "distlab-cluster-"));
   const failures: string[] = [];
   const onFailure = (message: string): void => void failures.push(message);
   let cluster: Cluster | undefined;
   try {
-    cluster = await Cluster.start({ protocol: "raft-paper", nodes, folder, entry, trace: "all", onNews: onFailure });
+    cluster = await Cluster.start({ protocol: "raft-paper", nodes, folder, entry, trace: "all", onFailure });
     await waitForLeader(cluster, undefined);
     const load: LoadOptions = {
       clients,
@@ -50,7 +50,7 @@ export async function measure(options: MeasureOptions, entry: string): Promise<M
     await cluster.end(true);
     if (!allKeysRead) failures.push(`what was written could not be read within ${maxElectionMs / 1000} s`);
     if (failures.length > 0) throw new Error(failures.join("; "));
-    const { trace } = await cluster.merged();
+    const { trace } = await cluster.mergedTrace();
     return { ...clusterFigures(trace), ...checkHistory(trace) };
   } finally {
     await cluster?.end(false);
@@ -60,7 +60,7 @@ export async function measure(options: MeasureOptions, entry: string): Promise<M
 
 /** Checks the clients' history for linearizability and lost writes. */
 function checkHistory(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
-  const { verdict, acknowledged, open, journal, lost } = judge(trace);
+  const { verdict, acknowledged, open, journal, lost } = judgeClientHistory(trace);
   return {
     verdict: verdict.verdict,
     why: String(verdict),
@@ -89,7 +89,7 @@ async function killLeaders(cluster: Cluster, { failOvers, seconds, seed }: Measu
 async function waitForLeader(cluster: Cluster, oldLeader: NodeId | undefined): Promise<NodeId> {
   const deadline = cluster.nowMs + maxElectionMs;
   while (cluster.nowMs < deadline) {
-    await cluster.look();
+    await cluster.refreshStatus();
     const leader = cluster.servers.find((node) => {
       const member = cluster.member(node);
       return node !== oldLeader && member?.up === true && member.status?.nodes[node]?.view.role === "leader";

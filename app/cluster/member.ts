@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Address, HostStatus } from "distlab";
 import type { FromProcess, ProcessSpec, ToProcess } from "./control";
-import { Pause } from "./pause";
+import { ProcessPauser } from "./pause";
 
 /** The timeout for a process to start or stop. */
 const defaultTimeoutMs = 60_000;
@@ -32,14 +32,14 @@ export class Member {
   /** The number of connections and messages that the process has rejected as invalid. */
   refusals = 0;
   private readonly child: ChildProcess;
-  private readonly standstill: Pause;
+  private readonly pauser: ProcessPauser;
   private readonly exited: Promise<void>;
   /**
    * Pending callbacks, with the kind of reply that each awaits. The terminal and a command may both wait for a status.
    */
-  private readonly waiting = new Map<(message: FromProcess) => void, FromProcess["kind"]>();
+  private readonly pendingReplies = new Map<(message: FromProcess) => void, FromProcess["kind"]>();
   private isUp = true;
-  private isAskedToEnd = false;
+  private isExitExpected = false;
 
   private constructor(
     readonly spec: ProcessSpec,
@@ -49,17 +49,17 @@ export class Member {
     // stdout is captured, so that it does not garble the terminal. stderr is inherited, for Node's own errors.
     this.child = fork(entry, [], { stdio: ["ignore", "pipe", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
     createInterface({ input: this.child.stdout! }).on("line", onPrint);
-    this.standstill = new Pause(this.child, join(spec.folder, `${spec.process}.paused`));
+    this.pauser = new ProcessPauser(this.child, join(spec.folder, `${spec.process}.paused`));
     runningChildren.add(this.child);
-    this.child.on("message", (message: FromProcess) => this.hear(message));
+    this.child.on("message", (message: FromProcess) => this.onMessage(message));
     this.child.on("error", () => undefined);
     this.exited = new Promise((resolve) => {
       this.child.once("exit", (code, signal) => {
         runningChildren.delete(this.child);
         this.isUp = false;
-        for (const settle of this.waiting.keys()) settle({ kind: "failed", message: "it ended" });
-        if (!this.isAskedToEnd && signal === null) this.failure ??= `its exit code is ${code}`;
-        if (this.failure !== undefined || !this.isAskedToEnd)
+        for (const settle of this.pendingReplies.keys()) settle({ kind: "failed", message: "it ended" });
+        if (!this.isExitExpected && signal === null) this.failure ??= `its exit code is ${code}`;
+        if (this.failure !== undefined || !this.isExitExpected)
           onEnd(this, this.failure ?? `killed from outside (${signal})`);
         resolve();
       });
@@ -72,7 +72,7 @@ export class Member {
    */
   static async start(spec: ProcessSpec, entry: string, listeners: Listeners): Promise<Member> {
     const member = new Member(spec, entry, listeners);
-    const reply = await member.ask({ kind: "open", spec }, "listens");
+    const reply = await member.request({ kind: "open", spec }, "listens");
     if (reply.kind !== "listens") {
       await member.kill();
       throw new Error(`${spec.process} could not start: ${member.failure ?? "it ended"}`);
@@ -89,61 +89,61 @@ export class Member {
     return this.isUp;
   }
 
-  tell(message: ToProcess): void {
+  send(message: ToProcess): void {
     // Send errors are ignored: the exit handler reports a process that has ended.
     if (this.isUp && this.child.connected) this.child.send(message, () => undefined);
   }
 
   /** Refreshes `status`. A paused or dead process keeps its last status. */
-  async look(): Promise<void> {
-    if (!this.paused && this.isUp) await this.ask({ kind: "status" }, "status", 1000);
+  async refreshStatus(): Promise<void> {
+    if (!this.paused && this.isUp) await this.request({ kind: "status" }, "status", 1000);
   }
 
   /** Sends SIGKILL, so unsaved state is lost. Also works on a paused process. */
   async kill(): Promise<void> {
-    this.isAskedToEnd = true;
+    this.isExitExpected = true;
     this.child.kill("SIGKILL");
     await this.exited;
   }
 
   pause(): void {
-    this.paused = this.standstill.begin();
+    this.paused = this.pauser.pause();
   }
 
   resume(): void {
-    this.standstill.end();
+    this.pauser.resume();
     this.paused = false;
   }
 
   /** Stops the process gracefully, so that its trace is complete. Kills it after a timeout. */
   async stop(): Promise<void> {
     if (!this.isUp) return;
-    this.isAskedToEnd = true;
+    this.isExitExpected = true;
     if (this.paused) this.resume();
-    await this.ask({ kind: "stop" }, "stopped");
+    await this.request({ kind: "stop" }, "stopped");
     const timer = setTimeout(() => this.child.kill("SIGKILL"), 5000);
     await this.exited;
     clearTimeout(timer);
   }
 
-  private hear(message: FromProcess): void {
+  private onMessage(message: FromProcess): void {
     if (message.kind === "status") this.status = message.status;
     if (message.kind === "failed") this.failure = message.message;
     if (message.kind === "refused") this.refusals += 1;
-    for (const [settle, kind] of this.waiting) if (message.kind === kind || message.kind === "failed") settle(message);
+    for (const [settle, kind] of this.pendingReplies) if (message.kind === kind || message.kind === "failed") settle(message);
   }
 
   /** Sends a message, and resolves with the reply, or with `failed` if the process ends or times out. */
-  private ask(message: ToProcess, replyKind: FromProcess["kind"], timeoutMs = defaultTimeoutMs): Promise<FromProcess> {
+  private request(message: ToProcess, replyKind: FromProcess["kind"], timeoutMs = defaultTimeoutMs): Promise<FromProcess> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => settle({ kind: "failed", message: "it did not answer" }), timeoutMs);
       const settle = (reply: FromProcess): void => {
         clearTimeout(timer);
-        this.waiting.delete(settle);
+        this.pendingReplies.delete(settle);
         resolve(reply);
       };
-      this.waiting.set(settle, replyKind);
-      this.tell(message);
+      this.pendingReplies.set(settle, replyKind);
+      this.send(message);
       if (!this.isUp) settle({ kind: "failed", message: "it ended" });
     });
   }

@@ -3,8 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Cluster } from "./cluster";
-import { removeRun, runFolder } from "./folders";
-import { nemesis } from "./nemesis";
+import { removeRunFolder, runFolder } from "./folders";
+import { runNemesis } from "./nemesis";
 import type { NemesisResult } from "./nemesis";
 import { judgementText } from "./verdict";
 
@@ -80,7 +80,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.log(help);
     return 0;
   }
-  return new NemesisRunner(settings, root).all();
+  return new NemesisRunner(settings, root).run();
 }
 
 /** A run's outcome. `failed` means a process error or an unfinished check, not a violation by the protocol. */
@@ -93,14 +93,14 @@ class NemesisRunner {
   private readonly results: (NemesisResult & { readonly seed: number })[] = [];
 
   constructor(
-    private readonly wanted: ParsedOptions,
+    private readonly settings: ParsedOptions,
     private readonly root: string,
   ) {}
 
-  async all(): Promise<number> {
-    const { seed, runs, json } = this.wanted;
+  async run(): Promise<number> {
+    const { seed, runs, json } = this.settings;
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => void this.interrupt());
-    const { passed, failed } = await (this.wanted["until-caught"] ? this.untilCaught() : this.every());
+    const { passed, failed } = await (this.settings["until-caught"] ? this.runUntilCaught() : this.runAllSeeds());
     if (json) console.log(JSON.stringify(this.results.map(asJson), null, 2));
     else if (runs > 1) console.log(`${passed} passed, ${failed} failed (seeds ${seed} to ${seed + runs - 1})`);
     // Write no report after an interrupt: a partial one would look complete.
@@ -113,20 +113,20 @@ class NemesisRunner {
   }
 
   /** Runs every seed, and counts each as one test. */
-  private async every(): Promise<TestCounts> {
-    const { seed, runs } = this.wanted;
+  private async runAllSeeds(): Promise<TestCounts> {
+    const { seed, runs } = this.settings;
     const count = { passed: 0, failed: 0 };
     for (let run = 0; run < runs && !this.interrupted; run++) {
-      count[(await this.one(seed + run)) === "holds" ? "passed" : "failed"] += 1;
+      count[(await this.runSeed(seed + run)) === "holds" ? "passed" : "failed"] += 1;
     }
     return count;
   }
 
   /** Runs seeds until one finds a violation, and counts them as one test. A process error is not a violation. */
-  private async untilCaught(): Promise<TestCounts> {
-    const { seed, runs, protocol } = this.wanted;
+  private async runUntilCaught(): Promise<TestCounts> {
+    const { seed, runs, protocol } = this.settings;
     for (let run = 0; run < runs && !this.interrupted; run++) {
-      if ((await this.one(seed + run)) === "violated") return { passed: 1, failed: 0 };
+      if ((await this.runSeed(seed + run)) === "violated") return { passed: 1, failed: 0 };
     }
     if (!this.interrupted) console.error(`FAILED: ${protocol} was not caught in ${runs} runs`);
     return { passed: 0, failed: 1 };
@@ -138,13 +138,13 @@ class NemesisRunner {
     await this.cluster?.end(false);
   }
 
-  private async one(seed: number): Promise<Outcome> {
-    const { root, wanted: settings } = this;
+  private async runSeed(seed: number): Promise<Outcome> {
+    const { root, settings } = this;
     const { protocol, nodes, seconds, clients, quiet, json, keep } = settings;
     const folder = runFolder(root, `nemesis-${seed}`);
     const print = (text: string): void => (json ? console.error(text) : console.log(text));
     try {
-      const result = await nemesis({
+      const result = await runNemesis({
         protocol,
         nodes,
         seed,
@@ -153,7 +153,7 @@ class NemesisRunner {
         folder,
         entry: join(root, "app/dist/cluster/process.js"),
         trace: settings["full-trace"] ? "all" : "history",
-        onNews: (message) => (quiet ? undefined : print(`  ${message}`)),
+        onLog: (message) => (quiet ? undefined : print(`  ${message}`)),
         onCluster: (cluster) => (this.cluster = cluster),
       });
       this.results.push({ ...result, seed });
@@ -164,7 +164,7 @@ class NemesisRunner {
       return "failed";
     } finally {
       if (keep) print(`  files: ${folder}`);
-      else await removeRun(folder);
+      else await removeRunFolder(folder);
     }
   }
 }

@@ -6,7 +6,7 @@ import { Cluster } from "./cluster";
 import type { TraceLevel } from "./control";
 import { keysOf } from "./operations";
 import type { LoadOptions } from "./operations";
-import { judge } from "./verdict";
+import { judgeClientHistory } from "./verdict";
 import type { Judgement } from "./verdict";
 
 export interface NemesisOptions {
@@ -20,7 +20,7 @@ export interface NemesisOptions {
   readonly entry: string;
   readonly trace: TraceLevel;
   /** Called with a message for each fault and each process failure. */
-  readonly onNews: (message: string) => void;
+  readonly onLog: (message: string) => void;
   /** Called once the cluster has started, so that an interrupt can stop it. */
   readonly onCluster?: (cluster: Cluster) => void;
 }
@@ -40,25 +40,25 @@ const recoveryTimeoutMs = 60_000;
  * Performs one run, then heals all faults, reads every key and checks the history.
  * @throws Error if the healed cluster does not answer
  */
-export async function nemesis(options: NemesisOptions): Promise<NemesisResult> {
-  const { protocol, nodes, folder, entry, trace, onNews: onLog } = options;
+export async function runNemesis(options: NemesisOptions): Promise<NemesisResult> {
+  const { protocol, nodes, folder, entry, trace, onLog } = options;
   const failures: string[] = [];
   const onFailure = (message: string): void => {
     failures.push(message);
     onLog(message);
   };
-  const cluster = await Cluster.start({ protocol, nodes, folder, entry, trace, onNews: onFailure });
+  const cluster = await Cluster.start({ protocol, nodes, folder, entry, trace, onFailure });
   options.onCluster?.(cluster);
   try {
     const load = loadOf(options);
     await cluster.startLoad(load);
-    const faultCounts = await new Nemesis(cluster, onLog).carryOut(options);
+    const faultCounts = await new Nemesis(cluster, onLog).run(options);
     await cluster.stopLoad();
     if (!(await cluster.readAll(keysOf(load), recoveryTimeoutMs))) {
       throw new Error(`the mended cluster did not answer within ${recoveryTimeoutMs / 1000} s (seed ${options.seed})`);
     }
     await cluster.end(true);
-    return { judgement: judge((await cluster.merged()).trace), blows: faultCounts, failures };
+    return { judgement: judgeClientHistory((await cluster.mergedTrace()).trace), blows: faultCounts, failures };
   } finally {
     await cluster.end(false);
   }
@@ -70,46 +70,46 @@ function loadOf({ clients, seed, seconds }: NemesisOptions): LoadOptions {
 }
 
 class Nemesis {
-  private readonly blows = { crash: 0, pause: 0, partition: 0, isolate: 0 };
+  private readonly faultCounts = { crash: 0, pause: 0, partition: 0, isolate: 0 };
   /** The servers that are currently crashed or paused. */
-  private readonly struck = new Set<NodeId>();
+  private readonly stoppedNodes = new Set<NodeId>();
   /** The fault that caused the latest partition. Only that fault heals it. */
-  private cutBy: Fault | undefined;
+  private partitionFault: Fault | undefined;
   /** Errors from injecting faults. After an interrupt, all pending injections fail. */
   private readonly errors: unknown[] = [];
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly onNews: (message: string) => void,
+    private readonly onLog: (message: string) => void,
   ) {}
 
-  async carryOut({ seed, seconds }: NemesisOptions): Promise<NemesisResult["blows"]> {
+  async run({ seed, seconds }: NemesisOptions): Promise<NemesisResult["blows"]> {
     const { cluster } = this;
     const beginMs = cluster.nowMs;
     const injections: Promise<void>[] = [];
-    for (const { atMs, blow: fault } of nemesisPlan(seed, seconds, cluster.servers)) {
+    for (const { atMs, fault } of nemesisPlan(seed, seconds, cluster.servers)) {
       await this.wait(beginMs + atMs - cluster.nowMs);
-      injections.push(this.strike(fault).catch((error: unknown) => void this.errors.push(error)));
+      injections.push(this.inject(fault).catch((error: unknown) => void this.errors.push(error)));
     }
     await this.wait(beginMs + seconds * 1000 - cluster.nowMs);
     await Promise.all(injections);
     if (this.errors.length > 0) throw this.errors[0];
     cluster.heal();
-    return this.blows;
+    return this.faultCounts;
   }
 
   /** @throws Error as soon as the cluster is shut down */
   private wait(milliseconds: number): Promise<void> {
-    return sleep(Math.max(0, milliseconds), undefined, { signal: this.cluster.ended });
+    return sleep(Math.max(0, milliseconds), undefined, { signal: this.cluster.shutdownSignal });
   }
 
-  private async strike(fault: Fault): Promise<void> {
+  private async inject(fault: Fault): Promise<void> {
     switch (fault.kind) {
       case "crash":
       case "pause":
         return this.stop(fault.kind, fault.node, fault.forMs);
       case "isolate": {
-        const node = await this.named(fault.node);
+        const node = await this.resolveNode(fault.node);
         const others = this.cluster.servers.filter((other) => other !== node);
         return this.cut(fault, [[node, ...others.slice(0, fault.companions)], others.slice(fault.companions)]);
       }
@@ -119,33 +119,33 @@ class Nemesis {
   }
 
   private async stop(kind: "crash" | "pause", name: string, forMs: number): Promise<void> {
-    const node = await this.named(name);
+    const node = await this.resolveNode(name);
     // Stop at most a minority, or the cluster would make no progress.
-    if (this.struck.has(node) || this.struck.size >= Math.floor((this.cluster.servers.length - 1) / 2)) return;
-    this.struck.add(node);
-    this.blows[kind] += 1;
-    this.onNews(`${kind} ${node} (${name}) for ${forMs} ms`);
+    if (this.stoppedNodes.has(node) || this.stoppedNodes.size >= Math.floor((this.cluster.servers.length - 1) / 2)) return;
+    this.stoppedNodes.add(node);
+    this.faultCounts[kind] += 1;
+    this.onLog(`${kind} ${node} (${name}) for ${forMs} ms`);
     if (kind === "crash") await this.cluster.crash(node);
     else this.cluster.pause(node);
     await this.wait(forMs);
     if (kind === "crash") await this.cluster.restart(node);
     else this.cluster.resume(node);
-    this.struck.delete(node);
+    this.stoppedNodes.delete(node);
   }
 
   /** Partitions the cluster for the fault's duration, replacing any current partition. */
   private async cut(fault: Extract<Fault, { forMs: number }>, groups: readonly (readonly NodeId[])[]): Promise<void> {
-    this.blows[fault.kind] += 1;
-    this.cutBy = fault;
-    this.onNews(`partition ${groups.map((group) => group.join(" ")).join(" | ")} for ${fault.forMs} ms`);
+    this.faultCounts[fault.kind] += 1;
+    this.partitionFault = fault;
+    this.onLog(`partition ${groups.map((group) => group.join(" ")).join(" | ")} for ${fault.forMs} ms`);
     this.cluster.partition(groups);
     await this.wait(fault.forMs);
-    if (this.cutBy === fault) this.cluster.heal();
+    if (this.partitionFault === fault) this.cluster.heal();
   }
 
   /** Resolves a name or role to a server; the first server if none has the role. */
-  private async named(name: string): Promise<NodeId> {
-    await this.cluster.look();
+  private async resolveNode(name: string): Promise<NodeId> {
+    await this.cluster.refreshStatus();
     try {
       return this.cluster.resolve(name);
     } catch {
@@ -166,7 +166,7 @@ type Fault =
 interface PlannedFault {
   /** The time since the load started. */
   readonly atMs: number;
-  readonly blow: Fault;
+  readonly fault: Fault;
 }
 
 /** Schedules random faults for a run of `seconds`. Every fault ends before the run does. */
@@ -176,7 +176,7 @@ export function nemesisPlan(seed: number, seconds: number, nodes: readonly NodeI
   for (let atMs = 500 + random.between(0, 500); ; atMs += random.between(300, 1500)) {
     const forMs = Math.round(random.between(300, 2500));
     if (atMs + forMs > seconds * 1000) return plan;
-    plan.push({ atMs: Math.round(atMs), blow: randomFault(random, nodes, forMs) });
+    plan.push({ atMs: Math.round(atMs), fault: randomFault(random, nodes, forMs) });
   }
 }
 

@@ -20,7 +20,7 @@ export interface LoadOptions {
 const sharedKeyCount = 8;
 
 /** The key of a client's append-only journal. Every acknowledged entry must be there at the end. */
-export function journalOf(client: string): string {
+export function journalKeyOf(client: string): string {
   return `journal of ${client}`;
 }
 
@@ -35,7 +35,7 @@ export function readerName(number: number): string {
 }
 
 /** The name of a client that executes one typed command. */
-export function typistName(number: number): string {
+export function commandClientName(number: number): string {
   return `you${number}`;
 }
 
@@ -46,7 +46,7 @@ export function isReader(client: string): boolean {
 /** All keys that a load touches. */
 export function keysOf({ clients, kind }: LoadOptions): readonly string[] {
   const sharedKeys = Array.from({ length: sharedKeyCount }, (_, key) => `k${key}`);
-  return kind === "writes" ? sharedKeys : [...sharedKeys, ...clientNames(clients).map(journalOf)];
+  return kind === "writes" ? sharedKeys : [...sharedKeys, ...clientNames(clients).map(journalKeyOf)];
 }
 
 /** One client's sequence of operations. */
@@ -56,7 +56,7 @@ export function operationsOf(client: string, { seed, operations, kind }: LoadOpt
   return Array.from({ length: operations }, (_, index): KeyValueOperation => {
     const key = `k${random.index(sharedKeyCount)}`;
     const value = `${client}.${index}`;
-    const journalAppend: KeyValueOperation = { kind: "append", key: journalOf(client), value: `${index} ` };
+    const journalAppend: KeyValueOperation = { kind: "append", key: journalKeyOf(client), value: `${index} ` };
     if (kind === "journals" && index % 5 === 0) return journalAppend;
     if (kind !== "mixed") return { kind: "put", key, value };
     const roll = random.index(10);

@@ -8,7 +8,7 @@ const snapshotEvery = 100;
 const maxProcesses = 26;
 
 /** Imports the bundle of the user's file. @throws Error if it exports neither a store nor a protocol */
-export async function loadOwn(name: string, module: NonNullable<ClusterProtocol["module"]>): Promise<ClusterProtocol> {
+export async function loadUserProtocol(name: string, module: NonNullable<ClusterProtocol["module"]>): Promise<ClusterProtocol> {
   process.setSourceMapsEnabled(true);
   const moduleExports = (await import(module.url)) as Partial<Store> & {
     readonly default?: Partial<Store & ExploreOptions>;
@@ -33,7 +33,7 @@ function fromStore(store: Store): UnnamedProtocol {
   };
   return {
     summary: "a store",
-    nodesDefault: 3,
+    defaultNodeCount: 3,
     servers(count) {
       const servers = nodeNames(count);
       const server = store.server({ servers, snapshotEvery });
@@ -83,7 +83,7 @@ function fromExploreOptions(setup: ExploreOptions, requestedNodes: number | unde
   }
   return {
     summary: "a protocol",
-    nodesDefault: members.length,
+    defaultNodeCount: members.length,
     servers: () => allProtocols,
     judged: { properties: simulation.properties ?? [], nodes: members },
   };

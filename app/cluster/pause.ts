@@ -9,7 +9,7 @@ import type { ToProcess } from "./control";
 
 const pollIntervalMs = 20;
 
-export class Pause {
+export class ProcessPauser {
   constructor(
     private readonly child: ChildProcess,
     /** The marker file, in the cluster's folder. */
@@ -17,7 +17,7 @@ export class Pause {
   ) {}
 
   /** Pauses the process. @returns false if it has already ended */
-  begin(): boolean {
+  pause(): boolean {
     if (process.platform !== "win32") return this.child.kill("SIGSTOP");
     if (!this.child.connected) return false;
     mkdirSync(dirname(this.file), { recursive: true });
@@ -26,7 +26,7 @@ export class Pause {
     return this.child.send(message);
   }
 
-  end(): void {
+  resume(): void {
     if (process.platform === "win32") rmSync(this.file, { force: true });
     else this.child.kill("SIGCONT");
   }
@@ -41,7 +41,7 @@ function isAlive(pid: number): boolean {
 }
 
 /** Blocks the calling process while the marker file exists and its parent is alive. */
-export function standStill(file: string): void {
+export function blockWhileFileExists(file: string): void {
   const parent = process.ppid;
   const sleepBuffer = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   while (existsSync(file) && isAlive(parent)) Atomics.wait(sleepBuffer, 0, 0, pollIntervalMs);

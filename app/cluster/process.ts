@@ -1,12 +1,12 @@
 /** The entry point of a cluster's process: runs a `RealHost` under its parent's control, and exits with the parent. */
 import { RealHost } from "distlab";
 import type { AnyProtocol, NodeId } from "distlab";
-import { protocolNamed } from "./catalogue";
+import { findProtocol } from "./catalogue";
 import type { FromProcess, ProcessSpec, ToProcess } from "./control";
 import { clientNames, operationsOf } from "./operations";
-import { loadOwn } from "./own";
-import { standStill } from "./pause";
-import { visitorFor } from "./visitors";
+import { loadUserProtocol } from "./own";
+import { blockWhileFileExists } from "./pause";
+import { oneShotClient } from "./visitors";
 
 let host: RealHost | undefined;
 
@@ -20,11 +20,11 @@ async function nodesOf({
   servers,
   part: job,
 }: ProcessSpec): Promise<{ readonly [node: NodeId]: AnyProtocol }> {
-  const clusterProtocol = module === undefined ? protocolNamed(protocol) : await loadOwn(protocol, module);
+  const clusterProtocol = module === undefined ? findProtocol(protocol) : await loadUserProtocol(protocol, module);
   const serverProtocols = clusterProtocol.servers(servers);
   if (job.kind === "server") return { [job.node]: serverProtocols[job.node]! };
   if (job.kind === "visitor")
-    return { [job.node]: visitorFor(clusterProtocol, Object.keys(serverProtocols), job.errand) };
+    return { [job.node]: oneShotClient(clusterProtocol, Object.keys(serverProtocols), job.errand) };
   const client = clusterProtocol.client!;
   const { load } = job;
   return Object.fromEntries(
@@ -82,7 +82,7 @@ async function handleMessage(message: ToProcess): Promise<void> {
     case "status":
       return sendToParent({ kind: "status", status: host!.status() });
     case "stand still":
-      return standStill(message.while);
+      return blockWhileFileExists(message.while);
     case "stop":
       return stop();
   }

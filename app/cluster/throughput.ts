@@ -3,7 +3,7 @@ import { closeSync, fdatasyncSync, mkdirSync, openSync, writeSync } from "node:f
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster } from "./cluster";
-import { removeRun, runFolder } from "./folders";
+import { removeRunFolder, runFolder } from "./folders";
 
 export interface ThroughputOptions {
   /** The repository's root, below which the run's temporary files are written. */
@@ -37,13 +37,13 @@ export async function measureWrites(options: ThroughputOptions): Promise<Through
     const load = { clients, seed: 1, operations: 6000, pauseMs: [0, 0], kind: "writes" } as const;
     await cluster.startLoad(load);
     const deadline = cluster.nowMs + maxWarmUpMs;
-    while (cluster.completed < warmUpWrites && cluster.nowMs < deadline) {
+    while (cluster.completedOperations < warmUpWrites && cluster.nowMs < deadline) {
       await sleep(100);
-      await cluster.look();
+      await cluster.refreshStatus();
     }
     const before = readCounters(cluster);
     await sleep(seconds * 1000);
-    await cluster.look();
+    await cluster.refreshStatus();
     const after = readCounters(cluster);
     const writes = after.completed - before.completed;
     return {
@@ -53,13 +53,13 @@ export async function measureWrites(options: ThroughputOptions): Promise<Through
     };
   } finally {
     await cluster.end(false);
-    await removeRun(folder);
+    await removeRunFolder(folder);
   }
 }
 
 function readCounters(cluster: Cluster): { atMs: number; completed: number; sent: number; syncs: number } {
-  const counts = { atMs: cluster.nowMs, completed: cluster.completed, sent: 0, syncs: 0 };
-  for (const { status, spec } of cluster.all) {
+  const counts = { atMs: cluster.nowMs, completed: cluster.completedOperations, sent: 0, syncs: 0 };
+  for (const { status, spec } of cluster.processes) {
     counts.sent += status?.counts.sent ?? 0;
     if (spec.part.kind === "server") counts.syncs += status?.counts.syncs ?? 0;
   }
@@ -81,6 +81,6 @@ export async function measureDisk(root: string, seconds: number): Promise<number
   }
   const elapsed = performance.now() - startMs;
   closeSync(file);
-  await removeRun(folder);
+  await removeRunFolder(folder);
   return (count * 1000) / elapsed;
 }

@@ -1,7 +1,7 @@
 /** Checks the history of a cluster's clients for linearizability and lost writes. */
 import { checkLinearizable, historyOf, models } from "distlab";
 import type { LinearizabilityVerdict, NodeId, Operation, Property, Trace, TraceJudgement } from "distlab";
-import { isReader, journalOf } from "./operations";
+import { isReader, journalKeyOf } from "./operations";
 
 export interface Judgement {
   readonly verdict: LinearizabilityVerdict;
@@ -23,14 +23,14 @@ const checkTimeoutMs = 60_000;
  * Checks that the history is linearizable, and that the final reads return every acknowledged journal entry.
  * Linearizability implies the latter, but the direct count does not depend on the checker's search.
  */
-export function judge(trace: Trace): Judgement {
+export function judgeClientHistory(trace: Trace): Judgement {
   const history = historyOf(trace);
   const verdict = checkLinearizable(history, models.keyValue(), { timeLimitMs: checkTimeoutMs });
   const acknowledged = history.filter(({ returned }) => returned !== undefined);
   const entries = acknowledged.flatMap((operation) => journalEntry(operation));
   const finalJournals = lastReads(acknowledged);
   const lost = entries.filter(({ client, entry }) => {
-    const journal = finalJournals.get(journalOf(client));
+    const journal = finalJournals.get(journalKeyOf(client));
     return journal !== undefined && !journal.includes(entry);
   });
   return {
@@ -54,7 +54,7 @@ function journalEntry({
   operation,
 }: Operation): readonly { readonly client: NodeId; readonly entry: string }[] {
   const { kind, key, value } = operation as unknown as OperationFields;
-  return kind === "append" && key === journalOf(client) ? [{ client, entry: value!.trim() }] : [];
+  return kind === "append" && key === journalKeyOf(client) ? [{ client, entry: value!.trim() }] : [];
 }
 
 /** The result of the final read of each key, split into journal entries. */

@@ -3,7 +3,7 @@ import { dataText } from "distlab";
 import type { HostStatus, NodeId } from "distlab";
 
 /** A snapshot of one process. */
-export interface ProcessLook {
+export interface ProcessSnapshot {
   readonly process: string;
   readonly pid: number;
   readonly condition: "up" | "paused" | "down";
@@ -11,15 +11,15 @@ export interface ProcessLook {
 }
 
 /** A snapshot of all processes. */
-export interface ClusterLook {
+export interface ClusterSnapshot {
   readonly atMs: number;
-  readonly processes: readonly ProcessLook[];
+  readonly processes: readonly ProcessSnapshot[];
 }
 
 const headings = ["process", "pid", "", "role", "state", "messages/s", "saves/s", "fsyncs/s"] as const;
 
 /** The rows of a table, the headings first. Rates are since the previous snapshot. */
-export function lookRows(current: ClusterLook, previous: ClusterLook | undefined): readonly (readonly string[])[] {
+export function statusRows(current: ClusterSnapshot, previous: ClusterSnapshot | undefined): readonly (readonly string[])[] {
   const seconds = previous === undefined ? 0 : (current.atMs - previous.atMs) / 1000;
   const rows = current.processes.map((snapshot) => {
     const previousStatus = previous?.processes.find(({ pid }) => pid === snapshot.pid)?.status;

@@ -2,7 +2,7 @@
 import type { AnyProtocol, Data, KeyValueOperation, NodeId } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
 
-export type Errand =
+export type ClientTask =
   | { readonly kind: "operations"; readonly operations: readonly KeyValueOperation[] }
   | { readonly kind: "message"; readonly to: NodeId; readonly message: Data };
 
@@ -11,7 +11,7 @@ export type Replies = readonly { readonly from: NodeId; readonly message: Data }
 
 const maxReplies = 20;
 
-export function visitorFor(protocol: ClusterProtocol, servers: readonly NodeId[], task: Errand): AnyProtocol {
+export function oneShotClient(protocol: ClusterProtocol, servers: readonly NodeId[], task: ClientTask): AnyProtocol {
   if (task.kind === "operations") return protocol.client!(servers, task.operations, [0, 0]);
   return {
     name: "you",

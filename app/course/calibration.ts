@@ -2,16 +2,16 @@
 // confidence, 80% should be right.
 
 /** A prediction's confidence and outcome. */
-export interface Judged {
+export interface PredictionOutcome {
   /** The reader's confidence, from 0 to 1; null if none was given. */
   readonly confidence: number | null;
   readonly isRight: boolean;
 }
 
 /** The answers that were given with about the same confidence. */
-export interface Level {
+export interface ConfidenceLevel {
   /** The confidence, from 0 to 1. */
-  readonly sure: number;
+  readonly confidence: number;
   readonly answers: number;
   readonly right: number;
   /** The 90% Wilson score interval for the share of right answers, from 0 to 1. */
@@ -20,23 +20,23 @@ export interface Level {
 }
 
 export interface Calibration {
-  readonly levels: readonly Level[];
+  readonly levels: readonly ConfidenceLevel[];
   readonly answers: number;
   readonly right: number;
   /** The expected number of right answers: the sum of the confidences. */
   readonly expected: number;
   readonly verdict: "too few" | "fits" | "too sure" | "not sure enough";
   /** The levels that have enough answers to be plotted; empty if there are too few such levels for a curve. */
-  readonly curve: readonly Level[];
+  readonly curve: readonly ConfidenceLevel[];
 }
 
 /** The levels by which answers are grouped. The first three are guesses among four, three and two choices. */
-export const confidences = [0.25, 0.33, 0.5, 0.6, 0.7, 0.8, 0.9, 0.99] as const;
+export const confidenceLevels = [0.25, 0.33, 0.5, 0.6, 0.7, 0.8, 0.9, 0.99] as const;
 
 /** The confidence levels offered for this number of choices, in per cent: from a guess to nearly certain. */
-export function percentsFor(choiceCount: number): readonly number[] {
+export function confidencePercentsFor(choiceCount: number): readonly number[] {
   const guess = Math.floor(100 / choiceCount);
-  const steps = confidences.map((level) => Math.round(level * 100));
+  const steps = confidenceLevels.map((level) => Math.round(level * 100));
   return [guess, ...steps.filter((step) => step >= 50 && step > guess)];
 }
 
@@ -47,21 +47,21 @@ const minCurvePoints = 3;
 const z = 1.645;
 
 const nearestLevel = (confidence: number): number =>
-  confidences.reduce((best, step) => (Math.abs(step - confidence) < Math.abs(best - confidence) ? step : best));
+  confidenceLevels.reduce((best, step) => (Math.abs(step - confidence) < Math.abs(best - confidence) ? step : best));
 
-function summariseLevel(level: number, outcomes: readonly boolean[]): Level {
+function summariseLevel(level: number, outcomes: readonly boolean[]): ConfidenceLevel {
   const [n, right] = [outcomes.length, outcomes.filter(Boolean).length];
   const accuracy = right / n;
   const middle = (accuracy + (z * z) / (2 * n)) / (1 + (z * z) / n);
   const halfWidth = (z * Math.sqrt((accuracy * (1 - accuracy)) / n + (z * z) / (4 * n * n))) / (1 + (z * z) / n);
-  return { sure: level, answers: n, right, from: Math.max(0, middle - halfWidth), to: Math.min(1, middle + halfWidth) };
+  return { confidence: level, answers: n, right, from: Math.max(0, middle - halfWidth), to: Math.min(1, middle + halfWidth) };
 }
 
-export function calibrationOf(predictions: readonly Judged[]): Calibration {
+export function calibrationOf(predictions: readonly PredictionOutcome[]): Calibration {
   const ratedAnswers = predictions.flatMap(({ confidence, isRight }) =>
     confidence === null ? [] : [{ confidence, isRight }],
   );
-  const levels = confidences.flatMap((level) => {
+  const levels = confidenceLevels.flatMap((level) => {
     const outcomes = ratedAnswers
       .filter(({ confidence }) => nearestLevel(confidence) === level)
       .map(({ isRight }) => isRight);
@@ -89,7 +89,7 @@ function verdictOf(answers: number, difference: number, margin: number): Calibra
 }
 
 /** Summarises the calibration for the reader, in a few sentences. */
-export function calibrationInWords({ answers, right, expected, verdict }: Calibration): string {
+export function describeCalibration({ answers, right, expected, verdict }: Calibration): string {
   if (answers === 0) return "The predictions that you make in the chapters are listed here.";
   const tally = `${right} of ${answers} ${answers === 1 ? "answer was" : "answers were"} right.`;
   if (verdict === "too few") {

@@ -61,11 +61,11 @@ export interface ErrorBody {
 /** The reader's progress in all chapters, stored in .distlab/progress.json. */
 export interface Progress {
   readonly chapters: Readonly<Record<string, ChapterProgress>>;
-  readonly leftOff: LeftOff | null;
+  readonly leftOff: LastReadPosition | null;
 }
 
 /** The position at which the reader stopped reading. */
-export interface LeftOff {
+export interface LastReadPosition {
   /** The chapter's id. */
   readonly chapter: string;
   /** The id of the cell that was in view or in use; null is the chapter's top. */
@@ -86,7 +86,7 @@ export interface ChapterProgress {
 }
 
 /** The hydration data of a prerendered chapter page (app/page/prerender/main.tsx). */
-export interface KnownChapter {
+export interface ChapterHydrationData {
   /** The chapter's id. */
   readonly chapter: string;
   /** The digest of the chapter's notebook file. */
@@ -110,7 +110,7 @@ export interface CourseMap {
   /** The URL of the published course, with a trailing slash; null if it is not published. */
   readonly homepage?: string | null;
   readonly chapters: readonly Chapter[];
-  readonly leftOff: LeftOff | null;
+  readonly leftOff: LastReadPosition | null;
 }
 
 export interface Chapter {
@@ -168,7 +168,7 @@ export interface ExerciseFile {
 }
 
 /** A backup of an answer that was replaced by a reset or in a conflict. */
-export interface KeptText {
+export interface AnswerBackup {
   /** When the backup was made (ISO 8601). */
   readonly at: string;
   readonly content: string;
@@ -232,7 +232,7 @@ export interface LastCheck {
   readonly result: ExerciseResult;
 }
 
-export interface ShownSolution {
+export interface ReferenceSolution {
   readonly id: string;
   /** The source code of the reference solution. */
   readonly content: string;
@@ -243,7 +243,7 @@ export interface ShownSolution {
 }
 
 /** A TypeScript error in an answer. Offsets count UTF-16 units from 0, as in JavaScript's strings. */
-export interface TypeFault {
+export interface AnswerTypeError {
   readonly from: number;
   readonly to: number;
   /** The line number, counted from 1. */
@@ -254,13 +254,13 @@ export interface TypeFault {
 /** The server's interface to a grader. An id must be one for which `has` returns true. */
 export interface Grader {
   has(id: string): boolean;
-  best(): Promise<{ readonly [id: string]: { readonly best: number } }>;
+  bestScores(): Promise<{ readonly [id: string]: { readonly best: number } }>;
   state(id: string): Promise<ExerciseState>;
   check(id: string, request?: CheckRequest): Promise<ExerciseResult>;
   hint(id: string): Promise<ExerciseState>;
   /** The reference solution; null unless the exercise is passed or the learner has explicitly requested it. */
-  solution(id: string, isRequested: boolean): Promise<ShownSolution | null>;
-  typeErrors(id: string, content: string): Promise<readonly TypeFault[]>;
+  solution(id: string, isRequested: boolean): Promise<ReferenceSolution | null>;
+  typeErrors(id: string, content: string): Promise<readonly AnswerTypeError[]>;
 }
 
 /** The file changed since `distlab_base`; nothing was written. */
@@ -294,7 +294,7 @@ export interface OriginalChapter {
 }
 
 /** An entry of the search index, with its location in a chapter. */
-export interface Findable {
+export interface SearchIndexEntry {
   readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "protocol" | "text" | "question";
   /** The entry's title; for a paragraph, the heading above it. */
   readonly name: string;

@@ -4,26 +4,26 @@ import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
 
 /** A link into a chapter. */
-export interface Link {
+export interface TourLink {
   readonly chapter: string;
   /** The section or cell that the link leads to; null for the chapter's beginning. */
-  readonly place: { readonly section: string } | { readonly cell: string } | null;
+  readonly target: { readonly section: string } | { readonly cell: string } | null;
   readonly title: string;
   /** One sentence, which must not reveal the answer to any of the chapter's prediction questions. */
   readonly why: string;
 }
 
-export interface Stop extends Link {
+export interface TourStop extends TourLink {
   /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
   /** The heading at which the reader stops. An exercise has none. */
   readonly until: string | null;
 }
 
-const stops: readonly Stop[] = [
+const stops: readonly TourStop[] = [
   {
     chapter: "05-two-generals",
-    place: { section: "one-row" },
+    target: { section: "one-row" },
     title: "A message is lost",
     why: "One database sends a row to another, hears nothing, and has to decide whether to send it again.",
     minutes: 30,
@@ -31,7 +31,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "05-two-generals",
-    place: { cell: "task-idempotent-receiver" },
+    target: { cell: "task-idempotent-receiver" },
     title: "Exercise: make a retry safe",
     why: "Write the receiver yourself, and test it on a network that loses, repeats and reorders messages.",
     minutes: 30,
@@ -39,7 +39,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "06-failure-detection",
-    place: { section: "heartbeats-and-a-timeout" },
+    target: { section: "heartbeats-and-a-timeout" },
     title: "A server is silent",
     why: "Retrying does not help if the server has crashed, so you try to find out whether it has.",
     minutes: 15,
@@ -47,7 +47,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "08-replication",
-    place: { section: "one-leader" },
+    target: { section: "one-leader" },
     title: "A backup takes over",
     why: "An operator replaces the silent server with a backup, and you check what happens to the last write.",
     minutes: 15,
@@ -55,7 +55,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "14-raft-election",
-    place: { section: "the-leader-crashes" },
+    target: { section: "the-leader-crashes" },
     title: "The servers vote",
     why: "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
     minutes: 30,
@@ -63,7 +63,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "14-raft-election",
-    place: { cell: "task-two-leaders" },
+    target: { cell: "task-two-leaders" },
     title: "Exercise: break an election",
     why: "Now you are the network: choose each step until one term has two leaders.",
     minutes: 20,
@@ -71,7 +71,7 @@ const stops: readonly Stop[] = [
   },
   {
     chapter: "15-raft-log",
-    place: { section: "one-seat" },
+    target: { section: "one-seat" },
     title: "The last seat on the train",
     why: "Two customers book the same seat on opposite sides of a broken cable, and both wait for an answer.",
     minutes: 10,
@@ -79,28 +79,28 @@ const stops: readonly Stop[] = [
   },
 ];
 
-const furtherReading: readonly Link[] = [
+const furtherReading: readonly TourLink[] = [
   {
     chapter: "01-why-distribute",
-    place: null,
+    target: null,
     title: "Begin the whole course",
     why: "Its first chapter asks whether you need a second machine at all.",
   },
   {
     chapter: "15-raft-log",
-    place: { section: "how-logs-are-repaired" },
+    target: { section: "how-logs-are-repaired" },
     title: "Read the rest of Raft",
     why: "Three rules make sure that a confirmed booking is never lost.",
   },
   {
     chapter: "24-build-a-store",
-    place: null,
+    target: null,
     title: "Write a replicated store",
     why: "After the rest of Raft, you can build one from an empty file.",
   },
 ];
 
-export const evening = {
+export const eveningTour = {
   title: "One evening",
   summary: "In two and a half hours, this route leads from a lost message to a cluster that survives a crash.",
   stops,
@@ -111,16 +111,16 @@ export const evening = {
 };
 
 /** The id of the first cell after a stop. An exercise has two cells: its task and its check. */
-export function cellAfter({ place: target, until: endHeading }: Stop, notebook: Notebook): string | undefined {
+export function cellAfterStop({ target, until: endHeading }: TourStop, notebook: Notebook): string | undefined {
   if (endHeading !== null) return outline(notebook).find(({ text }) => text === endHeading)?.cellId;
   const taskIndex = notebook.cells.findIndex(({ id }) => target !== null && "cell" in target && id === target.cell);
   return taskIndex < 0 ? undefined : notebook.cells[taskIndex + 2]?.id;
 }
 
 /** A sentence that says where a stop ends, for readers without JavaScript. */
-export const whenToReturn = ({ until: endHeading }: Stop): string =>
+export const describeStopEnd = ({ until: endHeading }: TourStop): string =>
   endHeading === null ? "Come back when all checks pass." : `Stop at the heading “${endHeading}” and come back.`;
 
 /** Whether the course has all chapters of the route. A customised course may not. */
-export const hasEvening = (chapters: readonly { readonly id: string }[]): boolean =>
+export const hasEveningTour = (chapters: readonly { readonly id: string }[]): boolean =>
   [...stops, ...furtherReading].every(({ chapter }) => chapters.some(({ id }) => id === chapter));

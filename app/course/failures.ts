@@ -3,10 +3,10 @@
  * is three cells. For the id "lock", `lock` has the heading and the story, `lock-run` simulates it, and `lock-question`
  * has two collapsed answers: what happens next, and what prevents it.
  */
-import { joined, type Cell } from "../notebook/notebook";
-import { failureIn, failureName, galleryId } from "./numbered";
+import { joinMultiline, type Cell } from "../notebook/notebook";
+import { parseFailurePageName, failurePageName, galleryId } from "./numbered";
 
-export interface Failure {
+export interface FamousFailure {
   readonly id: string;
   readonly title: string;
   /** Markdown paragraphs: the real incident, and then the situation in the simulated run. */
@@ -16,7 +16,7 @@ export interface Failure {
   /** The run up to the moment before it goes wrong, as SVG. */
   readonly picture: string;
   /** The first answer, as Markdown: what goes wrong next. */
-  readonly wrong: string;
+  readonly outcome: string;
   /** The second answer, as Markdown paragraphs: a change that prevents the failure, then further remarks. */
   readonly rescue: readonly string[];
 }
@@ -24,16 +24,16 @@ export interface Failure {
 const paragraphsOf = (text = ""): readonly string[] =>
   text.split(/\n{2,}/).filter((paragraph) => paragraph.trim() !== "");
 
-export function failuresIn(cells: readonly Cell[]): readonly Failure[] {
+export function failuresIn(cells: readonly Cell[]): readonly FamousFailure[] {
   const sourceOf = (id: string): string | undefined => cells.find((cell) => cell.id === id)?.source;
   return cells.flatMap(({ id, source }) => {
     const [, title, story] = /^### (.+)\n([^]*)/.exec(source) ?? [];
     const cell = `${id}-run`;
-    if (title === undefined || sourceOf(cell) === undefined || failureIn(failureName(id)) === null) return [];
+    if (title === undefined || sourceOf(cell) === undefined || parseFailurePageName(failurePageName(id)) === null) return [];
     const answers = (sourceOf(`${id}-question`) ?? "").matchAll(/<\/summary>([^]*?)<\/details>/g);
     const [outcome = "", prevention] = [...answers].map(([, text]) => text!.trim());
     const outputs = cells.find((candidate) => candidate.id === cell)!.outputs;
-    const pictures = outputs.map((output) => ("data" in output ? joined(output.data["image/svg+xml"]) : ""));
+    const pictures = outputs.map((output) => ("data" in output ? joinMultiline(output.data["image/svg+xml"]) : ""));
     const picture = pictures.findLast(Boolean) ?? "";
     return [
       {
@@ -50,5 +50,5 @@ export function failuresIn(cells: readonly Cell[]): readonly Failure[] {
 }
 
 /** Turns the built index.html into one failure's page, which opens the gallery with only that failure. */
-export const withFailure = (indexHtml: string, id: string): string =>
-  indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${galleryId}" data-opens="${failureName(id)}">`);
+export const toFailurePage = (indexHtml: string, id: string): string =>
+  indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${galleryId}" data-opens="${failurePageName(id)}">`);

@@ -3,15 +3,15 @@
 // on one question).
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { answeredBy } from "../notebook/summary";
+import { exercisesAnsweredBy } from "../notebook/summary";
 import { exerciseOf } from "../notebook/exercise";
 import { isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
-import type { Findable } from "./contract";
+import type { SearchIndexEntry } from "./contract";
 
 /** A search entry without its chapter. */
-export type Place = Omit<Findable, "chapter">;
+export type NotebookSearchEntry = Omit<SearchIndexEntry, "chapter">;
 
 /** Whether bold text is a technical term: a few words, and not a number, a sentence or a letter of a formula. */
 const isTerm = (text: string): boolean =>
@@ -48,10 +48,10 @@ function definitionOf(bold: string, paragraph: string): string {
   );
 }
 
-function termEntries({ cells }: Notebook): Place[] {
+function termEntries({ cells }: Notebook): NotebookSearchEntry[] {
   return cells.flatMap(({ id: cell, kind, source }) =>
     (kind === "markdown" ? paragraphsOf(source) : []).flatMap((paragraph) =>
-      [...paragraph.matchAll(/\*\*(.+?)\*\*/g)].flatMap(([bold, boldText = ""]): Place[] => {
+      [...paragraph.matchAll(/\*\*(.+?)\*\*/g)].flatMap(([bold, boldText = ""]): NotebookSearchEntry[] => {
         const name = plainText(boldText);
         return isTerm(name) ? [{ kind: "term", name, detail: definitionOf(bold, paragraph), cell, text: name }] : [];
       }),
@@ -62,13 +62,13 @@ function termEntries({ cells }: Notebook): Place[] {
 /** Whether a paragraph is a question with a collapsed answer. Both share one entry, which links to the answer. */
 const isQuestion = (paragraph: string): boolean => /\?[^<]*<\/summary>$/.test(paragraph);
 
-function paragraphEntries(notebook: Notebook): Place[] {
+function paragraphEntries(notebook: Notebook): NotebookSearchEntry[] {
   const headings = new Map(outline(notebook).map(({ cellId, text }) => [cellId, text]));
   let name = "";
   return notebook.cells.flatMap(({ id: cell, kind, source }) => {
     name = headings.get(cell) ?? name;
     const paragraphs = kind === "markdown" ? paragraphsOf(source) : [];
-    return paragraphs.flatMap((paragraph, index): Place[] => {
+    return paragraphs.flatMap((paragraph, index): NotebookSearchEntry[] => {
       if (isQuestion(paragraph) && index + 1 < paragraphs.length) return [];
       const [previous = "", text] = [paragraphs[index - 1], plainText(paragraph)];
       if (!isQuestion(previous)) return [{ kind: "text", name, detail: text, cell }];
@@ -80,7 +80,7 @@ function paragraphEntries(notebook: Notebook): Place[] {
 }
 
 /** Search entries for a short answer: its title, and the other questions that it answers. */
-function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook): Place[] {
+function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook): NotebookSearchEntry[] {
   if (!isObject(courseMetadata) || !Array.isArray(courseMetadata["asked"])) return [];
   const [detail, subject] = [String(courseMetadata["description"] ?? ""), String(courseMetadata["subject"] ?? "")];
   const questions = [courseMetadata["title"], ...courseMetadata["asked"]].map(String);
@@ -91,14 +91,14 @@ function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook)
 function sectionQuestion(
   { metadata: { distlab: courseMetadata } }: Notebook,
   heading: string,
-): Pick<Place, "detail" | "question"> {
+): Pick<NotebookSearchEntry, "detail" | "question"> {
   const questionsByHeading = isObject(courseMetadata) ? courseMetadata["asked"] : undefined;
   const question = isObject(questionsByHeading) ? questionsByHeading[heading] : undefined;
   return typeof question === "string" ? { detail: question, question } : { detail: "" };
 }
 
-function functionEntries({ cells }: Notebook): Place[] {
-  const code = cells.filter((cell) => cell.kind === "code" && answeredBy(cell).length === 0);
+function functionEntries({ cells }: Notebook): NotebookSearchEntry[] {
+  const code = cells.filter((cell) => cell.kind === "code" && exercisesAnsweredBy(cell).length === 0);
   const imports = code.flatMap(({ source }) => [...source.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*"distlab"/g)]);
   const names = imports.flatMap((match) => match[1]!.split(",").map((name) => name.trim()));
   return names.flatMap((name) => {
@@ -109,7 +109,7 @@ function functionEntries({ cells }: Notebook): Place[] {
 }
 
 /** A notebook's search entries: questions, sections, exercises, terms, function calls and paragraphs. */
-export function placesIn(notebook: Notebook): Place[] {
+export function searchEntriesIn(notebook: Notebook): NotebookSearchEntry[] {
   // A heading with points is an exercise's, which has an entry of its own.
   const sections = outline(notebook).filter(({ level, text }) => level > 1 && !/ · \d+ points?$/.test(text));
   const exercises = notebook.cells.flatMap((cell) => {
@@ -165,19 +165,19 @@ interface IndexedChapter {
   readonly title: string;
   readonly question: string | null;
   readonly exercises: readonly { readonly id: string; readonly title: string }[];
-  readonly places: readonly Place[];
+  readonly places: readonly NotebookSearchEntry[];
 }
 
 /** The search index in reading order. A function is listed only at its first use, and a term once per chapter. */
-export async function findables(chapters: readonly IndexedChapter[], libraryFolder: string): Promise<Findable[]> {
+export async function buildSearchIndex(chapters: readonly IndexedChapter[], libraryFolder: string): Promise<SearchIndexEntry[]> {
   const functionSummaries = await (summaryCache[libraryFolder] ??= readFunctionSummaries(libraryFolder));
   const seen = new Set<string>();
-  return chapters.flatMap(({ id: chapter, title, question, exercises, places: searchEntries }): Findable[] => [
+  return chapters.flatMap(({ id: chapter, title, question, exercises, places: searchEntries }): SearchIndexEntry[] => [
     // A short answer needs no chapter entry, since its title is already indexed as a question.
     ...(searchEntries[0]?.kind === "question"
       ? []
       : [{ kind: "chapter" as const, name: title, detail: question ?? "", chapter, cell: null }]),
-    ...searchEntries.flatMap((entry): Findable[] => {
+    ...searchEntries.flatMap((entry): SearchIndexEntry[] => {
       const { kind, name } = entry;
       if (kind === "section" || kind === "text" || kind === "question") return [{ ...entry, chapter }];
       const key = `${kind === "term" ? chapter : kind} ${name.toLowerCase()}`;

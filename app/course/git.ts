@@ -1,7 +1,7 @@
 // Runs git commands in a checkout, with hooks disabled and without inherited variables such as GIT_DIR.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { isSamePlace } from "./same-place";
+import { isSamePath } from "./same-place";
 
 /** Thrown when git fails; the message is its stderr. */
 export class GitError extends Error {
@@ -18,7 +18,7 @@ export class Checkout {
    * Runs git and returns its standard output.
    * @throws GitError if git fails or is not installed
    */
-  async bytes(...args: readonly string[]): Promise<Buffer> {
+  async runForBytes(...args: readonly string[]): Promise<Buffer> {
     const variables = Object.entries(process.env).filter(([name]) => !repositoryVariablePattern.test(name));
     const options = ["-c", "core.hooksPath=/dev/null", "-c", "core.fsmonitor=false", "-c", "core.quotePath=false"];
     try {
@@ -36,23 +36,23 @@ export class Checkout {
     }
   }
 
-  async text(...args: readonly string[]): Promise<string> {
-    return (await this.bytes(...args)).toString().trimEnd();
+  async run(...args: readonly string[]): Promise<string> {
+    return (await this.runForBytes(...args)).toString().trimEnd();
   }
 
   /** Whether the folder is the top level of a checkout. */
-  async isTop(): Promise<boolean> {
-    const top = await this.ask("rev-parse", "--show-toplevel");
-    return top !== null && isSamePlace(top, this.folder);
+  async isTopLevel(): Promise<boolean> {
+    const top = await this.tryRun("rev-parse", "--show-toplevel");
+    return top !== null && isSamePath(top, this.folder);
   }
 
   /** Like `run`, but returns null if git fails. */
-  async ask(...args: readonly string[]): Promise<string | null> {
-    return this.text(...args).catch(() => null);
+  async tryRun(...args: readonly string[]): Promise<string | null> {
+    return this.run(...args).catch(() => null);
   }
 
   /** A file's content at a commit; null if the commit has no such file. */
   async fileAt(commit: string, path: string): Promise<Buffer | null> {
-    return this.bytes("cat-file", "blob", `${commit}:${path}`).catch(() => null);
+    return this.runForBytes("cat-file", "blob", `${commit}:${path}`).catch(() => null);
   }
 }

@@ -5,14 +5,14 @@
 import { existsSync, lstatSync, mkdirSync, readlinkSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { installedCourse, stateFolder } from "./places";
-import type { Places } from "./places";
-import { isSamePlace } from "./same-place";
+import type { CourseFolders } from "./places";
+import { isSamePath } from "./same-place";
 
 /**
  * Creates the link if it is missing, dangling or points to another course's library. npm removes it at each install, so
  * every command checks it. An installed package of that name and a read-only folder are left alone.
  */
-export function linkLibrary({ course, learner }: Places): void {
+export function linkLibrary({ course, learner }: CourseFolders): void {
   const nodeModules = join(learner, "node_modules");
   const coursePackage = installedCourse(learner);
   // Write nothing into a folder that the learner has not used yet.
@@ -35,7 +35,7 @@ export function linkLibrary({ course, learner }: Places): void {
 }
 
 function resolvesTo(path: string, library: string): boolean {
-  return existsSync(path) && isSamePlace(path, library);
+  return existsSync(path) && isSamePath(path, library);
 }
 
 /** Whether the path is an installed package, not our link. pnpm's packages are links too, but never to a `lib`. */

@@ -4,12 +4,12 @@ import { open, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { readNotebook } from "../notebook/notebook";
 import { copiesFolder } from "./places";
-import { placesIn } from "./find";
-import type { Place } from "./find";
+import { searchEntriesIn } from "./find";
+import type { NotebookSearchEntry } from "./find";
 import { parseNotebook } from "../notebook/nbformat";
 import type { Notebook } from "../notebook/nbformat";
 import { hasPage, isShortAnswer } from "./numbered";
-import type { Places } from "./places";
+import type { CourseFolders } from "./places";
 import { questionsIn, withAnswersOf } from "./questions";
 import type { ChapterQuestion } from "./questions";
 import { inReadingOrder } from "./reading-order";
@@ -35,7 +35,7 @@ export interface ChapterInfo {
   /** Predictions with their correct answers. Must not be shown to a reader who has not answered. */
   readonly questions: readonly ChapterQuestion[];
   /** The chapter's search entries. */
-  readonly places: readonly Place[];
+  readonly places: readonly NotebookSearchEntry[];
   /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
   /** The error message if the notebook cannot be read, or else null. */
@@ -90,7 +90,7 @@ async function listBaseNames(folder: string, extension: string): Promise<string[
 }
 
 /** Whether the reader created a notebook: it has no distlab metadata, or is a chapter's copy under another name. */
-export const isOwn = (id: string, metadata: Json | undefined): boolean =>
+export const isReadersNotebook = (id: string, metadata: Json | undefined): boolean =>
   !isObject(metadata) || (metadata["id"] ?? id) !== id;
 
 function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): ChapterInfo {
@@ -108,8 +108,8 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): Chapte
     exercises: asArray(fields["exercises"]).flatMap((entry) => parseExerciseInfo(entry, id) ?? []),
     cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (asText(cell["id"]) ?? []) : [])),
     questions: questionsIn(model),
-    places: scope === "all" ? placesIn(model) : [],
-    own: isOwn(id, metadata),
+    places: scope === "all" ? searchEntriesIn(model) : [],
+    own: isReadersNotebook(id, metadata),
     fault: null,
   };
 }
@@ -152,7 +152,7 @@ async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean
     const { bytesRead } = await file.read({ buffer, position: Math.max(0, (await file.stat()).size - buffer.length) });
     const tail = buffer.toString("utf8", 0, bytesRead);
     const { metadata } = JSON.parse(`{${tail.slice(tail.lastIndexOf('\n "metadata"'))}`) as Notebook;
-    return !isOwn(id, metadata["distlab"]);
+    return !isReadersNotebook(id, metadata["distlab"]);
   } catch {
     return false;
   } finally {
@@ -162,18 +162,18 @@ async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean
 
 /** Reads the chapters and the learner's notebooks, and caches each until its file changes. */
 export class CourseReader {
-  private readonly known = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
+  private readonly cache = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
   /** Notebook folders by priority. The learner's copies come last, so that the map shows the current chapters. */
   private readonly folders: readonly string[];
-  private readonly copies: string;
+  private readonly copiesPath: string;
 
   constructor(
-    private readonly places: Places,
+    private readonly roots: CourseFolders,
     private readonly scope: ReadScope = "all",
   ) {
-    const { learner, course } = places;
-    this.copies = join(learner, copiesFolder);
-    this.folders = [join(learner, "notebooks"), join(course, "notebooks"), this.copies];
+    const { learner, course } = roots;
+    this.copiesPath = join(learner, copiesFolder);
+    this.folders = [join(learner, "notebooks"), join(course, "notebooks"), this.copiesPath];
   }
 
   /** All chapters in reading order. A notebook that cannot be read is listed with its error message. */
@@ -196,10 +196,10 @@ export class CourseReader {
   }
 
   private async chapter(id: string, folder: string): Promise<ChapterInfo> {
-    const [chapter, copy] = await Promise.all([this.read(id, folder), this.read(id, this.copies)]);
+    const [chapter, copy] = await Promise.all([this.read(id, folder), this.read(id, this.copiesPath)]);
     return {
       ...chapter,
-      exercises: await this.withFiles(chapter),
+      exercises: await this.listExercises(chapter),
       questions: withAnswersOf(copy.questions, chapter.questions),
     };
   }
@@ -208,15 +208,15 @@ export class CourseReader {
     const path = join(folder, `${id}.ipynb`);
     const { mtimeMs, size } = await stat(path).catch(() => ({ mtimeMs: 0, size: 0 }));
     const stamp = `${mtimeMs} ${size}`;
-    const cached = this.known.get(path);
+    const cached = this.cache.get(path);
     const chapter = cached?.stamp === stamp ? cached.chapter : await readChapter(path, id, this.scope);
-    this.known.set(path, { stamp, chapter });
+    this.cache.set(path, { stamp, chapter });
     return chapter;
   }
 
   /** The exercises in the notebook's metadata, followed by any others that have a file in exercises/. */
-  private async withFiles(chapter: ChapterInfo): Promise<readonly ExerciseInfo[]> {
-    const { course, learner } = this.places;
+  private async listExercises(chapter: ChapterInfo): Promise<readonly ExerciseInfo[]> {
+    const { course, learner } = this.roots;
     const namesByFolder = [course, learner].map((folder) =>
       listBaseNames(join(folder, "exercises", chapter.id), ".ts"),
     );

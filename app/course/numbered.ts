@@ -6,21 +6,21 @@
 export const galleryId = "famous-failures";
 
 /** Whether a notebook's id is that of a numbered chapter. */
-export const isNumbered = (id: string): boolean => /^\d\d-/.test(id);
+export const isNumberedChapter = (id: string): boolean => /^\d\d-/.test(id);
 
 /** Whether an id has the form of a short answer's. A notebook that the reader created may match too. */
 export const isShortAnswer = (id: string): boolean => id.startsWith("q-");
 
 /** The source of a regular expression for the ids of notebooks that have their own HTML page. */
-export const idWithPage = `(?:\\d\\d|q)-[a-z0-9-]+|${galleryId}`;
+export const pageIdPatternSource = `(?:\\d\\d|q)-[a-z0-9-]+|${galleryId}`;
 
-const pageIdPattern = new RegExp(`^(?:${idWithPage})$`);
+const pageIdPattern = new RegExp(`^(?:${pageIdPatternSource})$`);
 
 /** Whether a notebook has its own HTML page. Other notebooks, such as the reader's, are shown by index.html. */
 export const hasPage = (id: string): boolean => pageIdPattern.test(id);
 
 /** The name of a failure's page without ".html". Also its URL fragment where there are no separate pages. */
-export const failureName = (id: string): string => `failure-${id}`;
+export const failurePageName = (id: string): string => `failure-${id}`;
 
-/** The inverse of `failureName`; null for any other name. */
-export const failureIn = (name: string): string | null => /^#?failure-([a-z0-9-]+)$/.exec(name)?.[1] ?? null;
+/** The inverse of `failurePageName`; null for any other name. */
+export const parseFailurePageName = (name: string): string | null => /^#?failure-([a-z0-9-]+)$/.exec(name)?.[1] ?? null;

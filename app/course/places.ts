@@ -6,16 +6,16 @@ import { accessSync, constants, existsSync, readdirSync, statSync } from "node:f
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { courseRoot } from "./paths";
-import { isSamePlace } from "./same-place";
+import { isSamePath } from "./same-place";
 
-export interface Places {
+export interface CourseFolders {
   /** The absolute path of the course's own files. */
   readonly course: string;
   /** The absolute path of the learner's folder, which need not exist yet. */
   readonly learner: string;
 }
 
-export interface Whereabouts {
+export interface FolderSearchOptions {
   /** The course's folder. Default: the course that this program belongs to. */
   readonly course?: string;
   /** The working directory. Default: this process's. */
@@ -38,7 +38,7 @@ export const copiesFolder = ".distlab/notebooks";
 /**
  * The file that marks a project made by `distlab new`. It is committed, and keeps the rest of its folder out of git.
  */
-export const projectMark = `${stateFolder}/.gitignore`;
+export const projectMarkerFile = `${stateFolder}/.gitignore`;
 
 /** The course's path in a folder's node_modules, where it is installed as `distlab-course` or aliased as `distlab`. */
 export function installedCourse(folder: string): string | undefined {
@@ -57,7 +57,7 @@ export function installedCourse(folder: string): string | undefined {
  * 4. the current folder, if it is empty;
  * 5. `distlab` in the home folder.
  */
-export function findPlaces(options: Whereabouts = {}): Places {
+export function findCourseFolders(options: FolderSearchOptions = {}): CourseFolders {
   const { course = courseRoot(), cwd = process.cwd(), environment = process.env, home = homedir() } = options;
   const configuredFolder = environment[homeVariable];
   if (configuredFolder !== undefined && configuredFolder !== "")
@@ -70,21 +70,21 @@ export function findPlaces(options: Whereabouts = {}): Places {
 }
 
 /** The default working directory of cells: the learner's folder if it exists, or else the course's. */
-export const workingFolder = ({ course, learner }: Places): string => (existsSync(learner) ? learner : course);
+export const workingFolder = ({ course, learner }: CourseFolders): string => (existsSync(learner) ? learner : course);
 
 /**
  * The working directory, also used for imports, of a notebook in `folder`. Chapters and the learner's notebooks run in
  * the learner's folder, where the answers are. Notebooks in a project's `notebooks/` (`distlab new`) run in that
  * project. Any other notebook runs in its own folder, as in Jupyter.
  */
-export function cellsFolder(folders: Places, folder: string): string {
+export function notebookWorkingFolder(folders: CourseFolders, folder: string): string {
   const standardFolders = [folders.learner, folders.course].flatMap((path) => [
     path,
     join(path, "notebooks"),
     join(path, stateFolder, "notebooks"),
   ]);
-  if (standardFolders.some((path) => isSamePlace(path, folder))) return workingFolder(folders);
-  const isInProject = basename(folder) === "notebooks" && existsSync(join(dirname(folder), projectMark));
+  if (standardFolders.some((path) => isSamePath(path, folder))) return workingFolder(folders);
+  const isInProject = basename(folder) === "notebooks" && existsSync(join(dirname(folder), projectMarkerFile));
   return isInProject ? dirname(folder) : folder;
 }
 

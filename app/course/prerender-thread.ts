@@ -1,25 +1,25 @@
 // The worker thread of prerender.ts: renders one page per request.
 import { parentPort } from "node:worker_threads";
-import type { PageAnswer, PageQuestion, PageWriter } from "./prerender";
+import type { PrerenderResponse, PrerenderRequest, PageRenderer } from "./prerender";
 
 // The renderer installs browser globals, so it is a separate bundle.
 const rendererUrl = new URL("../prerender/main.js", import.meta.url).href;
-const renderer = import(rendererUrl) as Promise<PageWriter>;
+const renderer = import(rendererUrl) as Promise<PageRenderer>;
 
 async function handleRequest({
   number,
-  index: indexHtml,
-  known: hydration,
+  indexHtml,
+  hydration,
   notebook,
-}: PageQuestion): Promise<PageAnswer> {
+}: PrerenderRequest): Promise<PrerenderResponse> {
   try {
     const { chapterPage } = await renderer;
     return { number, page: await chapterPage(indexHtml, hydration, notebook) };
   } catch (error) {
-    return { number, fault: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+    return { number, error: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }
 
-parentPort?.on("message", (request: PageQuestion) => {
+parentPort?.on("message", (request: PrerenderRequest) => {
   void handleRequest(request).then((response) => parentPort?.postMessage(response, []));
 });

@@ -3,23 +3,23 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { courseRoot } from "./paths";
-import type { KnownChapter } from "./contract";
+import type { ChapterHydrationData } from "./contract";
 
-export interface PageWriter {
-  chapterPage(indexHtml: string, hydration: KnownChapter, notebook: unknown): Promise<string | null>;
+export interface PageRenderer {
+  chapterPage(indexHtml: string, hydration: ChapterHydrationData, notebook: unknown): Promise<string | null>;
 }
 
 /** A message to the worker thread. The response has the same `number`. A null `notebook` requests the cached page. */
-export interface PageQuestion {
+export interface PrerenderRequest {
   readonly number: number;
-  readonly index: string;
-  readonly known: KnownChapter;
+  readonly indexHtml: string;
+  readonly hydration: ChapterHydrationData;
   readonly notebook: unknown;
 }
 
-export type PageAnswer =
+export type PrerenderResponse =
   | { readonly number: number; readonly page: string | null }
-  | { readonly number: number; readonly fault: string };
+  | { readonly number: number; readonly error: string };
 
 interface PendingRequest {
   resolve(page: string | null): void;
@@ -41,12 +41,12 @@ export class Prerenderer {
     // No inherited Node options: some are not allowed in a worker.
     const thread = new Worker(join(courseRoot(), "app/dist/course/prerender-thread.js"), { execArgv: [] });
     thread.unref();
-    thread.on("message", (response: PageAnswer) => {
+    thread.on("message", (response: PrerenderResponse) => {
       const request = this.#pendingRequests.get(response.number);
       this.#pendingRequests.delete(response.number);
       if (this.#pendingRequests.size === 0) thread.unref();
       if ("page" in response) request?.resolve(response.page);
-      else request?.reject(new Error(response.fault));
+      else request?.reject(new Error(response.error));
     });
     const rejectAll = (reason: unknown): void => {
       this.#thread = null;
@@ -65,23 +65,23 @@ export class Prerenderer {
    * @param notebook the parsed JSON of the chapter's file
    * @returns the HTML of the chapter's page, to be served beside that index.html
    */
-  async chapterPage(indexHtml: string, hydration: KnownChapter, notebook: object): Promise<string> {
+  async chapterPage(indexHtml: string, hydration: ChapterHydrationData, notebook: object): Promise<string> {
     return (await this.#sendRequest(indexHtml, hydration, notebook))!;
   }
 
   /** The cached page, or null if it is missing or outdated. Needs no notebook, and takes a tenth of the time. */
-  keptPage(indexHtml: string, hydration: KnownChapter): Promise<string | null> {
+  cachedPage(indexHtml: string, hydration: ChapterHydrationData): Promise<string | null> {
     return this.#sendRequest(indexHtml, hydration, null);
   }
 
-  #sendRequest(indexHtml: string, hydration: KnownChapter, notebook: object | null): Promise<string | null> {
+  #sendRequest(indexHtml: string, hydration: ChapterHydrationData, notebook: object | null): Promise<string | null> {
     this.prepare();
     this.#requestCount += 1;
     const number = this.#requestCount;
     return new Promise((resolve, reject) => {
       this.#pendingRequests.set(number, { resolve, reject });
       this.#thread!.ref();
-      this.#thread!.postMessage({ number, index: indexHtml, known: hydration, notebook } satisfies PageQuestion, []);
+      this.#thread!.postMessage({ number, indexHtml, hydration, notebook } satisfies PrerenderRequest, []);
     });
   }
 
@@ -91,5 +91,5 @@ export class Prerenderer {
 }
 
 /** A chapter's page without prerendered content. The page's script renders the chapter. */
-export const withoutChapter = (indexHtml: string, id: string): string =>
+export const clientRenderedPage = (indexHtml: string, id: string): string =>
   indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${id}">`);

@@ -1,8 +1,8 @@
 // Extracts a chapter's prediction questions, which ask the reader to guess a cell's result, and matches the reader's
 // answers with the correct ones.
 import type { Cell, Notebook } from "../notebook/notebook";
-import { questionOf, settlementOf, todaysWords } from "../notebook/prediction";
-import type { Settlement } from "../notebook/prediction";
+import { questionOf, predictionSolutionOf, currentChoiceText } from "../notebook/prediction";
+import type { PredictionSolution } from "../notebook/prediction";
 import type { Prediction, SettledPrediction } from "./contract";
 
 export interface ChapterQuestion {
@@ -12,14 +12,14 @@ export interface ChapterQuestion {
   /** The id of the cell that asks the question. */
   readonly cell: string;
   /** The correct answer and its explanation. */
-  readonly settlement: Settlement;
+  readonly settlement: PredictionSolution;
   /** The reader's answer if it is written in the cell's code, as is done in Jupyter; otherwise null. */
   readonly mine: { readonly answer: string; readonly confidence: number | null } | null;
 }
 
 export function questionsIn(notebook: Notebook): ChapterQuestion[] {
   return notebook.cells.flatMap((cell) => {
-    const settlement = cell.kind === "code" ? settlementOf(cell) : null;
+    const settlement = cell.kind === "code" ? predictionSolutionOf(cell) : null;
     const parsed = questionOf(cell) ?? questionInCode(cell);
     if (settlement === null || parsed === null) return [];
     const { id, question, mine: answerInCode = null, confidence = null } = parsed;
@@ -61,7 +61,7 @@ export function withAnswersOf(
 }
 
 /** Which of a chapter's questions are answered. Does not reveal the correct answers. */
-export function answeredOf(
+export function answerStatusOf(
   questions: readonly ChapterQuestion[],
   predictions: readonly Prediction[],
 ): { readonly id: string; readonly answered: boolean }[] {
@@ -87,7 +87,7 @@ export function settledPredictions(
       const response =
         stored === undefined ? answerInCode : { answer: String(stored.answer), confidence: stored.confidence };
       if (response === null) return [];
-      const answer = todaysWords(response.answer, settlement);
+      const answer = currentChoiceText(response.answer, settlement);
       const { right, why } = settlement;
       return [
         { id, chapter, cell, question, answer, confidence: response.confidence, right, why, isRight: answer === right },

@@ -32,7 +32,7 @@ export const inReadingOrder = (ids: readonly string[]): string[] =>
   ids.toSorted((left, right) => chapterNumberOf(left) - chapterNumberOf(right) || (left < right ? -1 : 1));
 
 /** The title of the part that a chapter belongs to. */
-export const partOf = (id: string): string =>
+export const partTitleOf = (id: string): string =>
   parts.findLast(({ first: firstChapter }) => firstChapter <= chapterNumberOf(id))!.title;
 
 /** The time needed to build each lab's system, in addition to the chapter's reading time. */
@@ -52,5 +52,5 @@ export const labAdvice: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** How long a chapter takes, for a list of chapters. */
-export const timeFor = (id: string, minutes: number): string =>
+export const formatChapterDuration = (id: string, minutes: number): string =>
   `${minutes} min${labDurations.has(id) ? ` + ${labDurations.get(id)}` : ""}`;

@@ -13,10 +13,10 @@ import { Checkout } from "./git";
  * Returns one line for each notebook with leftovers.
  * @param onlyPaths the absolute paths of the notebooks to inspect. Default: all
  */
-export async function rehearsalTraces(root: string, onlyPaths?: readonly string[]): Promise<readonly string[]> {
+export async function findChapterLeftovers(root: string, onlyPaths?: readonly string[]): Promise<readonly string[]> {
   const git = new Checkout(root);
   const editedPaths = (
-    (await git.ask("diff", "--name-only", "--relative", "-z", "HEAD", "--", "notebooks")) ?? ""
+    (await git.tryRun("diff", "--name-only", "--relative", "-z", "HEAD", "--", "notebooks")) ?? ""
   ).split("\0");
   const paths = (await readdir(join(root, "notebooks")).catch(() => [])).map((name) => `notebooks/${name}`);
   const lines: string[] = [];

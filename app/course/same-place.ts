@@ -4,4 +4,4 @@ import { existsSync, realpathSync } from "node:fs";
 /** The native realpath also normalises case: on Windows `c:\course` may be `C:\Course`. */
 const canonicalPath = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
-export const isSamePlace = (left: string, right: string): boolean => canonicalPath(left) === canonicalPath(right);
+export const isSamePath = (left: string, right: string): boolean => canonicalPath(left) === canonicalPath(right);

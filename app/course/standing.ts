@@ -2,12 +2,12 @@
 // its exercises are passed and its predictions are answered.
 
 /** A chapter's exercises and predictions, with the learner's results. */
-export interface Tasks {
+export interface ChapterTasks {
   readonly exercises: readonly { readonly points: number | null; readonly best: number }[];
   readonly predictions: readonly { readonly answered: boolean }[];
 }
 
-export interface Standing {
+export interface ChapterCompletion {
   /** The number of exercises with full points, out of `exercises`. */
   readonly passed: number;
   readonly exercises: number;
@@ -15,11 +15,11 @@ export interface Standing {
   readonly answered: number;
   readonly predictions: number;
   /** How much is done, from 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
   readonly done: boolean;
 }
 
-export function standingOf({ exercises, predictions }: Tasks): Standing {
+export function chapterCompletionOf({ exercises, predictions }: ChapterTasks): ChapterCompletion {
   // An exercise without points is a file that the reader added. It has no checks, so it is not counted.
   const passFlags = exercises.flatMap(({ points, best }) => (points === null ? [] : [best >= points]));
   const passed = passFlags.filter(Boolean).length;
@@ -31,13 +31,13 @@ export function standingOf({ exercises, predictions }: Tasks): Standing {
     exercises: passFlags.length,
     answered,
     predictions: predictions.length,
-    share: fraction,
+    fraction,
     done: taskCount > 0 && fraction === 1,
   };
 }
 
 /** A label such as "40% done" or "not begun". */
-export function standingInWords({ share: fraction, done }: Standing, wasOpened: boolean): string {
+export function formatCompletion({ fraction, done }: ChapterCompletion, wasOpened: boolean): string {
   if (done) return "done";
   // Partial progress is never rounded to 0% or 100%.
   if (fraction > 0) return `${Math.min(99, Math.max(1, Math.round(fraction * 100)))}% done`;

@@ -5,15 +5,15 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { formatNotebook, parseNotebook } from "../notebook/nbformat";
-import { answeredBy, summaryIn } from "../notebook/summary";
+import { exercisesAnsweredBy, summaryCellsOf } from "../notebook/summary";
 import type { ChapterSummary } from "./contract";
-import { isNumbered } from "./numbered";
+import { isNumberedChapter } from "./numbered";
 
 /** A notebook's text without the cells that answer exercises. Without such cells, the text is returned unchanged. */
 export function withoutAnswers(text: string): string {
   if (!text.includes('"answers"')) return text;
   const notebook = parseNotebook(text);
-  const cells = notebook.cells.filter((cell) => answeredBy(cell).length === 0);
+  const cells = notebook.cells.filter((cell) => exercisesAnsweredBy(cell).length === 0);
   return cells.length === notebook.cells.length ? text : formatNotebook({ ...notebook, cells });
 }
 
@@ -30,12 +30,12 @@ export async function readSummaries(
   withSolutions: boolean,
 ): Promise<readonly ChapterSummary[]> {
   const summaries: ChapterSummary[] = [];
-  for (const { id, path, title } of chapters.filter((chapter) => isNumbered(chapter.id))) {
+  for (const { id, path, title } of chapters.filter((chapter) => isNumberedChapter(chapter.id))) {
     // Skip an unreadable chapter. Its own page reports the error.
     const notebook = await readPublished(join(root, path), withSolutions)
       .then(parseNotebook)
       .catch(() => null);
-    const cells = summaryIn(notebook?.cells ?? []);
+    const cells = summaryCellsOf(notebook?.cells ?? []);
     if (cells.length > 0) summaries.push({ id, title, cells });
   }
   return summaries;

@@ -1,6 +1,6 @@
 // Extracts the opening comment of an exercise's stub or solution, which the page shows as text beside the code.
 
-export interface Opened {
+export interface CommentAndCode {
   /** The comment's paragraphs, as Markdown. */
   readonly paragraphs: readonly string[];
   /** The source after the comment. */
@@ -8,7 +8,7 @@ export interface Opened {
 }
 
 /** Splits a file into its opening comment, if any, and its code. */
-export function openingComment(source: string): Opened {
+export function splitOpeningComment(source: string): CommentAndCode {
   const match = /^\s*\/\*\*([\s\S]*?)\*\/[^\S\n]*\n?/.exec(source);
   if (match === null) return { paragraphs: [], code: source };
   const lines = match[1]!.split(/\r?\n/).map((line) => line.replace(/^\s*\* ?/, "").trimEnd());
@@ -21,7 +21,7 @@ export function openingComment(source: string): Opened {
  * last says which command checks the answer: both are left out.
  */
 export function taskOf(stub: string): string | null {
-  const [, ...paragraphs] = openingComment(stub).paragraphs;
+  const [, ...paragraphs] = splitOpeningComment(stub).paragraphs;
   const task = paragraphs.filter((paragraph) => !paragraph.startsWith("Try it:")).join("\n\n");
   return task === "" ? null : task;
 }

@@ -1,7 +1,7 @@
 /** Escapes user text for generated pages and reports. */
 
 /** Escapes text for XML or HTML. Drops control characters and replaces lone surrogates, which neither allows. */
-export function xml(text: string): string {
+export function escapeXml(text: string): string {
   const entities: Readonly<Record<string, string>> = {
     "&": "&amp;",
     "<": "&lt;",

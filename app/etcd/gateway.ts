@@ -5,9 +5,9 @@
 import type { Data, KeyValueOperation } from "distlab";
 
 /** `linearizable`: confirmed by a majority, etcd's default. `serializable`: a local read, fast but possibly stale. */
-export type Reads = "linearizable" | "serializable";
+export type ReadConsistency = "linearizable" | "serializable";
 
-export interface Status {
+export interface EtcdStatus {
   readonly version: string;
   readonly leads: boolean;
 }
@@ -45,10 +45,10 @@ async function post(address: string, path: string, body: object, timeoutMs: numb
  * @returns the result, as the key-value model defines it
  * @throws NobodyListens if the operation certainly had no effect; Error if that is unknown
  */
-export async function carryOut(
+export async function executeOperation(
   address: string,
   operation: KeyValueOperation,
-  reads: Reads,
+  reads: ReadConsistency,
   timeoutMs: number,
 ): Promise<Data> {
   switch (operation.kind) {
@@ -81,7 +81,7 @@ function transaction({ key, expected, value }: Extract<KeyValueOperation, { kind
 }
 
 /** A server's status; undefined if it does not answer. */
-export async function statusOf(address: string): Promise<Status | undefined> {
+export async function statusOf(address: string): Promise<EtcdStatus | undefined> {
   try {
     const { version, leader, header } = await post(address, "/maintenance/status", {}, 500);
     const self = (header as { member_id?: unknown } | undefined)?.member_id;

@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import type { EtcdFigures } from "distlab";
 import { runEtcd } from "./run";
 import type { EtcdRunOptions } from "./run";
-import { etcdMissing, etcdVersion } from "./servers";
+import { etcdMissingMessage, etcdVersion } from "./servers";
 
 /** Runs the experiment in a temporary folder, and returns its measurements; undefined if etcd is not installed. */
 export async function etcdFigures(
@@ -77,8 +77,8 @@ export async function main(args: readonly string[]): Promise<number> {
   try {
     const figures = await etcdFigures(settings.run);
     if (figures === undefined) {
-      console.log(etcdMissing);
-      writeTestReport(0, 0, [etcdMissing]);
+      console.log(etcdMissingMessage);
+      writeTestReport(0, 0, [etcdMissingMessage]);
       return 0;
     }
     console.log(formatResults(figures));

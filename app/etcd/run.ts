@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkLinearizable, createRandom, models } from "distlab";
 import type { EtcdFigures, KeyValueOperation, Operation } from "distlab";
-import { carryOut, NobodyListens } from "./gateway";
-import type { Reads } from "./gateway";
+import { executeOperation, NobodyListens } from "./gateway";
+import type { ReadConsistency } from "./gateway";
 import { EtcdServers } from "./servers";
 
 export interface EtcdRunOptions {
@@ -12,7 +12,7 @@ export interface EtcdRunOptions {
   readonly seed: number;
   readonly seconds: number;
   readonly clients: number;
-  readonly reads: Reads;
+  readonly reads: ReadConsistency;
 }
 
 const keys = ["k0", "k1", "k2"];
@@ -30,11 +30,11 @@ export async function runEtcd(options: EtcdRunOptions): Promise<EtcdFigures> {
   const servers = await EtcdServers.start(folder, version);
   try {
     const load = new Workload(servers.addresses, options);
-    const clientRuns = Array.from({ length: clients }, (_, index) => load.client(index));
+    const clientRuns = Array.from({ length: clients }, (_, index) => load.runClient(index));
     const kills = await killLeaders(servers, load, seconds);
     load.stopped = true;
     await Promise.all(clientRuns);
-    await servers.leader(10_000);
+    await servers.waitForLeader(10_000);
     await load.readAll();
     const verdict = checkLinearizable(load.history, models.keyValue(), { timeLimitMs: 30_000 });
     const acknowledged = load.history.filter(({ returned }) => returned !== undefined).length;
@@ -44,7 +44,7 @@ export async function runEtcd(options: EtcdRunOptions): Promise<EtcdFigures> {
       why: String(verdict),
       acknowledged,
       unknown: load.history.length - acknowledged,
-      kills: kills.map((kill) => ({ ...kill, silentMs: load.silenceAfter(kill.atMs) })),
+      kills: kills.map((kill) => ({ ...kill, silentMs: load.failoverMsAfter(kill.atMs) })),
       history: load.history,
     };
   } finally {
@@ -60,7 +60,7 @@ async function killLeaders(
   const kills: { leader: string; atMs: number }[] = [];
   await sleep(recoveryMs);
   while (load.nowMs + downtimeMs + recoveryMs <= seconds * 1000) {
-    const leader = await servers.leader(10_000);
+    const leader = await servers.waitForLeader(10_000);
     const atMs = load.nowMs;
     await servers.kill(leader);
     kills.push({ leader, atMs });
@@ -74,7 +74,7 @@ async function killLeaders(
 class Workload {
   readonly history: MutableOperation[] = [];
   stopped = false;
-  private readonly beganMs = performance.now();
+  private readonly startMs = performance.now();
 
   constructor(
     private readonly addresses: readonly string[],
@@ -82,17 +82,17 @@ class Workload {
   ) {}
 
   get nowMs(): number {
-    return Math.round((performance.now() - this.beganMs) * 1000) / 1000;
+    return Math.round((performance.now() - this.startMs) * 1000) / 1000;
   }
 
   /** Runs one client. An unanswered operation stays pending for ever, so the client continues under a new name. */
-  async client(index: number): Promise<void> {
+  async runClient(index: number): Promise<void> {
     const random = createRandom(this.options.seed, `etcd client ${index}`);
     let incarnation = 1;
     for (let count = 0; !this.stopped; count++) {
       const address = this.addresses[random.index(this.addresses.length)]!;
       const operation = randomOperation(random, `${index}.${count}`);
-      if (!(await this.ask(`c${index + 1}${incarnation > 1 ? `/${incarnation}` : ""}`, address, operation)))
+      if (!(await this.execute(`c${index + 1}${incarnation > 1 ? `/${incarnation}` : ""}`, address, operation)))
         incarnation += 1;
       await sleep(random.between(1, 8));
     }
@@ -101,12 +101,12 @@ class Workload {
   async readAll(): Promise<void> {
     for (const [index, key] of keys.entries()) {
       const address = this.addresses[index % this.addresses.length]!;
-      await this.ask("reader", address, { kind: "get", key });
+      await this.execute("reader", address, { kind: "get", key });
     }
   }
 
   /** The failover time: from `atMs` to the first acknowledgement of a write invoked after it. */
-  silenceAfter(atMs: number): number | null {
+  failoverMsAfter(atMs: number): number | null {
     const ackTimes = this.history.flatMap(({ invoked, returned, operation }) => {
       const isWrite = (operation as { kind: string }).kind === "put";
       return isWrite && invoked >= atMs && returned !== undefined ? [returned] : [];
@@ -115,11 +115,11 @@ class Workload {
   }
 
   /** Executes and records an operation. Returns false if its outcome is unknown. */
-  private async ask(client: string, address: string, operation: KeyValueOperation): Promise<boolean> {
+  private async execute(client: string, address: string, operation: KeyValueOperation): Promise<boolean> {
     const entry: MutableOperation = { client, operation, invoked: this.nowMs };
     this.history.push(entry);
     try {
-      entry.result = await carryOut(address, operation, this.options.reads, requestTimeoutMs);
+      entry.result = await executeOperation(address, operation, this.options.reads, requestTimeoutMs);
       entry.returned = this.nowMs;
       return true;
     } catch (error) {

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { statusOf } from "./gateway";
 
 /** The message for a machine without etcd. */
-export const etcdMissing =
+export const etcdMissingMessage =
   "etcd is not installed here: on Debian or Ubuntu, apt-get install etcd-server brings it. The rest goes on without.";
 
 /**
@@ -36,12 +36,12 @@ export function etcdVersion(): string | undefined {
  * The path prefix of a version's HTTP gateway. Source: etcd, "Why gRPC gateway", Notes.
  * @throws Error if the version is older than 3.3
  */
-export function apiOf(version: string): string {
-  if (!isKnownEtcd(version)) throw new Error(`etcd ${version} is installed here; 3.3 or newer is needed`);
+export function apiPrefixOf(version: string): string {
+  if (!isSupportedEtcd(version)) throw new Error(`etcd ${version} is installed here; 3.3 or newer is needed`);
   return version.startsWith("3.3.") ? "/v3beta" : "/v3";
 }
 
-export function isKnownEtcd(version: string): boolean {
+export function isSupportedEtcd(version: string): boolean {
   const [major = 0, minor = 0] = version.split(".").map(Number);
   return major > 3 || (major === 3 && minor >= 3);
 }
@@ -61,7 +61,7 @@ interface Server {
   /** The client URL, including the gateway's path prefix. */
   readonly gateway: string;
   readonly address: string;
-  readonly peer: string;
+  readonly peerUrl: string;
   child: ChildProcess | undefined;
 }
 
@@ -70,7 +70,7 @@ export class EtcdServers {
 
   private constructor(
     private readonly folder: string,
-    private readonly all: readonly Server[],
+    private readonly members: readonly Server[],
   ) {}
 
   /**
@@ -78,7 +78,7 @@ export class EtcdServers {
    * @throws Error with the end of the first server's log, if none is elected
    */
   static async start(folder: string, version: string, count = 3): Promise<EtcdServers> {
-    const apiPrefix = apiOf(version);
+    const apiPrefix = apiPrefixOf(version);
     mkdirSync(folder, { recursive: true });
     const ports = await freePorts(2 * count);
     const members = Array.from({ length: count }, (_, index) => ({
@@ -91,7 +91,7 @@ export class EtcdServers {
     const servers = new EtcdServers(folder, members);
     for (const server of members) servers.spawn(server);
     try {
-      await servers.leader(startTimeoutMs);
+      await servers.waitForLeader(startTimeoutMs);
     } catch (error) {
       const logTail = readFileSync(servers.logPath(members[0]!), "utf8").split("\n").slice(-4).join("\n");
       await servers.end();
@@ -102,14 +102,14 @@ export class EtcdServers {
 
   /** The client URLs of all servers, running or not. */
   get addresses(): readonly string[] {
-    return this.all.map(({ gateway }) => gateway);
+    return this.members.map(({ gateway }) => gateway);
   }
 
   /** Waits until a server is the leader, and returns its name. */
-  async leader(timeoutMs: number): Promise<string> {
+  async waitForLeader(timeoutMs: number): Promise<string> {
     const attempts = Math.ceil(timeoutMs / 20);
     for (let attempt = 0; attempt < attempts && !this.ended; attempt++) {
-      for (const { name, gateway, child } of this.all) {
+      for (const { name, gateway, child } of this.members) {
         if (child !== undefined && (await statusOf(gateway))?.leads === true) return name;
       }
       await sleep(20);
@@ -119,7 +119,7 @@ export class EtcdServers {
 
   /** Kills a server with SIGKILL, and waits for it to exit. */
   async kill(name: string): Promise<void> {
-    const server = this.named(name);
+    const server = this.findServer(name);
     const { child } = server;
     server.child = undefined;
     await killAndWait(child);
@@ -127,16 +127,16 @@ export class EtcdServers {
 
   /** Restarts a server with its existing data. */
   restart(name: string): void {
-    if (!this.ended) this.spawn(this.named(name));
+    if (!this.ended) this.spawn(this.findServer(name));
   }
 
   async end(): Promise<void> {
     this.ended = true;
-    await Promise.all(this.all.map(({ child }) => killAndWait(child)));
+    await Promise.all(this.members.map(({ child }) => killAndWait(child)));
   }
 
-  private named(name: string): Server {
-    return this.all.find((server) => server.name === name)!;
+  private findServer(name: string): Server {
+    return this.members.find((server) => server.name === name)!;
   }
 
   private logPath({ name }: Server): string {
@@ -144,7 +144,7 @@ export class EtcdServers {
   }
 
   private spawn(server: Server): void {
-    const { name, address, peer: peerUrl } = server;
+    const { name, address, peerUrl } = server;
     const log = openSync(this.logPath(server), "a");
     const options = {
       name,
@@ -153,7 +153,7 @@ export class EtcdServers {
       "advertise-client-urls": address,
       "listen-peer-urls": peerUrl,
       "initial-advertise-peer-urls": peerUrl,
-      "initial-cluster": this.all.map((member) => `${member.name}=${member.peer}`).join(","),
+      "initial-cluster": this.members.map((member) => `${member.name}=${member.peerUrl}`).join(","),
       "initial-cluster-token": this.folder,
       "initial-cluster-state": "new",
       "heartbeat-interval": heartbeatMs,

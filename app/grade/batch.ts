@@ -15,16 +15,16 @@ import { digest, writeAtomically } from "../work/disk/files";
 import { makeJudges } from "./entry";
 import type { Judge } from "./entry";
 import { judgeAnswer, judgeAnswers } from "./judge";
-import type { AnswerFile, Given, JudgeSettings, Verdict } from "./judge";
+import type { AnswerFile, JudgeJob, JudgeSettings, Verdict } from "./judge";
 import { readMutants } from "./mutants/read";
-import { defaultLimits, findSandbox, strongerSandbox } from "./sandbox";
+import { defaultLimits, findSandbox, strongerSandboxAdvice } from "./sandbox";
 import type { Limits, Sandbox } from "./sandbox";
-import { unchangedFile } from "./submissions/answers";
+import { unchangedStubMessage } from "./submissions/answers";
 import type { Submission } from "./submissions/answers";
 import { foldedName } from "./submissions/names";
 import { readSubmissions } from "./submissions/read";
 import type { Course } from "./submissions/read";
-import { Turns } from "./turns";
+import { SharedLock } from "./turns";
 
 export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** The course's folder. */
@@ -68,7 +68,7 @@ export interface Batch {
   /** The results, sorted by learner. */
   readonly results: readonly SubmissionResult[];
   /** The known mistakes of each exercise. The summary matches them to answers that fail the same checks. */
-  readonly resemblance: Resemblance;
+  readonly knownMistakes: MistakesByExercise;
   /** Remarks about the whole class, such as unassigned or skipped files. */
   readonly remarks: readonly string[];
   /** How many submissions were not graded, because the batch was interrupted. */
@@ -92,7 +92,7 @@ export interface UnclearFile {
 }
 
 /** By exercise: the known mistakes, with the checks that they fail. */
-export type Resemblance = ReadonlyMap<string, readonly KnownMistake[]>;
+export type MistakesByExercise = ReadonlyMap<string, readonly KnownMistake[]>;
 
 export interface KnownMistake {
   /** Describes the mistake in one sentence. */
@@ -116,7 +116,7 @@ interface BatchContext {
   /** A cache of verdicts by exercise, source and seeds, so that identical answers are judged once. */
   readonly judged: Map<string, Promise<Verdict>>;
   readonly fileOf: (learner: string) => string;
-  readonly turns: Turns;
+  readonly lock: SharedLock;
 }
 
 /**
@@ -131,7 +131,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
     const { submissions, exercises, remarks } = await readSubmissions(options.paths, courseOf(options));
     const judges = await judgesFor(exercises, options, scratch);
     const fileOf = fileNames(submissions.map(({ learner }) => learner));
-    const context: BatchContext = { options, sandbox, scratch, judges, judged: new Map(), fileOf, turns: new Turns() };
+    const context: BatchContext = { options, sandbox, scratch, judges, judged: new Map(), fileOf, lock: new SharedLock() };
     await mkdir(join(options.out, "results"), { recursive: true });
     const results = await gradeAll(submissions, context);
     const gradedLearners = new Set(results.map(({ learner }) => learner));
@@ -139,7 +139,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
     const batch: Batch = {
       sandbox,
       results,
-      resemblance: new Map(),
+      knownMistakes: new Map(),
       remarks: ungraded.length === 0 ? remarks : [interruptionRemark(ungraded), ...remarks],
       missing: ungraded.length,
       ungraded,
@@ -154,7 +154,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
       failedExercises,
       async ([id, judge]) => [id, await judgeKnownMistakes(id, judge, context)] as const,
     );
-    return { ...batch, resemblance: new Map(knownMistakes), milliseconds: Math.round(performance.now() - startMs) };
+    return { ...batch, knownMistakes: new Map(knownMistakes), milliseconds: Math.round(performance.now() - startMs) };
   } finally {
     await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -170,7 +170,7 @@ function interruptionRemark(ungraded: readonly string[]): string {
 function requireStrongSandbox(sandbox: Sandbox, weakAllowed: boolean): Sandbox {
   if (sandbox.level === "bubblewrap" || weakAllowed) return sandbox;
   throw new WeakSandbox(
-    `only the sandbox level "${sandbox.level}" works here: ${sandbox.description}.\n${strongerSandbox()}\n` +
+    `only the sandbox level "${sandbox.level}" works here: ${sandbox.description}.\n${strongerSandboxAdvice()}\n` +
       "To grade with this weaker sandbox, add --allow-weak-sandbox",
   );
 }
@@ -228,21 +228,21 @@ async function gradeOrResume(submission: Submission, context: BatchContext): Pro
   const stored = context.options.resume === true ? await readStored<StoredResult>(path, version) : null;
   if (stored !== null && !stored.result.exercises.some(({ unjudged }) => unjudged)) {
     const remarks = [...submission.remarks, ...(stored.judging ?? [])];
-    return described({ ...stored.result, remarks }, submission);
+    return withSubmissionDetails({ ...stored.result, remarks }, submission);
   }
-  const result = described(await gradeSubmission(submission, context), submission);
+  const result = withSubmissionDetails(await gradeSubmission(submission, context), submission);
   const judgingRemarks = result.remarks?.slice(submission.remarks.length) ?? [];
   await writeAtomically(path, `${JSON.stringify({ version, result, judging: judgingRemarks }, null, 2)}\n`);
   return result;
 }
 
 /** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */
-export function described(original: SubmissionResult, submission: Submission): SubmissionResult {
+export function withSubmissionDetails(original: SubmissionResult, submission: Submission): SubmissionResult {
   const { answers, unchanged, handedIn, isLate } = submission;
   const { handedIn: _handedIn, late: _late, ...result } = original;
   const exercises = result.exercises.map((exercise) => {
     if (!answers.some(({ id }) => id === exercise.id)) return { ...exercise, missing: true as const };
-    return unchanged.includes(exercise.id) ? { ...exercise, problems: [unchangedFile] } : exercise;
+    return unchanged.includes(exercise.id) ? { ...exercise, problems: [unchangedStubMessage] } : exercise;
   });
   const late = isLate === true ? { late: "yes" } : {};
   return { ...result, exercises, ...late, ...(handedIn === undefined ? {} : { handedIn }) };
@@ -313,11 +313,11 @@ async function gradeSubmission(
  * such as a syntax error, whose message names the learner's own file.
  */
 async function judgeWithCache(
-  jobs: readonly Given[],
+  jobs: readonly JudgeJob[],
   { judged: verdictCache }: BatchContext,
   settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Verdict>> {
-  const keyOf = ({ answer }: Given): string => [answer.id, settings.seedOffset, digest(answer.source)].join(" ");
+  const keyOf = ({ answer }: JudgeJob): string => [answer.id, settings.seedOffset, digest(answer.source)].join(" ");
   const uncachedJobs = jobs.filter((job) => !verdictCache.has(keyOf(job)));
   if (uncachedJobs.length > 0) {
     const pendingVerdicts = judgeAnswers(uncachedJobs, settings);
@@ -344,7 +344,7 @@ async function judgeWithCache(
 }
 
 /** Turns an error of the grader or the machine into an unjudged result, so that the batch continues. */
-async function verdictOrUnjudged({ judge }: Given, verdict: Promise<Verdict>): Promise<Verdict> {
+async function verdictOrUnjudged({ judge }: JudgeJob, verdict: Promise<Verdict>): Promise<Verdict> {
   try {
     return await verdict;
   } catch (error) {
@@ -353,13 +353,13 @@ async function verdictOrUnjudged({ judge }: Given, verdict: Promise<Verdict>): P
   }
 }
 
-function judgeSettingsFor({ options, sandbox, scratch, turns: lock }: BatchContext, learner: string): JudgeSettings {
+function judgeSettingsFor({ options, sandbox, scratch, lock }: BatchContext, learner: string): JudgeSettings {
   const { root, limits = defaultLimits, checkMs = 40_000, seedFrom, stage } = options;
   const seedOffset = seedFrom === undefined ? 0 : seedOffsetOf(seedFrom, learner);
   // An exercise with stages gets the same time limit as when learners check it themselves.
   const wallMs = timeLimitMs({ stages: [] });
   const withStages = { limits: options.limits ?? { ...limits, wallMs }, checkMs: options.checkMs ?? wallMs / 3 };
-  return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", turns: lock };
+  return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", lock };
 }
 
 /** Hashes a salt and a learner's name to a seed offset below 2^30. */
@@ -397,7 +397,7 @@ export const failingChecks = ({ checks }: ExerciseResult): string =>
     .join("\n");
 
 /** The failing checks with their messages, which distinguish two mistakes that fail the same checks. */
-export const failingWords = ({ checks }: ExerciseResult): string =>
+export const failingMessages = ({ checks }: ExerciseResult): string =>
   checks
     .filter(({ passed }) => !passed)
     .map(({ name, message }) => `${name}: ${message}`)
@@ -436,7 +436,7 @@ async function judgeKnownMistakes(id: string, judge: Judge, context: BatchContex
     if (context.options.signal?.aborted === true) return knownMistakes;
     const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, settings);
     if (!result.passed && !result.unjudged)
-      knownMistakes.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
+      knownMistakes.push({ mistake, failing: failingChecks(result), found: failingMessages(result) });
   }
   await mkdir(dirname(path), { recursive: true });
   await writeAtomically(path, JSON.stringify({ version, known: knownMistakes } satisfies StoredMistakes));

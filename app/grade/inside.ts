@@ -10,15 +10,15 @@ import { judgeScript } from "../../lib/grade/processes/judge";
 import type { Judgement, Told } from "../../lib/grade/processes/judge";
 
 /** The judge's input, read from stdin. */
-export interface Task extends Omit<Judgement, "script"> {
+export interface JudgeTask extends Omit<Judgement, "script"> {
   /** A secret that is new for each run. Every line of the report begins with it. */
   readonly nonce: string;
   /** One person's answers. */
-  readonly answers: readonly Answered[];
+  readonly answers: readonly CompiledAnswer[];
 }
 
 /** An answer, compiled into one script by `bundleAnswer`. */
-export interface Answered {
+export interface CompiledAnswer {
   /** The exercise's id. */
   readonly id: string;
   readonly script: string;
@@ -48,7 +48,7 @@ export function serve(exercises: readonly Exercise[]): void {
   process.on("unhandledRejection", () => undefined);
   // `process.memoryUsage` fails without /proc, and explorations call it to watch their memory limit.
   Object.defineProperty(process, "memoryUsage", { value: memoryUsage });
-  const { nonce, answers, ...settings } = JSON.parse(readFileSync(0, "utf8")) as Task;
+  const { nonce, answers, ...settings } = JSON.parse(readFileSync(0, "utf8")) as JudgeTask;
   for (const { id, script } of answers) {
     const startMs = performance.now();
     judgeScript(

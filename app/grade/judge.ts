@@ -9,11 +9,11 @@ import { exerciseResult, unjudgedBy } from "../../lib/grade/score";
 import { startedFrom } from "../../lib/grade/stages";
 import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { Judge } from "./entry";
-import type { Answered, ReportLine, Task } from "./inside";
+import type { CompiledAnswer, ReportLine, JudgeTask } from "./inside";
 import { runJudge } from "./process";
-import type { Ending, Judged } from "./process";
+import type { JudgeExit, JudgeOutput } from "./process";
 import type { Limits, Sandbox } from "./sandbox";
-import { Turns } from "./turns";
+import { SharedLock } from "./turns";
 
 /** An answer that was handed in. */
 export interface AnswerFile {
@@ -45,11 +45,11 @@ export interface JudgeSettings {
   /** Whether the smallest failing run is drawn for the feedback. */
   readonly drawings: "none" | "smallest";
   /** The lock shared with concurrent judges. Default: a new one. */
-  readonly turns?: Turns;
+  readonly lock?: SharedLock;
 }
 
 /** An answer with its exercise's judge. */
-export interface Given {
+export interface JudgeJob {
   readonly answer: AnswerFile;
   readonly judge: Judge;
 }
@@ -71,9 +71,9 @@ export async function judgeAnswer(answer: AnswerFile, judge: Judge, settings: Ju
  * rejects because of an answer. If the process ends early, each answer gets a separate process. An answer that hits the
  * time or memory limit is retried with nothing else running, and marked as unjudged after a second timeout.
  */
-export async function judgeAnswers(jobs: readonly Given[], settings: JudgeSettings): Promise<readonly Verdict[]> {
+export async function judgeAnswers(jobs: readonly JudgeJob[], settings: JudgeSettings): Promise<readonly Verdict[]> {
   const startMs = performance.now();
-  const { root, turns: lock = new Turns() } = settings;
+  const { root, lock = new SharedLock() } = settings;
   const bundles = await Promise.all(
     jobs.map(({ answer: { source, name }, judge: { exercise } }) =>
       bundleAnswer({ source, name, root, imports: exercise.imports ?? [], exports: exercise.exports }),
@@ -87,7 +87,7 @@ export async function judgeAnswers(jobs: readonly Given[], settings: JudgeSettin
       : [{ id: jobs[index]!.judge.exercise.id, script: bundle.script }],
   );
   const entry = jobs[0]!.judge.entry;
-  const sharedReports = answers.length > 1 ? await lock.beside(() => judgeTogether(entry, answers, settings)) : null;
+  const sharedReports = answers.length > 1 ? await lock.runShared(() => judgeTogether(entry, answers, settings)) : null;
   const verdicts: Verdict[] = [];
   for (const [index, { answer, judge }] of jobs.entries()) {
     const { exercise } = judge;
@@ -100,8 +100,8 @@ export async function judgeAnswers(jobs: readonly Given[], settings: JudgeSettin
     const answerSettings = exercise.stages === undefined ? settings : { ...settings, ...settings.withStages };
     const runSeparately = (): Promise<Report> =>
       judgeSeparately(entry, { id: exercise.id, script: bundle.script }, answerSettings);
-    const firstReport = sharedReports?.get(exercise.id) ?? (await lock.beside(runSeparately));
-    const finalReport = firstReport.unfinished.length === 0 ? firstReport : await lock.alone(runSeparately);
+    const firstReport = sharedReports?.get(exercise.id) ?? (await lock.runShared(runSeparately));
+    const finalReport = firstReport.unfinished.length === 0 ? firstReport : await lock.runExclusive(runSeparately);
     verdicts.push(verdictOf(exercise, answer, finalReport, bundlingMs));
   }
   return verdicts;
@@ -136,7 +136,7 @@ function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, b
 /** Judges several answers in one process. Returns the reports by exercise, or null if it ended early. */
 async function judgeTogether(
   entry: string,
-  answers: readonly Answered[],
+  answers: readonly CompiledAnswer[],
   settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Report> | null> {
   const { judged: output, nonce } = await runTask(entry, answers, settings);
@@ -144,7 +144,7 @@ async function judgeTogether(
   return output.ending.kind === "done" && reports.every(([, { isDone }]) => isDone) ? new Map(reports) : null;
 }
 
-async function judgeSeparately(entry: string, answer: Answered, settings: JudgeSettings): Promise<Report> {
+async function judgeSeparately(entry: string, answer: CompiledAnswer, settings: JudgeSettings): Promise<Report> {
   const { judged: output, nonce } = await runTask(entry, [answer], settings);
   const report = parseReport(output.report, nonce, answer.id);
   if (!report.isDone || output.ending.kind !== "done") recordEarlyExit(output, settings.limits, report);
@@ -153,11 +153,11 @@ async function judgeSeparately(entry: string, answer: Answered, settings: JudgeS
 
 async function runTask(
   entry: string,
-  answers: readonly Answered[],
+  answers: readonly CompiledAnswer[],
   { seedOffset, checkMs: checkMsMax, drawings, sandbox, limits, scratch, stage }: JudgeSettings,
-): Promise<{ readonly judged: Judged; readonly nonce: string }> {
+): Promise<{ readonly judged: JudgeOutput; readonly nonce: string }> {
   const nonce = randomBytes(16).toString("hex");
-  const task: Task = { nonce, answers, seedOffset, drawings, checkMsMax, stage };
+  const task: JudgeTask = { nonce, answers, seedOffset, drawings, checkMsMax, stage };
   return { judged: await runJudge({ sandbox, limits, entry, task: JSON.stringify(task), folder: scratch }), nonce };
 }
 
@@ -220,7 +220,7 @@ function parseReportLine(text: string, nonce: string): ReportLine | null {
 
 /** Records why the judge ended early. */
 function recordEarlyExit(
-  { ending, complaint: stderr }: Judged,
+  { ending, stderr }: JudgeOutput,
   limits: Limits,
   { problems, unfinished }: Report,
 ): void {
@@ -231,7 +231,7 @@ function recordEarlyExit(
   else problems.push("the process in which the answer was judged ended early");
 }
 
-function ranOutOfMemory(ending: Ending, stderr: string): boolean {
+function ranOutOfMemory(ending: JudgeExit, stderr: string): boolean {
   if (ending.kind === "stopped") return ending.why === "memory";
   return saysOutOfMemory(stderr);
 }

@@ -5,9 +5,9 @@ import { parseArgs } from "node:util";
 import { grading } from "distlab";
 import pLimit from "p-limit";
 import { examine, isKilled } from "./mutants/examine";
-import type { Examined, Judged } from "./mutants/examine";
-import { follow } from "./mutants/follow";
-import { typeFaults } from "./mutants/types";
+import type { Examination, JudgedAnswer } from "./mutants/examine";
+import { updateDerivedFiles } from "./mutants/follow";
+import { typeCheckMutants } from "./mutants/types";
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]
 
@@ -80,11 +80,11 @@ async function examineAll(
   root: string,
   ids: readonly string[],
   { json, show }: { readonly json: boolean; readonly show: boolean },
-): Promise<Examined[]> {
+): Promise<Examination[]> {
   for (const id of ids) {
-    for (const message of await follow(root, id)) if (!json) console.log(message);
+    for (const message of await updateDerivedFiles(root, id)) if (!json) console.log(message);
   }
-  const typeErrors = await typeFaults(root, ids);
+  const typeErrors = await typeCheckMutants(root, ids);
   return concurrencyLimit.map(ids, async (id) => {
     const checkResults = await examine(root, id, show);
     const examination = { ...checkResults, missing: [...checkResults.missing, ...(typeErrors.get(id) ?? [])] };
@@ -95,23 +95,23 @@ async function examineAll(
 
 const concurrencyLimit = pLimit(2);
 
-const answersOf = ({ stub, wrong, right }: Examined): readonly Judged[] => [stub, ...wrong, ...right];
+const answersOf = ({ stub, wrong, right }: Examination): readonly JudgedAnswer[] => [stub, ...wrong, ...right];
 
-function problemsOf(examination: Examined): readonly string[] {
-  const answerProblems = answersOf(examination).flatMap(({ where, fault: problem }) =>
+function problemsOf(examination: Examination): readonly string[] {
+  const answerProblems = answersOf(examination).flatMap(({ where, problem }) =>
     problem === undefined ? [] : [`${where} ${problem}`],
   );
-  return [...examination.unread, ...examination.missing, ...answerProblems];
+  return [...examination.readErrors, ...examination.missing, ...answerProblems];
 }
 
-function formatSummary(examination: Examined): string {
+function formatSummary(examination: Examination): string {
   const { id, wrong, right } = examination;
   const lines = problemsOf(examination).map((problem) => `✗ ${problem}`);
   return [...lines, `${id}: ${wrong.length} wrong answers, ${right.length} right ones`].join("\n");
 }
 
 /** Formats the feedback that a learner would get for each mistake. */
-function formatFeedback(examination: Examined): string {
+function formatFeedback(examination: Examination): string {
   const parts = examination.wrong.map(({ mutant, result }) => {
     const firstFailure = result.checks.find(({ passed }) => !passed);
     const feedback = firstFailure === undefined ? "  passes all checks" : indent(grading.explainCheck(firstFailure));
@@ -127,12 +127,12 @@ const indent = (text: string): string =>
     .map((line) => `  ${line}`)
     .join("\n");
 
-function totalsOf(examinations: readonly Examined[]) {
+function totalsOf(examinations: readonly Examination[]) {
   const wrong = examinations.flatMap((examination) => examination.wrong);
-  const readErrors = examinations.flatMap((examination) => examination.unread);
+  const readErrors = examinations.flatMap((examination) => examination.readErrors);
   const rightAnswerProblems = examinations
     .flatMap((examination) => examination.right)
-    .map(({ fault: problem }) => problem);
+    .map(({ problem }) => problem);
   const falseAlarms = rightAnswerProblems.filter((problem) => problem !== undefined).length;
   return {
     killed: wrong.filter(isKilled).length,
@@ -142,9 +142,9 @@ function totalsOf(examinations: readonly Examined[]) {
 }
 
 /** Writes a test report in which each correctly judged answer is a pass. @returns the number of problems */
-function writeTestReport(examinations: readonly Examined[]): number {
+function writeTestReport(examinations: readonly Examination[]): number {
   const numFailedTests = examinations.flatMap(problemsOf).length;
-  const answerProblems = examinations.flatMap(answersOf).map(({ fault: problem }) => problem);
+  const answerProblems = examinations.flatMap(answersOf).map(({ problem }) => problem);
   const numPassedTests = answerProblems.filter((problem) => problem === undefined).length;
   const path = process.env["DISTLAB_TEST_REPORT"];
   if (path) writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, testResults: [] }));

@@ -5,7 +5,7 @@
  * Sources: Ubuntu, "Restricted unprivileged user namespaces"; Debian, README of bubblewrap; Linux, user_namespaces(7).
  */
 
-export interface Obstacle {
+export interface NamespaceDiagnosis {
   /** The cause, worded to follow "bubblewrap" in a sentence: "is installed, but …". */
   readonly why: string;
   /** A command to type, or what else to do. */
@@ -25,7 +25,7 @@ const sysctlCommand = (setting: string): string =>
  * @param readFile returns a file's text, or undefined if the file does not exist
  * @param bwrap the path of the bubblewrap executable
  */
-export function obstacleTo(readFile: (path: string) => string | undefined, bwrap = "/usr/bin/bwrap"): Obstacle {
+export function diagnoseNamespaces(readFile: (path: string) => string | undefined, bwrap = "/usr/bin/bwrap"): NamespaceDiagnosis {
   const setting = (path: string): string | undefined => readFile(`/proc/sys/${path}`)?.trim();
   if (setting("kernel/apparmor_restrict_unprivileged_userns") === "1")
     return {
@@ -49,6 +49,6 @@ export function howToGetBubblewrap(
   if (platform === "win32") return "The strongest sandbox needs Linux: run wsl --install, and clone the course there.";
   if (platform !== "linux") return "The strongest sandbox needs Linux.";
   if (bwrap === undefined) return "Install the strongest one, bubblewrap: sudo apt-get install bubblewrap";
-  const { why, remedy } = obstacleTo(readFile, bwrap);
+  const { why, remedy } = diagnoseNamespaces(readFile, bwrap);
   return `The strongest one, bubblewrap, ${why}. This allows it:\n\n  ${remedy}\n`;
 }

@@ -13,13 +13,13 @@ import type { JsonObject } from "../notebook/json";
 export { exerciseFiles } from "../../lib/grade/loader";
 
 /** An exercise with the initial text of its answer cell. */
-export interface Assignable {
+export interface AssignmentExercise {
   readonly exercise: Pick<Exercise, "id" | "title" | "exports" | "checks">;
   readonly answer: string;
 }
 
 /** The assignment's .ipynb text. @param exercises at least one, of one chapter */
-export function assignmentNotebook(chapter: string, exercises: readonly Assignable[]): string {
+export function assignmentNotebook(chapter: string, exercises: readonly AssignmentExercise[]): string {
   const cells = exercises.flatMap(({ exercise, answer }) => exerciseCells(exercise, answer));
   const intro = createCell(
     "markdown",
@@ -39,7 +39,7 @@ export function assignmentNotebook(chapter: string, exercises: readonly Assignab
   return formatNotebook(notebook);
 }
 
-function exerciseCells(exercise: Assignable["exercise"], answer: string): readonly Cell[] {
+function exerciseCells(exercise: AssignmentExercise["exercise"], answer: string): readonly Cell[] {
   const { id, title } = exercise;
   const name = id.replaceAll("/", "--");
   const { task, code } = splitStub(answer, title);

@@ -9,17 +9,17 @@ import type { Readable, Writable } from "node:stream";
 import type { Limits, Sandbox } from "./sandbox";
 
 /** How a judge ended. */
-export type Ending =
+export type JudgeExit =
   | { readonly kind: "done" }
   | { readonly kind: "stopped"; readonly why: "time" | "memory" | "report" }
   | { readonly kind: "died"; readonly code: number | null; readonly signal: string | null };
 
-export interface Judged {
-  readonly ending: Ending;
+export interface JudgeOutput {
+  readonly ending: JudgeExit;
   /** The output on file descriptor 3. */
   readonly report: string;
   /** The beginning of the judge's stderr. For diagnosis only, never for the score. */
-  readonly complaint: string;
+  readonly stderr: string;
 }
 
 export interface JudgeOptions {
@@ -34,7 +34,7 @@ export interface JudgeOptions {
 }
 
 /** Runs the judge until it exits or is killed. Never rejects. */
-export async function runJudge(options: JudgeOptions): Promise<Judged> {
+export async function runJudge(options: JudgeOptions): Promise<JudgeOutput> {
   const { sandbox, limits, entry, task, folder } = options;
   const { file, args, inherited } = sandbox.command(entry, limits);
   const handles = inherited.map((path) => openSync(path, "r"));
@@ -53,7 +53,7 @@ export async function runJudge(options: JudgeOptions): Promise<Judged> {
   return superviseProcess(child, limits);
 }
 
-function superviseProcess(child: ChildProcess, limits: Limits): Promise<Judged> {
+function superviseProcess(child: ChildProcess, limits: Limits): Promise<JudgeOutput> {
   let stopReason: "time" | "memory" | "report" | undefined;
   const stop = (why: "time" | "memory" | "report"): void => {
     stopReason ??= why;
@@ -72,13 +72,13 @@ function superviseProcess(child: ChildProcess, limits: Limits): Promise<Judged> 
       clearTimeout(timer);
       clearInterval(memoryPoll);
       killGroup(child);
-      const ending: Ending =
+      const ending: JudgeExit =
         stopReason !== undefined
           ? { kind: "stopped", why: stopReason }
           : code === 0
             ? { kind: "done" }
             : { kind: "died", code, signal };
-      resolve({ ending, report: report(), complaint: stderr() });
+      resolve({ ending, report: report(), stderr: stderr() });
     };
     child.once("error", () => finish(null, null));
     child.once("close", finish);

@@ -75,19 +75,19 @@ export function findSandbox(scratch: string, requiredLevel?: SandboxLevel): Sand
   ];
   for (const candidate of candidates) {
     if (candidate === null || (requiredLevel !== undefined && candidate.level !== requiredLevel)) continue;
-    if (works(candidate, scratch)) return candidate;
+    if (sandboxWorks(candidate, scratch)) return candidate;
   }
   throw new Error(`the sandbox level ${requiredLevel ?? "none"} does not work here`);
 }
 
 /** Advice on how to make bubblewrap, the strongest level, work on this machine. */
-export const strongerSandbox = (): string =>
+export const strongerSandboxAdvice = (): string =>
   howToGetBubblewrap(process.platform, findProgram("bwrap"), (path) =>
     existsSync(path) ? readFileSync(path, "utf8") : undefined,
   );
 
 /** Tests a sandbox by running a probe that reports like a judge. */
-export function works(sandbox: Sandbox, scratch: string): boolean {
+export function sandboxWorks(sandbox: Sandbox, scratch: string): boolean {
   const entry = join(scratch, "probe.cjs");
   writeFileSync(entry, `require("node:fs").writeSync(3, "here")`);
   const { file, args, inherited } = sandbox.command(entry, defaultLimits);
@@ -158,7 +158,7 @@ function systemMounts(node: string): string[] {
 }
 
 /** bubblewrap's isolation flags. `distlab doctor` tests the same ones. */
-export const isolation: readonly string[] = (
+export const isolationFlags: readonly string[] = (
   "--unshare-all --unshare-user --uid 65534 --gid 65534 --hostname sandbox " +
   "--die-with-parent --new-session --cap-drop ALL"
 ).split(" ");
@@ -185,7 +185,7 @@ export function bubblewrap(scratch: string, bwrap = findProgram("bwrap")): Sandb
       const seccomp = filter === null ? [] : ["--seccomp", "4"];
       const nodeCommand = withResourceLimits([node, ...nodeArguments(entryInSandbox, limits, true)], limits);
       const args = [
-        ...isolation,
+        ...isolationFlags,
         ...tmp,
         ...mounts,
         "--remount-ro",

@@ -1,41 +1,41 @@
 /** A shared/exclusive lock: judges normally run concurrently, but a retry gets the machine to itself. */
-export class Turns {
-  private running = 0;
-  private isTaken = false;
-  private waiting: (() => void)[] = [];
+export class SharedLock {
+  private sharedCount = 0;
+  private isExclusive = false;
+  private waiters: (() => void)[] = [];
 
   /** Runs `work` under the shared lock. */
-  async beside<Result>(work: () => Promise<Result>): Promise<Result> {
-    while (this.isTaken) await this.change();
-    this.running += 1;
+  async runShared<Result>(work: () => Promise<Result>): Promise<Result> {
+    while (this.isExclusive) await this.waitForRelease();
+    this.sharedCount += 1;
     try {
       return await work();
     } finally {
-      this.running -= 1;
-      this.tell();
+      this.sharedCount -= 1;
+      this.notifyAll();
     }
   }
 
   /** Runs `work` under the exclusive lock. */
-  async alone<Result>(work: () => Promise<Result>): Promise<Result> {
-    while (this.isTaken) await this.change();
-    this.isTaken = true;
-    while (this.running > 0) await this.change();
+  async runExclusive<Result>(work: () => Promise<Result>): Promise<Result> {
+    while (this.isExclusive) await this.waitForRelease();
+    this.isExclusive = true;
+    while (this.sharedCount > 0) await this.waitForRelease();
     try {
       return await work();
     } finally {
-      this.isTaken = false;
-      this.tell();
+      this.isExclusive = false;
+      this.notifyAll();
     }
   }
 
-  private change(): Promise<void> {
-    return new Promise((resolve) => this.waiting.push(resolve));
+  private waitForRelease(): Promise<void> {
+    return new Promise((resolve) => this.waiters.push(resolve));
   }
 
-  private tell(): void {
-    const waiters = this.waiting;
-    this.waiting = [];
+  private notifyAll(): void {
+    const waiters = this.waiters;
+    this.waiters = [];
     for (const wake of waiters) wake();
   }
 }

@@ -2,11 +2,11 @@
 import { zipSync } from "fflate";
 import type { Zippable } from "fflate";
 
-export interface Packed {
+export interface ZipInputFile {
   /** The path, separated by `/`. */
   readonly name: string;
   readonly bytes: Uint8Array | string;
-  readonly isProgram?: boolean;
+  readonly isExecutable?: boolean;
 }
 
 /** The earliest timestamp that zip can store. It is written as a local time. */
@@ -15,8 +15,8 @@ const mtime = new Date(1980, 0, 1);
 const unixOsCode = 3;
 
 /** Builds a reproducible archive: all timestamps are fixed. */
-export function zipOf(files: readonly Packed[]): Buffer {
-  const entries = files.map(({ name, bytes, isProgram: isExecutable = false }) => {
+export function zipOf(files: readonly ZipInputFile[]): Buffer {
+  const entries = files.map(({ name, bytes, isExecutable = false }) => {
     const attrs = (isExecutable ? 0o100755 : 0o100644) << 16;
     return [name, [Buffer.from(bytes as Uint8Array), { attrs }]];
   });

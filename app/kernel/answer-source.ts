@@ -1,13 +1,13 @@
 /** Finds the source of an exercise's answer among a notebook's cells, for `grading.notebookPoints`. */
 import { existsSync, readFileSync } from "node:fs";
-import { fileOfCells, type AnswerCell } from "../notebook/answer-cells";
+import { extractAnswerSource, type AnswerCell } from "../notebook/answer-cells";
 import { parseNotebook } from "../notebook/nbformat";
 import { statementsOf } from "../notebook/needs/cell";
 
 /** @param inputs the code of the cells that have run, oldest first, including those that did not compile */
 export function answerSource(id: string, exports: readonly string[], inputs: readonly string[]): string {
   const cellsOnDisk = savedCells(id);
-  return fileOfCells(
+  return extractAnswerSource(
     cellsOnDisk.some(({ isAnswer }) => isAnswer) ? cellsOnDisk : executedCells(exports, inputs),
     exports,
   );

@@ -10,7 +10,7 @@ const handlerSymbols: { readonly [target: string]: symbol } = {
 };
 
 /** Calls the target's handler. Returns undefined if it has none. */
-export function answerTo(target: unknown, request: unknown): unknown {
+export function callCommHandler(target: unknown, request: unknown): unknown {
   const name = typeof target === "string" ? handlerSymbols[target] : undefined;
   const handler = name && (globalThis as { readonly [name: symbol]: unknown })[name];
   return typeof handler === "function" ? (handler as (request: unknown) => unknown)(request) : undefined;
@@ -29,17 +29,17 @@ export function namesToForget(target: unknown, request: unknown): readonly strin
 }
 
 /** The comm target for the compiler's diagnostics on a cell that is being edited. */
-export const objectionsTarget = "distlab.objections";
+export const diagnosticsTarget = "distlab.objections";
 
 /** The code of a cell that is being edited, to be checked without running it. */
-export interface Draft {
+export interface CellDraft {
   readonly code: string;
   /** The import statements of other cells that the code needs and the kernel has not run yet. */
   readonly imports: string;
 }
 
 /** A compiler error in a cell that is being edited. */
-export interface Objection {
+export interface CellDiagnostic {
   /** The line, counted from 1. */
   readonly line: number;
   /** The column, counted from 1. */

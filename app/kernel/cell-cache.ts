@@ -24,11 +24,11 @@ export function cacheFolder(environment: NodeJS.ProcessEnv = process.env): strin
   const cacheRoot = environment[process.platform === "win32" ? "LOCALAPPDATA" : "XDG_CACHE_HOME"];
   const defaultCacheRoot = process.platform === "darwin" ? "Library/Caches" : ".cache";
   // In a container, a user may have no home folder.
-  return attempt(() => resolve(cacheRoot || join(homedir(), defaultCacheRoot), "distlab/cells"));
+  return tryOrUndefined(() => resolve(cacheRoot || join(homedir(), defaultCacheRoot), "distlab/cells"));
 }
 
 /** The result of a file operation, or undefined if it fails. */
-export function attempt<Result>(operation: () => Result): Result | undefined {
+export function tryOrUndefined<Result>(operation: () => Result): Result | undefined {
   try {
     return operation();
   } catch {
@@ -59,7 +59,7 @@ export class CellCache {
   constructor(
     folder: string | undefined,
     private readonly fingerprint: string,
-    private readonly bytesMax = 200e6,
+    private readonly maxBytes = 200e6,
   ) {
     this.#folder = folder;
   }
@@ -71,17 +71,17 @@ export class CellCache {
     const folder = this.#folder;
     if (folder === undefined) return compile().cell;
     const name = `${hashOf([this.fingerprint, declarations, code])}.cell`;
-    const cached = attempt(() => readEntry(folder, name));
+    const cached = tryOrUndefined(() => readEntry(folder, name));
     if (cached !== undefined) return cached;
     const { cell, isCacheable } = compile();
-    if (isCacheable) attempt(() => this.#write(folder, name, JSON.stringify(cell)));
+    if (isCacheable) tryOrUndefined(() => this.#write(folder, name, JSON.stringify(cell)));
     return cell;
   }
 
   #write(folder: string, name: string, json: string): void {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (!isPrivate(folder)) return;
-    if (!this.#isPruned) attempt(() => prune(folder, this.bytesMax));
+    if (!this.#isPruned) tryOrUndefined(() => prune(folder, this.maxBytes));
     this.#isPruned = true;
     writeFileSync(join(folder, name), `${hashOf([name, json])}\n${json}`, { mode: 0o600 });
   }
@@ -93,7 +93,7 @@ function readEntry(folder: string, name: string): PreparedCell | undefined {
   const path = join(folder, name);
   const [checksum, json = ""] = readFileSync(path, "utf8").split("\n");
   if (checksum !== hashOf([name, json])) return undefined;
-  attempt(() => utimesSync(path, new Date(), new Date()));
+  tryOrUndefined(() => utimesSync(path, new Date(), new Date()));
   return JSON.parse(json) as PreparedCell;
 }
 

@@ -8,21 +8,21 @@ import { CommandFailed } from "./commands";
 import { ErrorReporter } from "./errors";
 import type { ErrorReport } from "./errors";
 import { Interrupted } from "./interrupted";
-import { CellMap } from "./positions";
+import { CellSourceMap } from "./positions";
 import type { CompiledCell, PreparedCell } from "./prepared";
-import { byteLength, cut, megabytes } from "./printed";
-import { StackTraces, cellFunction, cellName } from "./stack";
+import { byteLength, truncateToBytes, formatMegabytes } from "./printed";
+import { StackTraces, cellFunctionName, cellName } from "./stack";
 import type { SideOutput } from "./tslab";
 
 /** A cell's last value as a MIME bundle. */
-export interface ShownValue {
+export interface DisplayValue {
   readonly data: { readonly [mimeType: string]: unknown };
   readonly metadata: { readonly [field: string]: unknown };
 }
 
 /** How a cell ended. */
 export type Outcome =
-  | { readonly kind: "done"; readonly value: ShownValue | undefined }
+  | { readonly kind: "done"; readonly value: DisplayValue | undefined }
   | { readonly kind: "failed"; readonly error: ErrorReport; readonly interrupted: boolean };
 
 /** A cell that awaits a promise. The caller ends it with one call of `succeed` or `fail`. */
@@ -34,13 +34,13 @@ export interface WaitingCell {
 }
 
 /** A cell's state after its synchronous part: ended or waiting. */
-export type Progress = Outcome | WaitingCell;
+export type ExecutionState = Outcome | WaitingCell;
 
 type Exports = { [name: string]: unknown };
 type CellFunction = (exports: Exports, require: unknown, instrumentedSource: CompiledCell["written"]) => unknown;
 
 /** The module loader that implements a cell's `require`. */
-export interface Modules {
+export interface ModuleLoader {
   readonly require: unknown;
   /** Registers newly compiled files, which are reloaded at their next import. */
   update(outputs: readonly SideOutput[]): void;
@@ -52,16 +52,16 @@ export interface RunnerOptions {
   /** The folder of the kernel's own code, which stack traces leave out. */
   readonly kernelFolder: string;
   /** Runs a cell's synchronous code in such a way that an interrupt can terminate it. */
-  readonly guard: { user<X>(work: () => X): X };
+  readonly guard: { runUserCode<X>(work: () => X): X };
   /** Evaluates a cell's JavaScript. @param name the file name in stack traces */
   readonly evaluate: (code: string, name: string) => unknown;
   /** The number of wrapper lines that stack traces count before the cell's first line. */
-  readonly linesBefore: number;
-  readonly modules: Modules;
+  readonly wrapperLines: number;
+  readonly modules: ModuleLoader;
   /** Creates a shell for `!` commands. Undefined in a browser. */
   readonly newShell?: () => { run(commands: readonly string[]): Promise<void>; stop(): void };
   /** The size at which the text of a cell's last value is truncated. */
-  readonly textBytesMax: number;
+  readonly maxTextBytes: number;
 }
 
 export class CellRunner {
@@ -81,12 +81,12 @@ export class CellRunner {
   }
 
   /** The outcome of a cell that threw. */
-  failed(error: unknown): Outcome {
-    return { kind: "failed", error: this.reporter.thrown(error), interrupted: error instanceof Interrupted };
+  failureOf(error: unknown): Outcome {
+    return { kind: "failed", error: this.reporter.formatThrown(error), interrupted: error instanceof Interrupted };
   }
 
   /** Runs a cell's synchronous part. @param cell the result of compiling `code` */
-  run(code: string, executionCount: number, cell: PreparedCell): Progress {
+  run(code: string, executionCount: number, cell: PreparedCell): ExecutionState {
     const name = cellName(executionCount);
     this.reporter.addCell(name, code);
     switch (cell.kind) {
@@ -97,25 +97,25 @@ export class CellRunner {
       case "nothing":
         return { kind: "done", value: undefined };
       case "diagnostics":
-        return { kind: "failed", error: this.reporter.diagnostics(name, cell.diagnostics), interrupted: false };
+        return { kind: "failed", error: this.reporter.formatDiagnostics(name, cell.diagnostics), interrupted: false };
     }
   }
 
-  #startCommands(commands: readonly string[]): Progress {
+  #startCommands(commands: readonly string[]): ExecutionState {
     const shell = this.#options.newShell?.();
     if (shell === undefined) {
-      return this.failed(
+      return this.failureOf(
         new CommandFailed("a browser cannot run shell commands; run this cell in the installed course"),
       );
     }
     const fail = (error: unknown): Outcome => {
       shell.stop();
-      return this.failed(error);
+      return this.failureOf(error);
     };
     return { kind: "waiting", promise: shell.run(commands), succeed: () => ({ kind: "done", value: undefined }), fail };
   }
 
-  #start(name: string, compiled: CompiledCell): Progress {
+  #start(name: string, compiled: CompiledCell): ExecutionState {
     const { modules, guard } = this.#options;
     modules.update(compiled.sideOutputs);
     if (compiled.output === undefined) {
@@ -124,12 +124,12 @@ export class CellRunner {
     }
     this.#stacks.addCell(
       name,
-      new CellMap(compiled.emitted, this.#options.linesBefore, compiled.written && compiled.output),
+      new CellSourceMap(compiled.emitted, this.#options.wrapperLines, compiled.written && compiled.output),
     );
     const previousValues = this.#currentValues(compiled.declared);
     try {
       const cell = this.#options.evaluate(wrapInFunction(compiled.output, compiled.isAsync), name) as CellFunction;
-      const result = guard.user(() => cell(this.#exports, modules.require, compiled.written));
+      const result = guard.runUserCode(() => cell(this.#exports, modules.require, compiled.written));
       if (!compiled.isAsync) return this.#finish(compiled, previousValues);
       return {
         kind: "waiting",
@@ -150,7 +150,7 @@ export class CellRunner {
       // The property is not deleted, because deleting properties makes V8 slow down every access to the object.
       if (resultName !== undefined) this.#exports[resultName] = undefined;
       const displayValue =
-        value === undefined || value === null ? undefined : this.#options.guard.user(() => this.#formatValue(value));
+        value === undefined || value === null ? undefined : this.#options.guard.runUserCode(() => this.#formatValue(value));
       this.declarations = declarations;
       return { kind: "done", value: displayValue };
     } catch (error) {
@@ -161,14 +161,14 @@ export class CellRunner {
   /** Restores the previous values of the names that a failed cell declares. */
   #fail(error: unknown, previousValues: Exports): Outcome {
     Object.assign(this.#exports, previousValues);
-    return this.failed(error);
+    return this.failureOf(error);
   }
 
   #currentValues(names: readonly string[]): Exports {
     return Object.fromEntries(names.map((name) => [name, this.#exports[name]]));
   }
 
-  #formatValue(value: unknown): ShownValue {
+  #formatValue(value: unknown): DisplayValue {
     const bundle = mimeBundleOf(value);
     if (bundle !== undefined) return bundle;
     // Unmodified tslab formats values in the same way, so a notebook reads the same under both kernels.
@@ -177,19 +177,19 @@ export class CellRunner {
   }
 
   #truncate(text: string): string {
-    const prefix = cut(text, this.#options.textBytesMax);
+    const prefix = truncateToBytes(text, this.#options.maxTextBytes);
     if (prefix.length === text.length) return text;
-    return `${prefix}\n[This value's text is ${megabytes(byteLength(text))} long; the rest is left out.]`;
+    return `${prefix}\n[This value's text is ${formatMegabytes(byteLength(text))} long; the rest is left out.]`;
   }
 }
 
 function wrapInFunction(output: string, isAsync: boolean): string {
   // The wrapper takes exactly one line, so the cell's code begins on line 2.
-  return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunction}(exports, require, __code) {\n${output}\n})`;
+  return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunctionName}(exports, require, __code) {\n${output}\n})`;
 }
 
 /** The result of a value's `toMimeBundle()`, which may include metadata. Undefined if it has no such method. */
-function mimeBundleOf(value: unknown): ShownValue | undefined {
+function mimeBundleOf(value: unknown): DisplayValue | undefined {
   if ((typeof value !== "object" && typeof value !== "function") || value === null) return undefined;
   const { toMimeBundle } = value as { readonly toMimeBundle?: unknown };
   if (typeof toMimeBundle !== "function") return undefined;
@@ -200,6 +200,6 @@ function mimeBundleOf(value: unknown): ShownValue | undefined {
   // Throws here, rather than while sending, if the bundle cannot be serialised.
   JSON.stringify(bundle);
   const { data, metadata } = bundle as { readonly data?: unknown; readonly metadata?: unknown };
-  if (typeof data !== "object" || data === null) return { data: bundle as ShownValue["data"], metadata: {} };
-  return { data: data as ShownValue["data"], metadata: (metadata as ShownValue["metadata"] | undefined) ?? {} };
+  if (typeof data !== "object" || data === null) return { data: bundle as DisplayValue["data"], metadata: {} };
+  return { data: data as DisplayValue["data"], metadata: (metadata as DisplayValue["metadata"] | undefined) ?? {} };
 }

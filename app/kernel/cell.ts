@@ -1,20 +1,20 @@
 /** One execution of a cell: routes and limits its outputs, including those that come after it has ended. */
 import type { Header } from "./messages";
-import { Printed, byteLength, megabytes, outputVariable } from "./printed";
+import { PrintBuffer, byteLength, formatMegabytes, outputLimitVariable } from "./printed";
 import type { DisplayContent } from "./tslab";
 import type { ControlRequest } from "./held-values";
-import { HeldValues } from "./held-values";
+import { ControlValueQueue } from "./held-values";
 
-export interface CellOptions {
+export interface CellExecutionOptions {
   /** The request that runs the cell. */
   readonly parent: Header;
   readonly executionCount: number;
   /** A silent cell publishes nothing. */
   readonly silent: boolean;
   /** The limit on printed output. */
-  readonly printedBytesMax: number;
+  readonly maxPrintedBytes: number;
   /** The current values of the cell's controls (sliders and choices). */
-  readonly held: ControlRequest["held"];
+  readonly controlValues: ControlRequest["controlValues"];
   readonly publish: (parent: Header, type: string, content: { readonly [field: string]: unknown }) => void;
   readonly print: (parent: Header, name: "stdout" | "stderr", text: string) => void;
 }
@@ -22,23 +22,23 @@ export interface CellOptions {
 /** The limit on display data (charts, diagrams, their updates), as a multiple of the limit on printed output. */
 const displayLimitFactor = 50;
 
-export class Cell {
+export class CellExecution {
   readonly parent: Header;
   readonly executionCount: number;
-  readonly printed: Printed;
-  readonly heldValues: HeldValues;
-  readonly #options: CellOptions;
+  readonly printBuffer: PrintBuffer;
+  readonly controlValues: ControlValueQueue;
+  readonly #options: CellExecutionOptions;
   #displayedBytes = 0;
   #stopped = false;
   #ended = false;
 
-  constructor(options: CellOptions) {
+  constructor(options: CellExecutionOptions) {
     this.#options = options;
     this.parent = options.parent;
     this.executionCount = options.executionCount;
-    this.heldValues = new HeldValues(options.held);
-    this.printed = new Printed({
-      bytesMax: options.printedBytesMax,
+    this.controlValues = new ControlValueQueue(options.controlValues);
+    this.printBuffer = new PrintBuffer({
+      maxBytes: options.maxPrintedBytes,
       send: (name, text) => {
         if (!options.silent) options.print(this.parent, name, text);
       },
@@ -64,12 +64,12 @@ export class Cell {
   }
 
   print(name: "stdout" | "stderr", chunk: string | Uint8Array): void {
-    if (!this.#stopped) this.printed.write(name, chunk);
+    if (!this.#stopped) this.printBuffer.write(name, chunk);
   }
 
   /** Flushes the printed text, then publishes a message, so that outputs stay in order. */
   publish(type: string, content: { readonly [field: string]: unknown }): void {
-    this.printed.flush();
+    this.printBuffer.flush();
     this.#publish(type, content);
   }
 
@@ -80,21 +80,21 @@ export class Cell {
 
   display(content: DisplayContent, isUpdate: boolean): void {
     if (this.#stopped) return;
-    const maxBytes = this.#options.printedBytesMax * displayLimitFactor;
+    const maxBytes = this.#options.maxPrintedBytes * displayLimitFactor;
     const previousBytes = this.#displayedBytes;
     this.#displayedBytes += byteLength(JSON.stringify(content.data));
     if (this.#displayedBytes <= maxBytes) {
       const { data, metadata = {}, transient = {} } = content;
       this.publish(isUpdate ? "update_display_data" : "display_data", { data, metadata, transient });
     } else if (previousBytes <= maxBytes) {
-      const text = `This cell displayed more than ${megabytes(maxBytes)}; the rest is left out (${outputVariable} raises the bound).\n`;
+      const text = `This cell displayed more than ${formatMegabytes(maxBytes)}; the rest is left out (${outputLimitVariable} raises the bound).\n`;
       this.publish("stream", { name: "stderr", text });
     }
   }
 
   /** Flushes printed text. Called just before the reply is sent. */
   end(): void {
-    this.printed.end();
+    this.printBuffer.end();
     this.#ended = true;
   }
 }

@@ -4,15 +4,15 @@
  */
 import { EventEmitter } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { describeEnding } from "./ending";
+import { describeKernelExit } from "./ending";
 import type { Message } from "./messages";
 import { OutputCollector, outputOf } from "./outputs";
 import type { MimeBundle, NotebookOutput } from "./outputs";
 import { courseRoot } from "../course/paths";
-import type { Ending, KernelKind } from "./process";
+import type { KernelExit, KernelKind } from "./process";
 import { KernelDied, RunningKernel } from "./running-kernel";
 
-export type { Ending, KernelKind } from "./process";
+export type { KernelExit, KernelKind } from "./process";
 export type { MimeBundle, NotebookOutput } from "./outputs";
 
 export interface StartOptions {
@@ -59,7 +59,7 @@ export interface Completion {
 
 interface ClientEvents {
   /** The kernel's process has ended without being asked to. */
-  died: [ending: Ending];
+  died: [ending: KernelExit];
   /** A cell produced output after its request had been answered, such as an error in a timer. */
   late: [output: NotebookOutput];
 }
@@ -86,7 +86,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   readonly #options: Required<Omit<StartOptions, "env">> & Pick<StartOptions, "env">;
   #kernel: RunningKernel | undefined;
-  #exitStatus: Ending | undefined;
+  #exitStatus: KernelExit | undefined;
   #isShuttingDown = false;
   /** Pending requests, by message id. */
   readonly #pendingRequests = new Map<string, PendingRequest>();
@@ -120,7 +120,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
       try {
         return await this.#boot();
       } catch (error) {
-        const isPortTaken = error instanceof KernelDied && error.ending.lastWords.includes("Address already in use");
+        const isPortTaken = error instanceof KernelDied && error.exitStatus.stderrTail.includes("Address already in use");
         if (!isPortTaken || attempt === maxBootAttempts) throw error;
       }
     }
@@ -143,25 +143,25 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   #receive(channel: string, message: Message): void {
     const id = message.parent_header.msg_id;
     const request = id === undefined ? undefined : this.#pendingRequests.get(id);
-    if (request !== undefined) return request.take(channel, message);
+    if (request !== undefined) return request.receive(channel, message);
     const lateOutput = channel === "iopub" ? outputOf(message) : undefined;
     if (lateOutput === undefined) return;
     this.#lateOutputListeners.get(id ?? "")?.(lateOutput);
     this.emit("late", lateOutput);
   }
 
-  #onExit(exitStatus: Ending): void {
+  #onExit(exitStatus: KernelExit): void {
     this.#exitStatus = exitStatus;
     const requests = [...this.#pendingRequests.values()];
     this.#pendingRequests.clear();
-    for (const request of requests) request.died(exitStatus);
+    for (const request of requests) request.onKernelExit(exitStatus);
     if (!this.#isShuttingDown) this.emit("died", exitStatus);
   }
 
   /** Sends a request, and waits for its reply and all its outputs. */
   #request(channel: "shell" | "control", type: string, content: Message["content"], options: RequestOptions = {}) {
     if (this.#exitStatus !== undefined) return Promise.reject(new KernelDied(this.#exitStatus));
-    const { taker: onMessage, onLate, metadata = {} } = options;
+    const { onMessage, onLate, metadata = {} } = options;
     return new Promise<Message>((resolve, reject) => {
       const request = this.channels.request(channel, { type, content, metadata });
       const id = request.header.msg_id;
@@ -194,12 +194,12 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     try {
       const reply = await this.#executeRequest(
         { ...content, user_expressions: {} },
-        { taker: onMessage, onLate, metadata },
+        { onMessage, onLate, metadata },
       );
-      return resultOf(reply, collector.outputs, elapsedMs(), timeout?.passed() === true ? timeoutMs : undefined);
+      return resultOf(reply, collector.outputs, elapsedMs(), timeout?.hasExpired() === true ? timeoutMs : undefined);
     } catch (error) {
       if (!(error instanceof KernelDied)) throw error;
-      const outputs = [...collector.outputs, errorOutput(error.name, describeEnding(error.ending, code))];
+      const outputs = [...collector.outputs, errorOutput(error.name, describeKernelExit(error.exitStatus, code))];
       return { status: "error", outputs, executionCount: null, milliseconds: elapsedMs() };
     } finally {
       timeout?.cancel();
@@ -228,7 +228,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   }
 
   /** Interrupts the cell after `timeoutMs`, and kills the kernel if the cell is still running five seconds later. */
-  #startTimeout(timeoutMs: number): { passed(): boolean; cancel(): void } {
+  #startTimeout(timeoutMs: number): { hasExpired(): boolean; cancel(): void } {
     let hasExpired = false;
     let killTimer: NodeJS.Timeout | undefined;
     const timer = setTimeout(() => {
@@ -240,7 +240,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
       clearTimeout(timer);
       clearTimeout(killTimer);
     };
-    return { passed: () => hasExpired, cancel };
+    return { hasExpired: () => hasExpired, cancel };
   }
 
   /** Completions at the cursor. `cursor` counts Unicode characters. */
@@ -280,7 +280,7 @@ type MessageListener = (message: Message) => void;
 
 /** A request's metadata and output listeners. */
 interface RequestOptions {
-  readonly taker?: MessageListener;
+  readonly onMessage?: MessageListener;
   readonly onLate?: ExecuteOptions["onLate"];
   readonly metadata?: Message["metadata"];
 }
@@ -289,21 +289,21 @@ interface RequestOptions {
 class PendingRequest {
   readonly #onDone: (reply: Message) => void;
   readonly #onMessage: MessageListener | undefined;
-  readonly died: (exitStatus: Ending) => void;
+  readonly onKernelExit: (exitStatus: KernelExit) => void;
   #reply: Message | undefined;
   #idle = false;
 
   constructor(
     onDone: (reply: Message) => void,
-    onKernelExit: (exitStatus: Ending) => void,
+    onKernelExit: (exitStatus: KernelExit) => void,
     onMessage: MessageListener | undefined,
   ) {
     this.#onDone = onDone;
-    this.died = onKernelExit;
+    this.onKernelExit = onKernelExit;
     this.#onMessage = onMessage;
   }
 
-  take(channel: string, message: Message): void {
+  receive(channel: string, message: Message): void {
     if (channel === "shell" || channel === "control") this.#reply = message;
     else if (message.header.msg_type !== "status") this.#onMessage?.(message);
     else if (message.content["execution_state"] === "idle") this.#idle = true;

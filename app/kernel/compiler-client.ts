@@ -1,7 +1,7 @@
 /** The main thread's interface to the compiler: tries the disk cache, then makes a blocking call to its thread. */
 import { receiveMessageOnPort } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
-import { attempt, cacheFolder, CellCache } from "./cell-cache";
+import { tryOrUndefined, cacheFolder, CellCache } from "./cell-cache";
 import { readCompilerInputs } from "./compiler-inputs";
 import type { CompilerMethods, CompilerReply } from "./compiler-thread";
 import type { PreparedCell } from "./prepared";
@@ -10,7 +10,7 @@ import { slot } from "./threads";
 export class CompilerClient {
   readonly #port: MessagePort;
   readonly #flags: Int32Array;
-  readonly #inputs = attempt(readCompilerInputs);
+  readonly #inputs = tryOrUndefined(readCompilerInputs);
   readonly #cache = new CellCache(this.#inputs && cacheFolder(), this.#inputs?.fingerprint ?? "");
 
   constructor(port: MessagePort, sharedMemory: SharedArrayBuffer) {

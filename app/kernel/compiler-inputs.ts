@@ -4,7 +4,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import { courseRoot, libraryFolder } from "../course/paths";
-import { attempt, hashOf } from "./cell-cache";
+import { tryOrUndefined, hashOf } from "./cell-cache";
 import type { TypeScript } from "./overrides";
 
 /** The bundle that the compiler's thread runs. It imports its chunks by content hash, so hashing it covers them too. */
@@ -35,7 +35,7 @@ export function readCompilerInputs(): CompilerInputs {
   const initialTimestamps = timestamps();
   return {
     fingerprint: hashOf([process.platform, ...declarations, ...paths.map((path) => readFileSync(path))]),
-    isUnchanged: () => attempt(timestamps) === initialTimestamps,
+    isUnchanged: () => tryOrUndefined(timestamps) === initialTimestamps,
   };
 }
 

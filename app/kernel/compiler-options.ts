@@ -6,11 +6,11 @@
  */
 import { join, sep } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
-import { besideChapters, PolledFiles } from "./polled-files";
-import type { Emitted } from "./prepared";
-import { leanPrograms } from "./programs";
-import { spellOutShorthands } from "./shorthand";
-import type { CompilerParts, Overrides, TypeScript } from "./tslab";
+import { chaptersFolderIn, PolledFiles } from "./polled-files";
+import type { EmitInfo } from "./prepared";
+import { leanProgramFactory } from "./programs";
+import { expandShorthands } from "./shorthand";
+import type { CompilerDependencies, Overrides, TypeScript } from "./tslab";
 
 const inlineMapPattern = /\n?\/\/# sourceMappingURL=data:application\/json;(?:charset=utf-8;)?base64,([\w+/=]+)\s*$/i;
 
@@ -72,25 +72,25 @@ interface Timer {
 
 /** Overrides the two compiler functions and `sys`, and records the source maps and exports of each transpilation. */
 export class CompilerOverrides implements Overrides {
-  readonly #emitInfos = new Map<string, Emitted>();
+  readonly #emitInfos = new Map<string, EmitInfo>();
   readonly #files = new PolledFiles();
   readonly #queuedTimers = new Set<Timer>();
   #rebuildError: Error | undefined;
 
-  constructor(private readonly parts: CompilerParts) {}
+  constructor(private readonly dependencies: CompilerDependencies) {}
 
   /** The source maps and exported names of emitted JavaScript. */
-  emitted(output: string): Emitted | undefined {
+  emitInfoOf(output: string): EmitInfo | undefined {
     return this.#emitInfos.get(output);
   }
 
   /** Clears the recorded source maps and exports. Call it before each cell. */
-  forget(): void {
+  clearEmitInfo(): void {
     this.#emitInfos.clear();
   }
 
   /** Returns and clears the error of the last failed rebuild. */
-  takeFailure(): Error | undefined {
+  takeRebuildError(): Error | undefined {
     const failure = this.#rebuildError;
     this.#rebuildError = undefined;
     return failure;
@@ -128,18 +128,18 @@ export class CompilerOverrides implements Overrides {
     const strict = { ...options, strict: true, alwaysStrict: false, inlineSourceMap: true };
     // Relative imports also resolve from `notebooks/`, where the chapters are.
     const root = system.getCurrentDirectory().replaceAll("\\", "/");
-    const folders = { rootDirs: [root, besideChapters(root).replaceAll("\\", "/")] };
+    const folders = { rootDirs: [root, chaptersFolderIn(root).replaceAll("\\", "/")] };
     // Only Node's types are global, since loading every other package in @types would waste time.
-    const types = { types: ["node"], typeRoots: [this.parts.nodeTypesFolder] };
+    const types = { types: ["node"], typeRoots: [this.dependencies.nodeTypesFolder] };
     const compilerOptions = { ...strict, ...folders, ...types };
     const host = typescript.createWatchCompilerHost(
       rootFiles,
       compilerOptions,
       system,
-      leanPrograms(typescript),
+      leanProgramFactory(typescript),
       ...rest,
     );
-    spellOutShorthands(typescript, host);
+    expandShorthands(typescript, host);
     return host;
   }
 
@@ -169,7 +169,7 @@ export class CompilerOverrides implements Overrides {
     const watchDirectory = () => ({ close: () => undefined });
     const watchFile: ts.System["watchFile"] = (path, callback) => this.#files.watch(path, callback);
     const system = Object.assign(Object.create(typescript.sys) as ts.System, { watchFile, watchDirectory });
-    mountLibrary(system, this.parts.libraryFolder);
+    mountLibrary(system, this.dependencies.libraryFolder);
     return system;
   }
 

@@ -2,14 +2,14 @@
  * The kernel's thread for the compiler. It answers the calls of compiler-client.ts, and loads the compiler when needed.
  */
 import { workerData } from "node:worker_threads";
-import type { Draft } from "./asked";
+import type { CellDraft } from "./asked";
 import type { Compilation } from "./cell-cache";
 import { Compiler } from "./compiler";
 import { importsOtherFiles } from "./compiler-inputs";
 import { completeReply, inspectReply, isCompleteReply } from "./language";
 import { slot } from "./threads";
 import type { CompilerThreadOptions } from "./threads";
-import { installedParts } from "./tslab";
+import { nodeCompilerDependencies } from "./tslab";
 
 type Content = { readonly [field: string]: unknown };
 
@@ -19,7 +19,7 @@ const flags = new Int32Array(shared);
 process.cwd = () => cwd;
 
 let instance: Compiler | undefined;
-const compiler = (): Compiler => (instance ??= new Compiler(root, installedParts()));
+const compiler = (): Compiler => (instance ??= new Compiler(root, nodeCompilerDependencies()));
 
 /** The operations that the main thread calls by name. `declarations` is the .d.ts text of the earlier cells. */
 const methods = {
@@ -31,9 +31,9 @@ const methods = {
     return { cell, isCacheable: !texts.some((text) => importsOtherFiles(compiler().tslab.typescript, text)) };
   },
   /** Returns the compiler's errors for a cell that is being edited. */
-  objections: (draft: Draft, declarations: string) => compiler().objections(draft, declarations),
+  objections: (draft: CellDraft, declarations: string) => compiler().diagnose(draft, declarations),
   /** Returns the declarations with `names` removed. */
-  without: (names: readonly string[], declarations: string) => compiler().without(names, declarations),
+  without: (names: readonly string[], declarations: string) => compiler().removeDeclarations(names, declarations),
   complete: (declarations: string, content: Content) => completeReply(compiler(), declarations, content),
   inspect: (declarations: string, content: Content) => inspectReply(compiler(), declarations, content),
   isComplete: (content: Content) => isCompleteReply(compiler(), content),

@@ -2,14 +2,14 @@
  * Compiles cells to JavaScript with tslab's converter, adding strict checks and source maps. The converter, which also
  * serves completion and inspection, is recreated after a crash.
  */
-import type { Draft, Objection } from "./asked";
-import { commandsIn } from "./commands";
+import type { CellDraft, CellDiagnostic } from "./asked";
+import { parseShellCommands } from "./commands";
 import { CompilerOverrides } from "./compiler-options";
 import type { CompiledCell, PreparedCell, RejectedCell } from "./prepared";
-import { withIdleCounters } from "./counted";
+import { withLineCounters } from "./counted";
 import { withoutExports } from "./exports";
-import { MissingFiles } from "./polled-files";
-import type { CodeMetadata, CompilerParts, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
+import { MissingImports } from "./polled-files";
+import type { CodeMetadata, CompilerDependencies, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
 
 /** A cell marked `@module`, which other cells import like a file. */
 interface ModuleCell {
@@ -41,13 +41,13 @@ export class Compiler {
   readonly #rerunCache = new Map<string, CompiledCell>();
   /** Module cells, saved so that they can be added to a new converter. */
   readonly #modules = new Map<string, ModuleCell>();
-  readonly #missingImports: MissingFiles;
+  readonly #missingImports: MissingImports;
 
   /** Loads the compiler and the types of everything that cells see; takes about a second. */
-  constructor(root: string, dependencies: CompilerParts) {
+  constructor(root: string, dependencies: CompilerDependencies) {
     this.#overrides = new CompilerOverrides(dependencies);
     this.tslab = dependencies.loadTslab(this.#overrides);
-    this.#missingImports = new MissingFiles(root);
+    this.#missingImports = new MissingImports(root);
     this.#converter = this.#createConverter();
   }
 
@@ -69,12 +69,12 @@ export class Compiler {
     const compiled = isRerun ? this.#compileCached(code, declarations) : this.compile(code, declarations);
     if (compiled.kind === "code") return compiled;
     // `!ready` is valid TypeScript, so only code that does not compile is treated as shell commands.
-    const commands = commandsIn(code);
+    const commands = parseShellCommands(code);
     return commands === undefined ? compiled : { kind: "commands", commands };
   }
 
   /** Removes names from the declarations by redeclaring each as a value and a type: the compiler drops the old ones. */
-  without(names: readonly string[], declarations: string): string {
+  removeDeclarations(names: readonly string[], declarations: string): string {
     const dummyDeclarations = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
     const compiled = this.compile(dummyDeclarations.join("\n"), declarations);
     if (compiled.kind !== "code") return declarations;
@@ -83,9 +83,9 @@ export class Compiler {
   }
 
   /** The diagnostics for a draft of a cell. Nothing is emitted, because tslab emits each imported file only once. */
-  objections({ code, imports }: Draft, declarations: string): readonly Objection[] {
+  diagnose({ code, imports }: CellDraft, declarations: string): readonly CellDiagnostic[] {
     const { module, mode } = this.tslab.getCodeMetadata(code);
-    if (module !== undefined || mode === "browser" || commandsIn(code) !== undefined) return [];
+    if (module !== undefined || mode === "browser" || parseShellCommands(code) !== undefined) return [];
     // The deliberate error in the first line prevents the emit.
     const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
     return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
@@ -126,7 +126,7 @@ export class Compiler {
       try {
         this.#overrides.refresh();
         const result = operation(this.#converter);
-        const rebuildError = this.#overrides.takeFailure();
+        const rebuildError = this.#overrides.takeRebuildError();
         if (rebuildError === undefined) return result;
         throw rebuildError;
       } catch (error) {
@@ -138,19 +138,19 @@ export class Compiler {
 
   /** Compiles a cell after the declarations of those before it. @throws CompilerCrash */
   compile(code: string, declarations: string): CompiledCell | RejectedCell {
-    this.#overrides.forget();
+    this.#overrides.clearEmitInfo();
     if (this.#missingImports.hasAppeared(this.#modules.keys())) this.#recreateConverter();
     const cell = withoutExports(this.tslab.typescript, code);
     const converted = this.#withConverter((converter) => converter.convert(declarations, cell));
     if (converted.diagnostics.length === 0)
-      return withIdleCounters(this.tslab.typescript, code, this.#toCompiledCell(converted));
-    this.#missingImports.note(converted.diagnostics);
+      return withLineCounters(this.tslab.typescript, code, this.#toCompiledCell(converted));
+    this.#missingImports.record(converted.diagnostics);
     return { kind: "diagnostics", diagnostics: converted.diagnostics };
   }
 
   #toCompiledCell(converted: ConvertResult): CompiledCell {
     const output = converted.output === "" ? undefined : converted.output;
-    const emitted = output === undefined ? undefined : this.#overrides.emitted(output);
+    const emitted = output === undefined ? undefined : this.#overrides.emitInfoOf(output);
     return {
       kind: "code",
       output,

@@ -10,19 +10,19 @@
 import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import { promiseHooks } from "node:v8";
-import type { Cell } from "./cell";
+import type { CellExecution } from "./cell";
 
 type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 
-let current: Cell | undefined;
+let current: CellExecution | undefined;
 
 /** The cell on whose behalf code runs now; undefined for the kernel's own code and for events from elsewhere. */
-export function currentCell(): Cell | undefined {
+export function currentCell(): CellExecution | undefined {
   return current;
 }
 
 /** Runs a function with `cell` as the current cell. */
-export function runAs<X>(cell: Cell, work: () => X): X {
+export function runInCell<X>(cell: CellExecution, work: () => X): X {
   current = cell;
   try {
     return work();
@@ -43,20 +43,20 @@ const IdentityBase = function (object: object): object {
 
 /** Tags a promise with its cell in a private field, which is four times as fast as a WeakMap. */
 class PromiseTag extends IdentityBase {
-  readonly #cell: Cell;
+  readonly #cell: CellExecution;
 
-  constructor(promise: object, cell: Cell) {
+  constructor(promise: object, cell: CellExecution) {
     super(promise);
     this.#cell = cell;
   }
 
-  static cellOf(promise: object): Cell | undefined {
+  static cellOf(promise: object): CellExecution | undefined {
     return #cell in promise ? promise.#cell : undefined;
   }
 }
 
 /** The cell that made a promise. */
-export function cellOfPromise(promise: object): Cell | undefined {
+export function cellOfPromise(promise: object): CellExecution | undefined {
   return PromiseTag.cellOf(promise);
 }
 
@@ -139,7 +139,7 @@ function patchTimers(): void {
 }
 
 /** Installs the context tracking. Call it once, before the first cell runs. */
-export function carryCells(): void {
+export function installCellContext(): void {
   installPromiseHooks();
   patchTimers();
 }

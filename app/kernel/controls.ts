@@ -3,22 +3,22 @@
  * run; the library reads them while the cell runs.
  */
 import { currentCell } from "./context";
-import type { HeldControl, ControlRequest } from "./held-values";
+import type { CurrentControl, ControlRequest } from "./held-values";
 
-function isControlValue(item: unknown): item is HeldControl {
+function isControlValue(item: unknown): item is CurrentControl {
   return typeof item === "object" && item !== null && "control" in item && "initial" in item && "value" in item;
 }
 
 export function readControls(metadata: { readonly [field: string]: unknown }): ControlRequest {
   const { controls, repeats } = metadata;
   return {
-    held: Array.isArray(controls) ? controls.filter(isControlValue) : [],
-    repeats: typeof repeats === "number" && Number.isInteger(repeats) ? repeats : undefined,
+    controlValues: Array.isArray(controls) ? controls.filter(isControlValue) : [],
+    rerunOf: typeof repeats === "number" && Number.isInteger(repeats) ? repeats : undefined,
   };
 }
 
 /** Registers the global hook from which the library reads control values. Call it once, before the first cell runs. */
-export function answerControls(): void {
-  const takeValue = (control: Omit<HeldControl, "value">): unknown => currentCell()?.heldValues.take(control);
+export function installControlHook(): void {
+  const takeValue = (control: Omit<CurrentControl, "value">): unknown => currentCell()?.controlValues.take(control);
   Reflect.set(globalThis, Symbol.for("distlab.heldValue"), takeValue);
 }

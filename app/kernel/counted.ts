@@ -2,7 +2,7 @@
  * Adds line counters to cells that may define protocol handlers. They count only when a reader asks which lines ran.
  */
 import { withCounters } from "../../lib/lines/counters";
-import { CellMap } from "./positions";
+import { CellSourceMap } from "./positions";
 import type { CompiledCell } from "./prepared";
 import type { TypeScript } from "./tslab";
 
@@ -10,9 +10,9 @@ import type { TypeScript } from "./tslab";
 const handlerCodePattern = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*\{|\(state\b/;
 
 /** Returns the cell with counters in its JavaScript, or unchanged if it needs none. @param text the cell's source */
-export function withIdleCounters(typescript: TypeScript, text: string, cell: CompiledCell): CompiledCell {
+export function withLineCounters(typescript: TypeScript, text: string, cell: CompiledCell): CompiledCell {
   if (cell.output === undefined || !handlerCodePattern.test(text)) return cell;
-  const map = new CellMap(cell.emitted);
+  const map = new CellSourceMap(cell.emitted);
   const compiled = { code: cell.output, source: map.source.bind(map) };
   const { file, code } = withCounters(typescript, { name: "a cell", text }, "__code", compiled);
   return file.sites.length === 0 ? cell : { ...cell, output: code, written: file };

@@ -1,5 +1,5 @@
 // Describes how a kernel's process exited. A separate file, so that importing it does not load ZeroMQ.
-import type { Ending } from "./process";
+import type { KernelExit } from "./process";
 
 /** Advice for a cell that ran out of memory. */
 const outOfMemoryAdvice =
@@ -13,7 +13,7 @@ const checkCallPattern = /\b(?:check|points|replay)\s*\(\s*["'`]([\w-]+\/[\w-]+)
  * Returns a message such as "the kernel has ended (signal SIGSEGV)", followed by the end of the kernel's stderr.
  * @param cell the code of the cell that ran
  */
-export function describeEnding({ code, signal, lastWords: stderrTail }: Ending, cell = ""): string {
+export function describeKernelExit({ code, signal, stderrTail }: KernelExit, cell = ""): string {
   // Replaces V8's long out-of-memory report and its native stack.
   if (/\bout of memory\b|invalid size error/i.test(stderrTail)) {
     const exerciseId = checkCallPattern.exec(cell)?.[1];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { inspect, types } from "node:util";
 import { Interrupted } from "./interrupted";
 import type { Diagnostic } from "./tslab";
-import { cellsMax, dropOldest } from "./stack";
+import { maxStoredCells, dropOldest } from "./stack";
 import type { Frame, StackTraces } from "./stack";
 
 /** The content of an `error` message, and of a failed request's reply. */
@@ -44,11 +44,11 @@ export class ErrorReporter {
 
   addCell(name: string, code: string): void {
     this.#sources.set(name, code);
-    dropOldest(this.#sources, cellsMax);
+    dropOldest(this.#sources, maxStoredCells);
   }
 
   /** Formats a thrown value, which need not be an `Error`. */
-  thrown(value: unknown): ErrorReport {
+  formatThrown(value: unknown): ErrorReport {
     if (!isError(value)) {
       const evalue = tryOr(() => inspect(value), "a value that cannot be shown");
       const traceback = [red(`Thrown: ${evalue.split("\n")[0]}`), ...evalue.split("\n").slice(1)];
@@ -100,7 +100,7 @@ export class ErrorReporter {
   }
 
   /** Formats the compiler's diagnostics. */
-  diagnostics(cell: string, diagnostics: readonly Diagnostic[]): ErrorReport {
+  formatDiagnostics(cell: string, diagnostics: readonly Diagnostic[]): ErrorReport {
     const groups = groupByPosition(diagnostics);
     const lines = groups.slice(0, maxDiagnostics).flatMap((group) => this.#formatDiagnostic(cell, group));
     const omittedCount = groups.length - maxDiagnostics;

@@ -17,7 +17,7 @@ const boundaryScript = new Script(`globalThis[Symbol.for("distlab.kernel.guarded
   filename: "distlab:boundary",
 });
 
-export class Guard {
+export class InterruptGuard {
   readonly #sharedState: Int32Array;
   readonly #onTerminated: () => void;
 
@@ -29,33 +29,33 @@ export class Guard {
 
   /** Changes the phase. If the socket thread is about to terminate the running code, spins until it has done so. */
   #changePhase(from: number, to: number): void {
-    while (Atomics.compareExchange(this.#sharedState, slot.phase, from, to) === phase.ending);
+    while (Atomics.compareExchange(this.#sharedState, slot.phase, from, to) === phase.terminating);
   }
 
   /** Whether an interrupt request is pending. */
-  get isRequested(): boolean {
-    return Atomics.load(this.#sharedState, slot.requested) === 1;
+  get isInterruptPending(): boolean {
+    return Atomics.load(this.#sharedState, slot.interruptPending) === 1;
   }
 
   /** Clears the pending interrupt request, and returns whether there was one. */
-  takeRequest(): boolean {
-    return Atomics.compareExchange(this.#sharedState, slot.requested, 1, 0) === 1;
+  consumeInterrupt(): boolean {
+    return Atomics.compareExchange(this.#sharedState, slot.interruptPending, 1, 0) === 1;
   }
 
   /** Enters the idle phase after start-up. */
-  ready(): void {
+  markReady(): void {
     Atomics.store(this.#sharedState, slot.phase, phase.idle);
   }
 
   /** Acknowledges a message from the socket thread. False for a duplicate, or after a gap (it will be resent). */
-  take(sequenceNumber: number): boolean {
+  acknowledge(sequenceNumber: number): boolean {
     return (
-      Atomics.compareExchange(this.#sharedState, slot.taken, sequenceNumber - 1, sequenceNumber) === sequenceNumber - 1
+      Atomics.compareExchange(this.#sharedState, slot.lastAcknowledged, sequenceNumber - 1, sequenceNumber) === sequenceNumber - 1
     );
   }
 
   /** Runs the kernel's own code, which an interrupt never terminates. */
-  kernel<X>(work: () => X): X {
+  runKernelCode<X>(work: () => X): X {
     if (Atomics.load(this.#sharedState, slot.phase) !== phase.idle) return work();
     this.#changePhase(phase.idle, phase.kernel);
     try {
@@ -69,8 +69,8 @@ export class Guard {
    * Runs a cell's synchronous code, and rethrows its errors. Call it from within `runKernelCode`.
    * @throws Interrupted if the code was terminated or an interrupt is pending, even if the code caught the exception
    */
-  user<X>(work: () => X): X {
-    if (this.takeRequest()) throw new Interrupted();
+  runUserCode<X>(work: () => X): X {
+    if (this.consumeInterrupt()) throw new Interrupted();
     let result: { readonly value: X } | undefined;
     (globalThis as WithHook)[hook] = () => {
       this.#changePhase(phase.kernel, phase.user);
@@ -84,13 +84,13 @@ export class Guard {
       boundaryScript.runInThisContext({ breakOnSigint: true });
     } catch (error) {
       if (isTerminationError(error)) this.#onTerminated();
-      else if (!this.isRequested) throw error;
+      else if (!this.isInterruptPending) throw error;
       throw new Interrupted();
     } finally {
       Atomics.store(this.#sharedState, slot.phase, phase.kernel);
     }
     // The interrupt stays pending until the event loop turns, since the code may have left an endless promise chain.
-    if (this.isRequested) throw new Interrupted();
+    if (this.isInterruptPending) throw new Interrupted();
     return result!.value;
   }
 }

@@ -1,7 +1,7 @@
 /** The current values of a cell's controls (sliders and choices), which the page sends with each run of the cell. */
 
 /** A control's current value. `control`, `label` and `initial` together identify the control between runs. */
-export interface HeldControl {
+export interface CurrentControl {
   /** The kind of control: "slider" or "choice". */
   readonly control: unknown;
   readonly label?: unknown;
@@ -12,21 +12,21 @@ export interface HeldControl {
 
 /** The controls' part of an execute request's metadata. */
 export interface ControlRequest {
-  readonly held: readonly HeldControl[];
+  readonly controlValues: readonly CurrentControl[];
   /** If a changed control caused this rerun, the execution count of the original run. Otherwise undefined. */
-  readonly repeats: number | undefined;
+  readonly rerunOf: number | undefined;
 }
 
 /** The control values for one run. Each is consumed once, so that a loop can create several identical controls. */
-export class HeldValues {
-  readonly #remaining: HeldControl[];
+export class ControlValueQueue {
+  readonly #remaining: CurrentControl[];
 
-  constructor(controls: readonly HeldControl[]) {
+  constructor(controls: readonly CurrentControl[]) {
     this.#remaining = [...controls];
   }
 
   /** Consumes the value of a matching control. Undefined if its code has changed: the initial value then applies. */
-  take(target: Omit<HeldControl, "value">): unknown {
+  take(target: Omit<CurrentControl, "value">): unknown {
     const index = this.#remaining.findIndex(
       ({ control, label, initial }) =>
         control === target.control && label === target.label && Object.is(initial, target.initial),

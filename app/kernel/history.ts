@@ -1,6 +1,6 @@
 /** The kernel's recent inputs, for Jupyter's `history_request`. Stored in memory only. */
 
-export interface Entry {
+export interface HistoryEntry {
   /** The cell's execution count, which Jupyter calls its line number. */
   readonly line: number;
   readonly input: string;
@@ -15,9 +15,9 @@ const maxEntries = 1000;
 const session = 1;
 
 export class History {
-  readonly #entries: Entry[] = [];
+  readonly #entries: HistoryEntry[] = [];
 
-  add(entry: Entry): void {
+  add(entry: HistoryEntry): void {
     this.#entries.push(entry);
     if (this.#entries.length > maxEntries) this.#entries.shift();
   }
@@ -38,7 +38,7 @@ export class History {
     return { status: "ok", history: rows };
   }
 
-  #selectEntries(content: Content): readonly Entry[] {
+  #selectEntries(content: Content): readonly HistoryEntry[] {
     const { hist_access_type: access = "tail", n } = content;
     const count = typeof n === "number" ? n : maxEntries;
     if (access === "range") return this.#range(content);
@@ -51,7 +51,7 @@ export class History {
     return takeLast(entries, count);
   }
 
-  #range({ session: requestedSession = 0, start = 0, stop }: Content): readonly Entry[] {
+  #range({ session: requestedSession = 0, start = 0, stop }: Content): readonly HistoryEntry[] {
     if (requestedSession !== 0 && requestedSession !== session) return [];
     const end = typeof stop === "number" ? stop : Infinity;
     return this.#entries.filter(({ line }) => line >= Number(start) && line < end);

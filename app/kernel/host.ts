@@ -7,29 +7,29 @@ import { writeSync } from "node:fs";
 import { join } from "node:path";
 import { Script } from "node:vm";
 import type { MessagePort } from "node:worker_threads";
-import { Cell } from "./cell";
-import type { CellOptions } from "./cell";
+import { CellExecution } from "./cell";
+import type { CellExecutionOptions } from "./cell";
 import { CellRunner } from "./cell-runner";
-import type { Outcome, Progress } from "./cell-runner";
+import type { Outcome, ExecutionState } from "./cell-runner";
 import type { CompilerClient } from "./compiler-client";
-import { currentCell, leaveCell, runAs } from "./context";
-import { answerTo, namesToForget, objectionsTarget, type Draft } from "./asked";
-import { answerControls, readControls } from "./controls";
-import { Guard } from "./guard";
+import { currentCell, leaveCell, runInCell } from "./context";
+import { callCommHandler, namesToForget, diagnosticsTarget, type CellDraft } from "./asked";
+import { installControlHook, readControls } from "./controls";
+import { InterruptGuard } from "./guard";
 import { History } from "./history";
 import { Interrupted } from "./interrupted";
 import { createMessage } from "./messages";
 import type { Channel, Header, RoutedMessage } from "./messages";
 import { CellModules } from "./modules";
-import { recordChecks } from "./progress";
+import { installCheckRecorder } from "./progress";
 import { Shell } from "./shell";
-import { prepareSurroundings } from "./surroundings";
-import type { Numbered, ToMain, ToWire } from "./threads";
+import { patchProcess } from "./surroundings";
+import type { SequencedMessage, ToMainThread, ToSocketThread } from "./threads";
 import { setImmediate } from "./timers";
 import { loadTslabDisplay } from "./tslab-display";
 import { Widgets } from "./widgets/widgets";
 import { courseRoot } from "../course/paths";
-import { uncaughtText } from "../notebook/uncaught";
+import { formatUncaughtError } from "../notebook/uncaught";
 import { answerInterrupts, cleanUpTo } from "../../lib/step/interrupt";
 
 type Content = { readonly [field: string]: unknown };
@@ -43,10 +43,10 @@ interface Request {
 /** The running cell. Only the first call of `settle` takes effect. */
 interface RunningCell {
   readonly request: Request;
-  readonly cell: Cell;
+  readonly cell: CellExecution;
   readonly settle: (outcome: () => Outcome) => void;
   /** Produces the cell's outcome if it is interrupted while awaiting a promise. */
-  interrupted: () => Outcome;
+  interruptedOutcome: () => Outcome;
 }
 
 interface SendOptions {
@@ -60,12 +60,12 @@ export interface HostOptions {
   readonly port: MessagePort;
   readonly compiler: CompilerClient;
   readonly shared: SharedArrayBuffer;
-  readonly printedBytesMax: number;
+  readonly maxPrintedBytes: number;
 }
 
 export class Host {
   readonly #port: MessagePort;
-  readonly #guard: Guard;
+  readonly #guard: InterruptGuard;
   readonly #compiler: CompilerClient;
   readonly #modules: CellModules;
   readonly #runner: CellRunner;
@@ -78,9 +78,9 @@ export class Host {
   readonly #queue: Request[] = [];
   #running: RunningCell | undefined;
   /** The newest cell, which receives output that belongs to no cell. */
-  #newestCell: Cell | undefined;
+  #newestCell: CellExecution | undefined;
   /** The last run of each cell of a notebook, by the cell's id. */
-  readonly #lastRuns = new Map<unknown, Cell>();
+  readonly #lastRuns = new Map<unknown, CellExecution>();
   #executionCount = 0;
   /** Callbacks that wait until the socket thread has forwarded all received requests. */
   readonly #drainCallbacks: (() => void)[] = [];
@@ -92,10 +92,10 @@ export class Host {
    */
   #completePendingReply: (() => void) | undefined;
 
-  constructor({ root, port, compiler, shared, printedBytesMax: maxPrintedBytes }: HostOptions) {
+  constructor({ root, port, compiler, shared, maxPrintedBytes }: HostOptions) {
     this.#port = port;
     this.#maxPrintedBytes = maxPrintedBytes;
-    this.#guard = new Guard(shared, () => this.#cleanUpAfterTermination());
+    this.#guard = new InterruptGuard(shared, () => this.#cleanUpAfterTermination());
     this.#compiler = compiler;
     const tslab = loadTslabDisplay((content, update) => (currentCell() ?? this.#newestCell)?.display(content, update));
     this.#modules = new CellModules(root, tslab);
@@ -104,30 +104,30 @@ export class Host {
       kernelFolder: join(courseRoot(), "app/dist"),
       guard: this.#guard,
       evaluate: (code, filename) => new Script(code, { filename, lineOffset: -1 }).runInThisContext(),
-      linesBefore: 0,
+      wrapperLines: 0,
       modules: this.#modules,
       newShell: () => new Shell(root),
-      textBytesMax: maxPrintedBytes,
+      maxTextBytes: maxPrintedBytes,
     });
-    answerControls();
-    recordChecks();
+    installControlHook();
+    installCheckRecorder();
     answerInterrupts(() => this.#throwIfInterrupted());
     Reflect.set(globalThis, Symbol.for("distlab.answerSource"), async (id: string, exports: readonly string[]) =>
       (await import("./answer-source")).answerSource(id, exports, this.#history.inputs()),
     );
-    prepareSurroundings({
-      newest: () => this.#newestCell,
-      onInterrupt: () => this.#guard.kernel(() => this.#interrupt()),
-      onUncaught: (error, kind, cell) => this.#guard.kernel(() => this.#onUncaught(error, kind, cell)),
+    patchProcess({
+      newestCell: () => this.#newestCell,
+      onInterrupt: () => this.#guard.runKernelCode(() => this.#interrupt()),
+      onUncaught: (error, kind, cell) => this.#guard.runKernelCode(() => this.#onUncaught(error, kind, cell)),
     });
   }
 
   /** Starts handling messages from the socket thread. */
   start(): void {
-    this.#port.on("message", ({ number, message }: Numbered) => {
-      this.#guard.kernel(() => this.#guard.take(number) && this.#onMessage(message));
+    this.#port.on("message", ({ number, message }: SequencedMessage) => {
+      this.#guard.runKernelCode(() => this.#guard.acknowledge(number) && this.#onMessage(message));
     });
-    this.#guard.ready();
+    this.#guard.markReady();
     this.#defer(() => this.#preloadLibrary());
   }
 
@@ -141,12 +141,12 @@ export class Host {
     }
   }
 
-  #onMessage(message: ToMain): void {
+  #onMessage(message: ToMainThread): void {
     switch (message.kind) {
       case "request":
         return this.#onRequest(message);
       case "interrupt":
-        return this.#guard.takeRequest() ? this.#interrupt() : undefined;
+        return this.#guard.consumeInterrupt() ? this.#interrupt() : undefined;
       case "terminated":
         leaveCell();
         this.#cleanUpAfterTermination();
@@ -163,7 +163,7 @@ export class Host {
     }
   }
 
-  #post(message: ToWire): void {
+  #post(message: ToSocketThread): void {
     this.#port.postMessage(message, []);
   }
 
@@ -218,7 +218,7 @@ export class Host {
       const reply = this.#replyContentFor(header.msg_type, content);
       if (reply !== undefined) this.#reply(request, reply);
     } catch (error) {
-      this.#reply(request, { status: "error", ...this.#runner.reporter.thrown(error) });
+      this.#reply(request, { status: "error", ...this.#runner.reporter.formatThrown(error) });
     }
     this.#publishStatus(header, "idle");
     this.#republishBusy();
@@ -242,10 +242,10 @@ export class Host {
   }
 
   #commReplyTo(target: unknown, data: unknown): unknown {
-    if (target === objectionsTarget)
-      return { found: this.#compiler.call("objections", data as Draft, this.#runner.declarations) };
+    if (target === diagnosticsTarget)
+      return { found: this.#compiler.call("objections", data as CellDraft, this.#runner.declarations) };
     const names = namesToForget(target, data);
-    if (names === null) return this.#guard.user(() => answerTo(target, data));
+    if (names === null) return this.#guard.runUserCode(() => callCommHandler(target, data));
     this.#runner.declarations = this.#compiler.call("without", names, this.#runner.declarations);
     return undefined;
   }
@@ -285,7 +285,7 @@ export class Host {
   #execute(request: Request): void {
     const { header, content, metadata } = request.message;
     const silent = content["silent"] === true;
-    const { held: controlValues, repeats: rerunOf } = readControls(metadata);
+    const { controlValues, rerunOf } = readControls(metadata);
     const incrementsCount = !silent && content["store_history"] !== false && rerunOf === undefined;
     if (incrementsCount) this.#executionCount += 1;
     const count = rerunOf ?? this.#executionCount;
@@ -293,51 +293,51 @@ export class Host {
     this.#publishStatus(header, "busy");
     if (!silent) this.#publish(header, "execute_input", { code, execution_count: count });
     const widgets = this.#widgets.outputsOf(request.message, count);
-    const publish: CellOptions["publish"] = (parent, type, outputContent) => {
-      if (!widgets?.take(type, outputContent)) this.#publish(parent, type, outputContent);
+    const publish: CellExecutionOptions["publish"] = (parent, type, outputContent) => {
+      if (!widgets?.intercept(type, outputContent)) this.#publish(parent, type, outputContent);
     };
-    const print: CellOptions["print"] = (parent, name, text) => {
-      if (!widgets?.take("stream", { name, text })) this.#post({ kind: "print", parent, name, text });
+    const print: CellExecutionOptions["print"] = (parent, name, text) => {
+      if (!widgets?.intercept("stream", { name, text })) this.#post({ kind: "print", parent, name, text });
     };
     const maxPrintedBytes = this.#maxPrintedBytes;
-    const cell = new Cell({
+    const cell = new CellExecution({
       parent: header,
       executionCount: count,
       silent,
-      printedBytesMax: maxPrintedBytes,
-      held: controlValues,
+      maxPrintedBytes,
+      controlValues,
       publish,
       print,
     });
     this.#newestCell = cell;
     this.#recordRun(metadata["cellId"], cell, rerunOf !== undefined);
     const running = this.#start(request, cell);
-    runAs(cell, () => this.#settleWhenDone(running, this.#run(code, count, rerunOf !== undefined)));
+    runInCell(cell, () => this.#settleWhenDone(running, this.#run(code, count, rerunOf !== undefined)));
   }
 
   /** Compiles a cell and runs its synchronous part. */
-  #run(code: string, count: number, isRerun = false): Progress {
+  #run(code: string, count: number, isRerun = false): ExecutionState {
     try {
       return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner.declarations, isRerun));
     } catch (error) {
-      return this.#runner.failed(error);
+      return this.#runner.failureOf(error);
     }
   }
 
   /** Records a cell's latest run. A rerun for a changed slider or choice stops the timers of the previous run. */
-  #recordRun(id: unknown, cell: Cell, isRerun: boolean): void {
+  #recordRun(id: unknown, cell: CellExecution, isRerun: boolean): void {
     if (id === undefined) return;
     if (isRerun) this.#lastRuns.get(id)?.stop();
     this.#lastRuns.set(id, cell);
   }
 
-  #start(request: Request, cell: Cell): RunningCell {
+  #start(request: Request, cell: CellExecution): RunningCell {
     let settled = false;
     const running: RunningCell = {
       request,
       cell,
       settle: (outcome) => {
-        this.#guard.kernel(() => {
+        this.#guard.runKernelCode(() => {
           // Later calls are ignored: an interrupted cell's promise may still settle.
           if (settled) return;
           // Formatting the value can be interrupted, so `settled` is set only afterwards.
@@ -346,18 +346,18 @@ export class Host {
           this.#onSettled(running, result);
         });
       },
-      interrupted: () => this.#runner.failed(new Interrupted()),
+      interruptedOutcome: () => this.#runner.failureOf(new Interrupted()),
     };
     this.#running = running;
     return running;
   }
 
-  #settleWhenDone(running: RunningCell, state: Progress): void {
+  #settleWhenDone(running: RunningCell, state: ExecutionState): void {
     if (state.kind !== "waiting") return running.settle(() => state);
     const { promise, succeed, fail } = state;
-    running.interrupted = () => fail(new Interrupted());
+    running.interruptedOutcome = () => fail(new Interrupted());
     const end = (outcome: () => Outcome): void =>
-      running.settle(this.#guard.isRequested ? running.interrupted : outcome);
+      running.settle(this.#guard.isInterruptPending ? running.interruptedOutcome : outcome);
     promise.then(
       () => end(succeed),
       (error: unknown) => end(() => fail(error)),
@@ -397,7 +397,7 @@ export class Host {
       if (outcome.interrupted) {
         cell.stop();
         // Clears the interrupt request, so that it does not hit the next cell.
-        this.#guard.takeRequest();
+        this.#guard.consumeInterrupt();
       }
       cell.publish("error", { ...outcome.error });
       return end({ status: "error", ...outcome.error });
@@ -411,7 +411,7 @@ export class Host {
   #addToHistory({ request, cell }: RunningCell, outcome: Outcome): void {
     const { content, metadata } = request.message;
     const { code, silent, store_history: storeHistory } = content;
-    if (silent === true || storeHistory === false || readControls(metadata).repeats !== undefined) return;
+    if (silent === true || storeHistory === false || readControls(metadata).rerunOf !== undefined) return;
     const value = outcome.kind === "done" ? outcome.value?.data["text/plain"] : undefined;
     const output = typeof value === "string" ? value : null;
     this.#history.add({ line: cell.executionCount, input: String(code ?? ""), output });
@@ -441,7 +441,7 @@ export class Host {
   /** Runs a task in the next turn of the event loop. The queue preserves it if an interrupt terminates that turn. */
   #defer(task: () => void): void {
     this.#tasks.push(task);
-    setImmediate(() => this.#guard.kernel(() => this.#runDeferredTasks()));
+    setImmediate(() => this.#guard.runKernelCode(() => this.#runDeferredTasks()));
   }
 
   #runDeferredTasks(): void {
@@ -459,7 +459,7 @@ export class Host {
    * the exception would go on to print wrong results.
    */
   #throwIfInterrupted(): void {
-    if (!this.#guard.isRequested) return;
+    if (!this.#guard.isInterruptPending) return;
     this.#running?.cell.stop();
     throw new Interrupted();
   }
@@ -467,24 +467,24 @@ export class Host {
   /** Cleans up after terminated code, whose `finally` blocks have not run. */
   #cleanUpAfterTermination(): void {
     cleanUpTo(0);
-    this.#modules.forgetUnfinished();
+    this.#modules.evictPartiallyLoaded();
   }
 
   #interrupt(): void {
     const running = this.#running;
     if (running === undefined) return;
     running.cell.stop();
-    running.settle(running.interrupted);
+    running.settle(running.interruptedOutcome);
   }
 
   /** An uncaught exception fails its cell if that is still running. Other errors are printed below their cell. */
-  #onUncaught(error: unknown, kind: "exception" | "rejection", cell: Cell | undefined): void {
-    const { traceback } = this.#runner.reporter.thrown(error);
+  #onUncaught(error: unknown, kind: "exception" | "rejection", cell: CellExecution | undefined): void {
+    const { traceback } = this.#runner.reporter.formatThrown(error);
     // Before the first cell, this is a bug in the kernel, and stderr is the only output.
     if (cell === undefined) return void writeSync(2, `distlab kernel: ${traceback.join("\n")}\n`);
     if (cell.stopped) return;
     const running = this.#running;
-    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failed(error));
-    cell.print("stderr", uncaughtText(kind, cell.ended ? cell.executionCount : undefined, traceback));
+    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failureOf(error));
+    cell.print("stderr", formatUncaughtError(kind, cell.ended ? cell.executionCount : undefined, traceback));
   }
 }

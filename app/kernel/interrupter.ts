@@ -12,7 +12,7 @@
  */
 import { Session } from "node:inspector";
 import { phase, slot } from "./threads";
-import type { ToMain } from "./threads";
+import type { ToMainThread } from "./threads";
 
 /**
  * The main thread counts as stuck after this much CPU time without a response. Wall-clock time would not do: on a busy
@@ -30,17 +30,17 @@ function cpuTimeMs(): number {
 
 export class Interrupter {
   readonly #sharedState: Int32Array;
-  readonly #postToMain: (message: ToMain) => void;
+  readonly #postToMain: (message: ToMainThread) => void;
   /** The timer that polls until the main thread has handled the interrupt. */
   #pollTimer: NodeJS.Timeout | undefined;
 
-  constructor(shared: SharedArrayBuffer, postToMain: (message: ToMain) => void) {
+  constructor(shared: SharedArrayBuffer, postToMain: (message: ToMainThread) => void) {
     this.#sharedState = new Int32Array(shared);
     this.#postToMain = postToMain;
   }
 
   interrupt(): void {
-    const wasRequested = Atomics.exchange(this.#sharedState, slot.requested, 1) === 1;
+    const wasRequested = Atomics.exchange(this.#sharedState, slot.interruptPending, 1) === 1;
     this.#postToMain({ kind: "interrupt" });
     // A repeated interrupt does not restart the timeout.
     if (wasRequested) return;
@@ -50,7 +50,7 @@ export class Interrupter {
     this.#pollTimer = setInterval(() => {
       // CPU time is measured for the whole process, so it does not count while the compiler's thread warms up.
       if (Atomics.load(this.#sharedState, slot.warmingUp) === 1) startCpuMs = cpuTimeMs();
-      if (Atomics.load(this.#sharedState, slot.requested) === 0) clearInterval(this.#pollTimer);
+      if (Atomics.load(this.#sharedState, slot.interruptPending) === 0) clearInterval(this.#pollTimer);
       else if (cpuTimeMs() - startCpuMs >= cpuTimeoutMs || performance.now() - startTime >= wallClockTimeoutMs)
         this.#terminateCellCode();
     }, pollIntervalMs);
@@ -58,14 +58,14 @@ export class Interrupter {
 
   /** If the main thread is in the phase `from`, atomically stops it from entering kernel code before termination. */
   #lockPhase(from: number): boolean {
-    return Atomics.compareExchange(this.#sharedState, slot.phase, from, phase.ending) === from;
+    return Atomics.compareExchange(this.#sharedState, slot.phase, from, phase.terminating) === from;
   }
 
   /** Terminates the cell's code. Does nothing while the kernel's own code runs. */
   #terminateCellCode(): void {
     const isInCell = this.#lockPhase(phase.user);
     if (!isInCell && !this.#lockPhase(phase.idle)) return;
-    Atomics.store(this.#sharedState, slot.requested, 0);
+    Atomics.store(this.#sharedState, slot.interruptPending, 0);
     // On Windows, a process cannot send itself SIGINT without exiting.
     if (isInCell && process.platform !== "win32") process.kill(process.pid, "SIGINT");
     else this.#terminateViaInspector();

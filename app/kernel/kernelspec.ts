@@ -12,8 +12,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { findPlaces, installedCourse } from "../course/places";
-import { isSamePlace } from "../course/same-place";
+import { findCourseFolders, installedCourse } from "../course/places";
+import { isSamePath } from "../course/same-place";
 import { courseRoot, launcherPath } from "../course/paths";
 import { kernelNodeOptions } from "./process";
 
@@ -34,7 +34,7 @@ export interface KernelspecResult {
 }
 
 /** The system settings that determine the data folder; a parameter, so that other platforms can be tested. */
-export interface Surroundings {
+export interface SystemSettings {
   readonly platform: NodeJS.Platform;
   readonly env: { readonly [name: string]: string | undefined };
   readonly home: string;
@@ -46,12 +46,12 @@ interface KernelJson {
   readonly metadata?: { readonly distlab?: { readonly root?: string } };
 }
 
-function currentSystem(): Surroundings {
+function currentSystem(): SystemSettings {
   return { platform: process.platform, env: process.env, home: homedir() };
 }
 
 /** The user's Jupyter data folder. */
-export function jupyterDataFolder({ platform, env, home }: Surroundings = currentSystem()): string {
+export function jupyterDataFolder({ platform, env, home }: SystemSettings = currentSystem()): string {
   const configuredFolder = env["JUPYTER_DATA_DIR"];
   if (configuredFolder !== undefined && configuredFolder !== "") return configuredFolder;
   const platformDirs = /^(1|true|yes|on|y)$/i.test(env["JUPYTER_PLATFORM_DIRS"] ?? "");
@@ -70,7 +70,7 @@ interface KernelspecPaths {
   readonly name: string;
   readonly folder: string;
   /** The backup of a replaced kernelspec; outside `kernels`, where Jupyter would list it. */
-  readonly aside: string;
+  readonly backupFolder: string;
 }
 
 function pathsOf({ dir = jupyterDataFolder(), name = "tslab" }: KernelspecOptions): KernelspecPaths {
@@ -79,7 +79,7 @@ function pathsOf({ dir = jupyterDataFolder(), name = "tslab" }: KernelspecOption
       `the kernel's name is ${JSON.stringify(name)}; it may only contain letters, digits, ".", "_" and "-"`,
     );
   }
-  return { name, folder: join(dir, "kernels", name), aside: join(dir, "distlab", "kernels", name) };
+  return { name, folder: join(dir, "kernels", name), backupFolder: join(dir, "distlab", "kernels", name) };
 }
 
 /** The kernelspec in a folder; undefined when there is none, an empty one when it cannot be read. */
@@ -100,9 +100,9 @@ function isCourseSpec(spec: KernelJson | undefined): boolean {
 
 /** A path that survives updates: through the learner's node_modules, since pnpm's real paths include the version. */
 function stablePath(path: string): string {
-  const { course, learner } = findPlaces();
+  const { course, learner } = findCourseFolders();
   const installedFolder = installedCourse(learner);
-  const isThisCourse = installedFolder !== undefined && isSamePlace(installedFolder, course);
+  const isThisCourse = installedFolder !== undefined && isSamePath(installedFolder, course);
   return isThisCourse ? join(installedFolder, relative(course, path)) : path;
 }
 
@@ -124,7 +124,7 @@ export function kernelJson(): object {
  * @throws Error when the name is not allowed, the course is not built, or the folder cannot be written
  */
 export function installKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, aside: backupFolder } = pathsOf(options);
+  const { name, folder, backupFolder } = pathsOf(options);
   const json = `${JSON.stringify(kernelJson(), undefined, 2)}\n`;
   const messages: string[] = [];
   const existingSpec = readSpec(folder);
@@ -163,7 +163,7 @@ function backUpSpec(spec: KernelJson, folder: string, backupFolder: string): str
  * @throws Error when the name is not allowed or the folder cannot be written
  */
 export function removeKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, aside: backupFolder } = pathsOf(options);
+  const { name, folder, backupFolder } = pathsOf(options);
   const existingSpec = readSpec(folder);
   if (existingSpec !== undefined && !isCourseSpec(existingSpec)) {
     return { folder, changed: false, messages: [`The kernel "${name}" in ${folder} is not ours, so it stays.`] };

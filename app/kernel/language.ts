@@ -3,14 +3,14 @@
  * characters, JavaScript in UTF-16 units.
  */
 import type ts from "@tslab/typescript-for-tslab";
-import { commandsIn } from "./commands";
+import { parseShellCommands } from "./commands";
 import type { Compiler } from "./compiler";
 import type { TypeScript } from "./tslab";
 
 type Content = { readonly [field: string]: unknown };
 
 /** The UTF-16 position of a position in Unicode characters. */
-export function toUnits(code: string, characters: number): number {
+export function toUtf16Offset(code: string, characters: number): number {
   let units = 0;
   let characterCount = 0;
   for (const character of code) {
@@ -22,20 +22,20 @@ export function toUnits(code: string, characters: number): number {
 }
 
 /** The position in Unicode characters of a UTF-16 position. */
-export function toCharacters(code: string, units: number): number {
+export function toCodePointOffset(code: string, units: number): number {
   return Array.from(code.slice(0, units)).length;
 }
 
 function cursorOf(content: Content): { readonly code: string; readonly cursor: number } {
   const code = String(content["code"] ?? "");
   const position = Number(content["cursor_pos"] ?? code.length);
-  return { code, cursor: toUnits(code, position) };
+  return { code, cursor: toUtf16Offset(code, position) };
 }
 
 export function completeReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
   const { start, end, candidates, original } = compiler.complete(code, declarations, cursor);
-  const [from, until] = [toCharacters(code, start), toCharacters(code, end)];
+  const [from, until] = [toCodePointOffset(code, start), toCodePointOffset(code, end)];
   const kinds = new Map((original?.entries ?? []).map((entry) => [entry.name, entry.kind]));
   // JupyterLab reads the kind of each completion from this metadata, which is not yet part of the protocol.
   const types = candidates.map((text) => ({ text, start: from, end: until, type: String(kinds.get(text) ?? "") }));
@@ -88,7 +88,7 @@ export function isCompleteReply(compiler: Compiler, content: Content): Content {
   const { parseDiagnostics: errors = [] } = file as {
     readonly parseDiagnostics?: readonly ts.DiagnosticWithLocation[];
   };
-  if (errors.length === 0 || commandsIn(code) !== undefined) return { status: "complete" };
+  if (errors.length === 0 || parseShellCommands(code) !== undefined) return { status: "complete" };
   const end = prefix.length + code.trimEnd().length;
   const isIncomplete = errors.some((error) => incompleteCodes.has(error.code) || error.start >= end);
   if (!isIncomplete || errors.some((error) => invalidCodes.has(error.code))) return { status: "invalid" };

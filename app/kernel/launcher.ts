@@ -14,9 +14,9 @@ import type { Transferable } from "node:worker_threads";
 import { CompilerClient } from "./compiler-client";
 import { compilerThreadPath } from "./compiler-inputs";
 import { watchParent } from "./parent";
-import { cellsFolder, findPlaces, homeVariable, workingFolder } from "../course/places";
+import { notebookWorkingFolder, findCourseFolders, homeVariable, workingFolder } from "../course/places";
 import { phase, sharedBytes, slot } from "./threads";
-import type { CompilerThreadOptions, WatchOptions, WireOptions } from "./threads";
+import type { CompilerThreadOptions, WatchOptions, SocketThreadOptions } from "./threads";
 
 interface LauncherOptions {
   readonly connectionFile: string;
@@ -54,14 +54,14 @@ function readArguments(): LauncherOptions {
  * notebook, and gets the learner's folder from the environment.
  */
 function chooseRoot(stock: boolean): string {
-  const places = findPlaces();
+  const places = findCourseFolders();
   if (stock) return workingFolder(places);
   process.env[homeVariable] ??= places.learner;
-  return cellsFolder(places, process.cwd());
+  return notebookWorkingFolder(places, process.cwd());
 }
 
 /** Starts the second thread. It gets separate stdout and stderr, since the main thread's go to the cells' output. */
-function startThread(options: WireOptions | WatchOptions, transfer: Transferable[]): Worker {
+function startThread(options: SocketThreadOptions | WatchOptions, transfer: Transferable[]): Worker {
   const worker = new Worker(new URL(import.meta.url), {
     workerData: options,
     transferList: transfer,
@@ -85,8 +85,8 @@ function startCompilerThread(options: CompilerThreadOptions): void {
 
 async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
   // Validates the output limit before the socket thread starts to answer.
-  const { outputBytesMax } = await import("./printed");
-  const maxPrintedBytes = outputBytesMax(process.env);
+  const { readOutputLimit } = await import("./printed");
+  const maxPrintedBytes = readOutputLimit(process.env);
   const { port1, port2 } = new MessageChannel();
   const shared = new SharedArrayBuffer(sharedBytes);
   // Protect the start-up from interrupts, until the host is ready for requests.
@@ -101,7 +101,7 @@ async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherO
     compilerChannel.port2,
   ]);
   const { Host } = await import("./host");
-  const host = new Host({ root, port: port1, compiler, shared, printedBytesMax: maxPrintedBytes });
+  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes });
   host.start();
 }
 
@@ -109,8 +109,8 @@ async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptio
   // The watcher thread must not keep the process alive after tslab has shut down.
   if (parentPipe !== undefined) startThread({ kind: "watch", parentPipe }, []).unref();
   process.chdir(root);
-  const { startStock } = await import("./stock");
-  startStock(connectionFile);
+  const { startStockTslab } = await import("./stock");
+  startStockTslab(connectionFile);
 }
 
 if (isMainThread) {
@@ -118,10 +118,10 @@ if (isMainThread) {
   if (options.stock) await runStockTslab(options);
   else await runKernel(options);
 } else {
-  const options = workerData as WireOptions | WatchOptions;
+  const options = workerData as SocketThreadOptions | WatchOptions;
   if (options.kind === "watch") watchParent(options.parentPipe);
   else {
     startCompilerThread(options.compilerThread);
-    await (await import("./wire-thread")).runWireThread(options);
+    await (await import("./wire-thread")).runSocketThread(options);
   }
 }

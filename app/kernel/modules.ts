@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { courseRoot, libraryFolder } from "../course/paths";
-import { besideChapters } from "./polled-files";
+import { chaptersFolderIn } from "./polled-files";
 import type { SideOutput } from "./tslab";
 
 /** A compiled file that has been loaded, or is being loaded. */
@@ -21,7 +21,7 @@ export class CellModules {
 
   constructor(root: string, tslab: unknown) {
     this.#tslab = tslab;
-    const chaptersFolder = besideChapters(root);
+    const chaptersFolder = chaptersFolderIn(root);
     const chaptersRequire = this.#wrapRequire(createRequire(join(chaptersFolder, "cell.js")), chaptersFolder);
     const rootRequire = this.#wrapRequire(createRequire(join(root, "cell.js")), root);
     this.require = new Proxy(rootRequire, {
@@ -56,7 +56,7 @@ export class CellModules {
    * An interrupt runs no `finally`, so a file that was being loaded would stay cached with half of its exports. It is
    * reloaded the next time, and so are the files that have imported it meanwhile.
    */
-  forgetUnfinished(): void {
+  evictPartiallyLoaded(): void {
     for (const [path] of fromFirstUnfinished([...this.#moduleCache])) this.#moduleCache.delete(path);
     const { cache } = this.require;
     const candidates = fromFirstUnfinished(Object.entries(cache) as [string, NodeJS.Module][]);

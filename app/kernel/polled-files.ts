@@ -65,7 +65,7 @@ function importExists(path: string): boolean {
 
 /** Candidate paths for an import from `folder`; for a package, in every `node_modules` above it. */
 function candidatePaths(name: string, folder: string, root: string): string[] {
-  const folders = folder === root ? [root, besideChapters(root)] : [folder];
+  const folders = folder === root ? [root, chaptersFolderIn(root)] : [folder];
   if (name.startsWith(".")) return folders.map((base) => resolve(base, name));
   const packageName = name.split("/", name.startsWith("@") ? 2 : 1).join("/");
   const paths: string[] = [];
@@ -76,7 +76,7 @@ function candidatePaths(name: string, folder: string, root: string): string[] {
 }
 
 /** Tracks unresolved imports. The compiler caches such failures for ever, so it must be recreated when one appears. */
-export class MissingFiles {
+export class MissingImports {
   readonly #root: string;
   readonly #paths = new Set<string>();
 
@@ -85,7 +85,7 @@ export class MissingFiles {
   }
 
   /** Records the unresolved imports in a cell's diagnostics. */
-  note(diagnostics: readonly { readonly messageText: string; readonly fileName?: string }[]): void {
+  record(diagnostics: readonly { readonly messageText: string; readonly fileName?: string }[]): void {
     for (const { messageText, fileName = "" } of diagnostics) {
       const [, name] = /^Cannot find module '([^']*)'/.exec(messageText) ?? [];
       if (name === undefined) continue;
@@ -104,6 +104,6 @@ export class MissingFiles {
 }
 
 /** The chapters' folder below the root. Relative imports in cells are also resolved from there. */
-export function besideChapters(root: string): string {
+export function chaptersFolderIn(root: string): string {
   return join(root, "notebooks");
 }

@@ -5,7 +5,7 @@
 import { SourceMap } from "node:module";
 import type { SourceMapPayload } from "node:module";
 import { withoutCounters } from "../../lib/lines/marks";
-import type { Emitted } from "./prepared";
+import type { EmitInfo } from "./prepared";
 
 /** A 1-based position in a cell. */
 export interface Position {
@@ -32,8 +32,8 @@ function decodeBase64(base64: string): string {
 }
 
 /** The source map from a cell's JavaScript to its TypeScript. */
-export class CellMap {
-  readonly #emitInfo: Emitted | undefined;
+export class CellSourceMap {
+  readonly #emitInfo: EmitInfo | undefined;
   readonly #wrapperLines: number;
   readonly #instrumentedCode: string | undefined;
   #maps: { readonly toModule: SourceMap; readonly toSource: SourceMap } | undefined;
@@ -42,7 +42,7 @@ export class CellMap {
    * @param wrapperLines the number of wrapper lines before the emitted code
    * @param instrumentedCode the code that runs, if line counters were inserted into it. They shift its columns.
    */
-  constructor(emitInfo: Emitted | undefined, wrapperLines = 0, instrumentedCode?: string) {
+  constructor(emitInfo: EmitInfo | undefined, wrapperLines = 0, instrumentedCode?: string) {
     this.#instrumentedCode = instrumentedCode;
     this.#emitInfo = emitInfo;
     this.#wrapperLines = wrapperLines;

@@ -3,7 +3,7 @@ import type { Diagnostic, SideOutput } from "tslab/dist/converter";
 import type { CodeFile } from "../../lib/lines/model";
 
 /** The source maps and exports of emitted JavaScript. The maps stay unparsed JSON, since few are ever needed. */
-export interface Emitted {
+export interface EmitInfo {
   /** The source map from the CommonJS that runs to the ES module that the compiler emitted. */
   readonly toModule: string;
   /** The source map from the ES module to the TypeScript, in base64; undefined if the compiler produced none. */
@@ -20,7 +20,7 @@ export interface CompiledCell {
   /** The cell's source and the positions of its line counters, if `output` records which lines run. */
   readonly written?: CodeFile;
   /** The output's source maps and exports. */
-  readonly emitted: Emitted | undefined;
+  readonly emitted: EmitInfo | undefined;
   /** The notebook's declarations after this cell, as a .d.ts file. */
   readonly declarations: string;
   /** True when the code has to run in an async function. */

@@ -6,9 +6,9 @@ import { clearTimeout, setTimeout } from "./timers";
 
 export type StreamName = "stdout" | "stderr";
 
-export interface PrintedOptions {
+export interface PrintBufferOptions {
   /** The limit per cell, in bytes of UTF-8, both streams together. */
-  readonly bytesMax: number;
+  readonly maxBytes: number;
   /** Sends a chunk of text towards the client. */
   readonly send: (name: StreamName, text: string) => void;
 }
@@ -22,21 +22,21 @@ const maxBufferLength = 8192;
 const flushDelayMs = 20;
 
 /** The environment variable that sets the output limit, in MB. */
-export const outputVariable = "DISTLAB_OUTPUT_MB";
+export const outputLimitVariable = "DISTLAB_OUTPUT_MB";
 
 /** Formats a size, such as "1.5 MB". */
-export function megabytes(bytes: number): string {
+export function formatMegabytes(bytes: number): string {
   const digits = bytes < 10_000_000 && bytes % 1_000_000 !== 0 ? 1 : 0;
   return `${(bytes / 1_000_000).toFixed(digits)} MB`;
 }
 
 /** A cell's output limit in bytes: 1 MB unless the environment sets another. */
-export function outputBytesMax(environment: { readonly [name: string]: string | undefined }): number {
-  const setting = environment[outputVariable];
+export function readOutputLimit(environment: { readonly [name: string]: string | undefined }): number {
+  const setting = environment[outputLimitVariable];
   if (setting === undefined || setting.trim() === "") return 1_000_000;
   const value = Number(setting);
   if (!(value > 0))
-    throw new Error(`${outputVariable} is ${JSON.stringify(setting)}; it must be a number of MB above 0`);
+    throw new Error(`${outputLimitVariable} is ${JSON.stringify(setting)}; it must be a number of MB above 0`);
   return value * 1_000_000;
 }
 
@@ -47,15 +47,15 @@ export function byteLength(text: string): number {
   return encoder.encode(text).length;
 }
 
-/** The first `bytesMax` bytes of a text, cut between characters. */
-export function cut(text: string, maxBytes: number): string {
+/** The first `maxBytes` bytes of a text, cut between characters. */
+export function truncateToBytes(text: string, maxBytes: number): string {
   const bytes = encoder.encode(text);
   if (bytes.length <= maxBytes) return text;
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes.subarray(0, maxBytes), { stream: true });
 }
 
-export class Printed {
-  readonly #options: PrintedOptions;
+export class PrintBuffer {
+  readonly #options: PrintBufferOptions;
   readonly #decoders = {
     stdout: new TextDecoder("utf-8", { ignoreBOM: true }),
     stderr: new TextDecoder("utf-8", { ignoreBOM: true }),
@@ -71,7 +71,7 @@ export class Printed {
   #noticeStream: StreamName | undefined;
   #ended = false;
 
-  constructor(options: PrintedOptions) {
+  constructor(options: PrintBufferOptions) {
     this.#options = options;
   }
 
@@ -82,29 +82,29 @@ export class Printed {
     }
     const text = typeof chunk === "string" ? chunk : this.#decoders[name].decode(chunk, { stream: true });
     const bytes = byteLength(text);
-    const remainingBytes = this.#options.bytesMax - this.#acceptedBytes;
+    const remainingBytes = this.#options.maxBytes - this.#acceptedBytes;
     if (bytes <= remainingBytes) {
       this.#acceptedBytes += bytes;
       this.#add(name, text);
       return;
     }
-    this.#acceptedBytes = this.#options.bytesMax;
+    this.#acceptedBytes = this.#options.maxBytes;
     this.#droppedBytes = bytes - remainingBytes;
-    this.#add(name, cut(text, remainingBytes));
+    this.#add(name, truncateToBytes(text, remainingBytes));
     this.#startTruncationNotice(name);
   }
 
   #startTruncationNotice(name: StreamName): void {
     this.#noticeStream = name;
-    const limit = megabytes(this.#options.bytesMax);
+    const limit = formatMegabytes(this.#options.maxBytes);
     this.#add(name, `\n[This cell printed more than ${limit}; the rest is left out`);
     if (this.#ended) this.#add(name, `. ${this.#advice()}]\n`);
     this.flush();
   }
 
   #advice(): string {
-    const totalMegabytes = Math.ceil((this.#options.bytesMax + this.#droppedBytes) / 1_000_000);
-    return `To see all of it, write it to a file, or start the course with ${outputVariable}=${totalMegabytes} in the environment.`;
+    const totalMegabytes = Math.ceil((this.#options.maxBytes + this.#droppedBytes) / 1_000_000);
+    return `To see all of it, write it to a file, or start the course with ${outputLimitVariable}=${totalMegabytes} in the environment.`;
   }
 
   #add(name: StreamName, text: string): void {
@@ -133,7 +133,7 @@ export class Printed {
   end(): void {
     this.#ended = true;
     if (this.#noticeStream !== undefined)
-      this.#add(this.#noticeStream, `: ${megabytes(this.#droppedBytes)}. ${this.#advice()}]\n`);
+      this.#add(this.#noticeStream, `: ${formatMegabytes(this.#droppedBytes)}. ${this.#advice()}]\n`);
     this.flush();
   }
 }

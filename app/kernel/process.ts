@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import type { Writable } from "node:stream";
 import { launcherPath } from "../course/paths";
-import { endTree } from "./tree";
+import { killProcessTree } from "./tree";
 
 /** `course` is the course's kernel. `stock` is unmodified tslab, used to check that chapters also run there. */
 export type KernelKind = "course" | "stock";
@@ -24,11 +24,11 @@ export interface KernelProcessOptions {
 }
 
 /** How a process exited. At most one of `code` and `signal` is set. */
-export interface Ending {
+export interface KernelExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The end of the process's stderr, at most 8 kB. */
-  readonly lastWords: string;
+  readonly stderrTail: string;
 }
 
 const maxStderrLength = 8192;
@@ -44,7 +44,7 @@ export const parentPipe = 3;
 export class KernelProcess {
   readonly pid: number;
   /** Settles when the process has ended and its output is read. */
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<KernelExit>;
   readonly #child: ChildProcess;
   #stderrTail = "";
 
@@ -75,15 +75,15 @@ export class KernelProcess {
     this.pid = this.#child.pid ?? 0;
   }
 
-  #waitForExit(): Promise<Ending> {
+  #waitForExit(): Promise<KernelExit> {
     return new Promise((resolve) => {
-      this.#child.once("error", (error) => resolve({ code: null, signal: null, lastWords: error.message }));
+      this.#child.once("error", (error) => resolve({ code: null, signal: null, stderrTail: error.message }));
       this.#child.once("exit", (code, signal) => {
         this.#killGroup();
         const end = () => {
           clearTimeout(timer);
           this.#child.stderr?.destroy();
-          resolve({ code, signal, lastWords: this.#stderrTail.trim() });
+          resolve({ code, signal, stderrTail: this.#stderrTail.trim() });
         };
         // Wait briefly for the rest of stderr. A process that left the group may hold the pipe open for ever.
         const timer = setTimeout(end, stderrTimeoutMs);
@@ -104,7 +104,7 @@ export class KernelProcess {
   /** Kills the kernel and all processes that its cells started. */
   kill(): void {
     if (!this.running) return;
-    if (process.platform === "win32") endTree(this.pid);
+    if (process.platform === "win32") killProcessTree(this.pid);
     else this.#killGroup();
   }
 

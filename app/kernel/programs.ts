@@ -24,7 +24,7 @@ function retainLibraryTypes(host: WatchHostInternals): void {
 }
 
 /** Makes programs that do only the work that tslab asks for. */
-export function leanPrograms(typescript: TypeScript): ts.CreateProgram<ts.BuilderProgram> {
+export function leanProgramFactory(typescript: TypeScript): ts.CreateProgram<ts.BuilderProgram> {
   return (rootNames, options, host, oldProgram, ...rest) => {
     if (oldProgram === undefined) retainLibraryTypes(host as unknown as WatchHostInternals);
     const builder = typescript.createAbstractBuilder(rootNames, options, host, oldProgram, ...rest);

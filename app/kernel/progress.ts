@@ -12,13 +12,13 @@ async function checkAndRecord(
   path: string,
   isQuick: boolean,
 ): Promise<ExerciseResult | null> {
-  const { learnersWork } = await import("../work/disk/grader");
+  const { openLearnersWork } = await import("../work/disk/grader");
   // The answer is LEARNER/exercises/CHAPTER/NAME.ts.
-  const { attempts } = learnersWork({ course, learner: resolve(path, "../../..") }, warnUnsaved);
+  const { attempts } = openLearnersWork({ course, learner: resolve(path, "../../..") }, warnUnsaved);
   return attempts.checkIfEdited(id, { isQuick });
 }
 
 /** Registers the global hook that lib/grade/check.ts looks for. */
-export function recordChecks(): void {
+export function installCheckRecorder(): void {
   Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), checkAndRecord);
 }

@@ -8,8 +8,8 @@ import { createConnection, writeConnectionFile } from "./connection";
 import type { ConnectionFile } from "./connection";
 import type { Channel, Message } from "./messages";
 import { KernelProcess } from "./process";
-import type { Ending, KernelProcessOptions } from "./process";
-import { describeEnding } from "./ending";
+import type { KernelExit, KernelProcessOptions } from "./process";
+import { describeKernelExit } from "./ending";
 
 /** How long a kernel may take until it answers for the first time. */
 const startTimeoutMs = 60_000;
@@ -23,10 +23,10 @@ const gracePeriodMs = 1000;
 /** The kernel's process is gone. */
 export class KernelDied extends Error {
   override readonly name = "KernelDied";
-  readonly ending: Ending;
-  constructor(exitStatus: Ending) {
-    super(describeEnding(exitStatus));
-    this.ending = exitStatus;
+  readonly exitStatus: KernelExit;
+  constructor(exitStatus: KernelExit) {
+    super(describeKernelExit(exitStatus));
+    this.exitStatus = exitStatus;
   }
 }
 
@@ -39,7 +39,7 @@ export function killAllKernels(): void {
 
 export class RunningKernel extends KernelChannels {
   /** Resolves when the process has exited and its connection file is deleted. */
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<KernelExit>;
   /** Resolves once no message from the kernel can be missed; rejects if the kernel dies or times out first. */
   readonly ready: Promise<void>;
   private stopping = false;
@@ -51,7 +51,7 @@ export class RunningKernel extends KernelChannels {
   ) {
     super(file.connection);
     runningKernels.add(this);
-    this.ended = this.process.ended.then((exitStatus) => this.clear(exitStatus));
+    this.ended = this.process.ended.then((exitStatus) => this.cleanUp(exitStatus));
     this.ready = this.waitUntilReady(timeoutMs);
     // The caller awaits `ready` itself. An unused kernel that fails must not cause an unhandled rejection.
     this.ready.catch(() => {});
@@ -89,7 +89,7 @@ export class RunningKernel extends KernelChannels {
   }
 
   async interrupt(): Promise<void> {
-    const answered = await this.ask("control", "interrupt_request", {}, gracePeriodMs);
+    const answered = await this.requestAndWait("control", "interrupt_request", {}, gracePeriodMs);
     if (!answered) this.signal();
   }
 
@@ -111,7 +111,7 @@ export class RunningKernel extends KernelChannels {
     this.process.kill();
   }
 
-  private async clear(exitStatus: Ending): Promise<Ending> {
+  private async cleanUp(exitStatus: KernelExit): Promise<KernelExit> {
     this.close();
     runningKernels.delete(this);
     await this.file.remove();
@@ -149,7 +149,7 @@ export class RunningKernel extends KernelChannels {
   }
 
   /** @returns whether the reply arrived in time */
-  private async ask(
+  private async requestAndWait(
     channel: "shell" | "control",
     type: string,
     content: Message["content"],

@@ -2,7 +2,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { CommandFailed } from "./commands";
-import { endTree } from "./tree";
+import { killProcessTree } from "./tree";
 
 /**
  * The ids of a process's descendants, deepest first. A command gets no process group of its own that could be signalled
@@ -61,7 +61,7 @@ export class Shell {
     this.#stopped = true;
     const pid = this.#child?.pid;
     if (pid === undefined) return;
-    if (process.platform === "win32") return endTree(pid);
+    if (process.platform === "win32") return killProcessTree(pid);
     for (const targetPid of [...descendantsOf(pid), pid]) interrupt(targetPid);
   }
 }

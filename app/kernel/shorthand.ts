@@ -42,7 +42,7 @@ function shorthandTransformer(typescript: TypeScript, checker: ts.TypeChecker): 
 }
 
 /** Adds the shorthand transformer to the `emit` of every program that the host creates. */
-export function spellOutShorthands(
+export function expandShorthands(
   typescript: TypeScript,
   host: ts.WatchCompilerHostOfFilesAndCompilerOptions<ts.BuilderProgram>,
 ): void {

@@ -4,10 +4,10 @@
  */
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { CellMap, Position } from "./positions";
+import type { CellSourceMap, Position } from "./positions";
 
 /** The name of the function that a cell's code is wrapped in. */
-export const cellFunction = "__cell";
+export const cellFunctionName = "__cell";
 
 /** A cell's file name in stack traces. */
 export function cellName(executionCount: number): string {
@@ -23,10 +23,10 @@ export interface Frame {
 }
 
 /** The number of recent cells whose source and source map are stored, which bounds the kernel's memory. */
-export const cellsMax = 500;
+export const maxStoredCells = 500;
 
 export class StackTraces {
-  readonly #maps = new Map<string, CellMap>();
+  readonly #maps = new Map<string, CellSourceMap>();
   readonly #root: string;
   /** The frames of each error whose `stack` has been read. */
   readonly #frames = new WeakMap<Error, readonly Frame[]>();
@@ -45,9 +45,9 @@ export class StackTraces {
     Error.prepareStackTrace = (error, calls) => this.#formatStack(error, calls);
   }
 
-  addCell(name: string, map: CellMap): void {
+  addCell(name: string, map: CellSourceMap): void {
     this.#maps.set(name, map);
-    dropOldest(this.#maps, cellsMax);
+    dropOldest(this.#maps, maxStoredCells);
   }
 
   /** An error's frames, innermost first. Empty for an error from another JavaScript context. */
@@ -81,7 +81,7 @@ export class StackTraces {
     const name = call.getFunctionName();
     // "async total (cell [3]:1:2)": the location comes last, in brackets.
     const [functionLabel] = String(call).split(" (", 1);
-    const text = name === null || name === cellFunction ? location : `${functionLabel} (${location})`;
+    const text = name === null || name === cellFunctionName ? location : `${functionLabel} (${location})`;
     return { text, cell: { name: file, position } };
   }
 

@@ -56,7 +56,7 @@ function addNodeTypeRoot(): void {
 }
 
 /** Starts tslab in this process. */
-export function startStock(connectionFile: string): void {
+export function startStockTslab(connectionFile: string): void {
   addNodeTypeRoot();
   const original = nodeRequire("zeromq") as typeof zeromq;
   nodeRequire.cache[nodeRequire.resolve("zeromq")]!.exports = { ...original, Publisher: queuedPublisher(original) };

@@ -4,28 +4,28 @@
  */
 import { writeSync } from "node:fs";
 import { Writable } from "node:stream";
-import type { Cell } from "./cell";
-import { carryCells, cellOfPromise, currentCell, leaveCell } from "./context";
+import type { CellExecution } from "./cell";
+import { installCellContext, cellOfPromise, currentCell, leaveCell } from "./context";
 
 /** A cell tried to end the process. */
 export class ProcessExit extends Error {
   override readonly name = "ProcessExit";
 }
 
-export interface SurroundingsOptions {
+export interface ProcessPatchOptions {
   /** The newest cell, which receives output that belongs to no cell; undefined before the first. */
-  readonly newest: () => Cell | undefined;
+  readonly newestCell: () => CellExecution | undefined;
   /** Called on a SIGINT that arrives outside a cell's synchronous code. */
   readonly onInterrupt: () => void;
   /** Called with an uncaught error and the cell that it belongs to. */
-  readonly onUncaught: (error: unknown, kind: "exception" | "rejection", cell: Cell | undefined) => void;
+  readonly onUncaught: (error: unknown, kind: "exception" | "rejection", cell: CellExecution | undefined) => void;
 }
 
 /**
  * A stream that prints below the cell. Node's own stream must never be accessed: creating it changes the mode of a file
  * descriptor shared with the parent process, which truncates Jupyter's own output.
  */
-function cellStream(name: "stdout" | "stderr", cell: () => Cell | undefined): Writable {
+function cellStream(name: "stdout" | "stderr", cell: () => CellExecution | undefined): Writable {
   type Callback = (error?: Error | null) => void;
   const write = (chunk: string | Uint8Array, encoding?: BufferEncoding | Callback, callback?: Callback): boolean => {
     const done = typeof encoding === "function" ? encoding : callback;
@@ -37,7 +37,7 @@ function cellStream(name: "stdout" | "stderr", cell: () => Cell | undefined): Wr
   return Object.assign(new Writable(), { write, fd: name === "stdout" ? 1 : 2 });
 }
 
-function replaceStream(name: "stdout" | "stderr", cell: () => Cell | undefined): void {
+function replaceStream(name: "stdout" | "stderr", cell: () => CellExecution | undefined): void {
   const stream = cellStream(name, cell);
   Object.defineProperty(process, name, { configurable: true, enumerable: true, get: () => stream });
 }
@@ -77,7 +77,7 @@ function exitIfTimersAreCorrupt(error: unknown): void {
 }
 
 /** Installs all patches. Call it once, before the first cell runs. */
-export function prepareSurroundings({ newest: newestCell, onInterrupt, onUncaught }: SurroundingsOptions): void {
+export function patchProcess({ newestCell, onInterrupt, onUncaught }: ProcessPatchOptions): void {
   const cell = () => currentCell() ?? newestCell();
   replaceStream("stdout", cell);
   replaceStream("stderr", cell);
@@ -92,6 +92,6 @@ export function prepareSurroundings({ newest: newestCell, onInterrupt, onUncaugh
     onUncaught(reason, "rejection", cellOfPromise(promise) ?? newestCell());
   });
   process.on("SIGINT", onInterrupt);
-  carryCells();
+  installCellContext();
   forbidExit();
 }

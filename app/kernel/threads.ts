@@ -6,7 +6,7 @@ import type { MessagePort } from "node:worker_threads";
 import type { Channel, Header, RoutedMessage } from "./messages";
 
 /** The socket thread's `workerData`. */
-export interface WireOptions {
+export interface SocketThreadOptions {
   readonly kind: "wire";
   readonly connectionFile: string;
   readonly port: MessagePort;
@@ -35,7 +35,7 @@ export interface WatchOptions {
   readonly parentPipe: number;
 }
 
-export type ToMain =
+export type ToMainThread =
   | { readonly kind: "request"; readonly channel: Channel; readonly message: RoutedMessage }
   /** Interrupts the running cell, if the interrupt flag in shared memory is still set. */
   | { readonly kind: "interrupt" }
@@ -51,12 +51,12 @@ export type ToMain =
  * A message to the main thread, numbered from 1 without gaps. Terminating the main thread's code may lose a message
  * during its delivery, so the socket thread then resends all unacknowledged messages.
  */
-export interface Numbered {
+export interface SequencedMessage {
   readonly number: number;
-  readonly message: ToMain;
+  readonly message: ToMainThread;
 }
 
-export type ToWire =
+export type ToSocketThread =
   | {
       readonly kind: "send";
       readonly channel: Channel;
@@ -77,7 +77,7 @@ export type ToWire =
  * interrupt is pending, the number of the last message that the main thread has acknowledged, whether the main thread
  * is waiting for the compiler, and whether the compiler is warming up.
  */
-export const slot = { phase: 0, requested: 1, taken: 2, compiling: 3, warmingUp: 4 } as const;
+export const slot = { phase: 0, interruptPending: 1, lastAcknowledged: 2, compiling: 3, warmingUp: 4 } as const;
 
 /** The size of the shared memory. */
 export const sharedBytes = Object.keys(slot).length * Int32Array.BYTES_PER_ELEMENT;
@@ -89,4 +89,4 @@ export const sharedBytes = Object.keys(slot).length * Int32Array.BYTES_PER_ELEME
  * - `user`: a cell's synchronous code, whose termination becomes an exception
  * - `terminating`: the socket thread is about to terminate the code, and the main thread must not change the phase
  */
-export const phase = { idle: 0, kernel: 1, user: 2, ending: 3 } as const;
+export const phase = { idle: 0, kernel: 1, user: 2, terminating: 3 } as const;

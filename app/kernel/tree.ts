@@ -2,6 +2,6 @@
 import { spawnSync } from "node:child_process";
 
 /** Kills a process and all its descendants. */
-export function endTree(pid: number): void {
+export function killProcessTree(pid: number): void {
   spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"], { stdio: "ignore", windowsHide: true });
 }

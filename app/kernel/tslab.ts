@@ -32,7 +32,7 @@ export interface Tslab {
 }
 
 /** The compiler's dependencies. A kernel in a browser's tab has its own: app/browser-kernel/tslab.ts. */
-export interface CompilerParts {
+export interface CompilerDependencies {
   loadTslab(overrides: Overrides): Tslab;
   /** The folder that the import `distlab` resolves to. */
   readonly libraryFolder: string;
@@ -40,7 +40,7 @@ export interface CompilerParts {
   readonly nodeTypesFolder: string;
 }
 
-export const installedParts = (): CompilerParts => ({
+export const nodeCompilerDependencies = (): CompilerDependencies => ({
   loadTslab,
   libraryFolder: libraryFolder(),
   nodeTypesFolder: nodeTypesFolder(),

@@ -12,15 +12,15 @@ import { Interrupter } from "./interrupter";
 import { kernelInfo } from "./language";
 import { BadMessage, createMessage, decodeMessage, encodeParts } from "./messages";
 import type { Channel, Header, Message, RoutedMessage } from "./messages";
-import { endProcess, watchParent } from "./parent";
+import { killOwnProcess, watchParent } from "./parent";
 import { slot } from "./threads";
-import type { Numbered, ToMain, ToWire, WireOptions } from "./threads";
+import type { SequencedMessage, ToMainThread, ToSocketThread, SocketThreadOptions } from "./threads";
 import { versions } from "./versions";
 
 type Content = { readonly [field: string]: unknown };
 type Socket = Publisher | Router;
 
-type PrintMessage = Extract<ToWire, { readonly kind: "print" }>;
+type PrintMessage = Extract<ToSocketThread, { readonly kind: "print" }>;
 
 /** Printed text is buffered up to this length, in UTF-16 units, or for `flushDelayMs`. */
 const maxBufferLength = 65_536;
@@ -39,7 +39,7 @@ class SocketServer {
   readonly #session = randomUUID();
   readonly #sharedState: Int32Array;
   /** Messages to the main thread that it may not have received yet. */
-  readonly #unacknowledged: Numbered[] = [];
+  readonly #unacknowledged: SequencedMessage[] = [];
   #sequenceNumber = 0;
   readonly #sockets: { readonly [name in Channel]: Socket };
   readonly #heartbeat: Reply;
@@ -49,7 +49,7 @@ class SocketServer {
   /** The last send of each socket; the next waits for it. */
   readonly #lastSends = new Map<Socket, Promise<void>>();
 
-  constructor({ connectionFile, port, shared }: WireOptions) {
+  constructor({ connectionFile, port, shared }: SocketThreadOptions) {
     this.#connection = readConnectionFile(connectionFile);
     this.#port = port;
     this.#sharedState = new Int32Array(shared);
@@ -60,11 +60,11 @@ class SocketServer {
     const [shell, control, stdin] = [createRouter(encryption), createRouter(encryption), createRouter(encryption)];
     this.#sockets = { shell, control, stdin, iopub };
     this.#heartbeat = new Reply({ linger: 0, ...encryption });
-    port.on("message", (message: ToWire) => this.#onMainMessage(message));
+    port.on("message", (message: ToSocketThread) => this.#onMainMessage(message));
   }
 
-  #postToMain(message: ToMain): void {
-    const lastAcknowledged = Atomics.load(this.#sharedState, slot.taken);
+  #postToMain(message: ToMainThread): void {
+    const lastAcknowledged = Atomics.load(this.#sharedState, slot.lastAcknowledged);
     while (this.#unacknowledged.length > 0 && this.#unacknowledged[0]!.number <= lastAcknowledged)
       this.#unacknowledged.shift();
     this.#sequenceNumber += 1;
@@ -150,7 +150,7 @@ class SocketServer {
     this.#lastSends.set(socket, sent);
   }
 
-  #onMainMessage(message: ToWire): void {
+  #onMainMessage(message: ToSocketThread): void {
     if (message.kind === "print") {
       this.#bufferPrint(message);
     } else if (message.kind === "send") {
@@ -194,7 +194,7 @@ class SocketServer {
     await Promise.all(this.#lastSends.values());
     for (const socket of Object.values(this.#sockets)) socket.close();
     // Give ZeroMQ's I/O thread time to transmit the last messages.
-    setTimeout(endProcess, 50);
+    setTimeout(killOwnProcess, 50);
   }
 }
 
@@ -203,12 +203,12 @@ function serialiseParts({ header, parent_header: parent, metadata, content }: Me
 }
 
 /** Starts the socket thread. If the sockets cannot be bound, prints the error and kills the kernel. */
-export async function runWireThread(options: WireOptions): Promise<void> {
+export async function runSocketThread(options: SocketThreadOptions): Promise<void> {
   watchParent(options.parentPipe);
   try {
     await new SocketServer(options).start();
   } catch (error) {
     writeSync(2, `distlab kernel: ${error instanceof Error ? error.message : String(error)}\n`);
-    endProcess();
+    killOwnProcess();
   }
 }

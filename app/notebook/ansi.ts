@@ -131,7 +131,7 @@ function applyBackspaces(text: string): string {
 }
 
 /** Applies carriage returns and backspaces. */
-export function settle(text: string): string {
+export function applyControlCharacters(text: string): string {
   const withoutBackspaces = text.includes("\b") ? applyBackspaces(text) : text;
   if (!withoutBackspaces.includes("\r")) return withoutBackspaces;
   return withoutBackspaces
@@ -148,7 +148,7 @@ export function parseAnsi(text: string): Span[] {
   const spans: Span[] = [];
   let style = defaultStyle;
   let from = 0;
-  const visibleText = settle(text);
+  const visibleText = applyControlCharacters(text);
   for (const match of visibleText.matchAll(escapePattern)) {
     if (match.index > from) spans.push(toSpan(visibleText.slice(from, match.index), style));
     from = match.index + match[0].length;

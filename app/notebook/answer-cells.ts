@@ -20,7 +20,7 @@ interface CellStatement {
   readonly needs: readonly string[];
   readonly isAnswer: boolean;
   /** Whether the statement is an import or a type, and so harmless if unused. */
-  readonly isIdle: boolean;
+  readonly isImportOrType: boolean;
 }
 
 /**
@@ -28,7 +28,7 @@ interface CellStatement {
  * @param requiredNames the names that the exercise requires. If empty, all names that the answer's cells declare
  * @returns the file's text, or the answer's cells unchanged if they declare no required name
  */
-export function fileOfCells(cells: readonly AnswerCell[], requiredNames: readonly string[]): string {
+export function extractAnswerSource(cells: readonly AnswerCell[], requiredNames: readonly string[]): string {
   const statements = cells.flatMap(splitCell);
   const lastDeclarations = new Map<string, CellStatement>();
   for (const isAnswer of [false, true]) {
@@ -54,7 +54,7 @@ export function fileOfCells(cells: readonly AnswerCell[], requiredNames: readonl
   };
   for (const name of rootNames) include(name);
   const isSelfContained = statements.every((statement) =>
-    included.has(statement) ? statement.isAnswer : !statement.isAnswer || statement.isIdle,
+    included.has(statement) ? statement.isAnswer : !statement.isAnswer || statement.isImportOrType,
   );
   if (isSelfContained) return answerSources.join("\n\n");
   return statements.flatMap((statement) => (included.has(statement) ? [statement.text] : [])).join("\n");
@@ -79,7 +79,7 @@ function splitCell({ source, isAnswer }: AnswerCell): readonly CellStatement[] {
         changes: hasTopLevelAwait || names.length > 0 ? [] : changedNames,
         needs: [...immediateUses.keys(), ...deferredUses.keys()],
         isAnswer,
-        isIdle: /^(?:export\s+)?(?:import|type|interface)\b/.test(source.slice(from, to)),
+        isImportOrType: /^(?:export\s+)?(?:import|type|interface)\b/.test(source.slice(from, to)),
       };
     },
   );

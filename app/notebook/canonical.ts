@@ -11,7 +11,7 @@
  * Making a canonical notebook canonical changes nothing.
  */
 import type { Cell, Notebook } from "./nbformat";
-import { foldCode, unfolded } from "./folded";
+import { foldCode, withoutFoldFlags } from "./folded";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
@@ -61,14 +61,14 @@ function assignIds(cells: readonly Cell[]): string[] {
     usedIds.add(id);
     return id;
   });
-  return cells.map((cell, index) => existingIds[index] ?? deriveId(cell.cell_type, text(cell.source), usedIds));
+  return cells.map((cell, index) => existingIds[index] ?? deriveId(cell.cell_type, multilineText(cell.source), usedIds));
 }
 
 function canonicalCell(cell: Cell, id: string, count: number | null): Cell {
-  const metadata = unfolded(omit(cell.metadata, transientCellFields));
+  const metadata = withoutFoldFlags(omit(cell.metadata, transientCellFields));
   const tags = metadata["tags"];
   if (Array.isArray(tags) && tags.length === 0) delete metadata["tags"];
-  const common = { cell_type: cell.cell_type, id, metadata, source: trimBlankLines(text(cell.source)) };
+  const common = { cell_type: cell.cell_type, id, metadata, source: trimBlankLines(multilineText(cell.source)) };
   const attachments = cell["attachments"];
   const attachmentField = isObject(attachments) && Object.keys(attachments).length > 0 ? { attachments } : {};
   if (cell.cell_type !== "code") return { ...common, ...attachmentField };
@@ -83,7 +83,7 @@ export function canonicalOutputs(outputs: Json | undefined, count: number | null
     const last = result.at(-1);
     const type = output["output_type"];
     if (type === "stream" && last?.["output_type"] === "stream" && last["name"] === output["name"]) {
-      result[result.length - 1] = { ...last, text: text(last["text"]) + text(output["text"]) };
+      result[result.length - 1] = { ...last, text: multilineText(last["text"]) + multilineText(output["text"]) };
     } else if (type === "execute_result") {
       result.push({ ...omit(output, new Set(["transient"])), execution_count: count });
     } else result.push(omit(output, new Set(["transient"])));
@@ -96,7 +96,7 @@ function omit(object: JsonObject, fields: ReadonlySet<string>): Record<string, J
 }
 
 /** A text that may be a list of lines, as one string. */
-export function text(value: Json | undefined): string {
+export function multilineText(value: Json | undefined): string {
   if (typeof value === "string") return value;
   return Array.isArray(value) ? value.filter((line) => typeof line === "string").join("") : "";
 }

@@ -5,7 +5,7 @@
  * together and then the drawings in order. It is for unmodified tslab, which sends values and errors as streams.
  * Both sides are normalised first: see `normalise.ts`.
  */
-import { canonicalOutputs, text } from "./canonical";
+import { canonicalOutputs, multilineText } from "./canonical";
 import { normaliseText } from "./normalise";
 import type { PathCleaner } from "./normalise";
 import { outputText } from "./shown";
@@ -67,7 +67,7 @@ function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): La
     const name = `output ${index + 1}`;
     switch (output["output_type"]) {
       case "stream":
-        return [[`${name}, ${text(output["name"])}`, normaliseText(text(output["text"]), cleanPaths)] as const];
+        return [[`${name}, ${multilineText(output["name"])}`, normaliseText(multilineText(output["text"]), cleanPaths)] as const];
       case "error":
         return [[`${name}, error`, errorText(output, cleanPaths)] as const];
       default:
@@ -78,7 +78,7 @@ function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): La
 
 function errorText(output: JsonObject, cleanPaths: PathCleaner): string {
   const traceback: readonly Json[] = Array.isArray(output["traceback"]) ? output["traceback"] : [];
-  const lines = [outputText(output), ...traceback.map((line) => text(line))];
+  const lines = [outputText(output), ...traceback.map((line) => multilineText(line))];
   return normaliseText(lines.join("\n"), cleanPaths);
 }
 
@@ -93,7 +93,7 @@ const mimeRank = (type: string): number => (type === "text/plain" ? 0 : type.end
 
 function mimeText(type: string, value: Json, cleanPaths: PathCleaner): string {
   if (type === "application/json" || type.endsWith("+json")) return cleanPaths(formatJson(value));
-  const content = normaliseText(text(value), cleanPaths);
+  const content = normaliseText(multilineText(value), cleanPaths);
   return type === "image/svg+xml" || type === "text/html" ? content.replace(/></g, ">\n<") : content;
 }
 

@@ -1,6 +1,6 @@
 /** Decides how the page displays outputs: the preferred MIME type, screen reader text, and clipping of long text. */
 import { stripAnsi } from "./ansi";
-import { joined, type MimeBundle, type Output } from "./notebook";
+import { joinMultiline, type MimeBundle, type Output } from "./notebook";
 import { isObject } from "./json";
 
 export const playerMime = "application/vnd.distlab.player+json";
@@ -36,13 +36,13 @@ export const displayOrder = [
 export type DisplayMime = (typeof displayOrder)[number];
 
 /** The type to show, or null when the bundle has none that the page knows. */
-export function preferred(bundle: MimeBundle): DisplayMime | null {
+export function preferredMime(bundle: MimeBundle): DisplayMime | null {
   return displayOrder.find((mime) => bundle[mime] !== undefined) ?? null;
 }
 
 /** Whether a cell shows figures, and nothing else but their sliders. */
 export function showsOnlyFigures({ outputs }: { readonly outputs: readonly Output[] }): boolean {
-  const types = outputs.map((output) => ("data" in output ? preferred(output.data) : null));
+  const types = outputs.map((output) => ("data" in output ? preferredMime(output.data) : null));
   return types.includes(figureMime) && types.every((type) => type === figureMime || type === controlMime);
 }
 
@@ -57,7 +57,7 @@ export function runNamesIn(
   const { [tableMime]: table, [runMime]: run, "text/html": html } = output.data;
   const runs = isObject(table) && Array.isArray(table["runs"]) ? table["runs"] : [run];
   const names = runs.flatMap((entry) => (isObject(entry) && typeof entry["name"] === "string" ? [entry["name"]] : []));
-  const player = /data-distlab-(?:player|machines)="(\w+)"/.exec(joined(html).slice(0, 200))?.[1];
+  const player = /data-distlab-(?:player|machines)="(\w+)"/.exec(joinMultiline(html).slice(0, 200))?.[1];
   return names.length === 0 && player !== undefined ? [player] : names;
 }
 
@@ -71,7 +71,7 @@ export function textOf(bundle: MimeBundle): string | null {
 const maxAnnouncementLength = 200;
 
 /** A cell's output as a screen reader announcement; null if it is empty or too long. */
-export function spoken(outputs: readonly Output[]): string | null {
+export function outputAnnouncement(outputs: readonly Output[]): string | null {
   const texts = outputs.map((output) => {
     if (output.kind === "stream") return output.text;
     return output.kind === "error" ? "" : (textOf(output.data) ?? "");
@@ -80,7 +80,7 @@ export function spoken(outputs: readonly Output[]): string | null {
   return text === "" || text.length > maxAnnouncementLength ? null : text;
 }
 
-export interface Clipped {
+export interface ClippedText {
   readonly head: string;
   readonly tail: string;
   /** Lines left out between `head` and `tail`; 0 when everything is in `head`. */
@@ -89,18 +89,18 @@ export interface Clipped {
 
 const visibleLines = { head: 40, tail: 20 };
 /** Text with fewer lines and characters than this is shown whole. */
-export const wholeUpTo = { lines: 80, characters: 12_000 };
+export const clipThreshold = { lines: 80, characters: 12_000 };
 
 /** The beginning and the end of a long text. Very long lines are also truncated. */
-export function clip(fullText: string): Clipped {
+export function clip(fullText: string): ClippedText {
   const text = fullText.replace(/\n$/, "");
   const lines = text.split("\n");
-  if (lines.length <= wholeUpTo.lines && text.length <= wholeUpTo.characters)
+  if (lines.length <= clipThreshold.lines && text.length <= clipThreshold.characters)
     return { head: text, tail: "", hidden: 0 };
   const headLines = lines.slice(0, visibleLines.head);
   const tailLines = lines.slice(Math.max(visibleLines.head, lines.length - visibleLines.tail));
   const truncate = (part: string, from: "start" | "end"): string => {
-    const half = wholeUpTo.characters / 2;
+    const half = clipThreshold.characters / 2;
     if (part.length <= half) return part;
     return from === "start" ? `${part.slice(0, half)} …` : `… ${part.slice(-half)}`;
   };

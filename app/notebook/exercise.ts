@@ -22,7 +22,7 @@ const checkOnlyCellPattern = /^(?:import \{ check \} from ["']distlab["'];?\s*)?
  * The label that replaces the code of a cell that only calls `check`. Null if the cell does more or has failed: such a
  * cell must stay visible, since its output is shown nowhere else.
  */
-export function checkLine(cell: Cell): string | null {
+export function checkCellLabel(cell: Cell): string | null {
   if (!checkOnlyCellPattern.test(cell.source.trim()) || cell.outputs.some((output) => output.kind === "error"))
     return null;
   const result = cell.outputs

@@ -5,7 +5,7 @@ import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
 /** A cell's metadata without Jupyter's flags for collapsed outputs, and without the flag that `foldCode` sets. */
-export function unfolded(cellMetadata: JsonObject): Record<string, Json> {
+export function withoutFoldFlags(cellMetadata: JsonObject): Record<string, Json> {
   const { collapsed: _collapsed, jupyter, ...metadata } = cellMetadata;
   if (!isObject(jupyter)) return jupyter === undefined ? metadata : { ...metadata, jupyter };
   const { outputs_hidden: _hidden, ...rest } = jupyter;

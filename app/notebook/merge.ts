@@ -4,7 +4,7 @@
  * nothing is lost.
  */
 import type { Cell, Notebook, Output } from "./notebook";
-import { unused } from "./notebook";
+import { uniqueCellId } from "./notebook";
 import { isObject } from "./json";
 import type { JsonObject } from "./json";
 
@@ -12,14 +12,14 @@ import type { JsonObject } from "./json";
  * A cell of the common ancestor. Its `outputs`, if known, show whether a side has run the cell since: the identical
  * array means that it has not.
  */
-export interface Ancestor {
+export interface AncestorCell {
   readonly id: string;
   readonly kind: Cell["kind"];
   readonly source: string;
   readonly outputs?: readonly Output[];
 }
 
-export interface Merged {
+export interface NotebookMergeResult {
   readonly notebook: Notebook;
   /** Ids of the cells that hold the other side's text of a cell that both changed. */
   readonly conflicts: readonly string[];
@@ -27,7 +27,7 @@ export interface Merged {
   readonly differsFromTheirs: boolean;
 }
 
-function sameText(left: Ancestor, right: Ancestor): boolean {
+function sameText(left: AncestorCell, right: AncestorCell): boolean {
   return left.source === right.source && left.kind === right.kind;
 }
 
@@ -44,7 +44,7 @@ export function otherVersionOf(cell: Cell): string | null {
 }
 
 /** Removes the conflict mark from a cell whose text was chosen. */
-export function withoutMark(cell: Cell): Cell {
+export function withoutConflictMark(cell: Cell): Cell {
   const distlab = cell.metadata["distlab"];
   if (!isObject(distlab)) return cell;
   const { otherVersionOf: _, ...rest } = distlab;
@@ -53,12 +53,12 @@ export function withoutMark(cell: Cell): Cell {
 }
 
 /** Stores the rejected side of a conflict in the cell's metadata, so that it can be reopened. */
-export function withRejected(cell: Cell, rejected: string): Cell {
+export function withRejectedText(cell: Cell, rejected: string): Cell {
   const distlab = isObject(cell.metadata["distlab"]) ? cell.metadata["distlab"] : {};
   return { ...cell, metadata: { ...cell.metadata, distlab: { ...distlab, rejected } } };
 }
 
-export function rejectedOf(cell: Cell): string | null {
+export function rejectedTextOf(cell: Cell): string | null {
   const distlab = cell.metadata["distlab"];
   const text = isObject(distlab) ? distlab["rejected"] : undefined;
   return typeof text === "string" && text !== cell.source ? text : null;
@@ -68,15 +68,15 @@ export function rejectedOf(cell: Cell): string | null {
 export function reopenRejected(notebook: Notebook, id: string): Notebook {
   const index = notebook.cells.findIndex((cell) => cell.id === id);
   const cell = notebook.cells[index];
-  const source = cell === undefined ? null : rejectedOf(cell);
+  const source = cell === undefined ? null : rejectedTextOf(cell);
   if (cell === undefined || source === null) return notebook;
-  const otherId = unused(`${id}-other`, new Set(notebook.cells.map((existing) => existing.id)));
+  const otherId = uniqueCellId(`${id}-other`, new Set(notebook.cells.map((existing) => existing.id)));
   const other = { ...cell, id: otherId, source, outputs: [], executionCount: null, metadata: withConflictMark({}, id) };
   return { ...notebook, cells: notebook.cells.toSpliced(index + 1, 0, other) };
 }
 
 /** Merges a cell that both sides have. In a conflict, `cell` is my version and `other` is theirs. */
-function mergeCell(base: Ancestor | undefined, mine: Cell, theirs: Cell): { cell: Cell; other: Cell | null } {
+function mergeCell(base: AncestorCell | undefined, mine: Cell, theirs: Cell): { cell: Cell; other: Cell | null } {
   const mineChanged = base === undefined || !sameText(base, mine);
   const theirsChanged = base === undefined || !sameText(base, theirs);
   if (!mineChanged || sameText(mine, theirs)) {
@@ -106,7 +106,7 @@ function byId<X extends { readonly id: string }>(cells: readonly X[]): Map<strin
 }
 
 /** Orders the ids of both sides: takes the order of `mine` if it moved cells, else of `theirs`, and adds the rest. */
-function mergeOrder(base: readonly Ancestor[], mine: Notebook, theirs: Notebook): string[] {
+function mergeOrder(base: readonly AncestorCell[], mine: Notebook, theirs: Notebook): string[] {
   const baseIds = base.map((cell) => cell.id);
   const mineIds = mine.cells.map((cell) => cell.id);
   const theirIds = theirs.cells.map((cell) => cell.id);
@@ -120,17 +120,17 @@ function mergeOrder(base: readonly Ancestor[], mine: Notebook, theirs: Notebook)
 }
 
 /** Whether to keep a cell that only one side has: true if that side added the cell or changed its text. */
-function shouldKeep(base: Ancestor | undefined, cell: Cell): boolean {
+function shouldKeep(base: AncestorCell | undefined, cell: Cell): boolean {
   return base === undefined || !sameText(base, cell);
 }
 
 /** @param combine called for each cell that both sides have, to copy data from the other version to the chosen one */
 export function merge(
-  base: readonly Ancestor[],
+  base: readonly AncestorCell[],
   mine: Notebook,
   theirs: Notebook,
-  combine?: (other: Cell, chosen: Cell, base: Ancestor | undefined) => Cell,
-): Merged {
+  combine?: (other: Cell, chosen: Cell, base: AncestorCell | undefined) => Cell,
+): NotebookMergeResult {
   const [baseCells, myCells, theirCells] = [byId(base), byId(mine.cells), byId(theirs.cells)];
   const usedIds = new Set([...myCells.keys(), ...theirCells.keys()]);
   const cells: Cell[] = [];
@@ -141,7 +141,7 @@ export function merge(
       const { cell, other } = mergeCell(baseCells.get(id), myCell, theirCell);
       cells.push(combine?.(cell === myCell ? theirCell : myCell, cell, baseCells.get(id)) ?? cell);
       if (other === null) continue;
-      const otherId = unused(`${id}-other`, usedIds);
+      const otherId = uniqueCellId(`${id}-other`, usedIds);
       usedIds.add(otherId);
       conflicts.push(otherId);
       cells.push({ ...other, id: otherId, metadata: withConflictMark(other.metadata, id) });

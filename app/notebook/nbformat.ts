@@ -3,7 +3,7 @@
 // file.
 import { isObject } from "./json";
 import type { Json, JsonObject } from "./json";
-import { isJupyterCell, withJupyterCells } from "./jupyter-cells";
+import { isGeneratedCell, withGeneratedCells } from "./jupyter-cells";
 
 export interface Notebook extends JsonObject {
   readonly nbformat: number;
@@ -32,7 +32,7 @@ function exceedsDepth(value: unknown, limit: number): boolean {
 }
 
 /** Why `value` is not a valid notebook, as the end of a sentence; null if it is valid. */
-export function notebookFault(value: unknown): string | null {
+export function findNotebookProblem(value: unknown): string | null {
   if (!isObject(value)) return "it is not an object";
   if (exceedsDepth(value, maxDepth)) return `its lists and objects are nested more than ${maxDepth} deep`;
   if (value["nbformat"] !== 4) return `its nbformat is ${JSON.stringify(value["nbformat"] ?? null)}, and 4 is expected`;
@@ -196,16 +196,16 @@ export function parseNotebook(text: string): Notebook {
  * @throws Error that says why the value is not a valid notebook
  */
 export function checkNotebook(value: unknown): Notebook {
-  const problem = notebookFault(value);
+  const problem = findNotebookProblem(value);
   if (problem !== null) throw new Error(`This is not a notebook: ${problem}.`);
   const notebook = mapNotebook(value as Notebook, joinLines, (mime) => !isJsonMime(mime));
-  return { ...notebook, cells: notebook.cells.filter((cell) => !isJupyterCell(cell)) };
+  return { ...notebook, cells: notebook.cells.filter((cell) => !isGeneratedCell(cell)) };
 }
 
 /** The text of a notebook's file: lists of lines, sorted keys, one space of indent, a newline at the end. */
 export function formatNotebook(notebook: Notebook): string {
   const splitNotebook = mapNotebook(notebook, splitLines, isSplitMime);
-  return `${stringify({ ...splitNotebook, cells: withJupyterCells(splitNotebook.cells) }, "\n")}\n`;
+  return `${stringify({ ...splitNotebook, cells: withGeneratedCells(splitNotebook.cells) }, "\n")}\n`;
 }
 
 /** JSON with sorted keys. JSON.stringify cannot sort keys that look like numbers: engines always list those first. */

@@ -8,13 +8,13 @@ const courseMetadataOf = ({ metadata }: Notebook): JsonObject => {
   return isObject(courseMetadata) ? courseMetadata : {};
 };
 
-export function withNews(notebook: Notebook, news: string): Notebook {
+export function withNotebookNotice(notebook: Notebook, news: string): Notebook {
   const distlab = { ...courseMetadataOf(notebook), news };
   return { ...notebook, metadata: { ...notebook.metadata, distlab } };
 }
 
 /** Removes the notice from a notebook, and returns it as `news`. Without a notice, the notebook is unchanged. */
-export function takeNews(notebook: Notebook): { readonly notebook: Notebook; readonly news: string | null } {
+export function takeNotebookNotice(notebook: Notebook): { readonly notebook: Notebook; readonly news: string | null } {
   const { news, ...distlab } = courseMetadataOf(notebook);
   if (typeof news !== "string") return { notebook, news: null };
   return { notebook: { ...notebook, metadata: { ...notebook.metadata, distlab } }, news };

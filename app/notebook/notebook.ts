@@ -6,7 +6,7 @@
  */
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
-import { isJupyterCell } from "./jupyter-cells";
+import { isGeneratedCell } from "./jupyter-cells";
 
 export type CellKind = "code" | "markdown" | "raw";
 
@@ -43,7 +43,7 @@ export interface Notebook {
 }
 
 /** Joins nbformat's "multiline string", which is a string or a list of strings. */
-export function joined(value: unknown): string {
+export function joinMultiline(value: unknown): string {
   if (typeof value === "string") return value;
   if (Array.isArray(value)) return value.filter((part) => typeof part === "string").join("");
   return "";
@@ -58,7 +58,7 @@ export function readBundle(value: unknown): MimeBundle {
 }
 
 function joinIfArray(content: Json): Json {
-  return Array.isArray(content) ? joined(content) : content;
+  return Array.isArray(content) ? joinMultiline(content) : content;
 }
 
 export function isJsonMime(mime: string): boolean {
@@ -70,7 +70,7 @@ function readOutput(raw: Json): Output | null {
   const metadata = isObject(raw["metadata"]) ? raw["metadata"] : {};
   switch (raw["output_type"]) {
     case "stream":
-      return { kind: "stream", name: joined(raw["name"]) || "stdout", text: joined(raw["text"]) };
+      return { kind: "stream", name: joinMultiline(raw["name"]) || "stdout", text: joinMultiline(raw["text"]) };
     case "display_data":
       return { kind: "display", data: readBundle(raw["data"]), metadata };
     case "execute_result":
@@ -83,9 +83,9 @@ function readOutput(raw: Json): Output | null {
     case "error":
       return {
         kind: "error",
-        name: joined(raw["ename"]),
-        message: joined(raw["evalue"]),
-        traceback: Array.isArray(raw["traceback"]) ? raw["traceback"].map((line) => joined(line)) : [],
+        name: joinMultiline(raw["ename"]),
+        message: joinMultiline(raw["evalue"]),
+        traceback: Array.isArray(raw["traceback"]) ? raw["traceback"].map((line) => joinMultiline(line)) : [],
       };
     default:
       return null;
@@ -101,13 +101,13 @@ function readCell(raw: Json, position: number, usedIds: Set<string>): Cell {
   const type = raw["cell_type"];
   const kind: CellKind = type === "code" || type === "raw" ? type : "markdown";
   const baseId = typeof raw["id"] === "string" && raw["id"] !== "" ? raw["id"] : `cell-${position + 1}`;
-  const id = unused(baseId, usedIds);
+  const id = uniqueCellId(baseId, usedIds);
   usedIds.add(id);
   const outputs = Array.isArray(raw["outputs"]) ? raw["outputs"].map((output: Json) => readOutput(output)) : [];
   return {
     id,
     kind,
-    source: joined(raw["source"]),
+    source: joinMultiline(raw["source"]),
     metadata: isObject(raw["metadata"]) ? raw["metadata"] : {},
     ...(isObject(raw["attachments"]) ? { attachments: raw["attachments"] } : {}),
     outputs: kind === "code" ? outputs.filter((output) => output !== null) : [],
@@ -116,7 +116,7 @@ function readCell(raw: Json, position: number, usedIds: Set<string>): Cell {
 }
 
 /** `baseId`, or the first of `wanted-2`, `wanted-3`, … that no other cell has. */
-export function unused(baseId: string, usedIds: ReadonlySet<string>): string {
+export function uniqueCellId(baseId: string, usedIds: ReadonlySet<string>): string {
   if (!usedIds.has(baseId)) return baseId;
   for (let number = 2; ; number += 1) {
     if (!usedIds.has(`${baseId}-${number}`)) return `${baseId}-${number}`;
@@ -131,7 +131,7 @@ export function readNotebook(raw: unknown): Notebook {
   const usedIds = new Set<string>();
   return {
     cells: raw["cells"]
-      .filter((cell: Json) => !isJupyterCell(cell))
+      .filter((cell: Json) => !isGeneratedCell(cell))
       .map((cell: Json, position: number) => readCell(cell, position, usedIds)),
     metadata: isObject(raw["metadata"]) ? raw["metadata"] : {},
     formatMinor: Math.max(5, numberOrNull(raw["nbformat_minor"]) ?? 5),
@@ -191,7 +191,7 @@ export function writeNotebook(notebook: Notebook): JsonObject {
 export function emptyCell(notebook: Notebook, kind: CellKind): Cell {
   const usedIds = new Set(notebook.cells.map((cell) => cell.id));
   return {
-    id: unused(kind === "code" ? "new-code" : "new-text", usedIds),
+    id: uniqueCellId(kind === "code" ? "new-code" : "new-text", usedIds),
     kind,
     source: "",
     metadata: {},

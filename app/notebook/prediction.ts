@@ -46,7 +46,7 @@ export function questionOf(cell: Cell): Question | null {
  * A prediction's correct answer and explanation. They are stored in the cell's metadata, where the reader does not see
  * them before answering. The static site also publishes them as JSON.
  */
-export interface Settlement {
+export interface PredictionSolution {
   /** The correct choice. */
   readonly right: string;
   /** The explanation of the correct choice. */
@@ -55,7 +55,7 @@ export interface Settlement {
   readonly formerly: { readonly [oldText: string]: string | null };
 }
 
-export function settlementOf(cell: Cell): Settlement | null {
+export function predictionSolutionOf(cell: Cell): PredictionSolution | null {
   const courseMetadata = cell.metadata["distlab"];
   const prediction = isObject(courseMetadata) ? courseMetadata["prediction"] : undefined;
   if (!isObject(prediction)) return null;
@@ -69,7 +69,7 @@ export function settlementOf(cell: Cell): Settlement | null {
 }
 
 /** Maps a stored answer to the current wording of its choice. */
-export function todaysWords(answer: string, solution: Settlement | null): string {
+export function currentChoiceText(answer: string, solution: PredictionSolution | null): string {
   if (solution === null) return inTodaysForm(answer);
   const choice = Object.entries(solution.formerly).find(([oldText]) => isSameChoice(answer, oldText))?.[1] ?? answer;
   // The reader's copy of the chapter may still have the old wording, so return the correct choice as it is there.
@@ -77,13 +77,13 @@ export function todaysWords(answer: string, solution: Settlement | null): string
 }
 
 /** The label shown instead of a folded cell's code; null if the cell is not folded. */
-export function foldedLine(cell: Cell): string | null {
+export function foldLabelOf(cell: Cell): string | null {
   const courseMetadata = cell.metadata["distlab"];
   const label = isObject(courseMetadata) ? courseMetadata["fold"] : undefined;
   return typeof label === "string" && label !== "" ? label : null;
 }
 
 /** Whether a cell's only output is a prediction. Its code is then folded by default. */
-export function onlyAsks(cell: Cell): boolean {
+export function isPredictionCell(cell: Cell): boolean {
   return cell.kind === "code" && cell.outputs.length === 1 && questionOf(cell) !== null;
 }

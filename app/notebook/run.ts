@@ -5,8 +5,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cell, Notebook } from "./nbformat";
-import { canonicalNotebook, canonicalOutputs, text } from "./canonical";
-import { uncaughtIn } from "./uncaught";
+import { canonicalNotebook, canonicalOutputs, multilineText } from "./canonical";
+import { findUncaughtError } from "./uncaught";
 import { compareOutputs } from "./compare";
 import type { CompareOptions, Difference } from "./compare";
 import type { PathCleaner } from "./normalise";
@@ -95,7 +95,7 @@ export async function runNotebook(
   const lateStderr = new Map<number, string>();
   let stopped = false;
   for (const [index, cell] of codeCells.entries()) {
-    options.onProgress?.({ done: index, cells: codeCells.length, id: text(cell["id"]) });
+    options.onProgress?.({ done: index, cells: codeCells.length, id: multilineText(cell["id"]) });
     const onLate = (output: unknown) => lateStderr.set(index, (lateStderr.get(index) ?? "") + stderrOf([output]));
     const report: CellReport = stopped
       ? skippedCellReport(cell, index + 1)
@@ -127,8 +127,8 @@ function stderrOf(outputs: readonly unknown[]): string {
 
 /** Marks a cell as failed if it caused an uncaught error, even after it ended. */
 function failIfUncaught(report: CellReport, lateStderr: string, tags: readonly string[]): CellReport {
-  const lateError = uncaughtIn(lateStderr);
-  const { heading } = lateError ?? uncaughtIn(stderrOf(report.outputs)) ?? {};
+  const lateError = findUncaughtError(lateStderr);
+  const { heading } = lateError ?? findUncaughtError(stderrOf(report.outputs)) ?? {};
   if (heading === undefined || report.outcome === "failed" || tags.includes("raises-exception")) return report;
   // Text printed during the run is already in the outputs.
   const traceback = [`${heading}:`, ...(lateError?.text.split("\n") ?? ["its text stands above"])];
@@ -137,7 +137,7 @@ function failIfUncaught(report: CellReport, lateStderr: string, tags: readonly s
 }
 
 function skippedCellReport(cell: Cell, number: number): CellReport {
-  const cellInfo = { id: text(cell["id"]), number, source: text(cell.source) };
+  const cellInfo = { id: multilineText(cell["id"]), number, source: multilineText(cell.source) };
   return { ...cellInfo, outcome: "not run", milliseconds: 0, outputs: [] };
 }
 
@@ -147,7 +147,7 @@ async function runCell(
   kernel: CellRunner,
   options: RunOptions & Pick<ExecuteLimits, "onLate">,
 ): Promise<CellReport> {
-  const cellInfo = { id: text(cell["id"]), number, source: text(cell.source) };
+  const cellInfo = { id: multilineText(cell["id"]), number, source: multilineText(cell.source) };
   const { timeoutMs, onLate } = options;
   const limits = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(onLate === undefined ? {} : { onLate }) };
   const result = await executeWithRetry(kernel, cellInfo.source, limits);
@@ -205,7 +205,7 @@ function withOutputs(notebook: Notebook, reports: readonly CellReport[]): Notebo
  * Reuses committed outputs that are equivalent to the fresh ones, so that unchanged results cause no diff. The output
  * of exercise checks is compared too, since it is written and must not go stale.
  */
-export function keepUnchanged(committed: Notebook, executed: Notebook, cleanPaths: PathCleaner): Notebook {
+export function reuseUnchangedOutputs(committed: Notebook, executed: Notebook, cleanPaths: PathCleaner): Notebook {
   const committedCells = new Map(canonicalNotebook(committed).cells.map((cell) => [cell["id"], cell]));
   const cells = executed.cells.map((cell) => {
     const committedCell = committedCells.get(cell["id"]);

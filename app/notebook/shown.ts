@@ -2,7 +2,7 @@
  * A cell's outputs as plain text for a terminal: streams, the text of values and drawings, and errors without colours.
  */
 import { stripVTControlCharacters } from "node:util";
-import { text } from "./canonical";
+import { multilineText } from "./canonical";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
@@ -10,18 +10,18 @@ import { isObject } from "./json";
 export function outputText(output: JsonObject): string {
   switch (output["output_type"]) {
     case "stream":
-      return text(output["text"]);
+      return multilineText(output["text"]);
     case "error":
-      return `${text(output["ename"])}: ${text(output["evalue"])}`;
+      return `${multilineText(output["ename"])}: ${multilineText(output["evalue"])}`;
     default: {
       const data = isObject(output["data"]) ? output["data"] : {};
-      return data["text/plain"] === undefined ? `[${Object.keys(data).join(", ")}]` : text(data["text/plain"]);
+      return data["text/plain"] === undefined ? `[${Object.keys(data).join(", ")}]` : multilineText(data["text/plain"]);
     }
   }
 }
 
 /** The text of all outputs of a cell, one below the other. */
-export function shownText(outputs: Json | undefined): string {
+export function cellOutputText(outputs: Json | undefined): string {
   const outputList: readonly Json[] = Array.isArray(outputs) ? outputs : [];
   const parts = outputList
     .filter(isObject)

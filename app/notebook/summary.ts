@@ -1,22 +1,22 @@
 /** Finds a chapter's "Summary" section, and the cells in it whose code gives away the answer to an exercise. */
 import { isObject, type JsonObject } from "./json";
-import { joined } from "./notebook";
+import { joinMultiline } from "./notebook";
 
 /** The ids of the exercises that a cell's code answers: `{"distlab": {"answers": ["13-paxos/acceptor"]}}`. */
-export function answeredBy({ metadata: { distlab } }: { readonly metadata: JsonObject }): readonly string[] {
+export function exercisesAnsweredBy({ metadata: { distlab } }: { readonly metadata: JsonObject }): readonly string[] {
   return isObject(distlab) ? [distlab["answers"] ?? []].flat().map(String) : [];
 }
 
 /** The spoiler warning for a cell that answers exercises; null for any other cell. */
 export function spoilerWarning(cell: { readonly metadata: JsonObject }): string | null {
-  const names = answeredBy(cell).map((id) => `“${id.replace(/^.*\//, "")}”`);
+  const names = exercisesAnsweredBy(cell).map((id) => `“${id.replace(/^.*\//, "")}”`);
   if (names.length === 0) return null;
   return `Spoiler: this code answers the ${names.length === 1 ? "exercise" : "exercises"} ${names.join(", ")}`;
 }
 
 /** The cells from the heading "## Summary" up to the next section. */
-export function summaryIn<Cell extends { readonly source: unknown }>(cells: readonly Cell[]): readonly Cell[] {
-  const first = cells.findIndex(({ source }) => /^## Summary(?:\n|$)/.test(joined(source)));
-  const next = cells.findIndex(({ source }, index) => index > first && joined(source).startsWith("## "));
+export function summaryCellsOf<Cell extends { readonly source: unknown }>(cells: readonly Cell[]): readonly Cell[] {
+  const first = cells.findIndex(({ source }) => /^## Summary(?:\n|$)/.test(joinMultiline(source)));
+  const next = cells.findIndex(({ source }, index) => index > first && joinMultiline(source).startsWith("## "));
   return first < 0 ? [] : cells.slice(first, next < 0 ? undefined : next);
 }

@@ -21,9 +21,9 @@
  * begins with `%%` is escaped as `\%%`. Cells of the kind `out` show outputs to a reviewer and are not read back.
  */
 import type { Cell, Notebook } from "./nbformat";
-import { canonicalNotebook, text, trimBlankLines } from "./canonical";
-import { unfolded } from "./folded";
-import { shownText } from "./shown";
+import { canonicalNotebook, multilineText, trimBlankLines } from "./canonical";
+import { withoutFoldFlags } from "./folded";
+import { cellOutputText } from "./shown";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
@@ -55,9 +55,9 @@ export interface ToTextOptions {
 export function toText(notebook: Notebook, options: ToTextOptions = {}): string {
   const canonical = canonicalNotebook(notebook);
   const cells = canonical.cells.map((cell) => {
-    const outputText = options.outputs === true && cell.cell_type === "code" ? shownText(cell["outputs"]) : "";
+    const outputText = options.outputs === true && cell.cell_type === "code" ? cellOutputText(cell["outputs"]) : "";
     const output = outputText === "" ? "" : `%% out\n${escapeLines(outputText)}\n\n`;
-    return `${formatCellLine(cell)}\n${escapeLines(text(cell.source))}\n\n${output}`;
+    return `${formatCellLine(cell)}\n${escapeLines(multilineText(cell.source))}\n\n${output}`;
   });
   return `${formatHeader(canonical.metadata)}\n${cells.join("")}`.replace(/\n+$/, "\n");
 }
@@ -110,13 +110,13 @@ function parseUnquoted(word: string): Json {
 }
 
 function formatCellLine(cell: Cell): string {
-  const { tags, ...metadata } = unfolded(cell.metadata);
+  const { tags, ...metadata } = withoutFoldFlags(cell.metadata);
   const hasSimpleTags = Array.isArray(tags) && tags.every((tag) => typeof tag === "string" && /^[^\s{]\S*$/.test(tag));
   const rest: Record<string, Json> = hasSimpleTags || tags === undefined ? metadata : { ...metadata, tags };
   const attachments = cell["attachments"];
   if (attachments !== undefined) rest["attachments"] = attachments;
   const kind = keywordsByCellType[cell.cell_type as keyof typeof keywordsByCellType];
-  const parts = ["%%", kind, text(cell["id"]), ...(hasSimpleTags ? (tags as readonly string[]) : [])];
+  const parts = ["%%", kind, multilineText(cell["id"]), ...(hasSimpleTags ? (tags as readonly string[]) : [])];
   return (Object.keys(rest).length > 0 ? [...parts, JSON.stringify(rest)] : parts).join(" ");
 }
 

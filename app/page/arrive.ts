@@ -2,9 +2,9 @@
  * Runs before a prerendered chapter is first painted. Applies the reader's display settings, and scrolls to the URL's
  * target or the last reading position.
  */
-import { pageOf, readRoute } from "./state/address";
+import { pageChapterId, parseRoute } from "./state/address";
 import { layOutTo } from "./state/far";
-import { elementOf, placeIn, putInView, sectionOf } from "./state/place";
+import { findCellElement, loadReadingPosition, scrollBelowToolbar, findSectionHeading } from "./state/place";
 
 const root = document.documentElement;
 
@@ -22,18 +22,18 @@ function restoreView(chapter: string): void {
   if (localStorage.getItem("distlab:code") === "shown") {
     for (const cell of document.querySelectorAll(".is-folded")) cell.classList.remove("is-folded", "only-asks");
   }
-  const { section, cell } = readRoute(location.hash);
-  const position = section === null && cell === null ? placeIn(chapter, root.dataset["place"] ?? null) : null;
-  const target = section === null ? elementOf(cell ?? position?.cell ?? "") : sectionOf(section);
+  const { section, cell } = parseRoute(location.hash);
+  const position = section === null && cell === null ? loadReadingPosition(chapter, root.dataset["place"] ?? null) : null;
+  const target = section === null ? findCellElement(cell ?? position?.cell ?? "") : findSectionHeading(section);
   const details = target?.closest<HTMLDetailsElement>("details.held-back");
   if (details) details.open = true;
   if (target !== null) {
     layOutTo(target);
-    putInView(target, position?.below);
+    scrollBelowToolbar(target, position?.below);
   }
   root.dataset["arrived"] = "";
 }
 
 // A link to a run does not show the prerendered chapter.
-if (readRoute(location.hash).view === "stage") document.querySelector("#app")?.replaceChildren();
-if (pageOf !== null && document.querySelector(".cells") !== null) restoreView(pageOf);
+if (parseRoute(location.hash).view === "stage") document.querySelector("#app")?.replaceChildren();
+if (pageChapterId !== null && document.querySelector(".cells") !== null) restoreView(pageChapterId);

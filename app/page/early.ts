@@ -2,24 +2,24 @@
  * Runs before the first paint: redirects to the right page, applies the theme, and records clicks and key presses until
  * the main script has loaded.
  */
-import { watchParts } from "./missing-part";
-import { otherPage } from "./state/address";
-import { code, repeated } from "./state/anew";
-import { clicked, early, isText, isWriting, unhandledInputs } from "./state/early-events";
-import { leadsTo, noteFollowed } from "./state/followed";
-import { replaceRefusedStorage } from "./state/no-storage";
-import { keptTheme, showTheme, systemIsDark } from "./state/kept-theme";
+import { watchLoadErrors } from "./missing-part";
+import { redirectUrlFor } from "./state/address";
+import { codeSelector, replayedEvents } from "./state/anew";
+import { replayableSelector, earlyEvents, typesCharacter, isTextFieldFocused, unhandledInputs } from "./state/early-events";
+import { internalLinkTargetOf, markLinkFollowed } from "./state/followed";
+import { installStorageFallback } from "./state/no-storage";
+import { loadThemeChoice, setDocumentTheme, darkSchemeQuery } from "./state/kept-theme";
 
-replaceRefusedStorage();
+installStorageFallback();
 
-const redirectUrl = otherPage(location.hash);
+const redirectUrl = redirectUrlFor(location.hash);
 if (redirectUrl !== null) location.replace(redirectUrl);
 
 // In presentation mode, text is hidden until the main script has hidden the answers (style/present.css).
 document.documentElement.toggleAttribute("data-presenting", new URLSearchParams(location.search).has("present"));
 
-const theme = keptTheme();
-showTheme(theme === "system" ? (systemIsDark.matches ? "dark" : "light") : theme);
+const theme = loadThemeChoice();
+setDocumentTheme(theme === "system" ? (darkSchemeQuery.matches ? "dark" : "light") : theme);
 
 /** Keys that need no replay: Tab and the modifiers, and the keys that scroll. Both kinds work without a script. */
 const tabOrModifierPattern = /^(?:Tab|Shift|Control|Alt|Meta)$/;
@@ -31,30 +31,30 @@ let isInCode = false;
 function recordKey(event: KeyboardEvent): void {
   const { key, altKey, ctrlKey, metaKey } = event;
   if (key === "Tab") isInCode = false;
-  const isInText = isInCode || isWriting();
+  const isInText = isInCode || isTextFieldFocused();
   if (tabOrModifierPattern.test(key) || (!isInText && scrollKeyPattern.test(key))) return;
   const hasNoModifier = !altKey && !ctrlKey && !metaKey;
   const isEditingKey = hasNoModifier && (scrollKeyPattern.test(key) || /^(?:Backspace|Delete|Enter)$/.test(key));
   // Space would scroll, and a character would be typed twice. The browser's shortcuts still work.
-  if (isInText && (isText(event) || isEditingKey)) event.preventDefault();
+  if (isInText && (typesCharacter(event) || isEditingKey)) event.preventDefault();
   event.stopImmediatePropagation();
-  early.push(event);
+  earlyEvents.push(event);
 }
 
 function recordClick(event: MouseEvent, target: Element): void {
-  isInCode = target.closest(code) !== null;
-  const needsReplay = target.closest(clicked) !== null;
+  isInCode = target.closest(codeSelector) !== null;
+  const needsReplay = target.closest(replayableSelector) !== null;
   if (needsReplay) event.stopImmediatePropagation();
   // Any other click only says which cell the next keys are for.
-  if (needsReplay || early.length > 0) early.push(event);
+  if (needsReplay || earlyEvents.length > 0) earlyEvents.push(event);
 }
 
 /** Records an event, until the main script has loaded and replayed the earlier ones. */
 function recordEvent(event: MouseEvent | KeyboardEvent): void {
   const { live, stuck } = document.documentElement.dataset;
-  if (live !== undefined || repeated.has(event) || !(event.target instanceof Element)) return;
+  if (live !== undefined || replayedEvents.has(event) || !(event.target instanceof Element)) return;
   // The browser follows the link itself.
-  if (!("key" in event) && leadsTo(event) !== null) return noteFollowed();
+  if (!("key" in event) && internalLinkTargetOf(event) !== null) return markLinkFollowed();
   // The main script failed to load, so nothing would replay the event.
   if (stuck !== undefined) return;
   if ("key" in event) recordKey(event);
@@ -84,7 +84,7 @@ function recordControlInput({ target }: Event): void {
   if (target instanceof Element && target.matches(".control input")) unhandledInputs.add(target);
 }
 
-watchParts();
+watchLoadErrors();
 addEventListener("input", recordControlInput, true);
 addEventListener("keydown", blockShortcutsWhileComposing, true);
 addEventListener("click", recordEvent, true);

@@ -34,8 +34,8 @@ export type Command =
   | "scroll-up"
   | "help";
 
-/** A key press. `key` is the character (see `letterOf`) or the key's name. */
-export interface Press {
+/** A key press. `key` is the character (see `latinKeyOf`) or the key's name. */
+export interface KeyPress {
   readonly key: string;
   readonly shift: boolean;
   /** Control, or Command on a Mac. */
@@ -47,59 +47,59 @@ interface Binding {
   /** "d d" is two presses; "Shift-Enter", "Mod-s", "Alt-ArrowUp" name modifiers. */
   readonly keys: readonly string[];
   readonly command: Command;
-  readonly does: string;
+  readonly description: string;
 }
 
-export const bindings: readonly Binding[] = [
-  { keys: ["Shift-Enter"], command: "run-and-next", does: "Run the cell and go to the next" },
-  { keys: ["Mod-Enter"], command: "run", does: "Run the cell and stay" },
-  { keys: ["Mod-Shift-Enter"], command: "run-alone", does: "Run only this cell, not the cells it needs" },
-  { keys: ["Alt-Enter"], command: "run-and-insert", does: "Run the cell and add one below" },
-  { keys: ["Enter"], command: "edit", does: "Edit the cell (Esc: back)" },
-  { keys: ["ArrowDown", "j"], command: "next", does: "Next cell" },
-  { keys: ["ArrowUp", "k"], command: "previous", does: "Previous cell" },
-  { keys: ["a"], command: "insert-above", does: "Add a cell above" },
-  { keys: ["b"], command: "insert-below", does: "Add a cell below" },
-  { keys: ["d d"], command: "delete", does: "Delete the cell" },
-  { keys: ["z"], command: "undo", does: "Undo cell change" },
-  { keys: ["Shift-z"], command: "redo", does: "Redo" },
-  { keys: ["x"], command: "cut", does: "Cut the cell" },
-  { keys: ["c"], command: "copy", does: "Copy the cell" },
-  { keys: ["v"], command: "paste-below", does: "Paste below" },
-  { keys: ["Shift-v"], command: "paste-above", does: "Paste above" },
-  { keys: ["Alt-ArrowUp"], command: "move-up", does: "Move the cell up" },
-  { keys: ["Alt-ArrowDown"], command: "move-down", does: "Move the cell down" },
-  { keys: ["m"], command: "to-text", does: "Change to text (Markdown)" },
-  { keys: ["y"], command: "to-code", does: "Change to code" },
-  { keys: ["Shift-m"], command: "merge-below", does: "Merge with the cell below" },
-  { keys: ["i i"], command: "interrupt", does: "Interrupt the running cell" },
-  { keys: ["0 0"], command: "restart", does: "Restart and clear variables" },
-  { keys: ["Mod-s", "s"], command: "save", does: "Save now" },
-  { keys: ["Shift-a"], command: "run-above", does: "Run all cells above" },
-  { keys: ["o"], command: "clear-output", does: "Clear the cell's output" },
-  { keys: [" "], command: "scroll-down", does: "Scroll down" },
-  { keys: ["Shift- "], command: "scroll-up", does: "Scroll up" },
-  { keys: ["h", "?"], command: "help", does: "Show keyboard shortcuts" },
+export const keyBindings: readonly Binding[] = [
+  { keys: ["Shift-Enter"], command: "run-and-next", description: "Run the cell and go to the next" },
+  { keys: ["Mod-Enter"], command: "run", description: "Run the cell and stay" },
+  { keys: ["Mod-Shift-Enter"], command: "run-alone", description: "Run only this cell, not the cells it needs" },
+  { keys: ["Alt-Enter"], command: "run-and-insert", description: "Run the cell and add one below" },
+  { keys: ["Enter"], command: "edit", description: "Edit the cell (Esc: back)" },
+  { keys: ["ArrowDown", "j"], command: "next", description: "Next cell" },
+  { keys: ["ArrowUp", "k"], command: "previous", description: "Previous cell" },
+  { keys: ["a"], command: "insert-above", description: "Add a cell above" },
+  { keys: ["b"], command: "insert-below", description: "Add a cell below" },
+  { keys: ["d d"], command: "delete", description: "Delete the cell" },
+  { keys: ["z"], command: "undo", description: "Undo cell change" },
+  { keys: ["Shift-z"], command: "redo", description: "Redo" },
+  { keys: ["x"], command: "cut", description: "Cut the cell" },
+  { keys: ["c"], command: "copy", description: "Copy the cell" },
+  { keys: ["v"], command: "paste-below", description: "Paste below" },
+  { keys: ["Shift-v"], command: "paste-above", description: "Paste above" },
+  { keys: ["Alt-ArrowUp"], command: "move-up", description: "Move the cell up" },
+  { keys: ["Alt-ArrowDown"], command: "move-down", description: "Move the cell down" },
+  { keys: ["m"], command: "to-text", description: "Change to text (Markdown)" },
+  { keys: ["y"], command: "to-code", description: "Change to code" },
+  { keys: ["Shift-m"], command: "merge-below", description: "Merge with the cell below" },
+  { keys: ["i i"], command: "interrupt", description: "Interrupt the running cell" },
+  { keys: ["0 0"], command: "restart", description: "Restart and clear variables" },
+  { keys: ["Mod-s", "s"], command: "save", description: "Save now" },
+  { keys: ["Shift-a"], command: "run-above", description: "Run all cells above" },
+  { keys: ["o"], command: "clear-output", description: "Clear the cell's output" },
+  { keys: [" "], command: "scroll-down", description: "Scroll down" },
+  { keys: ["Shift- "], command: "scroll-up", description: "Scroll up" },
+  { keys: ["h", "?"], command: "help", description: "Show keyboard shortcuts" },
 ];
 
 /** Formats a key press as `Binding.keys` spells it, with letters in lower case: "Shift-Enter", "d", "Mod-s". */
-export function nameOf({ key, shift: shifted, mod, alt }: Press): string {
+export function formatKeyPress({ key, shift: shifted, mod, alt }: KeyPress): string {
   const letter = key.length === 1 ? key.toLowerCase() : key;
   // A symbol that needs Shift ("?") is named without the modifier.
   const shift = shifted && (key.length > 1 || key === " " || /[a-z]/.test(letter));
   return `${mod ? "Mod-" : ""}${alt ? "Alt-" : ""}${shift ? "Shift-" : ""}${letter}`;
 }
 
-const commandsByKeys = new Map(bindings.flatMap(({ keys, command }) => keys.map((key) => [key, command] as const)));
+const commandsByKeys = new Map(keyBindings.flatMap(({ keys, command }) => keys.map((key) => [key, command] as const)));
 
-export interface Pressed {
+export interface KeyResolution {
   readonly command: Command | null;
   /** The first half of a double press, to be passed in with the next one. */
   readonly pending: string | null;
 }
 
 /** Resolves a key press to a command, given the pending first key of a sequence. */
-export function press(pending: string | null, name: string): Pressed {
+export function resolveKeyPress(pending: string | null, name: string): KeyResolution {
   if (pending !== null) {
     const sequenceCommand = commandsByKeys.get(`${pending} ${name}`);
     if (sequenceCommand !== undefined) return { command: sequenceCommand, pending: null };

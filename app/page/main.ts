@@ -16,8 +16,8 @@ function preloadScripts(): void {
 
 /** Starts the kernel's worker, which parses its script on another core during layout. */
 async function startKernel(): Promise<void> {
-  const { startAhead } = await import("./client/open-kernel");
-  startAhead(`notebooks/${document.documentElement.dataset["chapter"]}.ipynb`);
+  const { prestartKernel } = await import("./client/open-kernel");
+  prestartKernel(`notebooks/${document.documentElement.dataset["chapter"]}.ipynb`);
 }
 
 async function start(): Promise<void> {

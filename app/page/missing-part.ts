@@ -2,11 +2,11 @@
  * Shows an error banner when a script or style sheet fails to load or run. Browsers never retry a failed module import,
  * so only a reload helps.
  */
-import { neededBrowsers } from "./browsers";
-import { isConnected, isNotLoaded } from "./client/connected";
-import { pageOf } from "./state/address";
-import { early } from "./state/early-events";
-import { keepPlace, topCell } from "./state/place";
+import { browserRequirements } from "./browsers";
+import { isConnected, isModuleLoadError } from "./client/connected";
+import { pageChapterId } from "./state/address";
+import { earlyEvents } from "./state/early-events";
+import { saveReadingPosition, currentReadingPosition } from "./state/place";
 
 const pollIntervalMs = 2000;
 
@@ -42,8 +42,8 @@ const offerReload = (message: string): void =>
 
 /** Reloads the page, preserving the reading position. */
 function reload(): void {
-  const position = topCell();
-  if (pageOf !== null && position !== null) keepPlace(pageOf, position);
+  const position = currentReadingPosition();
+  if (pageChapterId !== null && position !== null) saveReadingPosition(pageChapterId, position);
   location.reload();
 }
 
@@ -54,7 +54,7 @@ async function waitForConnection(): Promise<void> {
   );
   // oxlint-disable-next-line no-await-in-loop -- until somebody answers
   while (!(await isConnected())) await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
-  const isUntouched = document.documentElement.dataset["live"] === undefined && early.length === 0;
+  const isUntouched = document.documentElement.dataset["live"] === undefined && earlyEvents.length === 0;
   if (isUntouched) reload();
   else offerReload("The connection is back. Reload the page, so that the rest of it loads.");
 }
@@ -75,7 +75,7 @@ async function reportFailure(reason: string | null): Promise<void> {
   isReported = true;
   if (location.protocol !== "file:" && !(await isConnected())) return waitForConnection();
   if (reason !== null)
-    return showBanner(`Part of this page does not run in this browser (${reason}). ${neededBrowsers}`);
+    return showBanner(`Part of this page does not run in this browser (${reason}). ${browserRequirements}`);
   if (self !== top) return offerOwnTab();
   offerReload(
     "Part of this page did not load. Reload the page. If that does not help, an extension of your browser, such as an ad blocker, may stop the page: turn it off for this site.",
@@ -87,13 +87,13 @@ const hasStartFailed = (): boolean => document.documentElement.dataset["stuck"] 
 
 function handleError(error: unknown): void {
   const message = String(error);
-  if (isNotLoaded(error)) void reportFailure(null);
+  if (isModuleLoadError(error)) void reportFailure(null);
   // A syntax error, other than in JSON data, means that the browser is too old.
   else if ((error instanceof SyntaxError && !message.includes("JSON")) || hasStartFailed()) void reportFailure(message);
 }
 
 /** Installs the global listeners that detect load failures. */
-export function watchParts(): void {
+export function watchLoadErrors(): void {
   addEventListener("unhandledrejection", ({ reason }) => handleError(reason));
   const folder = new URL(".", location.href).href;
   addEventListener(

@@ -46,7 +46,7 @@ const deferredActions: (() => void)[] = [];
 const maxDeferralMs = 10_000;
 
 /** Suspends idle work until `work` settles or times out, so that a running cell has the processor to itself. */
-export async function comesFirst(work: Promise<unknown>): Promise<void> {
+export async function suspendIdleWorkDuring(work: Promise<unknown>): Promise<void> {
   priorityTaskCount += 1;
   hasRunPriorityTask = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -77,7 +77,7 @@ export function whenIdleAfterRun(action: () => void): void {
  * so that input is not blocked.
  * @returns a function that cancels it
  */
-export function whenNear(element: Element, action: () => void): () => void {
+export function whenNearViewport(element: Element, action: () => void): () => void {
   pendingActions.set(element, action);
   observer.observe(element);
   if (!isIdleLoopScheduled) {

@@ -1,30 +1,30 @@
 /** Renders the page, or hydrates a prerendered chapter. */
 import { h, hydrate, render } from "preact";
-import type { KnownChapter } from "../course/contract";
+import type { ChapterHydrationData } from "../course/contract";
 import { openKernel } from "./client/open-kernel";
 import { frameAddress, loadServer } from "./client/settings";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
-import { harmlessHtml, safeProse, safeSvg } from "./prose/safe";
+import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./prose/safe";
 import { loadCourse } from "./state/course";
-import { OpenChapter, prepared } from "./state/chapter";
-import { aloneWith } from "./state/address";
-import { focusAgain, present } from "./state/anew";
-import { catchUp, tellFocused } from "./state/early-events";
-import { learn, readKnown } from "./state/known";
+import { OpenChapter, preloaded } from "./state/chapter";
+import { standaloneChapterId } from "./state/address";
+import { restoreFocusTo, findLiveElement } from "./state/anew";
+import { replayEarlyEvents, replayFocusIn } from "./state/early-events";
+import { applyHydrationData, readHydrationData } from "./state/known";
 import { layOutAll } from "./state/far";
-import { followLinks } from "./state/leave";
-import { loadPredictions, outcomesShown, passOver } from "./state/predictions";
+import { interceptLinks } from "./state/leave";
+import { loadPredictions, areAllOutcomesShown, skipQuestion } from "./state/predictions";
 import { presenting } from "./state/presenting";
-import { renderIn } from "./surroundings";
+import { setPageEnvironment } from "./surroundings";
 import { route } from "./state/route";
 import { applyTheme } from "./theme";
-import { followTranslators } from "./translated";
+import { watchBrowserTranslation } from "./translated";
 import { App } from "./views/app";
-import { noteSections, sectionsOf } from "./views/sections";
-import { stillCells } from "./views/still-cell";
-import { base } from "./client/address";
+import { setSidebarSections, sectionsOf } from "./views/sections";
+import { staticCellIds } from "./views/still-cell";
+import { serverBaseUrl } from "./client/address";
 
 const root = document.querySelector<HTMLElement>("#app")!;
 
@@ -34,14 +34,14 @@ const root = document.querySelector<HTMLElement>("#app")!;
  */
 function unwrapOpenedCells(): void {
   for (const details of root.querySelectorAll<HTMLDetailsElement>("details.held-back[open]")) {
-    passOver(details.dataset["question"] ?? "");
+    skipQuestion(details.dataset["question"] ?? "");
     details.replaceWith(...details.querySelector(".held-back-cells")!.childNodes);
   }
 }
 
 /** Hydrates a prerendered chapter, or renders it afresh if its notebook or its hidden cells differ. */
-async function hydrateChapter(hydrationData: KnownChapter): Promise<void> {
-  learn(isSite ? await withAnswers(hydrationData) : hydrationData);
+async function hydrateChapter(hydrationData: ChapterHydrationData): Promise<void> {
+  applyHydrationData(isSite ? await withAnswers(hydrationData) : hydrationData);
   const path =
     hydrationData.map.chapters.find(({ id }) => id === hydrationData.chapter)?.path ??
     `notebooks/${hydrationData.chapter}.ipynb`;
@@ -50,24 +50,24 @@ async function hydrateChapter(hydrationData: KnownChapter): Promise<void> {
   const loading = chapter.loading.peek();
   // The prerendered text stays on screen.
   if (typeof loading === "object") throw new Error(loading.failed);
-  prepared.chapter = chapter;
+  preloaded.chapter = chapter;
   // These modes hide other cells than the prerendered page does.
-  const hidesOtherCells = presenting.peek() || outcomesShown.peek();
-  if (hidesOtherCells || !chapter.saver.isAs(hydrationData.version)) {
+  const hidesOtherCells = presenting.peek() || areAllOutcomesShown.peek();
+  if (hidesOtherCells || !chapter.saver.matchesVersion(hydrationData.version)) {
     const focused = document.activeElement;
     root.replaceChildren();
     render(h(App, {}), root);
-    const replacement = focused === null ? null : present(focused);
-    return replacement === null || replacement === focused ? undefined : focusAgain(replacement);
+    const replacement = focused === null ? null : findLiveElement(focused);
+    return replacement === null || replacement === focused ? undefined : restoreFocusTo(replacement);
   }
   unwrapOpenedCells();
-  noteSections(sectionsOf(chapter.document.notebook.peek()));
-  for (const cell of root.querySelectorAll<HTMLElement>("[data-cell]")) stillCells.add(cell.dataset["cell"]!);
+  setSidebarSections(sectionsOf(chapter.document.notebook.peek()));
+  for (const cell of root.querySelectorAll<HTMLElement>("[data-cell]")) staticCellIds.add(cell.dataset["cell"]!);
   hydrate(h(App, {}), root);
 }
 
 /** Adds the reader's answers to the hydration data. The page still opens if storage fails. */
-async function withAnswers(hydrationData: KnownChapter): Promise<KnownChapter> {
+async function withAnswers(hydrationData: ChapterHydrationData): Promise<ChapterHydrationData> {
   const work = await import("./client/site/readers-work");
   return work.withAnswers(hydrationData).catch(() => hydrationData);
 }
@@ -76,16 +76,16 @@ async function withAnswers(hydrationData: KnownChapter): Promise<KnownChapter> {
 const loadProgressAndPredictions = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
 
 export async function startPage(): Promise<void> {
-  renderIn({ base, frameAddress, openKernel, safeProse, harmlessHtml, safeSvg });
+  setPageEnvironment({ base: serverBaseUrl, frameAddress, openKernel, sanitizeProse, sanitizeHtmlOutput, sanitizeSvg });
   // The page restores each chapter's scroll position itself.
   history.scrollRestoration = "manual";
   prepareAnnouncer();
-  followTranslators(root);
-  followLinks();
+  watchBrowserTranslation(root);
+  interceptLinks();
   await loadServer();
   // A page restored from the back/forward cache may show outdated progress.
   addEventListener("pageshow", ({ persisted }) => persisted && void loadCourse());
-  const hydrationData = readKnown();
+  const hydrationData = readHydrationData();
   if (hydrationData === null || route.peek().view === "stage") {
     void loadProgressAndPredictions();
     render(h(App, {}), root);
@@ -95,15 +95,15 @@ export async function startPage(): Promise<void> {
     if (isSite) void loadProgressAndPredictions();
   }
   applyTheme();
-  await catchUp();
+  await replayEarlyEvents();
   document.documentElement.dataset["live"] = "";
-  await tellFocused();
+  await replayFocusIn();
   await layOutAll();
 }
 
 /** Caching for offline use is delayed, so that it does not slow the reader's first actions. */
 const offlineCacheDelayMs = 5000;
-if (isSite && aloneWith === null) {
-  const startOfflineCache = async (): Promise<void> => (await import("./client/site/offline")).workOffline();
+if (isSite && standaloneChapterId === null) {
+  const startOfflineCache = async (): Promise<void> => (await import("./client/site/offline")).enableOfflineUse();
   setTimeout(() => void startOfflineCache().catch(() => undefined), offlineCacheDelayMs);
 }

@@ -4,7 +4,7 @@
  */
 import type { ChapterKernel } from "./client/kernel";
 
-export interface Surroundings {
+export interface PageEnvironment {
   /** The page's base URL. */
   readonly base: string;
   /** The URL of an empty, sandboxed document, in which outputs with scripts are shown. */
@@ -12,16 +12,16 @@ export interface Surroundings {
   /** @param path the chapter's notebook */
   openKernel(path: string): ChapterKernel;
   /** Sanitizes HTML rendered from Markdown. */
-  safeProse(html: string): DocumentFragment;
+  sanitizeProse(html: string): DocumentFragment;
   /** Sanitizes an HTML output. Returns null if it is more than text, tables and the like. */
-  harmlessHtml(html: string): DocumentFragment | null;
+  sanitizeHtmlOutput(html: string): DocumentFragment | null;
   /** Sanitizes an SVG. Returns null if it cannot be shown safely. */
-  safeSvg(svg: string): SVGSVGElement | null;
+  sanitizeSvg(svg: string): SVGSVGElement | null;
 }
 
-export let surroundings: Surroundings;
+export let pageEnvironment: PageEnvironment;
 
 /** Call this before anything is rendered. */
-export function renderIn(environment: Surroundings): void {
-  surroundings = environment;
+export function setPageEnvironment(environment: PageEnvironment): void {
+  pageEnvironment = environment;
 }

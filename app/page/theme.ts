@@ -1,12 +1,12 @@
 /** The light or dark theme. It follows the system until the reader chooses one, which is stored in this browser. */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
-import { keepTheme, keptTheme, showTheme, systemIsDark, type Theme, type ThemeChoice } from "./state/kept-theme";
+import { storeThemeChoice, loadThemeChoice, setDocumentTheme, darkSchemeQuery, type Theme, type ThemeChoice } from "./state/kept-theme";
 
 export type { ThemeChoice };
 
-const systemTheme = signal<Theme>(systemIsDark.matches ? "dark" : "light");
-systemIsDark.addEventListener("change", () => {
-  systemTheme.value = systemIsDark.matches ? "dark" : "light";
+const systemTheme = signal<Theme>(darkSchemeQuery.matches ? "dark" : "light");
+darkSchemeQuery.addEventListener("change", () => {
+  systemTheme.value = darkSchemeQuery.matches ? "dark" : "light";
 });
 
 const choice = signal<ThemeChoice>("system");
@@ -18,11 +18,11 @@ export const theme: ReadonlySignal<Theme> = computed(() =>
 
 export function chooseTheme(next: ThemeChoice): void {
   choice.value = next;
-  keepTheme(next);
+  storeThemeChoice(next);
 }
 
 /** Applies the stored theme and subscribes to changes. */
 export function applyTheme(): void {
-  choice.value = keptTheme();
-  theme.subscribe(showTheme);
+  choice.value = loadThemeChoice();
+  theme.subscribe(setDocumentTheme);
 }

@@ -39,7 +39,7 @@ const replacementObserver = new MutationObserver((records) => {
 type RenderedVNode = VNode & { readonly __e?: Node | null };
 
 /** @param root the element that Preact renders into */
-export function followTranslators(root: Element): void {
+export function watchBrowserTranslation(root: Element): void {
   replacementObserver.observe(root, { childList: true, subtree: true });
   const { unmount } = options;
   options.unmount = (node: RenderedVNode) => {

@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CourseReader } from "../course/map";
-import { stubOf } from "../work/disk/answers";
+import { createStubReader } from "../work/disk/answers";
 import { Answers } from "../work/answers";
-import { Records } from "../work/records";
-import { Missing } from "../work/store";
+import { ProgressRecords } from "../work/records";
+import { NotFoundError } from "../work/store";
 import { Contents } from "./contents";
 import { contentsRoutes, filesRoute } from "./contents-routes";
-import { chapterPages } from "./chapter-pages";
+import { chapterPageRoutes } from "./chapter-pages";
 import { courseMap, courseRoutes } from "./course-routes";
 import type { Grader } from "../course/contract";
 import { HttpError, notFound } from "./errors";
@@ -16,13 +16,13 @@ import { eventRoutes } from "./events";
 import { jupyterRoutes } from "./jupyter-routes";
 import { kernelRoutes, kernelspecRoutes, sessionRoutes } from "./kernel-routes";
 import type { Kernels } from "./kernels";
-import { decodeLarge, largeBytes } from "./large";
+import { parseLargeSaveRequest, largeFileBytes } from "./large";
 import { loginPage } from "./login";
 import { pageRoutes } from "./page-files";
 import { CoursePaths } from "./paths";
-import { parameter, queryField } from "./requests";
+import { routeParameter, queryField } from "./requests";
 import { commonHeaders, dataPolicy, pagePolicy, pathPrefix } from "./security";
-import type { RequestFacts, Security } from "./security";
+import type { RequestDetails, Security } from "./security";
 import { Sessions } from "./sessions";
 import { v1Protocol } from "./wire";
 import { DiskStore } from "../work/disk/disk-store";
@@ -50,7 +50,7 @@ export interface AppOptions {
 
 const isApiPath = (path: string): boolean => /^\/(api|course|files|kernelspecs)(\/|$)/.test(path);
 
-function requestDetailsOf(request: FastifyRequest): RequestFacts {
+function requestDetailsOf(request: FastifyRequest): RequestDetails {
   return { method: request.method, headers: request.headers, queryToken: queryField(request, "token") ?? null };
 }
 
@@ -68,7 +68,7 @@ function addSecurityHook(app: FastifyInstance, options: AppOptions, onActivity: 
     const details = requestDetailsOf(request);
     const path = request.url.split("?", 1)[0] ?? "/";
     setHeaders(reply, path, request.headers.host ?? "");
-    const rejectionReason = security.refusal(details);
+    const rejectionReason = security.rejectionReason(details);
     if (rejectionReason !== null) throw new HttpError(403, "forbidden", rejectionReason);
     const isPage = request.method === "GET" && !isApiPath(path) && request.headers.upgrade === undefined;
     if (!security.isLoggedIn(details)) {
@@ -100,7 +100,7 @@ function addJsonParser(app: FastifyInstance): void {
   app.addContentTypeParser("*", { parseAs: "buffer" }, async (request: FastifyRequest, bytes: Buffer) => {
     if (bytes.length === 0) return undefined;
     // Only requests that save a file may be this large. They are parsed in a worker thread.
-    if (bytes.length >= largeBytes) return decodeLarge(parameter(request, "*"), bytes);
+    if (bytes.length >= largeFileBytes) return parseLargeSaveRequest(routeParameter(request, "*"), bytes);
     try {
       return JSON.parse(bytes.toString()) as unknown;
     } catch {
@@ -111,7 +111,7 @@ function addJsonParser(app: FastifyInstance): void {
 
 function setErrorHandlers(app: FastifyInstance, report: (error: unknown) => void): void {
   app.setErrorHandler((thrown, request, reply) => {
-    const error = thrown instanceof Missing ? notFound(thrown.message) : thrown;
+    const error = thrown instanceof NotFoundError ? notFound(thrown.message) : thrown;
     if (error instanceof HttpError) return reply.code(error.status).send(error.body());
     const { statusCode = 500, message } =
       error instanceof Error ? (error as Error & { statusCode?: number }) : { message: "" };
@@ -168,8 +168,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const store = new GuardedStore(paths);
   const course = {
     reader: new CourseReader(paths),
-    records: new Records(store),
-    answers: new Answers(store, stubOf(paths)),
+    records: new ProgressRecords(store),
+    answers: new Answers(store, createStubReader(paths)),
     grader: options.grader,
     places: paths,
   };
@@ -179,7 +179,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     kernels,
     checkMsMax: options.checkMsMax,
   });
-  chapterPages(app, options.pageFolder, {
+  chapterPageRoutes(app, options.pageFolder, {
     ...course,
     contents,
     map: () => courseMap(course),
@@ -196,8 +196,8 @@ class GuardedStore extends DiskStore {
     super(paths);
   }
 
-  protected override async place(path: string, access: "read" | "write"): Promise<string> {
+  protected override async resolvePath(path: string, access: "read" | "write"): Promise<string> {
     // Paths in .distlab/ come only from the program, never from a request.
-    return path.startsWith(".distlab/") ? super.place(path, access) : (await this.paths.resolve(path, access)).absolute;
+    return path.startsWith(".distlab/") ? super.resolvePath(path, access) : (await this.paths.resolve(path, access)).absolute;
   }
 }

@@ -3,23 +3,23 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
-import { withFailure } from "../course/failures";
-import { failureIn, idWithPage } from "../course/numbered";
-import { Prerenderer, withoutChapter } from "../course/prerender";
+import { toFailurePage } from "../course/failures";
+import { parseFailurePageName, pageIdPatternSource } from "../course/numbered";
+import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import type { Answers } from "../work/answers";
 import type { Contents } from "./contents";
 import type { ContentsModel } from "./contents-model";
-import type { CourseMap, Grader, KnownChapter } from "../course/contract";
+import type { CourseMap, Grader, ChapterHydrationData } from "../course/contract";
 import { HttpError } from "./errors";
-import { MadeJson } from "./large";
-import { parameter } from "./requests";
+import { SerialisedJson } from "./large";
+import { routeParameter } from "./requests";
 
 export interface ChapterPageServices {
   readonly contents: Contents;
   readonly answers: Answers;
   readonly grader: Grader | null;
   readonly map: () => Promise<CourseMap>;
-  readonly predictions: () => Promise<KnownChapter["predictions"]>;
+  readonly predictions: () => Promise<ChapterHydrationData["predictions"]>;
   /** Called with internal server errors. */
   readonly report: (error: unknown) => void;
 }
@@ -27,13 +27,13 @@ export interface ChapterPageServices {
 async function loadExerciseData(
   id: string,
   { answers, grader }: ChapterPageServices,
-): Promise<KnownChapter["exercises"]> {
-  const file = await answers.file(id).catch(() => null);
+): Promise<ChapterHydrationData["exercises"]> {
+  const file = await answers.read(id).catch(() => null);
   if (file === null) return [];
   return [{ file, state: grader?.has(id) === true ? await grader.state(id) : null }];
 }
 
-export function chapterPages(app: FastifyInstance, pageFolder: string, services: ChapterPageServices): void {
+export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, services: ChapterPageServices): void {
   const { report } = services;
   const prerenderer = new Prerenderer();
   app.addHook("onClose", () => prerenderer.close());
@@ -58,23 +58,23 @@ export function chapterPages(app: FastifyInstance, pageFolder: string, services:
         await Promise.all(chapterExercises.map((exercise) => loadExerciseData(exercise.id, services)))
       ).flat();
       const hydrationData = { chapter: id, version: hash, map, predictions, exercises };
-      const cachedPage = await prerenderer.keptPage(index, hydrationData);
+      const cachedPage = await prerenderer.cachedPage(index, hydrationData);
       if (cachedPage !== null) return cachedPage;
       // The file may have changed since its hash was read.
       const { content, hash: version = "" } = await readNotebook(true);
-      if (content instanceof MadeJson) return withoutChapter(index, id);
+      if (content instanceof SerialisedJson) return clientRenderedPage(index, id);
       return await prerenderer.chapterPage(index, { ...hydrationData, version }, content as object);
     } catch (error) {
       if (!(error instanceof HttpError)) report(error);
-      return withoutChapter(index, id);
+      return clientRenderedPage(index, id);
     }
   };
 
-  app.get(`/:chapter(^(?:${idWithPage}|failure-[a-z0-9-]+)).html`, async (request, reply) => {
-    const name = parameter(request, "chapter");
-    const failure = failureIn(name);
+  app.get(`/:chapter(^(?:${pageIdPatternSource}|failure-[a-z0-9-]+)).html`, async (request, reply) => {
+    const name = routeParameter(request, "chapter");
+    const failure = parseFailurePageName(name);
     const index = (): Promise<string> => readFile(join(pageFolder, "index.html"), "utf8");
-    const page = failure === null ? await renderChapter(name) : withFailure(await index(), failure);
+    const page = failure === null ? await renderChapter(name) : toFailurePage(await index(), failure);
     return reply.header("Cache-Control", "no-store").type("text/html; charset=utf-8").send(page);
   });
 }

@@ -7,8 +7,8 @@ import { checkNotebook, formatNotebook, parseNotebook } from "../notebook/nbform
 import type { Notebook } from "../notebook/nbformat";
 import { badRequest, HttpError, notFound } from "./errors";
 import { digest, errorCode } from "../work/disk/files";
-import { largeBytes, MadeJson, readLarge } from "./large";
-import { allowed } from "./paths";
+import { largeFileBytes, SerialisedJson, readLargeNotebook } from "./large";
+import { isAccessAllowed } from "./paths";
 import type { CoursePath } from "./paths";
 
 export type EntryType = "directory" | "file" | "notebook";
@@ -24,7 +24,7 @@ export interface ContentsModel {
   readonly size: number | null;
   readonly mimetype: string | null;
   readonly format: EntryFormat | null;
-  readonly content: null | string | Notebook | MadeJson | readonly ContentsModel[];
+  readonly content: null | string | Notebook | SerialisedJson | readonly ContentsModel[];
   readonly hash?: string;
   readonly hash_algorithm?: string;
 }
@@ -39,7 +39,7 @@ export interface ModelQuery {
 }
 
 /** The size limit for reading a file. Chapters are far smaller, and the page could not display a larger file. */
-export const fileBytesMax = 64 * 1024 * 1024;
+export const maxFileBytes = 64 * 1024 * 1024;
 
 const mimeTypes: Readonly<Record<string, string>> = {
   bin: "application/octet-stream",
@@ -67,17 +67,17 @@ export const isNotebook = (path: string): boolean => path.toLowerCase().endsWith
 
 /** Whether the path may be written; for a folder, whether files may be created in it. */
 function mayWrite(location: CoursePath, stats: Stats): boolean {
-  return allowed(stats.isDirectory() ? `${location.api}/name` : location.api, "write");
+  return isAccessAllowed(stats.isDirectory() ? `${location.apiPath}/name` : location.apiPath, "write");
 }
 
 async function baseModel(location: CoursePath, stats: Stats): Promise<Omit<ContentsModel, "type">> {
-  const hasWritePermission = await access(location.savedIn ?? location.absolute, constants.W_OK).then(
+  const hasWritePermission = await access(location.saveFolder ?? location.absolute, constants.W_OK).then(
     () => true,
     () => false,
   );
   return {
-    name: location.api.slice(location.api.lastIndexOf("/") + 1),
-    path: location.api,
+    name: location.apiPath.slice(location.apiPath.lastIndexOf("/") + 1),
+    path: location.apiPath,
     created: stats.ctime.toISOString(),
     last_modified: stats.mtime.toISOString(),
     writable: hasWritePermission && mayWrite(location, stats),
@@ -99,29 +99,29 @@ export function decodeText(bytes: Uint8Array): string | null {
 
 function fileContent(bytes: Buffer, location: CoursePath, query: ModelQuery): Partial<ContentsModel> {
   const text = query.format === "base64" ? null : decodeText(bytes);
-  if (text === null && query.format === "text") throw badRequest(`"${location.api}" is not UTF-8 text.`);
-  const mimetype = mimeTypeOf(location.api);
+  if (text === null && query.format === "text") throw badRequest(`"${location.apiPath}" is not UTF-8 text.`);
+  const mimetype = mimeTypeOf(location.apiPath);
   if (text !== null) return { content: text, format: "text", mimetype: mimetype ?? "text/plain" };
   return { content: bytes.toString("base64"), format: "base64", mimetype: mimetype ?? "application/octet-stream" };
 }
 
 async function notebookContent(bytes: Buffer, location: CoursePath): Promise<Partial<ContentsModel>> {
   try {
-    if (bytes.length >= largeBytes) return { content: await readLarge(location.absolute), format: "json" };
+    if (bytes.length >= largeFileBytes) return { content: await readLargeNotebook(location.absolute), format: "json" };
     return { content: parseNotebook(decodeText(bytes) ?? ""), format: "json" };
   } catch (error) {
-    throw badRequest(`"${location.api}" cannot be read. ${error instanceof Error ? error.message : ""}`.trim());
+    throw badRequest(`"${location.apiPath}" cannot be read. ${error instanceof Error ? error.message : ""}`.trim());
   }
 }
 
 async function fileModel(location: CoursePath, stats: Stats, query: ModelQuery): Promise<ContentsModel> {
-  if (!stats.isFile()) throw notFound(`"${location.api}" is not an ordinary file.`);
-  const type = query.type === "notebook" || (query.type === null && isNotebook(location.api)) ? "notebook" : "file";
-  const mimetype = type === "file" ? mimeTypeOf(location.api) : null;
+  if (!stats.isFile()) throw notFound(`"${location.apiPath}" is not an ordinary file.`);
+  const type = query.type === "notebook" || (query.type === null && isNotebook(location.apiPath)) ? "notebook" : "file";
+  const mimetype = type === "file" ? mimeTypeOf(location.apiPath) : null;
   const base: ContentsModel = { ...(await baseModel(location, stats)), type, mimetype };
   if (!query.content && !query.hash) return base;
-  if (stats.size > fileBytesMax) {
-    throw new HttpError(413, "too-large", `"${location.api}" has ${stats.size} bytes; ${fileBytesMax} is the most.`);
+  if (stats.size > maxFileBytes) {
+    throw new HttpError(413, "too-large", `"${location.apiPath}" has ${stats.size} bytes; ${maxFileBytes} is the most.`);
   }
   const bytes = await readFile(location.absolute);
   const hash = { hash: digest(bytes), hash_algorithm: "sha256" };
@@ -135,11 +135,11 @@ async function folderModel(location: CoursePath, stats: Stats, query: ModelQuery
   if (!query.content) return base;
   const children: ContentsModel[] = [];
   const names = await readdir(location.absolute);
-  const courseNames = location.below === undefined ? [] : await readdir(location.below);
+  const courseNames = location.fallbackPath === undefined ? [] : await readdir(location.fallbackPath);
   for (const name of [...new Set([...names, ...courseNames])].toSorted()) {
-    const apiPath = location.api === "" ? name : `${location.api}/${name}`;
-    if (!allowed(apiPath, "read")) continue;
-    const folder = names.includes(name) ? location.absolute : location.below!;
+    const apiPath = location.apiPath === "" ? name : `${location.apiPath}/${name}`;
+    if (!isAccessAllowed(apiPath, "read")) continue;
+    const folder = names.includes(name) ? location.absolute : location.fallbackPath!;
     const child = { api: apiPath, absolute: join(folder, name), exists: true };
     const childStats = await stat(child.absolute).catch(() => null);
     if (childStats === null || !(childStats.isFile() || childStats.isDirectory())) continue;
@@ -160,18 +160,18 @@ export async function readModel(location: CoursePath, query: ModelQuery): Promis
     if (errorCode(error) === "ENOENT" || errorCode(error) === "ENOTDIR") return null;
     throw error;
   });
-  if (stats === null) throw notFound(`There is no "${location.api}" in this course.`);
+  if (stats === null) throw notFound(`There is no "${location.apiPath}" in this course.`);
   if (stats.isDirectory()) {
     if (query.type !== null && query.type !== "directory")
-      throw badRequest(`"${location.api}" is a folder, not a file.`);
+      throw badRequest(`"${location.apiPath}" is a folder, not a file.`);
     return folderModel(location, stats, query);
   }
-  if (query.type === "directory") throw badRequest(`"${location.api}" is not a folder.`);
+  if (query.type === "directory") throw badRequest(`"${location.apiPath}" is not a folder.`);
   return fileModel(location, stats, query);
 }
 
 /** The fields of a save request. */
-export interface Sent {
+export interface ContentFields {
   readonly path: string;
   readonly type?: unknown;
   readonly format?: unknown;
@@ -180,7 +180,7 @@ export interface Sent {
 }
 
 /** Encodes a client's `content` as bytes. A notebook is validated, whichever type it is sent as. */
-export function encodeContent({ path, type, format, content }: Sent): Buffer {
+export function encodeContent({ path, type, format, content }: ContentFields): Buffer {
   if (content instanceof Uint8Array) return Buffer.from(content.buffer, content.byteOffset, content.byteLength);
   if (type === "notebook") return Buffer.from(formatNotebook(parseOrBadRequest(() => checkNotebook(content))));
   const bytes = fileBytes(format, content);
@@ -190,7 +190,7 @@ export function encodeContent({ path, type, format, content }: Sent): Buffer {
 
 /** @throws HttpError 400 for a file that would not open as a notebook */
 export async function requireNotebook(file: string): Promise<void> {
-  if ((await stat(file)).size >= largeBytes) await readLarge(file);
+  if ((await stat(file)).size >= largeFileBytes) await readLargeNotebook(file);
   else encodeContent({ path: ".ipynb", format: "base64", content: await readFile(file, "base64") });
 }
 

@@ -2,20 +2,20 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Fields } from "../work/fields";
+import type { JsonFields } from "../work/fields";
 import type { Contents, SaveRequest } from "./contents";
 import type { ContentsModel, EntryType } from "./contents-model";
 import { mimeTypeOf } from "./contents-model";
 import { badRequest, notFound } from "./errors";
-import { MadeJson } from "./large";
+import { SerialisedJson } from "./large";
 import type { CoursePaths } from "./paths";
-import { body, choice, parameter, queryField } from "./requests";
+import { requestBody, queryChoice, routeParameter, queryField } from "./requests";
 
 /** The body size limit for saving a file. A chapter with its outputs is below 2 MB, but pasted pictures add to that. */
 const maxSaveBytes = 64 * 1024 * 1024;
 
 /** Notifies open pages that a file has changed. */
-export type ContentsEvent = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
+export type FileChangeNotifier = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
 
 interface Target {
   readonly path: string;
@@ -24,7 +24,7 @@ interface Target {
 }
 
 function targetOf(request: FastifyRequest): Target {
-  const path = parameter(request, "*");
+  const path = routeParameter(request, "*");
   const match = /^(.+)\/checkpoints(?:\/([\w-]+))?$/.exec(path);
   return match === null ? { path, checkpoint: undefined } : { path: match[1] ?? "", checkpoint: match[2] ?? "" };
 }
@@ -39,7 +39,7 @@ function setModelHeaders(reply: FastifyReply, model: ContentsModel, withLocation
 }
 
 /** The hash of the version that an edit is based on, from the body or If-Match. Null if the file must not exist yet. */
-function baseHashOf(request: FastifyRequest, fields: Fields): string | null | undefined {
+function baseHashOf(request: FastifyRequest, fields: JsonFields): string | null | undefined {
   const base = fields["distlab_base"];
   if (base === null || typeof base === "string") return base;
   if (base !== undefined) throw badRequest("distlab_base must be a hash or null.");
@@ -49,7 +49,7 @@ function baseHashOf(request: FastifyRequest, fields: Fields): string | null | un
 
 interface Service {
   readonly contents: Contents;
-  readonly tell: ContentsEvent;
+  readonly notify: FileChangeNotifier;
 }
 
 type Handler = (service: Service, request: FastifyRequest, reply: FastifyReply) => Promise<unknown>;
@@ -67,31 +67,31 @@ const get: Handler = async ({ contents }, request, reply) => {
   if (checkpoint !== undefined) throw notFound("A checkpoint can be restored or deleted, not read.");
   const query = {
     type: typeOf(request),
-    format: choice(request, "format", ["text", "base64"]) ?? null,
-    content: choice(request, "content", ["0", "1"]) !== "0",
-    hash: choice(request, "hash", ["0", "1"]) === "1",
+    format: queryChoice(request, "format", ["text", "base64"]) ?? null,
+    content: queryChoice(request, "content", ["0", "1"]) !== "0",
+    hash: queryChoice(request, "hash", ["0", "1"]) === "1",
   };
   const model = setModelHeaders(reply, await contents.get(path, query), false);
-  if (!(model.content instanceof MadeJson)) return model;
+  if (!(model.content instanceof SerialisedJson)) return model;
   const jsonPrefix = JSON.stringify({ ...model, content: undefined }).slice(0, -1);
   const json = Buffer.concat([Buffer.from(`${jsonPrefix},"content":`), model.content.bytes, Buffer.from("}")]);
   return reply.type("application/json; charset=utf-8").send(json);
 };
 
-const put: Handler = async ({ contents, tell: notify }, request, reply) => {
-  const fields = body(request);
-  const path = parameter(request, "*");
+const put: Handler = async ({ contents, notify }, request, reply) => {
+  const fields = requestBody(request);
+  const path = routeParameter(request, "*");
   if (fields["copy_from"] !== undefined) throw badRequest("Copying is done with POST, not PUT.");
   const { type, format, content, chunk } = fields;
   const save: SaveRequest = { type, format, content, base: baseHashOf(request, fields) };
   const isChunk = typeof chunk === "number";
-  const { model, created } = await (isChunk ? contents.savePart(path, chunk, save) : contents.save(path, save));
+  const { model, created } = await (isChunk ? contents.saveChunk(path, chunk, save) : contents.save(path, save));
   if (!isChunk || chunk === -1) notify("save", model.path);
   reply.code(created ? 201 : 200);
   return setModelHeaders(reply, model, true);
 };
 
-const post: Handler = async ({ contents, tell: notify }, request, reply) => {
+const post: Handler = async ({ contents, notify }, request, reply) => {
   const { path, checkpoint } = targetOf(request);
   if (checkpoint === "") {
     const newCheckpoint = await contents.createCheckpoint(path);
@@ -105,7 +105,7 @@ const post: Handler = async ({ contents, tell: notify }, request, reply) => {
     notify("save", path);
     return reply.code(204).send();
   }
-  const { copy_from: from, type, ext } = body(request);
+  const { copy_from: from, type, ext } = requestBody(request);
   const kind = await contents.kind(path);
   if (kind === "file") throw badRequest("Cannot POST to files, use PUT instead.");
   if (kind === null) throw notFound(`There is no folder "${path}" in this course.`);
@@ -116,15 +116,15 @@ const post: Handler = async ({ contents, tell: notify }, request, reply) => {
   return setModelHeaders(reply, model, true);
 };
 
-const patch: Handler = async ({ contents, tell: notify }, request, reply) => {
-  const [from, to] = [parameter(request, "*"), body(request)["path"]];
+const patch: Handler = async ({ contents, notify }, request, reply) => {
+  const [from, to] = [routeParameter(request, "*"), requestBody(request)["path"]];
   if (typeof to !== "string") throw badRequest("The new path is missing.");
   const model = await contents.rename(from, to);
   notify("rename", model.path, from);
   return setModelHeaders(reply, model, true);
 };
 
-const remove: Handler = async ({ contents, tell: notify }, request, reply) => {
+const remove: Handler = async ({ contents, notify }, request, reply) => {
   const { path, checkpoint } = targetOf(request);
   if (checkpoint === "") throw badRequest("Which checkpoint is to be deleted?");
   if (checkpoint !== undefined) await contents.deleteCheckpoint(path, checkpoint);
@@ -135,7 +135,7 @@ const remove: Handler = async ({ contents, tell: notify }, request, reply) => {
   return reply.code(204).send();
 };
 
-export function contentsRoutes(app: FastifyInstance, contents: Contents, notify: ContentsEvent): void {
+export function contentsRoutes(app: FastifyInstance, contents: Contents, notify: FileChangeNotifier): void {
   const service = { contents, tell: notify };
   app.get("/api/contents", (request, reply) => get(service, request, reply));
   app.post("/api/contents", (request, reply) => post(service, request, reply));
@@ -149,15 +149,15 @@ export function contentsRoutes(app: FastifyInstance, contents: Contents, notify:
 /** Serves raw files: pictures in a chapter's prose, and downloads. */
 export function filesRoute(app: FastifyInstance, paths: CoursePaths): void {
   app.get("/files/*", async (request, reply) => {
-    const file = await paths.resolve(parameter(request, "*"), "read");
+    const file = await paths.resolve(routeParameter(request, "*"), "read");
     const stats = await stat(file.absolute).catch(() => null);
-    if (stats?.isFile() !== true) throw notFound(`There is no file "${file.api}" in this course.`);
+    if (stats?.isFile() !== true) throw notFound(`There is no file "${file.apiPath}" in this course.`);
     if (queryField(request, "download") !== undefined) {
-      const name = encodeURIComponent(file.api.slice(file.api.lastIndexOf("/") + 1));
+      const name = encodeURIComponent(file.apiPath.slice(file.apiPath.lastIndexOf("/") + 1));
       reply.header("Content-Disposition", `attachment; filename*=UTF-8''${name}`);
     }
     reply.header("Content-Length", stats.size).header("Last-Modified", stats.mtime.toUTCString());
-    const type = mimeTypeOf(file.api) ?? "application/octet-stream";
+    const type = mimeTypeOf(file.apiPath) ?? "application/octet-stream";
     // HTML is sent as plain text. The Content-Security-Policy would block its scripts, but it need not be rendered.
     reply.type(type === "text/html" ? "text/plain; charset=utf-8" : type);
     return reply.send(createReadStream(file.absolute));

@@ -5,15 +5,15 @@ import { appendFile, readdir, readFile, rename, rmdir, stat, unlink, writeFile }
 import { dirname, join } from "node:path";
 import type { ContentsModel, EntryType, ModelQuery } from "./contents-model";
 import { encodeContent, fileBytes, isNotebook, readModel, requireNotebook } from "./contents-model";
-import { badRequest, conflict, fromFileSystem, notFound } from "./errors";
+import { badRequest, conflict, fileErrorToHttp, notFound } from "./errors";
 import {
   digest,
   errorCode,
-  exclusively,
-  keepAside,
+  withPathLock,
+  backUpContent,
   makeFolder,
   readIfPresent,
-  withLineEndsOf,
+  withLineEndingsOf,
   writeAtomically,
 } from "../work/disk/files";
 import type { CoursePath, CoursePaths } from "./paths";
@@ -49,7 +49,7 @@ async function withHttpErrors<Result>(path: string, task: () => Promise<Result>)
   try {
     return await task();
   } catch (error) {
-    throw fromFileSystem(error, path) ?? error;
+    throw fileErrorToHttp(error, path) ?? error;
   }
 }
 
@@ -79,11 +79,11 @@ export class Contents {
     }
     if (existingKind === "directory") throw badRequest(`"${path}" is a folder.`);
     const bytes = encodeContent({ ...request, path });
-    if (existingKind === "file") await this.keepFirst(location);
+    if (existingKind === "file") await this.ensureCheckpoint(location);
     const isText = request.type === "notebook" || request.format === "text";
     const oldBytes =
       isText && existingKind === "file" ? await withHttpErrors(path, () => readFile(location.absolute)) : null;
-    await this.write(location, withLineEndsOf(oldBytes, bytes), request.base);
+    await this.write(location, withLineEndingsOf(oldBytes, bytes), request.base);
     return {
       model: await readModel(location, { ...hashOnlyQuery, type: request.type }),
       created: existingKind === null,
@@ -94,7 +94,7 @@ export class Contents {
    * Saves one chunk of a chunked upload. Jupyter's clients number them from 1, and the last one -1. The file changes
    * only after the last chunk.
    */
-  async savePart(
+  async saveChunk(
     path: string,
     chunkNumber: number,
     request: SaveRequest,
@@ -102,7 +102,7 @@ export class Contents {
     const location = await this.paths.resolve(path, "write");
     if (request.type !== "file")
       throw badRequest(`Only a file can be uploaded in parts, not ${JSON.stringify(request.type)}.`);
-    const uploadFile = join(this.paths.learner, ".distlab", "uploads", digest(location.api));
+    const uploadFile = join(this.paths.learner, ".distlab", "uploads", digest(location.apiPath));
     const bytes = fileBytes(request.format, request.content);
     return withHttpErrors(path, async () => {
       await makeFolder(dirname(uploadFile));
@@ -124,14 +124,14 @@ export class Contents {
   }
 
   /** Creates a checkpoint unless the file has one. As in Jupyter, the first save thus preserves the old content. */
-  private async keepFirst(location: CoursePath): Promise<void> {
-    if ((await entryKindOf(this.checkpointPath(location))) === null) await this.createCheckpoint(location.api);
+  private async ensureCheckpoint(location: CoursePath): Promise<void> {
+    if ((await entryKindOf(this.checkpointPath(location))) === null) await this.createCheckpoint(location.apiPath);
   }
 
   private async write(location: CoursePath, bytes: Buffer, base: string | null | undefined): Promise<void> {
     const verify = base === undefined ? async () => {} : () => requireUnchanged(location, base);
-    await withHttpErrors(location.api, () =>
-      exclusively(this.paths.learner, async () => {
+    await withHttpErrors(location.apiPath, () =>
+      withPathLock(this.paths.learner, async () => {
         await verify();
         await writeAtomically(location.absolute, bytes, verify);
       }),
@@ -195,7 +195,7 @@ export class Contents {
         if ((await readdir(location.absolute)).length > 0) throw badRequest(`The folder "${path}" is not empty.`);
         return rmdir(location.absolute);
       }
-      await keepAside(this.paths.learner, location.api, await readFile(location.absolute), new Date());
+      await backUpContent(this.paths.learner, location.apiPath, await readFile(location.absolute), new Date());
       await unlink(location.absolute);
       await unlink(this.checkpointPath(location)).catch(() => {});
     });
@@ -223,7 +223,7 @@ export class Contents {
     if (bytes === null) throw notFound(`"${path}" has no checkpoint "${id}".`);
     const current = await readIfPresent(location.absolute);
     if (current !== null && !current.equals(bytes))
-      await keepAside(this.paths.learner, location.api, current, new Date());
+      await backUpContent(this.paths.learner, location.apiPath, current, new Date());
     await this.write(location, bytes, undefined);
   }
 
@@ -239,7 +239,7 @@ export class Contents {
   }
 
   private checkpointPath(location: CoursePath): string {
-    return join(this.paths.learner, ".distlab", "checkpoints", ...location.api.split("/"));
+    return join(this.paths.learner, ".distlab", "checkpoints", ...location.apiPath.split("/"));
   }
 
   private async moveCheckpoint(from: CoursePath, to: CoursePath): Promise<void> {
@@ -261,10 +261,10 @@ async function requireUnchanged(location: CoursePath, base: string | null): Prom
   const hash = bytes === null ? null : digest(bytes);
   if (hash === base) return;
   if (bytes === null || hash === null) {
-    throw conflict(`"${location.api}" was not saved: the file is gone.`, { current: null });
+    throw conflict(`"${location.apiPath}" was not saved: the file is gone.`, { current: null });
   }
   const { mtime } = await stat(location.absolute);
-  throw conflict(`"${location.api}" was not saved: the file was changed in another place meanwhile.`, {
+  throw conflict(`"${location.apiPath}" was not saved: the file was changed in another place meanwhile.`, {
     current: { hash, last_modified: mtime.toISOString() },
   });
 }

@@ -3,30 +3,30 @@
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { readSummaries } from "../course/summaries";
-import { findables } from "../course/find";
+import { buildSearchIndex } from "../course/find";
 import { homepageOf } from "../course/homepage";
 import type { CourseReader } from "../course/map";
 import { parseNotebook } from "../notebook/nbformat";
-import { originalOf } from "../work/disk/original";
-import type { Places } from "../course/places";
+import { backUpAndReadOriginal } from "../work/disk/original";
+import type { CourseFolders } from "../course/places";
 import { settledPredictions } from "../course/questions";
 import type { Answers } from "../work/answers";
-import { readersMap } from "../work/course-map";
-import type { Records } from "../work/records";
+import { courseMapWithProgress } from "../work/course-map";
+import type { ProgressRecords } from "../work/records";
 import type { CourseMap, Grader, NewPrediction, OriginalChapter, ProgressChange } from "../course/contract";
 import { badRequest, notFound } from "./errors";
 import { exerciseRoutes } from "./exercise-routes";
 import type { Kernels } from "./kernels";
-import { body, parameter } from "./requests";
+import { requestBody, routeParameter } from "./requests";
 import { frameDocument, framePolicy } from "../site/frame";
 import { linkRoutes } from "./link-routes";
 
 export interface CourseServices {
   readonly reader: CourseReader;
-  readonly records: Records;
+  readonly records: ProgressRecords;
   /** The library's folder. */
   readonly library: string;
-  readonly places: Places;
+  readonly places: CourseFolders;
   readonly answers: Answers;
   readonly kernels: Kernels;
   readonly grader: Grader | null;
@@ -45,10 +45,10 @@ export async function courseMap({
   reader,
   records,
 }: Pick<CourseServices, "answers" | "grader" | "places" | "reader" | "records">): Promise<CourseMap> {
-  const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.best() ?? {}]);
+  const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.bestScores() ?? {}]);
   const courseInfo = { title: courseTitle, homepage: homepageOf(places.course) };
   const chapters = infos.map(({ places: _places, ...info }) => info);
-  return readersMap(courseInfo, chapters, { answers, records, earned: bestScores });
+  return courseMapWithProgress(courseInfo, chapters, { answers, records, scores: bestScores });
 }
 
 function isId(value: unknown): value is string {
@@ -56,7 +56,7 @@ function isId(value: unknown): value is string {
 }
 
 function parseProgressChange(request: FastifyRequest): ProgressChange {
-  const { cell, ran, finished } = body(request);
+  const { cell, ran, finished } = requestBody(request);
   if (cell !== undefined && cell !== null && !isId(cell)) throw badRequest("cell must be a cell's id or null.");
   if (ran !== undefined && !(Array.isArray(ran) && ran.every(isId)))
     throw badRequest("ran must be a list of cell ids.");
@@ -69,7 +69,7 @@ function parseProgressChange(request: FastifyRequest): ProgressChange {
 }
 
 function parsePrediction(request: FastifyRequest): NewPrediction {
-  const { answer, confidence } = body(request);
+  const { answer, confidence } = requestBody(request);
   if (typeof confidence !== "number" || !(confidence >= 0 && confidence <= 1)) {
     throw badRequest(`confidence is ${JSON.stringify(confidence) ?? "missing"}; it must be a number from 0 to 1.`);
   }
@@ -83,15 +83,15 @@ function parsePrediction(request: FastifyRequest): NewPrediction {
 
 /** Routes for the search index, the summaries, and restoring a chapter's original text. */
 function chapterRoutes(app: FastifyInstance, { reader, library, places }: CourseServices): void {
-  app.get("/course/search", async () => findables(await reader.chapters(), join(library, "dist")));
+  app.get("/course/search", async () => buildSearchIndex(await reader.chapters(), join(library, "dist")));
   app.get("/course/summaries", async () => {
     const chapters = (await reader.chapters()).filter(({ own }) => !own);
     return readSummaries(places.course, chapters, true);
   });
   app.post("/course/chapters/:id/original", async (request): Promise<OriginalChapter> => {
-    const id = parameter(request, "id");
+    const id = routeParameter(request, "id");
     const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id);
-    const original = chapterExists ? await originalOf(places, `${id}.ipynb`, new Date()) : null;
+    const original = chapterExists ? await backUpAndReadOriginal(places, `${id}.ipynb`, new Date()) : null;
     if (original === null) throw notFound(`The course has no chapter "${id}".`);
     return { notebook: parseNotebook(original.content.toString("utf8")), kept: original.kept };
   });
@@ -101,13 +101,13 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
   const { records, reader, kernels } = services;
   app.get(
     "/course",
-    shared(() => courseMap(services)),
+    coalesceCalls(() => courseMap(services)),
   );
   chapterRoutes(app, services);
   linkRoutes(app, services);
   app.get("/course/progress", () => records.progress());
   app.patch("/course/progress/:chapter", async (request) => {
-    const chapter = parameter(request, "chapter");
+    const chapter = routeParameter(request, "chapter");
     const change = parseProgressChange(request);
     const chapterExists = (await reader.chapters()).some(({ id }) => id === chapter);
     if (!chapterExists) throw notFound(`There is no chapter "${chapter}".`);
@@ -118,11 +118,11 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
     settledPredictions(await reader.chapters(), await records.predictions()),
   );
   app.put("/course/predictions/:id", async (request) => {
-    const id = parameter(request, "id");
+    const id = routeParameter(request, "id");
     if (!/^[\w./-]{1,200}$/.test(id)) throw badRequest(`${JSON.stringify(id)} cannot be a prediction's id.`);
     return records.predict(id, parsePrediction(request));
   });
-  app.get("/course/kernels/:id/executions", async (request) => kernels.get(parameter(request, "id")).executions());
+  app.get("/course/kernels/:id/executions", async (request) => kernels.get(routeParameter(request, "id")).executions());
   app.get("/course/frame", async (_request, reply) =>
     reply
       .header("Content-Security-Policy", framePolicy)
@@ -137,7 +137,7 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
  * Coalesces calls of `task`. All callers that arrive during a run share the next run, so no result is older than its
  * call.
  */
-export function shared<Result>(task: () => Promise<Result>): () => Promise<Result> {
+export function coalesceCalls<Result>(task: () => Promise<Result>): () => Promise<Result> {
   let currentRun: Promise<Result> | null = null;
   let nextRun: Promise<Result> | null = null;
   const start = (): Promise<Result> => {

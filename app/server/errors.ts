@@ -31,7 +31,7 @@ export const conflict = (message: string, details: Readonly<Record<string, unkno
   new HttpError(409, "conflict", message, details);
 
 /** Converts a file system error to an HTTP error with a readable message; null for an unknown code. */
-export function fromFileSystem(error: unknown, path: string): HttpError | null {
+export function fileErrorToHttp(error: unknown, path: string): HttpError | null {
   switch (errorCode(error)) {
     case "ENOENT":
     case "ENOTDIR":

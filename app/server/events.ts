@@ -2,13 +2,13 @@
 // chapter thus learns of a change before its own save would conflict.
 import type { FastifyInstance } from "fastify";
 import type { WebSocket } from "@fastify/websocket";
-import type { ContentsEvent } from "./contents-routes";
+import type { FileChangeNotifier } from "./contents-routes";
 
 const schema = "https://events.jupyter.org/jupyter_server/contents_service/v1";
 const maxUnsentBytes = 1024 * 1024;
 
 /** Adds the stream's route. @returns a function that broadcasts a file's change */
-export function eventRoutes(app: FastifyInstance): ContentsEvent {
+export function eventRoutes(app: FastifyInstance): FileChangeNotifier {
   const listeners = new Set<WebSocket>();
   app.get("/api/events/subscribe", { websocket: true }, (socket) => {
     listeners.add(socket);

@@ -21,7 +21,7 @@ interface Run {
 }
 
 /** Estimates a message's size in memory. The estimate is close for long strings, which dominate large outputs. */
-export function sizeOf(message: Message): number {
+export function estimateMessageBytes(message: Message): number {
   let bytes = 300;
   const queue: unknown[] = [message.content];
   for (let value = queue.pop(); value !== undefined; value = queue.pop()) {
@@ -61,15 +61,15 @@ export class ExecutionLog {
     const { msg_type: type } = message.message.header;
     if (message.channel === "shell") run.replied = true;
     if (type === "status") run.idle ||= message.message.content["execution_state"] === "idle";
-    const bytes = sizeOf(message.message);
+    const bytes = estimateMessageBytes(message.message);
     run.messages.push({ message, bytes });
-    this.grow(run, bytes);
-    while (run.bytes > maxRunBytes && run.messages.length > 1) this.dropFirst(run);
-    if (isDone(run) || this.bytes > maxTotalBytes) this.forgetOld();
+    this.adjustSize(run, bytes);
+    while (run.bytes > maxRunBytes && run.messages.length > 1) this.dropOldestMessage(run);
+    if (isDone(run) || this.bytes > maxTotalBytes) this.evictOldRuns();
   }
 
   /** The execute requests that the kernel has not finished, oldest first. */
-  unfinished(): Message[] {
+  pendingRequests(): Message[] {
     return [...this.runs.values()].filter((run) => !isDone(run)).map((run) => run.request);
   }
 
@@ -84,19 +84,19 @@ export class ExecutionLog {
     }));
   }
 
-  private grow(run: Run, bytes: number): void {
+  private adjustSize(run: Run, bytes: number): void {
     run.bytes += bytes;
     this.bytes += bytes;
   }
 
-  private dropFirst(run: Run): void {
+  private dropOldestMessage(run: Run): void {
     const first = run.messages.shift();
     if (first === undefined) return;
-    this.grow(run, -first.bytes);
+    this.adjustSize(run, -first.bytes);
     run.truncated = true;
   }
 
-  private forgetOld(): void {
+  private evictOldRuns(): void {
     const finishedRuns = [...this.runs].filter(([, run]) => isDone(run));
     let surplus = finishedRuns.length - maxFinishedRuns;
     for (const [id, run] of finishedRuns) {

@@ -3,9 +3,9 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
 import type { CheckProgress, ExerciseResult, Grader } from "../course/contract";
-import { badRequest, conflict, forbidden, fromFileSystem, HttpError, notFound } from "./errors";
-import { body, parameter } from "./requests";
-import { exclusively } from "../work/disk/files";
+import { badRequest, conflict, forbidden, fileErrorToHttp, HttpError, notFound } from "./errors";
+import { requestBody, routeParameter } from "./requests";
+import { withPathLock } from "../work/disk/files";
 
 export interface ExerciseServices {
   readonly answers: Answers;
@@ -18,7 +18,7 @@ export interface ExerciseServices {
 const maxContentLength = 200_000;
 
 function exerciseId(request: FastifyRequest): string {
-  return `${parameter(request, "chapter")}/${parameter(request, "name")}`;
+  return `${routeParameter(request, "chapter")}/${routeParameter(request, "name")}`;
 }
 
 /** Rejects with 504 after the timeout. The check is not cancelled: it has its own limits. */
@@ -48,7 +48,7 @@ class RunningChecks {
     // Cancel a running thorough check, which can take minutes and would delay this one. Its page may be closed.
     if (this.running.get(id)?.isThorough === true) this.stop(id);
     // Two checks at once would judge the same file twice at half the speed.
-    return exclusively(`check ${id}`, async () => {
+    return withPathLock(`check ${id}`, async () => {
       const check = { stopper: new AbortController(), isThorough, progress: null as CheckProgress | null };
       const onProgress = (progress: CheckProgress): void => void (check.progress = progress);
       this.running.set(id, check);
@@ -82,12 +82,12 @@ const withHttpErrors = (action: Action) => async (request: FastifyRequest) => {
   try {
     return await action(id, request);
   } catch (error) {
-    throw fromFileSystem(error, `exercises/${id}.ts`) ?? error;
+    throw fileErrorToHttp(error, `exercises/${id}.ts`) ?? error;
   }
 };
 
 function contentOf(request: FastifyRequest): string {
-  const { content } = body(request);
+  const { content } = requestBody(request);
   if (typeof content !== "string") throw badRequest("content must be a string.");
   return content;
 }
@@ -95,7 +95,7 @@ function contentOf(request: FastifyRequest): string {
 function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void {
   const save: Action = async (id, request) => {
     const content = contentOf(request);
-    const { base } = body(request);
+    const { base } = requestBody(request);
     if (typeof base !== "string") throw badRequest("base must be the version that the edit is based on.");
     const { kind, file } = await answers.save(id, content, base);
     if (kind === "saved") return file;
@@ -103,16 +103,16 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
   };
   app.get(
     route,
-    withHttpErrors((id) => answers.file(id)),
+    withHttpErrors((id) => answers.read(id)),
   );
   app.put(route, withHttpErrors(save));
   app.get(
     `${route}/kept`,
-    withHttpErrors((id) => answers.kept(id)),
+    withHttpErrors((id) => answers.backups(id)),
   );
   app.post(
     `${route}/kept`,
-    withHttpErrors((id, request) => answers.keep(id, contentOf(request))),
+    withHttpErrors((id, request) => answers.backUp(id, contentOf(request))),
   );
   app.post(
     `${route}/reset`,
@@ -127,7 +127,7 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
 
   /** The request's exercise id, and the grader. @throws HttpError 404 for an unknown exercise, 501 without a grader */
   const requireGrader = async (request: FastifyRequest): Promise<{ id: string; grader: Grader }> => {
-    const { id } = await answers.file(exerciseId(request));
+    const { id } = await answers.read(exerciseId(request));
     if (grader === null)
       throw new HttpError(501, "no-grader", `"${id}" cannot be checked here: this course has no grader.`);
     if (!grader.has(id)) throw notFound(`"${id}" has a file but no checks.`);
@@ -153,13 +153,13 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
   });
   app.post(`${route}/solution`, async (request) => {
     const { id, grader: exerciseGrader } = await requireGrader(request);
-    const solution = await exerciseGrader.solution(id, body(request)["show"] === true);
+    const solution = await exerciseGrader.solution(id, requestBody(request)["show"] === true);
     if (solution !== null) return solution;
     throw forbidden(`"${id}" has not been passed yet; send { "show": true } to see the solution all the same.`);
   });
   app.post(`${route}/types`, async (request) => {
     const { id, grader: exerciseGrader } = await requireGrader(request);
-    const { content } = body(request);
+    const { content } = requestBody(request);
     if (typeof content !== "string" || content.length > maxContentLength) {
       throw badRequest(`content must be a string of at most ${maxContentLength} characters.`);
     }

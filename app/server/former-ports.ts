@@ -29,9 +29,9 @@ function listenOnExtraPort(app: FastifyInstance, host: string, port: number): Pr
 }
 
 /** @returns a function that stops listening */
-export async function listenOnFormerPorts(
+export async function listenOnPreviousPorts(
   app: FastifyInstance,
-  { host, learner, unsaved: readOnlyWarning, socket }: Settings,
+  { host, learner, readOnlyWarning, socket }: Settings,
   port: number,
 ): Promise<() => void> {
   if (readOnlyWarning !== null || socket !== null) return () => {};

@@ -4,7 +4,7 @@ import type { WebSocket } from "@fastify/websocket";
 import { HttpError, notFound } from "./errors";
 import { kernelName } from "./kernels";
 import type { Kernels } from "./kernels";
-import { body, parameter, queryField } from "./requests";
+import { requestBody, routeParameter, queryField } from "./requests";
 import { requireKernelName } from "./sessions";
 import type { SessionRequest, Sessions } from "./sessions";
 import { BadFrame, decodeFrame, encodeFrame } from "./wire";
@@ -34,11 +34,11 @@ const kernelspec = {
 export function kernelspecRoutes(app: FastifyInstance): void {
   app.get("/api/kernelspecs", async () => ({ default: kernelName, kernelspecs: { [kernelName]: kernelspec } }));
   app.get("/api/kernelspecs/:name", async (request) => {
-    if (parameter(request, "name") === kernelName) return kernelspec;
-    throw notFound(`There is no kernelspec ${JSON.stringify(parameter(request, "name"))}.`);
+    if (routeParameter(request, "name") === kernelName) return kernelspec;
+    throw notFound(`There is no kernelspec ${JSON.stringify(routeParameter(request, "name"))}.`);
   });
   app.get("/kernelspecs/:name/:resource", async (request, reply) => {
-    if (parameter(request, "name") === kernelName && parameter(request, "resource") === "logo-svg.svg") {
+    if (routeParameter(request, "name") === kernelName && routeParameter(request, "resource") === "logo-svg.svg") {
       return reply.type("image/svg+xml").send(logo);
     }
     throw notFound("There is no such resource.");
@@ -58,27 +58,27 @@ async function withStartError(task: Promise<void>): Promise<void> {
 export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
   app.get("/api/kernels", async () => kernels.list());
   app.post("/api/kernels", async (request, reply) => {
-    requireKernelName(body(request)["name"]);
+    requireKernelName(requestBody(request)["name"]);
     const { model } = kernels.start();
     return reply.code(201).header("Location", `/api/kernels/${model.id}`).send(model);
   });
-  app.get("/api/kernels/:id", async (request) => kernels.get(parameter(request, "id")).model);
+  app.get("/api/kernels/:id", async (request) => kernels.get(routeParameter(request, "id")).model);
   app.delete("/api/kernels/:id", async (request, reply) => {
-    await kernels.shutdown(parameter(request, "id"));
+    await kernels.shutdown(routeParameter(request, "id"));
     return reply.code(204).send();
   });
   app.post("/api/kernels/:id/interrupt", async (request, reply) => {
-    await kernels.get(parameter(request, "id")).interrupt();
+    await kernels.get(routeParameter(request, "id")).interrupt();
     return reply.code(204).send();
   });
   app.post("/api/kernels/:id/restart", async (request) => {
-    const kernel = kernels.get(parameter(request, "id"));
+    const kernel = kernels.get(routeParameter(request, "id"));
     await withStartError(kernel.restart());
     return kernel.model;
   });
-  const requireKernel = async (request: FastifyRequest): Promise<void> => void kernels.get(parameter(request, "id"));
+  const requireKernel = async (request: FastifyRequest): Promise<void> => void kernels.get(routeParameter(request, "id"));
   app.get("/api/kernels/:id/channels", { websocket: true, preValidation: requireKernel }, (socket, request) => {
-    connectSocket(kernels, parameter(request, "id"), queryField(request, "session_id") ?? request.id, socket);
+    connectSocket(kernels, routeParameter(request, "id"), queryField(request, "session_id") ?? request.id, socket);
   });
 }
 
@@ -123,15 +123,15 @@ function toBuffer(data: Buffer | ArrayBuffer | Buffer[]): Buffer {
 export function sessionRoutes(app: FastifyInstance, sessions: Sessions): void {
   app.get("/api/sessions", async () => sessions.list());
   app.post("/api/sessions", async (request, reply) => {
-    const model = await sessions.open(normaliseSessionRequest(body(request)));
+    const model = await sessions.open(normaliseSessionRequest(requestBody(request)));
     return reply.code(201).header("Location", `/api/sessions/${model.id}`).send(model);
   });
-  app.get("/api/sessions/:id", async (request) => sessions.get(parameter(request, "id")));
+  app.get("/api/sessions/:id", async (request) => sessions.get(routeParameter(request, "id")));
   app.patch("/api/sessions/:id", async (request) =>
-    sessions.change(parameter(request, "id"), normaliseSessionRequest(body(request))),
+    sessions.change(routeParameter(request, "id"), normaliseSessionRequest(requestBody(request))),
   );
   app.delete("/api/sessions/:id", async (request, reply) => {
-    await sessions.close(parameter(request, "id"));
+    await sessions.close(routeParameter(request, "id"));
     return reply.code(204).send();
   });
 }

@@ -3,23 +3,23 @@
 import pLimit from "p-limit";
 import { createMessage } from "../kernel/messages";
 import type { Channel, Message } from "../kernel/messages";
-import type { Ending } from "../kernel/process";
+import type { KernelExit } from "../kernel/process";
 import type { Execution } from "../course/contract";
 import { ExecutionLog } from "./execution-log";
-import { describeEnding } from "../kernel/ending";
+import { describeKernelExit } from "../kernel/ending";
 import { Subscriber } from "./subscriber";
-import type { Outlet } from "./subscriber";
+import type { PageSocket } from "./subscriber";
 import type { ChannelMessage } from "./wire";
 
 export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";
 
 /** The interface to a kernel's process, implemented by `RunningKernel`. */
-export interface KernelProcessLink {
+export interface KernelProcessHandle {
   readonly pid: number;
   /** The Jupyter session id with which the process's messages are sent to pages. */
   readonly session: string;
   readonly ready: Promise<void>;
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<KernelExit>;
   listen(listener: (channel: Channel, message: Message) => void): void;
   send(channel: "shell" | "control" | "stdin", message: Message): void;
   interrupt(): Promise<void>;
@@ -41,24 +41,24 @@ const maxDisconnectedMs = 5 * 60_000;
 export class Kernel {
   private state: KernelState = "starting";
   private lastActivity = new Date();
-  private current: KernelProcessLink | null = null;
+  private currentProcess: KernelProcessHandle | null = null;
   private closed = false;
   /** Messages queued until the process is ready. */
-  private waiting: { readonly channel: "shell" | "control" | "stdin"; readonly message: Message }[] = [];
+  private queuedMessages: { readonly channel: "shell" | "control" | "stdin"; readonly message: Message }[] = [];
   private readonly subscribers = new Map<string, Subscriber>();
   private readonly log = new ExecutionLog();
   /** The session that sent each pending request, by msg_id. A reply goes only to that session's page. */
-  private readonly askers = new Map<string, string>();
+  private readonly requestSessions = new Map<string, string>();
   private session = "";
   /** Serialises start, restart and shutdown. */
-  private readonly inTurn = pLimit(1);
+  private readonly withLifecycleLock = pLimit(1);
 
   constructor(
     readonly id: string,
     readonly name: string,
-    private readonly startProcess: () => Promise<KernelProcessLink>,
+    private readonly startProcess: () => Promise<KernelProcessHandle>,
   ) {
-    this.inTurn(() => this.launch()).catch(() => {});
+    this.withLifecycleLock(() => this.launch()).catch(() => {});
   }
 
   get model(): KernelModel {
@@ -81,7 +81,7 @@ export class Kernel {
 
   /** The id of the current process, or null. */
   get pid(): number | null {
-    return this.current?.pid ?? null;
+    return this.currentProcess?.pid ?? null;
   }
 
   executions(): Execution[] {
@@ -89,7 +89,7 @@ export class Kernel {
   }
 
   /** Connects a page. @returns functions that forward its messages to the kernel and disconnect it */
-  connect(session: string, socket: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
+  connect(session: string, socket: PageSocket): { receive(message: ChannelMessage): void; leave(): void } {
     const subscriber = this.subscriberFor(session);
     subscriber.attach(socket);
     // Send the current status, so that a page that connects while a cell runs knows that the kernel is busy.
@@ -98,7 +98,7 @@ export class Kernel {
     return {
       receive: (message) => this.receive(session, message),
       leave: () => {
-        if (subscriber.detach(socket)) this.forgetAbsent();
+        if (subscriber.detach(socket)) this.pruneSubscribers();
       },
     };
   }
@@ -108,58 +108,58 @@ export class Kernel {
     if (existingSubscriber !== undefined) return existingSubscriber;
     const subscriber = new Subscriber(session);
     if (this.connections === 0) {
-      const latest = this.absent().at(-1);
-      if (latest !== undefined) subscriber.inherit(latest);
+      const latest = this.disconnectedSubscribers().at(-1);
+      if (latest !== undefined) subscriber.inheritBacklog(latest);
     }
     this.subscribers.set(session, subscriber);
     return subscriber;
   }
 
   /** The disconnected pages, in order of disconnection. */
-  private absent(): Subscriber[] {
+  private disconnectedSubscribers(): Subscriber[] {
     const disconnectedPages = [...this.subscribers.values()].filter((subscriber) => !subscriber.connected);
-    return disconnectedPages.toSorted((a, b) => a.awaySince - b.awaySince);
+    return disconnectedPages.toSorted((a, b) => a.disconnectedAt - b.disconnectedAt);
   }
 
-  private forgetAbsent(): void {
-    const disconnectedPages = this.absent();
+  private pruneSubscribers(): void {
+    const disconnectedPages = this.disconnectedSubscribers();
     // If no page is connected, retain the last subscriber: the next page to connect gets its buffered messages.
     const candidates = this.connections === 0 ? disconnectedPages.slice(0, -1) : disconnectedPages;
     for (const subscriber of candidates) {
-      if (Date.now() - subscriber.awaySince > maxDisconnectedMs) this.subscribers.delete(subscriber.session);
+      if (Date.now() - subscriber.disconnectedAt > maxDisconnectedMs) this.subscribers.delete(subscriber.session);
     }
   }
 
   private receive(session: string, { channel, message }: ChannelMessage): void {
     if (channel === "iopub" || this.state === "dead" || this.closed) return;
     this.lastActivity = new Date();
-    if (channel !== "stdin") this.askers.set(message.header.msg_id, session);
+    if (channel !== "stdin") this.requestSessions.set(message.header.msg_id, session);
     if (channel === "shell" && message.header.msg_type === "execute_request") this.log.begin(message);
-    if (this.state === "starting" || this.state === "restarting") this.waiting.push({ channel, message });
-    else this.current?.send(channel, message);
+    if (this.state === "starting" || this.state === "restarting") this.queuedMessages.push({ channel, message });
+    else this.currentProcess?.send(channel, message);
   }
 
   /** Logs a kernel message and routes it to the pages. */
   private publish(channel: Channel, message: Message): void {
     this.lastActivity = new Date();
     const type = message.header.msg_type;
-    if (channel === "iopub" && type === "status") this.follow(message.content["execution_state"]);
+    if (channel === "iopub" && type === "status") this.updateExecutionState(message.content["execution_state"]);
     // Give all messages of a process the same session id, because pages interpret a new id as a restart.
     const outgoingMessage = { channel, message: { ...message, header: { ...message.header, session: this.session } } };
     this.log.add(outgoingMessage);
     if (channel === "iopub") return this.broadcast(outgoingMessage);
-    const requestSession = this.askers.get(message.parent_header.msg_id ?? "");
-    if (channel !== "stdin") this.askers.delete(message.parent_header.msg_id ?? "");
+    const requestSession = this.requestSessions.get(message.parent_header.msg_id ?? "");
+    if (channel !== "stdin") this.requestSessions.delete(message.parent_header.msg_id ?? "");
     this.subscribers.get(requestSession ?? "")?.deliver(outgoingMessage);
   }
 
-  private follow(state: unknown): void {
+  private updateExecutionState(state: unknown): void {
     if (this.state !== "idle" && this.state !== "busy") return;
     if (state === "idle" || state === "busy") this.state = state;
   }
 
   private broadcast(message: ChannelMessage): void {
-    this.forgetAbsent();
+    this.pruneSubscribers();
     for (const subscriber of this.subscribers.values()) subscriber.deliver(message);
   }
 
@@ -169,7 +169,7 @@ export class Kernel {
   }
 
   /** Sends a status to the connected pages. Others get the current status when they connect. */
-  private announce(state: KernelState): void {
+  private broadcastStatus(state: KernelState): void {
     for (const subscriber of this.subscribers.values()) {
       if (subscriber.connected) subscriber.deliver(this.statusMessage(state));
     }
@@ -178,43 +178,43 @@ export class Kernel {
   private async launch(): Promise<void> {
     try {
       const process = await this.startProcess();
-      this.current = process;
+      this.currentProcess = process;
       this.session = process.session;
       process.listen((channel, message) => {
-        if (process === this.current) this.publish(channel, message);
+        if (process === this.currentProcess) this.publish(channel, message);
       });
-      void this.watch(process);
+      void this.watchForExit(process);
       await process.ready;
     } catch (error) {
-      this.die(error instanceof Error ? error.message : String(error));
+      this.markDead(error instanceof Error ? error.message : String(error));
       throw error;
     }
     this.state = "idle";
-    const queuedMessages = this.waiting;
-    this.waiting = [];
-    if (queuedMessages.length === 0) this.announce("idle");
-    for (const { channel, message } of queuedMessages) this.current?.send(channel, message);
+    const queuedMessages = this.queuedMessages;
+    this.queuedMessages = [];
+    if (queuedMessages.length === 0) this.broadcastStatus("idle");
+    for (const { channel, message } of queuedMessages) this.currentProcess?.send(channel, message);
   }
 
-  private async watch(process: KernelProcessLink): Promise<void> {
+  private async watchForExit(process: KernelProcessHandle): Promise<void> {
     const exitStatus = await process.ended;
-    const [runningRequest] = this.log.unfinished();
-    if (process === this.current) this.die(describeEnding(exitStatus, String(runningRequest?.content["code"] ?? "")));
+    const [runningRequest] = this.log.pendingRequests();
+    if (process === this.currentProcess) this.markDead(describeKernelExit(exitStatus, String(runningRequest?.content["code"] ?? "")));
   }
 
   /** Handles an unexpected exit of the process. There is no automatic restart. */
-  private die(reason: string): void {
+  private markDead(reason: string): void {
     if (this.state === "dead" || this.closed) return;
-    this.current = null;
-    this.endRuns({ ename: "KernelDied", evalue: `${reason}. Restart the kernel to go on; its variables are gone.` });
+    this.currentProcess = null;
+    this.abortPendingRequests({ ename: "KernelDied", evalue: `${reason}. Restart the kernel to go on; its variables are gone.` });
     this.state = "dead";
-    this.announce("dead");
+    this.broadcastStatus("dead");
   }
 
   /** Replies to unfinished requests: the running one gets `error`, if given, and the others are aborted. */
-  private endRuns(error: { readonly ename: string; readonly evalue: string } | null): void {
-    this.waiting = [];
-    for (const [index, request] of this.log.unfinished().entries()) {
+  private abortPendingRequests(error: { readonly ename: string; readonly evalue: string } | null): void {
+    this.queuedMessages = [];
+    for (const [index, request] of this.log.pendingRequests().entries()) {
       const respond = (channel: Channel, type: string, content: Message["content"]): void =>
         this.publish(channel, createMessage({ type, session: this.session, parent: request.header, content }));
       if (index === 0 && error !== null) {
@@ -226,46 +226,46 @@ export class Kernel {
       }
       respond("iopub", "status", { execution_state: "idle" });
     }
-    this.askers.clear();
+    this.requestSessions.clear();
   }
 
   async interrupt(): Promise<void> {
-    await this.current?.interrupt();
+    await this.currentProcess?.interrupt();
   }
 
   /** Starts a new process under the same id, also for a dead kernel. @throws Error when it does not start */
   restart(): Promise<void> {
-    return this.inTurn(() => this.renew());
+    return this.withLifecycleLock(() => this.replaceProcess());
   }
 
   /** Restarts the kernel if it is dead. */
-  revive(): Promise<void> {
-    return this.inTurn(async () => {
-      if (this.isDead) await this.renew();
+  restartIfDead(): Promise<void> {
+    return this.withLifecycleLock(async () => {
+      if (this.isDead) await this.replaceProcess();
     });
   }
 
-  private async renew(): Promise<void> {
+  private async replaceProcess(): Promise<void> {
     if (this.closed) throw new Error("the kernel has been shut down");
-    const oldProcess = this.current;
-    this.current = null;
-    this.endRuns(null);
+    const oldProcess = this.currentProcess;
+    this.currentProcess = null;
+    this.abortPendingRequests(null);
     this.state = "restarting";
-    this.announce("restarting");
+    this.broadcastStatus("restarting");
     await oldProcess?.stop();
     await this.launch();
   }
 
   /** Stops the process and disconnects all pages. */
   shutdown(): Promise<void> {
-    return this.inTurn(async () => {
+    return this.withLifecycleLock(async () => {
       if (this.closed) return;
       this.closed = true;
-      const oldProcess = this.current;
-      this.current = null;
-      this.endRuns(null);
+      const oldProcess = this.currentProcess;
+      this.currentProcess = null;
+      this.abortPendingRequests(null);
       this.state = "dead";
-      this.announce("dead");
+      this.broadcastStatus("dead");
       for (const subscriber of this.subscribers.values()) subscriber.close(1000, "the kernel was shut down");
       await oldProcess?.stop();
     });

@@ -3,8 +3,8 @@
 import { randomUUID } from "node:crypto";
 import { notFound } from "./errors";
 import { Kernel } from "./kernel";
-import type { KernelModel, KernelProcessLink } from "./kernel";
-import type { Outlet } from "./subscriber";
+import type { KernelModel, KernelProcessHandle } from "./kernel";
+import type { PageSocket } from "./subscriber";
 import type { ChannelMessage } from "./wire";
 
 /** The name of the only kernelspec that this server offers. */
@@ -14,13 +14,13 @@ export const kernelName = "tslab";
 const maxUnusedKernels = 3;
 
 /** A kernel process that can be started in advance, as the spare. */
-export interface SparableKernel extends KernelProcessLink {
+export interface PooledKernelProcess extends KernelProcessHandle {
   readonly alive: boolean;
   kill(): void;
 }
 
 export interface KernelsOptions {
-  readonly start: () => Promise<SparableKernel>;
+  readonly start: () => Promise<PooledKernelProcess>;
   /** Whether to keep a spare process running, which costs memory but saves start-up time. */
   readonly spare: boolean;
   /** The delay before a used spare is replaced, so that the new process does not slow down the first cell. */
@@ -29,21 +29,21 @@ export interface KernelsOptions {
 
 export class Kernels {
   private readonly kernels = new Map<string, Kernel>();
-  private spare: Promise<SparableKernel> | null = null;
+  private spare: Promise<PooledKernelProcess> | null = null;
   private spareTimer: NodeJS.Timeout | null = null;
   private closed = false;
 
   constructor(private readonly options: KernelsOptions) {}
 
   /** Starts the spare kernel, unless there is one. */
-  prepare(): void {
+  startSpare(): void {
     if (this.closed || !this.options.spare || this.spare !== null) return;
     const spare = this.options.start();
     this.spare = spare;
-    void this.nurse(spare);
+    void this.clearSpareOnExit(spare);
   }
 
-  private async nurse(spare: Promise<SparableKernel>): Promise<void> {
+  private async clearSpareOnExit(spare: Promise<PooledKernelProcess>): Promise<void> {
     try {
       const process = await spare;
       await process.ended;
@@ -53,13 +53,13 @@ export class Kernels {
     if (this.spare === spare) this.spare = null;
   }
 
-  private async take(): Promise<SparableKernel> {
+  private async acquireProcess(): Promise<PooledKernelProcess> {
     const spare = this.spare;
     this.spare = null;
     if (this.options.spare && this.spareTimer === null && !this.closed) {
       this.spareTimer = setTimeout(() => {
         this.spareTimer = null;
-        this.prepare();
+        this.startSpare();
       }, this.options.spareDelayMs).unref();
     }
     const spareProcess = await spare?.catch(() => null);
@@ -69,7 +69,7 @@ export class Kernels {
   }
 
   start(): Kernel {
-    const kernel = new Kernel(randomUUID(), kernelName, () => this.take());
+    const kernel = new Kernel(randomUUID(), kernelName, () => this.acquireProcess());
     this.kernels.set(kernel.id, kernel);
     return kernel;
   }
@@ -89,13 +89,13 @@ export class Kernels {
     return [...this.kernels.values()].map((kernel) => kernel.model);
   }
 
-  connect(id: string, session: string, socket: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
+  connect(id: string, session: string, socket: PageSocket): { receive(message: ChannelMessage): void; leave(): void } {
     const connection = this.get(id).connect(session, socket);
     return {
       receive: connection.receive,
       leave: () => {
         connection.leave();
-        this.endUnused();
+        this.evictUnusedKernels();
       },
     };
   }
@@ -106,7 +106,7 @@ export class Kernels {
     await kernel.shutdown();
   }
 
-  private endUnused(): void {
+  private evictUnusedKernels(): void {
     const unusedKernels = [...this.kernels.values()]
       .map((kernel) => kernel.model)
       .filter(

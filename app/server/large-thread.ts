@@ -4,9 +4,9 @@ import { parentPort, workerData } from "node:worker_threads";
 import { parseNotebook } from "../notebook/nbformat";
 import { encodeContent } from "./contents-model";
 import { HttpError } from "./errors";
-import type { Answer, Question } from "./large";
+import type { LargeFileResponse, LargeFileRequest } from "./large";
 
-function handleRequest(request: Question): Answer {
+function handleRequest(request: LargeFileRequest): LargeFileResponse {
   if (request.kind === "read") {
     return { kind: "done", fields: {}, bytes: Buffer.from(JSON.stringify(parseNotebook(readText(request.path)))) };
   }
@@ -26,7 +26,7 @@ function handleRequest(request: Question): Answer {
 /** Reads a UTF-8 file and drops its byte order mark. */
 const readText = (path: string): string => new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path));
 
-function handleRequestSafely(request: Question): Answer {
+function handleRequestSafely(request: LargeFileRequest): LargeFileResponse {
   try {
     return handleRequest(request);
   } catch (error) {
@@ -38,4 +38,4 @@ function handleRequestSafely(request: Question): Answer {
   }
 }
 
-parentPort?.postMessage(handleRequestSafely(workerData as Question), []);
+parentPort?.postMessage(handleRequestSafely(workerData as LargeFileRequest), []);

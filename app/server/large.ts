@@ -5,26 +5,26 @@ import { courseRoot } from "../course/paths";
 import { badRequest } from "./errors";
 
 /** The size from which the worker is used. Every chapter of the course is smaller. */
-export const largeBytes = 2 * 1024 * 1024;
+export const largeFileBytes = 2 * 1024 * 1024;
 
-export type Question =
+export type LargeFileRequest =
   /** Parses the body of a request to save the file at `path`. */
   | { readonly kind: "save"; readonly path: string; readonly body: Uint8Array }
   /** Reads a notebook's file, and serialises it as JSON for a client. */
   | { readonly kind: "read"; readonly path: string };
 
-export type Answer =
+export type LargeFileResponse =
   | { readonly kind: "done"; readonly fields: unknown; readonly bytes?: Uint8Array }
   | { readonly kind: "refused" | "failed"; readonly message: string };
 
 /** JSON that is already serialised. */
-export class MadeJson {
+export class SerialisedJson {
   constructor(readonly bytes: Uint8Array) {}
 }
 
-async function runInWorker(request: Question): Promise<Extract<Answer, { readonly kind: "done" }>> {
+async function runInWorker(request: LargeFileRequest): Promise<Extract<LargeFileResponse, { readonly kind: "done" }>> {
   const worker = new Worker(join(courseRoot(), "app/dist/server/large-thread.js"), { workerData: request });
-  const response = await new Promise<Answer>((resolve, reject) => {
+  const response = await new Promise<LargeFileResponse>((resolve, reject) => {
     worker.once("message", resolve);
     worker.once("error", reject);
     worker.once("exit", () => reject(new Error("the thread for large notebooks has ended without an answer")));
@@ -35,12 +35,12 @@ async function runInWorker(request: Question): Promise<Extract<Answer, { readonl
 }
 
 /** Reads a notebook's file in the worker. @throws HttpError 400 if the notebook is invalid */
-export async function readLarge(path: string): Promise<MadeJson> {
-  return new MadeJson((await runInWorker({ kind: "read", path })).bytes!);
+export async function readLargeNotebook(path: string): Promise<SerialisedJson> {
+  return new SerialisedJson((await runInWorker({ kind: "read", path })).bytes!);
 }
 
 /** Parses a save request in the worker. The result's `content` holds the bytes to write. @throws HttpError 400 */
-export async function decodeLarge(path: string, body: Uint8Array): Promise<unknown> {
+export async function parseLargeSaveRequest(path: string, body: Uint8Array): Promise<unknown> {
   const { fields, bytes } = await runInWorker({ kind: "save", path, body });
   return bytes === undefined ? fields : { ...(fields as object), content: bytes };
 }

@@ -4,16 +4,16 @@ import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { CourseReader } from "../course/map";
 import { parseNotebook } from "../notebook/nbformat";
-import { courseTextOf } from "../work/disk/original";
-import type { Places } from "../course/places";
+import { readOriginalText } from "../work/disk/original";
+import type { CourseFolders } from "../course/places";
 import { courseRoot } from "../course/paths";
 import { badRequest, notFound } from "./errors";
 import { workerFrame, workerFramePolicy } from "../site/frame";
-import { body, parameter } from "./requests";
+import { requestBody, routeParameter } from "./requests";
 
 interface LinkServices {
   readonly reader: CourseReader;
-  readonly places: Places;
+  readonly places: CourseFolders;
 }
 
 /** Waits for a background build (app/bin/setup.mjs), which finishes the browser kernel after the server has started. */
@@ -21,30 +21,30 @@ const waitForBuild = (): Promise<unknown> | undefined => Reflect.get(globalThis,
 
 export function linkRoutes(app: FastifyInstance, { reader, places }: LinkServices): void {
   const chapterOf = async (request: FastifyRequest): Promise<string> => {
-    const id = parameter(request, "id");
+    const id = routeParameter(request, "id");
     const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id && !chapter.own);
     if (!chapterExists) throw notFound(`The course has no chapter "${id}".`);
     return id;
   };
   app.get("/course/chapters/:id/text", async (request) => {
     const id = await chapterOf(request);
-    const text = await courseTextOf(places, `${id}.ipynb`);
+    const text = await readOriginalText(places, `${id}.ipynb`);
     if (text === null) throw notFound(`The course has no chapter "${id}".`);
     return parseNotebook(text);
   });
   app.post("/course/chapters/:id/one-file", async (request, reply) => {
     const chapter = await chapterOf(request);
-    const { opens = "", notebook } = body(request);
+    const { opens = "", notebook } = requestBody(request);
     if (typeof opens !== "string") throw badRequest("opens must be a string.");
     if (notebook !== undefined && typeof notebook !== "string") throw badRequest("notebook must be a notebook's text.");
     await waitForBuild();
-    const { makeOneFile } = await import("../site/make-one-file");
-    const text = await makeOneFile(courseRoot(), { chapter, opens, notebook });
+    const { buildSingleFile } = await import("../site/make-one-file");
+    const text = await buildSingleFile(courseRoot(), { chapter, opens, notebook });
     // Sent as plain text, so that its scripts cannot run in this origin.
     return reply.type("text/plain; charset=utf-8").send(text);
   });
   app.get("/course/tab-kernel/:file", async (request, reply) => {
-    const file = parameter(request, "file");
+    const file = routeParameter(request, "file");
     // Code from a shared link never checks exercises, so the files with exercises and solutions are not served.
     const isAllowedName = /^(?!exercises|solutions)[\w-]+\.(?:js|json|wasm|data)$/.test(file);
     await waitForBuild();

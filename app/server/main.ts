@@ -2,13 +2,13 @@
 import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
-import { errorCode, sweepTemporaries } from "../work/disk/files";
+import { errorCode, removeTemporaryFiles } from "../work/disk/files";
 import { workingFolder, copiesFolder } from "../course/places";
 import { createApp } from "./app";
 import { openInBrowser } from "./browser";
-import { listenOnFormerPorts } from "./former-ports";
+import { listenOnPreviousPorts } from "./former-ports";
 import { Kernels } from "./kernels";
-import type { SparableKernel } from "./kernels";
+import type { PooledKernelProcess } from "./kernels";
 import { checkOptions, defaultPort, StartError } from "./options";
 import type { Settings, StartServerOptions } from "./options";
 import { isLoopback, Security } from "./security";
@@ -105,7 +105,7 @@ function closeOnSignals(close: () => Promise<void>, log: (line: string) => void)
 }
 
 interface KernelProcesses {
-  start(): Promise<SparableKernel>;
+  start(): Promise<PooledKernelProcess>;
   /** Kills all kernel processes immediately. */
   killAll(): void;
 }
@@ -155,12 +155,12 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   });
   const port = await listen(app, settings);
   security = new Security({ ...settings, port });
-  const closePreviousPorts = await listenOnFormerPorts(app, settings, port);
+  const closePreviousPorts = await listenOnPreviousPorts(app, settings, port);
   const fragment = options.notebook === undefined ? "" : `#/${encodeURIComponent(options.notebook)}`;
   const url = `http://${urlHost(settings.host)}:${port}/?token=${settings.token}${fragment}`;
 
   let closePromise: Promise<void> | null = null;
-  const spareTimer = setTimeout(() => kernels.prepare(), firstSpareDelayMs);
+  const spareTimer = setTimeout(() => kernels.startSpare(), firstSpareDelayMs);
   const stop = async (): Promise<void> => {
     clearTimeout(spareTimer);
     removeSignalHandlers();
@@ -175,7 +175,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   printStartMessage(settings, url, log);
   if (options.openBrowser === true && settings.socket === null) openInBrowser(url);
   const writableFolders = ["notebooks", "exercises", copiesFolder];
-  void Promise.all(writableFolders.map((folder) => sweepTemporaries(join(settings.learner, folder))));
+  void Promise.all(writableFolders.map((folder) => removeTemporaryFiles(join(settings.learner, folder))));
   return { url, port, token: settings.token, close };
 }
 
@@ -185,7 +185,7 @@ function throwNotReady(): never {
 
 function printStartMessage(settings: Settings, url: string, log: (line: string) => void): void {
   log(`\ndistlab is ready: ${settings.socket ?? url}\n`);
-  if (settings.unsaved !== null) console.warn(settings.unsaved);
+  if (settings.readOnlyWarning !== null) console.warn(settings.readOnlyWarning);
   else if (settings.learner !== settings.root) log(`Your answers and notebooks are saved in ${settings.learner}`);
   if (!isLoopback(settings.host)) {
     console.warn(

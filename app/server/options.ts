@@ -49,7 +49,7 @@ export interface Settings {
   readonly root: string;
   readonly learner: string;
   /** The warning to print if the learner's folder is not writable; otherwise null. */
-  readonly unsaved: string | null;
+  readonly readOnlyWarning: string | null;
   readonly host: string;
   /** The port to listen on. With null, the first free one from `defaultPort` on is used. */
   readonly port: number | null;
@@ -167,7 +167,7 @@ export function checkOptions(options: StartServerOptions): Settings {
   return {
     root,
     learner,
-    unsaved: readOnlyWarning,
+    readOnlyWarning,
     host: options.host ?? "127.0.0.1",
     port,
     socket,

@@ -6,8 +6,8 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { ChapterCopies } from "../work/disk/chapter-copies";
 import { errorCode, makeFolder } from "../work/disk/files";
-import type { Places } from "../course/places";
-import { forbidden, fromFileSystem, notFound } from "./errors";
+import type { CourseFolders } from "../course/places";
+import { forbidden, fileErrorToHttp, notFound } from "./errors";
 
 /** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */
 const folderAccess: Readonly<Record<string, "read" | "write">> = {
@@ -29,14 +29,14 @@ export type Access = "read" | "write";
 
 export interface CoursePath {
   /** The API path: separated by `/`, with none at either end. The root is "". */
-  readonly api: string;
+  readonly apiPath: string;
   /** The path on disk, with all symlinks resolved. */
   readonly absolute: string;
   readonly exists: boolean;
   /** For a path in the learner's folder: the same path in the course, if it exists. A folder listing merges both. */
-  readonly below?: string;
+  readonly fallbackPath?: string;
   /** For a course file that the learner has no copy of: the learner's folder, where a save would write it. */
-  readonly savedIn?: string;
+  readonly saveFolder?: string;
 }
 
 function isSafeSegment(segment: string): boolean {
@@ -51,7 +51,7 @@ function isSafeSegment(segment: string): boolean {
 /**
  * Whether this access to `path` (with `/`, relative to the course) is allowed. Ignores case, as some file systems do.
  */
-export function allowed(path: string, access: Access): boolean {
+export function isAccessAllowed(path: string, access: Access): boolean {
   if (path === "") return access === "read";
   const segments = path.split("/");
   if (!segments.every(isSafeSegment)) return false;
@@ -87,7 +87,7 @@ async function withHttpErrors<Result>(path: string, task: Promise<Result>): Prom
   try {
     return await task;
   } catch (error) {
-    throw fromFileSystem(error, path) ?? error;
+    throw fileErrorToHttp(error, path) ?? error;
   }
 }
 
@@ -98,7 +98,7 @@ function realPathOf(folder: string): string {
 
 const topFolderOf = (path: string): string => (path.split("/")[0] ?? "").toLowerCase();
 
-export class CoursePaths implements Places {
+export class CoursePaths implements CourseFolders {
   readonly course: string;
   readonly learner: string;
   private readonly copies: ChapterCopies;
@@ -120,46 +120,46 @@ export class CoursePaths implements Places {
    */
   async resolve(requested: string, access: Access): Promise<CoursePath> {
     const apiPath = requested.replace(/^\//, "").replace(/\/$/, "");
-    this.require(apiPath, access, apiPath);
+    this.requireAccess(apiPath, access, apiPath);
     const isSameFolder = this.learner === this.course;
-    const { inside: relativePath, ...courseEntry } = await this.within(
+    const { relativePath, ...courseEntry } = await this.resolveInRoot(
       this.course,
       apiPath,
       isSameFolder ? access : "read",
     );
-    if (folderAccess[topFolderOf(apiPath)] !== "write") return { api: apiPath, ...courseEntry };
-    const learnerEntry = isSameFolder ? courseEntry : await this.within(this.learner, apiPath, access);
+    if (folderAccess[topFolderOf(apiPath)] !== "write") return { apiPath, ...courseEntry };
+    const learnerEntry = isSameFolder ? courseEntry : await this.resolveInRoot(this.learner, apiPath, access);
     const chapter = isSameFolder || !learnerEntry.exists ? chapterName(relativePath) : null;
     if (chapter !== null) {
-      const copy = access === "write" ? this.copies.make(chapter) : this.copies.find(chapter);
+      const copy = access === "write" ? this.copies.ensureCopy(chapter) : this.copies.refresh(chapter);
       const absolute = await withHttpErrors(apiPath, copy);
-      if (absolute !== null) return { api: apiPath, absolute, exists: true };
+      if (absolute !== null) return { apiPath, absolute, exists: true };
     }
-    if (isSameFolder) return { api: apiPath, ...courseEntry };
-    if (access === "read" && !learnerEntry.exists) return { api: apiPath, ...courseEntry, savedIn: this.learner };
+    if (isSameFolder) return { apiPath, ...courseEntry };
+    if (access === "read" && !learnerEntry.exists) return { apiPath, ...courseEntry, saveFolder: this.learner };
     if (access === "write") await withHttpErrors(apiPath, makeFolder(join(this.learner, topFolderOf(apiPath))));
     return {
-      api: apiPath,
+      apiPath,
       absolute: learnerEntry.absolute,
       exists: learnerEntry.exists,
-      ...(courseEntry.exists ? { below: courseEntry.absolute } : {}),
+      ...(courseEntry.exists ? { fallbackPath: courseEntry.absolute } : {}),
     };
   }
 
-  private async within(
+  private async resolveInRoot(
     root: string,
     apiPath: string,
     access: Access,
-  ): Promise<{ absolute: string; inside: string; exists: boolean }> {
+  ): Promise<{ absolute: string; relativePath: string; exists: boolean }> {
     const resolution = await withHttpErrors(apiPath, resolveExisting(join(root, ...apiPath.split("/"))));
     const absolute = join(resolution.real, ...resolution.missing);
     const relativePath = relative(root, absolute).split(sep).join("/");
-    this.require(relativePath, access, apiPath);
-    return { absolute, inside: relativePath, exists: resolution.missing.length === 0 };
+    this.requireAccess(relativePath, access, apiPath);
+    return { absolute, relativePath, exists: resolution.missing.length === 0 };
   }
 
-  private require(path: string, access: Access, requestedPath: string): void {
-    if (allowed(path, access)) return;
+  private requireAccess(path: string, access: Access, requestedPath: string): void {
+    if (isAccessAllowed(path, access)) return;
     if (access === "write" && path !== "" && path.split("/").every(isSafeSegment)) {
       throw forbidden(
         `"${requestedPath}" may not be written: the course's page writes in notebooks/ and exercises/ only.`,

@@ -1,26 +1,26 @@
 // Reads a request's parameters, query and body, all of which are untrusted.
 import type { FastifyRequest } from "fastify";
-import { isFields } from "../work/fields";
-import type { Fields } from "../work/fields";
+import { isJsonFields } from "../work/fields";
+import type { JsonFields } from "../work/fields";
 import { badRequest } from "./errors";
 
 /** A parameter of the route; "*" is what a wildcard matched. */
-export function parameter(request: FastifyRequest, name: string): string {
+export function routeParameter(request: FastifyRequest, name: string): string {
   const parameters = request.params;
-  const value = isFields(parameters) ? parameters[name] : undefined;
+  const value = isJsonFields(parameters) ? parameters[name] : undefined;
   return typeof value === "string" ? value : "";
 }
 
 /** A field of the query; the last one when it is repeated. */
 export function queryField(request: FastifyRequest, name: string): string | undefined {
   const query = request.query;
-  const value: unknown = isFields(query) ? query[name] : undefined;
+  const value: unknown = isJsonFields(query) ? query[name] : undefined;
   const lastValue: unknown = Array.isArray(value) ? value.at(-1) : value;
   return typeof lastValue === "string" ? lastValue : undefined;
 }
 
 /** A field of the query that must be one of `choices`. @throws HttpError 400 */
-export function choice<Choice extends string>(
+export function queryChoice<Choice extends string>(
   request: FastifyRequest,
   name: string,
   choices: readonly Choice[],
@@ -34,8 +34,8 @@ export function choice<Choice extends string>(
 }
 
 /** The body, which must be a JSON object or empty. @throws HttpError 400 */
-export function body(request: FastifyRequest): Fields {
+export function requestBody(request: FastifyRequest): JsonFields {
   if (request.body === undefined || request.body === null) return {};
-  if (!isFields(request.body)) throw badRequest("The body must be a JSON object.");
+  if (!isJsonFields(request.body)) throw badRequest("The body must be a JSON object.");
   return request.body;
 }

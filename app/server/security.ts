@@ -25,7 +25,7 @@ export interface SecurityOptions {
   readonly origins: readonly string[];
 }
 
-export interface RequestFacts {
+export interface RequestDetails {
   readonly method: string;
   readonly headers: IncomingHttpHeaders;
   /** The URL's `token` parameter. */
@@ -62,7 +62,7 @@ function isIpAddress(name: string): boolean {
 }
 
 /** The path under which a proxy serves the page, such as "/user/ann/proxy/8800"; empty without one. */
-export function pathPrefix({ headers }: RequestFacts): string {
+export function pathPrefix({ headers }: RequestDetails): string {
   return /^((?:\/[\w.~%@+-]+)+)\/?$/.exec(String(headers["x-forwarded-prefix"]))?.[1] ?? "";
 }
 
@@ -72,21 +72,21 @@ export class Security {
   readonly needsToken: boolean;
   private readonly cookieValue: string;
   private readonly hosts: ReadonlySet<string>;
-  private readonly anyAddress: boolean;
+  private readonly acceptsAnyIpAddress: boolean;
 
   constructor(private readonly options: SecurityOptions) {
     this.needsToken = typeof options.socket !== "string";
     // Cookies are shared across ports: two courses on one machine must not overwrite each other's.
     this.cookieName = `distlab-${options.port}`;
     this.cookieValue = createHmac("sha256", options.secret).update("distlab cookie").digest("hex");
-    this.anyAddress = !isLoopback(options.host);
-    const ownNames = this.anyAddress ? [options.host, hostname(), `${hostname()}.local`] : [options.host];
+    this.acceptsAnyIpAddress = !isLoopback(options.host);
+    const ownNames = this.acceptsAnyIpAddress ? [options.host, hostname(), `${hostname()}.local`] : [options.host];
     const proxyHosts = options.origins.map((origin) => new URL(origin).host);
     this.hosts = new Set([...loopbackNames, ...ownNames, ...proxyHosts].map((name) => name.toLowerCase()));
   }
 
   /** Why a request fails the host or origin check; null if it passes. */
-  refusal(request: RequestFacts): string | null {
+  rejectionReason(request: RequestDetails): string | null {
     const host = request.headers.host ?? "";
     const name = hostName(host);
     if (name === null || !(this.hosts.has(name) || this.hosts.has(host.toLowerCase()) || this.allowsOtherName(name))) {
@@ -96,11 +96,11 @@ export class Security {
     if (origin !== undefined) {
       return this.isOwnOrigin(origin, host) ? null : `Requests from ${JSON.stringify(origin)} are not accepted.`;
     }
-    return this.isForeignFetch(request) ? "Requests from other sites are not accepted." : null;
+    return this.isCrossSiteFetch(request) ? "Requests from other sites are not accepted." : null;
   }
 
   private allowsOtherName(name: string): boolean {
-    return !this.needsToken || (this.anyAddress && isIpAddress(name));
+    return !this.needsToken || (this.acceptsAnyIpAddress && isIpAddress(name));
   }
 
   private isOwnOrigin(origin: string, host: string): boolean {
@@ -108,14 +108,14 @@ export class Security {
   }
 
   /** Detects a cross-site request without an Origin header, by Sec-Fetch-Site. Following a link here is allowed. */
-  private isForeignFetch({ method, headers }: RequestFacts): boolean {
+  private isCrossSiteFetch({ method, headers }: RequestDetails): boolean {
     const site = headers["sec-fetch-site"];
     if (site === undefined || site === "same-origin" || site === "none") return false;
     const isNavigation = headers["sec-fetch-mode"] === "navigate" && headers["sec-fetch-dest"] === "document";
     return !(isNavigation && method === "GET");
   }
 
-  isLoggedIn(request: RequestFacts): boolean {
+  isLoggedIn(request: RequestDetails): boolean {
     if (!this.needsToken) return true;
     const header = /^(?:token|bearer)\s+(\S+)$/i.exec(request.headers.authorization ?? "")?.[1];
     if (header !== undefined) return sameSecret(header, this.options.token);

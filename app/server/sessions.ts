@@ -52,7 +52,7 @@ export class Sessions {
   constructor(private readonly kernels: Kernels) {}
 
   /** The live sessions. Removes those whose kernel was shut down. */
-  private present(): Session[] {
+  private liveSessions(): Session[] {
     for (const session of this.sessions.values()) {
       if (!this.kernels.has(session.kernelId)) this.sessions.delete(session.id);
     }
@@ -60,7 +60,7 @@ export class Sessions {
   }
 
   list(): SessionModel[] {
-    return this.present().map((session) => this.model(session));
+    return this.liveSessions().map((session) => this.model(session));
   }
 
   get(id: string): SessionModel {
@@ -68,7 +68,7 @@ export class Sessions {
   }
 
   private find(id: string): Session {
-    const session = this.present().find((candidate) => candidate.id === id);
+    const session = this.liveSessions().find((candidate) => candidate.id === id);
     if (session === undefined) throw notFound(`There is no session ${id}.`);
     return session;
   }
@@ -83,9 +83,9 @@ export class Sessions {
     if (!isString(request.path) || request.path === "") throw badRequest("Missing field in JSON data: path");
     if (!isString(request.type)) throw badRequest("Missing field in JSON data: type");
     const { path, type } = request;
-    const existing = this.present().find((session) => session.path === path);
+    const existing = this.liveSessions().find((session) => session.path === path);
     if (existing !== undefined) {
-      await this.kernels.get(existing.kernelId).revive();
+      await this.kernels.get(existing.kernelId).restartIfDead();
       return this.model(existing);
     }
     const name = isString(request.name) ? request.name : path.slice(path.lastIndexOf("/") + 1);
@@ -103,7 +103,7 @@ export class Sessions {
   /** Updates a session's path, name, type or kernel. A replaced kernel is shut down unless another session uses it. */
   async change(id: string, request: SessionRequest): Promise<SessionModel> {
     const oldSession = this.find(id);
-    const kernelId = this.changedKernel(oldSession, request.kernel);
+    const kernelId = this.updatedKernelId(oldSession, request.kernel);
     const newSession: Session = {
       id,
       path: isString(request.path) ? request.path : oldSession.path,
@@ -116,7 +116,7 @@ export class Sessions {
     return this.model(newSession);
   }
 
-  private changedKernel(session: Session, requestedKernel: SessionRequest["kernel"]): string {
+  private updatedKernelId(session: Session, requestedKernel: SessionRequest["kernel"]): string {
     if (isString(requestedKernel?.id)) {
       if (!this.kernels.has(requestedKernel.id)) throw badRequest(`No such kernel: ${requestedKernel.id}`);
       return requestedKernel.id;

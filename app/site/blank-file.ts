@@ -3,7 +3,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import browsers from "./browsers.json";
-import { carrying, places } from "./one-file";
+import { embedFile, placeholders } from "./one-file";
 
 /** The content security policy: inline scripts and `data:` workers, and no network access. */
 const policy = [
@@ -58,7 +58,7 @@ const dataUrl = (type: string, content: Buffer | string): string =>
  * @param frameHtml the document of the iframe in which outputs with scripts run
  * @returns HTML with the placeholders that `assembleSingleFile` fills
  */
-export async function blankPage(pageFolder: string, frameHtml: string): Promise<string> {
+export async function buildSingleFileTemplate(pageFolder: string, frameHtml: string): Promise<string> {
   const names = await readdir(pageFolder);
   const readAsset = (prefix: string, suffix: string): Promise<Buffer> =>
     readFile(join(pageFolder, findAsset(prefix, suffix)));
@@ -77,7 +77,7 @@ export async function blankPage(pageFolder: string, frameHtml: string): Promise<
   );
   const script = await bundlePageScript(pageFolder, findAsset("main-", ".js"));
   return `<!doctype html>
-<html lang="en" data-alone="${places.id}" data-opens="${places.opens}">
+<html lang="en" data-alone="${placeholders.id}" data-opens="${placeholders.opens}">
   <head>
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
@@ -86,7 +86,7 @@ export async function blankPage(pageFolder: string, frameHtml: string): Promise<
     <meta name="referrer" content="no-referrer" />
     <meta name="distlab-site" content="list.json" />
     <meta name="distlab-frame" content="${dataUrl("text/html", frameHtml)}" />
-    <title>${places.title}</title>
+    <title>${placeholders.title}</title>
     <link rel="icon" href="${dataUrl("image/svg+xml", await readAsset("icon-", ".svg"))}" />
     <script>${String(await readAsset("early-", ".js"))}</script>
     <style>${style}</style>
@@ -96,8 +96,8 @@ export async function blankPage(pageFolder: string, frameHtml: string): Promise<
     <p id="how-to-leave" hidden>Press Escape to leave the editor, then an arrow key to go to the next cell.</p>
     <template id="scripts"></template>
     <noscript><p>To read this chapter, turn on JavaScript in your browser.</p></noscript>
-    ${places.files}
-    ${await carrying("page.js", script)}
+    ${placeholders.files}
+    ${await embedFile("page.js", script)}
     <script>${bootstrapScript}</script>
   </body>
 </html>

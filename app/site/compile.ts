@@ -8,7 +8,7 @@ import { constants, createContext, runInContext } from "node:vm";
 import type { FromCompiler, ToCompiler } from "../browser-kernel/messages";
 import { cacheFolder, CellCache, hashOf } from "../kernel/cell-cache";
 import type { PreparedCell } from "../kernel/prepared";
-import { differenceOf } from "./contents";
+import { textDiffOf } from "./contents";
 import type { CompiledChapter, RecordedOutput } from "./contents";
 
 /** Compiles a cell's code, given the type declarations of the cells before it. */
@@ -83,7 +83,7 @@ export function compileChapter(compile: Compile, sources: readonly SourceCell[])
     // Skip a cell with compile errors. The browser compiles it and reports them.
     if (cell.kind === "diagnostics") return [];
     const declarationsAfter = cell.kind === "code" ? cell.declarations : declarationsBefore;
-    const declarations = differenceOf(declarationsBefore, declarationsAfter);
+    const declarations = textDiffOf(declarationsBefore, declarationsAfter);
     declarationsBefore = declarationsAfter;
     const recordedOutputs = startsProcessesPattern.test(code) ? { recorded: outputs } : {};
     return [

@@ -2,13 +2,13 @@
 import type { Stage } from "../../lib/grade/stages";
 import type { ChapterQuestion } from "../course/questions";
 import type { PreparedCell } from "../kernel/prepared";
-import type { CourseMap, ExerciseState, Findable } from "../course/contract";
+import type { CourseMap, ExerciseState, SearchIndexEntry } from "../course/contract";
 
 /** The key of the reader's work in browser storage. It is the same for every path on a host, and every version. */
 export const courseId = "distributed-systems";
 
 /** The site's manifest, which the page reads first: the URLs of all other files, relative to the site's root. */
-export interface SiteList {
+export interface SiteManifest {
   /** The course's id in browser storage, independent of the site's path and version. */
   readonly id: string;
   /** Each file's URL, by its name without a content hash: "cells.js", "notebooks/05-two-generals.ipynb" … */
@@ -44,7 +44,7 @@ export interface SiteCourse {
 }
 
 /** The search entries: "findables.json". */
-export type SiteFindables = readonly Findable[];
+export type SiteSearchIndex = readonly SearchIndexEntry[];
 
 /** Exercises by id. */
 export interface SiteExercises {
@@ -72,7 +72,7 @@ export interface CompiledChapter {
 }
 
 /** A diff of two texts: the lengths of their common prefix and suffix, and the new text in between. */
-export function differenceOf(before: string, text: string): CompiledChapter["cells"][number]["declarations"] {
+export function textDiffOf(before: string, text: string): CompiledChapter["cells"][number]["declarations"] {
   const maxCommonLength = Math.min(before.length, text.length);
   let head = 0;
   while (head < maxCommonLength && before[head] === text[head]) head += 1;
@@ -82,12 +82,12 @@ export function differenceOf(before: string, text: string): CompiledChapter["cel
 }
 
 /** Looks up the cells that were compiled when the site was built. */
-export interface PublishedCells {
+export interface PrecompiledCells {
   /** @param declarations the type declarations of the preceding cells */
-  find(code: string, declarations: string): Promise<PublishedCell | undefined>;
+  find(code: string, declarations: string): Promise<PrecompiledCell | undefined>;
 }
 
-export interface PublishedCell {
+export interface PrecompiledCell {
   readonly cell: PreparedCell;
   /** Saved outputs to show instead of running the cell. */
   readonly recorded?: readonly RecordedOutput[] | undefined;

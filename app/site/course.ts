@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { grading } from "distlab";
-import { findables } from "../course/find";
+import { buildSearchIndex } from "../course/find";
 import { CourseReader } from "../course/map";
 import type { ChapterInfo } from "../course/map";
 import { homepageOf } from "../course/homepage";
 import { isReleased, type Releases } from "../course/releases";
 import { taskOf } from "../course/task";
 import type { Chapter } from "../course/contract";
-import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./contents";
+import type { SiteCourse, SiteExercise, SiteExercises, SiteSearchIndex } from "./contents";
 
 /** Normalizes line endings, so that a site built on Windows is identical. */
 const readText = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
@@ -54,10 +54,10 @@ const toMapEntry = (
   progress: null,
 });
 
-export interface WholeCourse {
+export interface CourseData {
   readonly withSolutions: boolean;
   readonly course: SiteCourse;
-  readonly findables: SiteFindables;
+  readonly searchEntries: SiteSearchIndex;
   readonly exercises: SiteExercises;
   /** The meta descriptions for search engines, by notebook id. */
   readonly descriptions: ReadonlyMap<string, string | null>;
@@ -68,12 +68,12 @@ export interface WholeCourse {
  * @param paths the absolute paths of the notebooks to include; default: all
  * @param releases the solutions that are included even if `withSolutions` is false
  */
-export async function wholeCourse(
+export async function collectCourseData(
   root: string,
   withSolutions: boolean,
   paths?: readonly string[],
   releases?: Releases,
-): Promise<WholeCourse> {
+): Promise<CourseData> {
   const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
   const chapters = notebooks.filter(({ own, path }) => !own && paths?.includes(join(root, path)) !== false);
   const isIncluded = (id: string): boolean => chapters.some((chapter) => chapter.id === id);
@@ -90,7 +90,7 @@ export async function wholeCourse(
   return {
     withSolutions,
     course: { map, chapters: chapters.map(({ id, questions }) => ({ id, questions })) },
-    findables: await findables(chapters, join(root, "lib/dist")),
+    searchEntries: await buildSearchIndex(chapters, join(root, "lib/dist")),
     exercises,
     descriptions: new Map(chapters.map(({ id, description, question }) => [id, description ?? question])),
   };

@@ -4,11 +4,11 @@
  */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { failuresIn, withFailure, type Failure } from "../course/failures";
-import { failureName, galleryId } from "../course/numbered";
-import { xml } from "../course/xml";
+import { failuresIn, toFailurePage, type FamousFailure } from "../course/failures";
+import { failurePageName, galleryId } from "../course/numbered";
+import { escapeXml } from "../course/xml";
 import { readNotebook } from "../notebook/notebook";
-import { openPainter, previewSvg, withPreview } from "./link-preview";
+import { createPngRenderer, previewSvg, withLinkPreview } from "./link-preview";
 
 const tagline = "Could you have prevented it?";
 
@@ -19,20 +19,20 @@ const stripMarkdown = (markdown: string): string =>
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll(/[*`]/g, "");
 
-function renderFailurePage(indexHtml: string, { id, title, story }: Failure, homepage: string | null): string {
+function renderFailurePage(indexHtml: string, { id, title, story }: FamousFailure, homepage: string | null): string {
   const plainStory = story.map((paragraph) => stripMarkdown(paragraph));
   const description = plainStory[0] ?? tagline;
-  const image = `${failureName(id)}.png`;
+  const image = `${failurePageName(id)}.png`;
   const imageAlt = `${title}: the messages up to the moment before the failure`;
-  const paragraphs = plainStory.map((paragraph) => `<p>${xml(paragraph)}</p>`).join("");
-  const staticHtml = `<h1>${xml(title)}</h1>${paragraphs}<p><a href="${galleryId}.html">All famous failures</a></p>`;
-  return withPreview(withFailure(indexHtml, id), { title, description, image, imageText: imageAlt }, homepage)
-    .replace("<title>distlab</title>", () => `<title>${xml(title)} · distlab</title>`)
+  const paragraphs = plainStory.map((paragraph) => `<p>${escapeXml(paragraph)}</p>`).join("");
+  const staticHtml = `<h1>${escapeXml(title)}</h1>${paragraphs}<p><a href="${galleryId}.html">All famous failures</a></p>`;
+  return withLinkPreview(toFailurePage(indexHtml, id), { title, description, image, imageAlt }, homepage)
+    .replace("<title>distlab</title>", () => `<title>${escapeXml(title)} · distlab</title>`)
     .replace("</noscript>", () => `<main class="prose" style="padding: 16px">${staticHtml}</main>\n</noscript>`);
 }
 
 /** @param root the course's folder */
-export async function readFailures(root: string): Promise<readonly Failure[]> {
+export async function readFailures(root: string): Promise<readonly FamousFailure[]> {
   const text = await readFile(join(root, "notebooks", `${galleryId}.ipynb`), "utf8");
   return failuresIn(readNotebook(JSON.parse(text)).cells);
 }
@@ -48,9 +48,9 @@ export async function writeFailurePages(
   indexHtml: string,
   homepage: string | null,
 ): Promise<void> {
-  const renderPng = await openPainter(root);
+  const renderPng = await createPngRenderer(root);
   for (const failure of await readFailures(root)) {
-    const path = join(folder, failureName(failure.id));
+    const path = join(folder, failurePageName(failure.id));
     await writeFile(
       `${path}.png`,
       renderPng(previewSvg("distlab · Famous failures", failure.title, tagline, failure.picture)),

@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
-import { xml } from "../course/xml";
+import { escapeXml } from "../course/xml";
 
 const [width, height] = [1200, 630];
 
@@ -11,7 +11,7 @@ export interface Preview {
   readonly description: string;
   /** The image's path, relative to the site's root. */
   readonly image: string;
-  readonly imageText: string;
+  readonly imageAlt: string;
   /**
    * The page's path, for `og:url`. Omit it if links to the page have a URL fragment, such as a cell or a run: a preview
    * that follows `og:url` would lose the fragment.
@@ -23,7 +23,7 @@ export interface Preview {
  * Adds the Open Graph tags and the description to a page's HTML.
  * @param homepage the site's URL: most chat programs show an image only if its URL is absolute
  */
-export function withPreview(page: string, preview: Preview, homepage: string | null): string {
+export function withLinkPreview(page: string, preview: Preview, homepage: string | null): string {
   const properties = {
     "og:type": preview.file === undefined ? "article" : "website",
     "og:title": preview.title,
@@ -32,17 +32,17 @@ export function withPreview(page: string, preview: Preview, homepage: string | n
     "og:image": `${homepage ?? ""}${preview.image}`,
     "og:image:width": String(width),
     "og:image:height": String(height),
-    "og:image:alt": preview.imageText,
+    "og:image:alt": preview.imageAlt,
   };
   const tags = [
     ...Object.entries(properties).map(
-      ([property, content]) => `<meta property="${property}" content="${xml(content)}" />`,
+      ([property, content]) => `<meta property="${property}" content="${escapeXml(content)}" />`,
     ),
     '<meta name="twitter:card" content="summary_large_image" />',
   ];
   return page
     .replace("</title>", (end) => [end, ...tags].join("\n    "))
-    .replace(/(name="description" content=")[^"]*/, (_, start: string) => start + xml(preview.description));
+    .replace(/(name="description" content=")[^"]*/, (_, start: string) => start + escapeXml(preview.description));
 }
 
 /** The number of characters of a title that fit on one line beside a diagram. */
@@ -68,18 +68,18 @@ export function previewSvg(header: string, title: string, footer: string, diagra
       const box = /viewBox="[^"]*"/.exec(start)?.[0] ?? "";
       return `<svg x="520" y="20" width="660" height="590" ${box} font-size="12">`;
     });
-  const lines = wrapTitle(title).map((line, index) => `<text x="56" y="${210 + 66 * index}">${xml(line)}</text>`);
+  const lines = wrapTitle(title).map((line, index) => `<text x="56" y="${210 + 66 * index}">${escapeXml(line)}</text>`);
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" font-family="Inter">
 <rect width="${width}" height="${height}" fill="#fbfaf7"/><rect width="14" height="${height}" fill="#2155a8"/>
-<text x="56" y="100" font-size="28" fill="#5c626c">${xml(header)}</text>
+<text x="56" y="100" font-size="28" fill="#5c626c">${escapeXml(header)}</text>
 <g font-family="Source Serif 4" font-size="56" fill="#1d1f23">${lines.join("")}</g>
-<text x="56" y="550" font-size="30" fill="#2155a8">${xml(footer)}</text>${embeddedDiagram}</svg>`;
+<text x="56" y="550" font-size="30" fill="#2155a8">${escapeXml(footer)}</text>${embeddedDiagram}</svg>`;
 }
 
 let wasmReady: Promise<void> | undefined;
 
 /** @returns a function that renders an SVG as a PNG, with the page's fonts */
-export async function openPainter(root: string): Promise<(svg: string) => Uint8Array> {
+export async function createPngRenderer(root: string): Promise<(svg: string) => Uint8Array> {
   await (wasmReady ??= initWasm(readFile(join(root, "app/dist/resvg.wasm"))));
   const pageFolder = join(root, "app/dist/page");
   const names = (await readdir(pageFolder)).filter((name) => /^(?:inter|source-serif-4)-latin-wght-normal/.test(name));
@@ -88,10 +88,10 @@ export async function openPainter(root: string): Promise<(svg: string) => Uint8A
 }
 
 /** The preview image of the home page and all chapters. */
-export const coursePicture = {
+export const coursePreviewImage = {
   image: "preview.png",
-  imageText: "distlab: a course in distributed systems that you can run",
+  imageAlt: "distlab: a course in distributed systems that you can run",
 };
 
-export const courseSvg = (diagram: string): string =>
+export const coursePreviewSvg = (diagram: string): string =>
   previewSvg("distlab", "Distributed systems that you can run", "Predict, run, break", diagram);

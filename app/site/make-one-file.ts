@@ -1,10 +1,10 @@
 /** Builds a chapter's single-file export without a site, for the command line and the course's server. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { oneFile, type OneFile, type SiteSource } from "./one-file";
-import { addParts, type Parts } from "./parts";
+import { assembleSingleFile, type SingleFileOptions, type SiteSource } from "./one-file";
+import { addSiteAssets, type AssetSink } from "./parts";
 
-class InMemoryAssets implements Parts, SiteSource {
+class InMemoryAssets implements AssetSink, SiteSource {
   readonly #files = new Map<string, Buffer>();
 
   async add(name: string, content: string | Buffer): Promise<void> {
@@ -21,16 +21,16 @@ class InMemoryAssets implements Parts, SiteSource {
 }
 
 /** @param withSolutions whether to include the solutions; default: if the course has them */
-export async function makeOneFile(
+export async function buildSingleFile(
   root: string,
-  options: Omit<OneFile, "source">,
+  options: Omit<SingleFileOptions, "source">,
   withSolutions = existsSync(join(root, "solutions")),
 ): Promise<string> {
   const source = new InMemoryAssets();
-  await addParts(source, {
+  await addSiteAssets(source, {
     root,
     solutions: withSolutions,
     paths: [join(root, "notebooks", `${options.chapter}.ipynb`)],
   });
-  return oneFile({ source, ...options });
+  return assembleSingleFile({ source, ...options });
 }

@@ -3,13 +3,13 @@
  * command line and the site's page both assemble it here, from the files of a static site.
  */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
-import { courseId, exercisesFile, type SiteCourse, type SiteFindables, type SiteList } from "./contents";
+import { courseId, exercisesFile, type SiteCourse, type SiteSearchIndex, type SiteManifest } from "./contents";
 
 /** The file name of the export's template: the page without a chapter, which `distlab site` writes. */
-export const blankFile = "one-file.html";
+export const singleFileTemplateName = "one-file.html";
 
 /** The placeholders in the template. */
-export const places = { files: "<!-- files -->", id: "{{chapter}}", opens: "{{opens}}", title: "{{title}}" };
+export const placeholders = { files: "<!-- files -->", id: "{{chapter}}", opens: "{{opens}}", title: "{{title}}" };
 
 /** Reads a site's files, by their names in its manifest. */
 export interface SiteSource {
@@ -17,7 +17,7 @@ export interface SiteSource {
   bytes(name: string): Promise<ArrayBuffer>;
 }
 
-export interface OneFile {
+export interface SingleFileOptions {
   readonly source: SiteSource;
   /** The chapter's id. */
   readonly chapter: string;
@@ -48,7 +48,7 @@ async function gzipToBase64(content: string | ArrayBuffer): Promise<string> {
 }
 
 /** Embeds a file in a script element, gzipped and base64-encoded. */
-export const carrying = async (name: string, content: string | ArrayBuffer): Promise<string> =>
+export const embedFile = async (name: string, content: string | ArrayBuffer): Promise<string> =>
   `<script type="application/gzip" data-file="${name}">${await gzipToBase64(content)}</script>\n`;
 
 const escapeHtml = (text: string): string =>
@@ -63,11 +63,11 @@ async function singleChapterCourse(source: SiteSource, chapter: string): Promise
 }
 
 /** @returns the HTML of the exported chapter */
-export async function oneFile({ source, chapter, opens: fragment = "", notebook }: OneFile): Promise<string> {
+export async function assembleSingleFile({ source, chapter, opens: fragment = "", notebook }: SingleFileOptions): Promise<string> {
   const path = `notebooks/${chapter}.ipynb`;
   const course = await singleChapterCourse(source, chapter);
   const text = notebook ?? (await source.text(path));
-  const searchEntries = JSON.parse(await source.text("findables.json")) as SiteFindables;
+  const searchEntries = JSON.parse(await source.text("findables.json")) as SiteSearchIndex;
   const exercises = Object.entries(JSON.parse(await source.text("exercises.json")) as object);
   const chapterExercises = exercises.filter(([id]) => id.startsWith(`${chapter}/`));
   // A site loads the library in parts, by exported name. The export embeds it whole, so all names map to library.js.
@@ -92,16 +92,16 @@ export async function oneFile({ source, chapter, opens: fragment = "", notebook 
   // The page uses a notebook's URL as its version, so different exports of a chapter need different URLs.
   const urlOf = (name: string): string => (name === path ? `${fingerprintOf(text)}.ipynb` : name);
   const urlEntries = [...generatedFiles.keys(), ...copiedNames].map((name) => [name, urlOf(name)]);
-  const manifest: SiteList = { id: courseId, files: Object.fromEntries(urlEntries), page: [] };
+  const manifest: SiteManifest = { id: courseId, files: Object.fromEntries(urlEntries), page: [] };
   const files = await Promise.all([
-    carrying("list.json", JSON.stringify(manifest)),
-    ...[...generatedFiles].map(([name, content]) => carrying(urlOf(name), content)),
-    ...copiedNames.map(async (name) => carrying(name, await source.bytes(name))),
+    embedFile("list.json", JSON.stringify(manifest)),
+    ...[...generatedFiles].map(([name, content]) => embedFile(urlOf(name), content)),
+    ...copiedNames.map(async (name) => embedFile(name, await source.bytes(name))),
   ]);
   const title = course.map.chapters[0]?.title ?? chapter;
-  return (await source.text(blankFile))
-    .replace(places.id, () => escapeHtml(chapter))
-    .replace(places.opens, () => escapeHtml(fragment))
-    .replace(places.title, () => escapeHtml(title))
-    .replace(places.files, () => files.join(""));
+  return (await source.text(singleFileTemplateName))
+    .replace(placeholders.id, () => escapeHtml(chapter))
+    .replace(placeholders.opens, () => escapeHtml(fragment))
+    .replace(placeholders.title, () => escapeHtml(title))
+    .replace(placeholders.files, () => files.join(""));
 }

@@ -1,21 +1,21 @@
 /** Writes a static site's HTML: prerendered chapters and a home page, which can be read before any script has run. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Prerenderer, withoutChapter } from "../course/prerender";
+import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import { fingerprintOf } from "../notebook/needs/fingerprint";
-import type { KnownChapter } from "../course/contract";
-import { evening, hasEvening, whenToReturn, type Link } from "../course/evening";
+import type { ChapterHydrationData } from "../course/contract";
+import { eveningTour, hasEveningTour, describeStopEnd, type TourLink } from "../course/evening";
 import { readPublished } from "../course/summaries";
-import { xml } from "../course/xml";
-import type { SiteExercise, SiteList } from "./contents";
-import type { WholeCourse } from "./course";
-import { coursePicture, withPreview } from "./link-preview";
+import { escapeXml } from "../course/xml";
+import type { SiteExercise, SiteManifest } from "./contents";
+import type { CourseData } from "./course";
+import { coursePreviewImage, withLinkPreview } from "./link-preview";
 
 /** An exercise's initial state, for a new reader. */
 function initialExerciseState(
   id: string,
   { stub, task, kind, maxScore, hints, choices, stages }: SiteExercise,
-): KnownChapter["exercises"] {
+): ChapterHydrationData["exercises"] {
   if (stub === null) return [];
   const file = { id, path: `exercises/${id}.ts`, content: stub, version: fingerprintOf(stub), pristine: true, task };
   const state = {
@@ -33,7 +33,7 @@ function initialExerciseState(
 }
 
 /** Preload links for the files that a chapter's first run needs, so that they load in parallel. */
-function preloadLinks(path: string, files: SiteList["files"]): string {
+function preloadLinks(path: string, files: SiteManifest["files"]): string {
   const basePath = path.replace(/\.ipynb$/, "");
   const names = ["list.json", "course.json", path, `${basePath}.cells.json`, "cells.js", "library-parts.json"];
   return names.map((name) => `<link rel="preload" href="${files[name]!}" as="fetch" crossorigin />`).join("\n      ");
@@ -41,29 +41,29 @@ function preloadLinks(path: string, files: SiteList["files"]): string {
 
 const courseDescription = "A runnable course in distributed systems: every claim is a cell that runs.";
 
-function renderLinkItem({ chapter, place: target, title, why: description }: Link, note = ""): string {
+function renderLinkItem({ chapter, target, title, why: description }: TourLink, note = ""): string {
   const anchor = target === null ? "" : "section" in target ? `#section-${target.section}` : `#cell-${target.cell}`;
-  return `<li><a href="${chapter}.html${anchor}">${xml(title)}</a><br />${xml(`${description} ${note}`.trim())}</li>`;
+  return `<li><a href="${chapter}.html${anchor}">${escapeXml(title)}</a><br />${escapeXml(`${description} ${note}`.trim())}</li>`;
 }
 
 const renderEveningTour = (): string =>
   [
-    `<h2>${xml(evening.title)}</h2>`,
-    `<p>${xml(evening.summary)}</p>`,
-    `<ol>${evening.stops.map((stop) => renderLinkItem(stop, `${stop.minutes} min. ${whenToReturn(stop)}`)).join("\n")}</ol>`,
-    `<p>${xml(evening.ending)}</p>`,
-    `<ul>${evening.next.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
+    `<h2>${escapeXml(eveningTour.title)}</h2>`,
+    `<p>${escapeXml(eveningTour.summary)}</p>`,
+    `<ol>${eveningTour.stops.map((stop) => renderLinkItem(stop, `${stop.minutes} min. ${describeStopEnd(stop)}`)).join("\n")}</ol>`,
+    `<p>${escapeXml(eveningTour.ending)}</p>`,
+    `<ul>${eveningTour.next.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
   ].join("\n");
 
 /** The site's home page, with a chapter list for search engines and readers without JavaScript. */
-export function withChapters(indexHtml: string, { course: { map }, descriptions }: WholeCourse): string {
+export function withChapterList(indexHtml: string, { course: { map }, descriptions }: CourseData): string {
   const chapters = map.chapters.map(
-    ({ id, title }) => `<li><a href="${id}.html">${xml(title)}</a><br />${xml(descriptions.get(id) ?? "")}</li>`,
+    ({ id, title }) => `<li><a href="${id}.html">${escapeXml(title)}</a><br />${escapeXml(descriptions.get(id) ?? "")}</li>`,
   );
-  const list = `<h1>${xml(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
-  const tour = hasEvening(map.chapters) ? renderEveningTour() : "";
-  const preview = { title: map.title, description: courseDescription, ...coursePicture, file: "" };
-  return withPreview(indexHtml, preview, map.homepage ?? null).replace(
+  const list = `<h1>${escapeXml(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
+  const tour = hasEveningTour(map.chapters) ? renderEveningTour() : "";
+  const preview = { title: map.title, description: courseDescription, ...coursePreviewImage, file: "" };
+  return withLinkPreview(indexHtml, preview, map.homepage ?? null).replace(
     "</noscript>",
     () => `<main class="prose" style="padding: 16px">\n${list}\n${tour}\n</main>\n</noscript>`,
   );
@@ -79,8 +79,8 @@ export async function writePages(
   folder: string,
   root: string,
   indexHtml: string,
-  { course, exercises: allExercises, descriptions, withSolutions }: WholeCourse,
-  files: SiteList["files"],
+  { course, exercises: allExercises, descriptions, withSolutions }: CourseData,
+  files: SiteManifest["files"],
   report: (message: string) => void,
 ): Promise<void> {
   const prerenderer = new Prerenderer();
@@ -100,10 +100,10 @@ export async function writePages(
       // If prerendering fails, fall back to rendering in the browser, as the server does.
       const page = await prerenderer.chapterPage(template, hydration, notebook).catch((error: unknown) => {
         report(`${id}.html shows its text only with JavaScript: ${String(error)}`);
-        return withoutChapter(template, id);
+        return clientRenderedPage(template, id);
       });
-      const preview = { title, description: descriptions.get(id) ?? courseDescription, ...coursePicture };
-      await writeFile(join(folder, `${id}.html`), withPreview(page, preview, course.map.homepage ?? null));
+      const preview = { title, description: descriptions.get(id) ?? courseDescription, ...coursePreviewImage };
+      await writeFile(join(folder, `${id}.html`), withLinkPreview(page, preview, course.map.homepage ?? null));
     }
   } finally {
     await prerenderer.close();

@@ -4,22 +4,22 @@ import { join } from "node:path";
 import type { Releases } from "../course/releases";
 import { readPublished, readSummaries } from "../course/summaries";
 import { parseNotebook } from "../notebook/nbformat";
-import { text } from "../notebook/canonical";
+import { multilineText } from "../notebook/canonical";
 import { frameDocument, framePolicy } from "./frame";
-import { blankPage } from "./blank-file";
+import { buildSingleFileTemplate } from "./blank-file";
 import type { SourceCell } from "./compile";
 import { compileAll } from "./compile-all";
 import { exercisesFile, type RecordedOutput } from "./contents";
-import { wholeCourse, type WholeCourse } from "./course";
-import { blankFile } from "./one-file";
+import { collectCourseData, type CourseData } from "./course";
+import { singleFileTemplateName } from "./one-file";
 
 /** A destination for the site's files. */
-export interface Parts {
+export interface AssetSink {
   /** @param name the name under which the page requests the file */
   add(name: string, content: string | Buffer): Promise<unknown>;
 }
 
-export interface WantedParts {
+export interface SiteAssetOptions {
   /** The course's folder. */
   readonly root: string;
   readonly solutions: boolean;
@@ -41,7 +41,7 @@ export function siteFrame(): string {
 }
 
 /** Adds the course data. Exercises are split by chapter, so that a reader loads only the open chapter's. */
-async function addCourse(assets: Parts, { course, findables: searchEntries, exercises }: WholeCourse): Promise<void> {
+async function addCourse(assets: AssetSink, { course, searchEntries, exercises }: CourseData): Promise<void> {
   await assets.add("course.json", JSON.stringify(course));
   await assets.add("findables.json", JSON.stringify(searchEntries));
   for (const { id } of course.map.chapters) {
@@ -50,7 +50,7 @@ async function addCourse(assets: Parts, { course, findables: searchEntries, exer
   }
 }
 
-async function addChapters(assets: Parts, root: string, { course, withSolutions }: WholeCourse): Promise<void> {
+async function addChapters(assets: AssetSink, root: string, { course, withSolutions }: CourseData): Promise<void> {
   await assets.add("summaries.json", JSON.stringify(await readSummaries(root, course.map.chapters, withSolutions)));
   const names = course.map.chapters.map(({ path }) => path);
   const notebooks = await Promise.all(names.map((name) => readPublished(join(root, name), withSolutions)));
@@ -65,17 +65,17 @@ async function addChapters(assets: Parts, root: string, { course, withSolutions 
 const codeCellsOf = (notebook: string): readonly SourceCell[] =>
   parseNotebook(notebook)
     .cells.filter(({ cell_type: type }) => type === "code")
-    .map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] }));
+    .map(({ source, outputs }) => ({ code: multilineText(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
 /** @returns the site's course data */
-export async function addParts(assets: Parts, { root, solutions, releases, paths }: WantedParts): Promise<WholeCourse> {
+export async function addSiteAssets(assets: AssetSink, { root, solutions, releases, paths }: SiteAssetOptions): Promise<CourseData> {
   const kernelFolder = join(root, "app/dist/browser-kernel");
   for (const name of await readdir(kernelFolder)) {
     const isWithheld = name === "solutions.json" && !solutions;
     if (name !== "tab.js") await assets.add(name, isWithheld ? "{}" : await readFile(join(kernelFolder, name)));
   }
-  await assets.add(blankFile, await blankPage(join(root, "app/dist/page"), siteFrame()));
-  const courseData = await wholeCourse(root, solutions, paths, releases);
+  await assets.add(singleFileTemplateName, await buildSingleFileTemplate(join(root, "app/dist/page"), siteFrame()));
+  const courseData = await collectCourseData(root, solutions, paths, releases);
   await addCourse(assets, courseData);
   await addChapters(assets, root, courseData);
   return courseData;

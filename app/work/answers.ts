@@ -3,11 +3,11 @@
  * the command line. An edited answer is backed up before a reset replaces it.
  */
 import { taskOf } from "../course/task";
-import type { ExerciseFile, ExerciseReset, KeptText } from "../course/contract";
-import { keepFile, keepText, keptPlaces, keptTexts } from "./kept";
-import { Missing, type Store } from "./store";
+import type { ExerciseFile, ExerciseReset, AnswerBackup } from "../course/contract";
+import { backUpFile, backUpText, listBackupPaths, readBackups } from "./kept";
+import { NotFoundError, type Store } from "./store";
 
-export type ExerciseSave =
+export type ExerciseSaveResult =
   | { readonly kind: "saved"; readonly file: ExerciseFile }
   /** A conflict: the file has changed since the base version, so nothing was written. */
   | { readonly kind: "newer"; readonly file: ExerciseFile };
@@ -19,7 +19,7 @@ const idPattern = /^[a-z0-9]+(?:-[a-z0-9]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/;
  * @throws NotFoundError if the id is malformed
  */
 export function exercisePath(id: string): string {
-  if (!idPattern.test(id)) throw new Missing(`"${id}" is not an exercise's id.`);
+  if (!idPattern.test(id)) throw new NotFoundError(`"${id}" is not an exercise's id.`);
   return `exercises/${id}.ts`;
 }
 
@@ -33,24 +33,24 @@ export class Answers {
   /** @param readStub returns an exercise's stub, the code that the reader starts from; null if it has no file */
   constructor(
     private readonly store: Store,
-    private readonly stubOf: (id: string) => Promise<string | null>,
+    private readonly readStub: (id: string) => Promise<string | null>,
   ) {}
 
   /**
    * Reads an answer, with its version and its task.
    * @throws NotFoundError if there is neither an answer nor a stub
    */
-  async file(id: string): Promise<ExerciseFile> {
+  async read(id: string): Promise<ExerciseFile> {
     const path = exercisePath(id);
     const [rawStub, savedFile, backupPaths] = await Promise.all([
-      this.stubOf(id),
+      this.readStub(id),
       this.store.read(path),
-      keptPlaces(this.store, path),
+      listBackupPaths(this.store, path),
     ]);
     const stub = rawStub === null ? null : normaliseLineEndings(rawStub);
     // A file that was deleted counts as untouched: the stub is shown, and the first save brings the file back.
     const text = savedFile?.text ?? stub;
-    if (text === null) throw new Missing(`There is no exercise "${id}" with a file.`);
+    if (text === null) throw new NotFoundError(`There is no exercise "${id}" with a file.`);
     const content = normaliseLineEndings(text);
     return {
       id,
@@ -67,27 +67,27 @@ export class Answers {
    * Whether the reader has changed the file; null if the exercise has none.
    * @param hasFile whether the exercise has a file, if the caller knows
    */
-  async started(id: string, hasFile?: boolean): Promise<boolean | null> {
+  async isStarted(id: string, hasFile?: boolean): Promise<boolean | null> {
     if (hasFile === false) return null;
     // Without an answer file, there is no need to load the stub.
     if (hasFile === true && (await this.store.read(exercisePath(id))) === null) return false;
-    const file = await this.file(id).catch(() => null);
+    const file = await this.read(id).catch(() => null);
     return file === null ? null : !file.pristine;
   }
 
   /** Saves an edit, unless the file has changed since `baseVersion`, the version that the edit is based on. */
-  save(id: string, content: string, baseVersion: string): Promise<ExerciseSave> {
+  save(id: string, content: string, baseVersion: string): Promise<ExerciseSaveResult> {
     const verifyVersion = async (): Promise<void> => {
-      if ((await this.file(id)).version !== baseVersion) throw new VersionConflictError();
+      if ((await this.read(id)).version !== baseVersion) throw new VersionConflictError();
     };
-    return this.store.inTurn(async () => {
+    return this.store.withLock(async () => {
       try {
         await verifyVersion();
         await this.store.write(exercisePath(id), content, undefined, verifyVersion);
-        return { kind: "saved", file: await this.file(id) };
+        return { kind: "saved", file: await this.read(id) };
       } catch (error) {
         if (!(error instanceof VersionConflictError)) throw error;
-        return { kind: "newer", file: await this.file(id) };
+        return { kind: "newer", file: await this.read(id) };
       }
     });
   }
@@ -102,25 +102,25 @@ export class Answers {
    * @param text default: the stub
    */
   replace(id: string, text?: string): Promise<ExerciseReset> {
-    return this.store.inTurn(async () => {
-      const { path, pristine } = await this.file(id);
-      const newText = text ?? (await this.stubOf(id));
-      if (newText === null) throw new Missing(`There is no stub of "${id}" to go back to.`);
-      const backupPath = pristine ? null : await keepFile(this.store, path);
+    return this.store.withLock(async () => {
+      const { path, pristine } = await this.read(id);
+      const newText = text ?? (await this.readStub(id));
+      if (newText === null) throw new NotFoundError(`There is no stub of "${id}" to go back to.`);
+      const backupPath = pristine ? null : await backUpFile(this.store, path);
       await this.store.write(path, newText);
-      return { ...(await this.file(id)), kept: backupPath };
+      return { ...(await this.read(id)), kept: backupPath };
     });
   }
 
   /** The answer's backups, newest first. */
-  async kept(id: string): Promise<readonly KeptText[]> {
-    return keptTexts(this.store, (await this.file(id)).path);
+  async backups(id: string): Promise<readonly AnswerBackup[]> {
+    return readBackups(this.store, (await this.read(id)).path);
   }
 
   /** Backs up a text of the answer, and returns all its backups. */
-  async keep(id: string, content: string): Promise<readonly KeptText[]> {
-    const { path } = await this.file(id);
-    await this.store.inTurn(() => keepText(this.store, path, content));
-    return this.kept(id);
+  async backUp(id: string, content: string): Promise<readonly AnswerBackup[]> {
+    const { path } = await this.read(id);
+    await this.store.withLock(() => backUpText(this.store, path, content));
+    return this.backups(id);
   }
 }

@@ -6,11 +6,11 @@ import type { StagedHow } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
 import { fingerprintOf } from "../notebook/needs/fingerprint";
-import type { CheckedVersion, ExerciseResult, ExerciseState, LastCheck, ShownSolution } from "../course/contract";
+import type { CheckedVersion, ExerciseResult, ExerciseState, LastCheck, ReferenceSolution } from "../course/contract";
 import type { Answers } from "./answers";
-import { keepText } from "./kept";
-import { fieldsIn, WorkRecord, type Unsaved } from "./record";
-import { errorCode, Missing, type Store } from "./store";
+import { backUpText } from "./kept";
+import { parseJsonFields, WorkRecord, type SaveErrorHandler } from "./record";
+import { errorCode, NotFoundError, type Store } from "./store";
 
 export const attemptsPath = ".distlab/exercises.json";
 
@@ -40,7 +40,7 @@ const maxStoredAttempts = 50;
 const emptyRecord: AttemptRecord = { score: 0, best: 0, maxScore: 0, hintsShown: 0, solutionShown: false };
 
 /** The metadata of an exercise that has checks. */
-export interface CheckedExercise {
+export interface ExerciseMetadata {
   readonly kind: ExerciseState["kind"];
   readonly maxScore: number;
   readonly hints: readonly string[];
@@ -52,8 +52,8 @@ export interface CheckedExercise {
 }
 
 /** Access to the course's exercises, solutions and checks, on disk or on a static site. */
-export interface Checks<CheckOptions = void> {
-  about(id: string): Promise<CheckedExercise>;
+export interface ExerciseChecker<CheckOptions = void> {
+  metadata(id: string): Promise<ExerciseMetadata>;
   /** The reference solution; null in a copy of the course without solutions. */
   solution(id: string): Promise<string | null>;
   /** A stage's solution; null if the stage or the course has none. */
@@ -62,11 +62,11 @@ export interface Checks<CheckOptions = void> {
 }
 
 /** Attempt records by exercise id. */
-export type AllAttempts = { readonly [id: string]: AttemptRecord };
+export type AttemptRecords = { readonly [id: string]: AttemptRecord };
 
 /** Reads all attempt records, for callers that do not change them. */
-export const attemptsIn = async (store: Store): Promise<AllAttempts> =>
-  (fieldsIn((await store.read(attemptsPath))?.text) ?? {}) as AllAttempts;
+export const readAttempts = async (store: Store): Promise<AttemptRecords> =>
+  (parseJsonFields((await store.read(attemptsPath))?.text) ?? {}) as AttemptRecords;
 
 export class Attempts<CheckOptions = void> {
   private readonly record: WorkRecord;
@@ -74,24 +74,24 @@ export class Attempts<CheckOptions = void> {
   constructor(
     private readonly store: Store,
     private readonly answers: Answers,
-    private readonly checks: Checks<CheckOptions>,
-    onSaveError: Unsaved = () => {},
+    private readonly checker: ExerciseChecker<CheckOptions>,
+    onSaveError: SaveErrorHandler = () => {},
   ) {
     this.record = new WorkRecord(store, attemptsPath, onSaveError);
   }
 
-  async all(): Promise<AllAttempts> {
-    return (await this.record.read()) as AllAttempts;
+  async all(): Promise<AttemptRecords> {
+    return (await this.record.read()) as AttemptRecords;
   }
 
   async state(id: string): Promise<ExerciseState> {
-    const metadata = await this.checks.about(id);
+    const metadata = await this.checker.metadata(id);
     const { kind, maxScore, choices } = metadata;
     const record = { ...emptyRecord, ...(await this.all())[id] };
     const { best, solutionShown, last = null } = record;
     const { hints, hintsShown, stage } = currentHints(metadata, record);
     const hintFields = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
-    const hasSolution = ((await this.stageSolution(id, stage)) ?? (await this.checks.solution(id))) !== null;
+    const hasSolution = ((await this.stageSolution(id, stage)) ?? (await this.checker.solution(id))) !== null;
     const optionalFields = {
       ...(hasSolution ? {} : { hasSolution: false }),
       ...(choices === undefined ? {} : { choices }),
@@ -106,15 +106,15 @@ export class Attempts<CheckOptions = void> {
 
   /** Checks the answer and records the result. */
   async check(id: string, options: CheckOptions): Promise<ExerciseResult> {
-    const { path, content, version, pristine } = await this.answers.file(id);
-    const result = await this.checks.check(id, content, options, (await this.all())[id]?.kept);
+    const { path, content, version, pristine } = await this.answers.read(id);
+    const result = await this.checker.check(id, content, options, (await this.all())[id]?.kept);
     const { score, maxScore, checks, stages, isQuick } = result;
     // Failing runs are not stored, since another check reproduces them.
     const storedChecks = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
     const at = new Date().toISOString();
-    if (stages !== undefined && !pristine) await this.keepVersion(path, content);
+    if (stages !== undefined && !pristine) await this.backUpVersion(path, content);
     let measurements: Pick<ExerciseResult, "attempts"> = {};
-    await this.change(id, (old) => {
+    await this.updateRecord(id, (old) => {
       const stageFields = stages === undefined ? {} : updatedStageFields(old, result, { at, version }, content);
       if (stageFields.attempts?.length)
         measurements = { attempts: stageFields.attempts.map(({ version: _version, ...attempt }) => attempt) };
@@ -135,12 +135,12 @@ export class Attempts<CheckOptions = void> {
    * does not count as an attempt.
    */
   async checkIfEdited(id: string, options: CheckOptions): Promise<ExerciseResult | null> {
-    return (await this.answers.file(id)).pristine ? null : this.check(id, options);
+    return (await this.answers.read(id)).pristine ? null : this.check(id, options);
   }
 
-  private async keepVersion(path: string, content: string): Promise<void> {
+  private async backUpVersion(path: string, content: string): Promise<void> {
     try {
-      await this.store.inTurn(() => keepText(this.store, path, content));
+      await this.store.withLock(() => backUpText(this.store, path, content));
     } catch (error) {
       // A full or read-only disk must not fail the check. The problem is reported when the record is saved.
       if (errorCode(error) === null) throw error;
@@ -149,8 +149,8 @@ export class Attempts<CheckOptions = void> {
 
   /** Opens the next hint, or all hints. */
   async hint(id: string, opensAll = false): Promise<ExerciseState> {
-    const metadata = await this.checks.about(id);
-    await this.change(id, (old) => {
+    const metadata = await this.checker.metadata(id);
+    await this.updateRecord(id, (old) => {
       const { hints, hintsShown: openCount, stage } = currentHints(metadata, old);
       const hintsShown = opensAll ? hints.length : Math.min(openCount + 1, hints.length);
       return stage === undefined ? { hintsShown } : { stageHints: { ...old.stageHints, [stage.number]: hintsShown } };
@@ -159,24 +159,24 @@ export class Attempts<CheckOptions = void> {
   }
 
   /** The reference solution. Returns null unless the exercise is passed or the reader has explicitly requested it. */
-  async solution(id: string, isRequested: boolean): Promise<ShownSolution | null> {
+  async solution(id: string, isRequested: boolean): Promise<ReferenceSolution | null> {
     const { passed, stage } = await this.state(id);
     if (!passed && !isRequested) return null;
     const stageSolution = passed ? null : await this.stageSolution(id, stage);
-    const content = stageSolution ?? (await this.checks.solution(id));
-    if (content === null) throw new Missing("This copy of the course has no solutions.");
-    if (!passed) await this.change(id, () => ({ solutionShown: true }));
-    if (stageSolution === null) return { id, content, difference: (await this.checks.about(id)).difference };
+    const content = stageSolution ?? (await this.checker.solution(id));
+    if (content === null) throw new NotFoundError("This copy of the course has no solutions.");
+    if (!passed) await this.updateRecord(id, () => ({ solutionShown: true }));
+    if (stageSolution === null) return { id, content, difference: (await this.checker.metadata(id)).difference };
     const { number } = stage!;
     return { id, content, difference: "", stage: { number, continued: continuedFrom(number, content) } };
   }
 
   private async stageSolution(id: string, stage: ExerciseState["stage"]): Promise<string | null> {
     if (stage === undefined || stage.number === stage.count) return null;
-    return (await this.checks.stageSolution?.(id, stage.number)) ?? null;
+    return (await this.checker.stageSolution?.(id, stage.number)) ?? null;
   }
 
-  private change(id: string, change: (old: AttemptRecord) => Partial<AttemptRecord>): Promise<void> {
+  private updateRecord(id: string, change: (old: AttemptRecord) => Partial<AttemptRecord>): Promise<void> {
     return this.record.change((records) => {
       const old = { ...emptyRecord, ...(records[id] as Partial<AttemptRecord> | undefined) };
       return { next: { ...records, [id]: { ...old, ...change(old) } }, result: undefined };
@@ -186,9 +186,9 @@ export class Attempts<CheckOptions = void> {
 
 /** The hints of the exercise or its current stage, and how many of them are open. */
 function currentHints(
-  { hints, stages }: CheckedExercise,
+  { hints, stages }: ExerciseMetadata,
   { hintsShown, stage = 1, stageHints = {} }: AttemptRecord,
-): Pick<CheckedExercise, "hints"> & Pick<AttemptRecord, "hintsShown"> & Pick<ExerciseState, "stage"> {
+): Pick<ExerciseMetadata, "hints"> & Pick<AttemptRecord, "hintsShown"> & Pick<ExerciseState, "stage"> {
   if (stages === undefined) return { hints, hintsShown };
   const number = stages[stage - 1] === undefined ? 1 : stage;
   const { title, hints: hintsOfStage } = stages[number - 1]!;

@@ -6,7 +6,7 @@ import type { Json } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
 /** The digests of one version of a chapter. */
-export interface ChapterBase {
+export interface ChapterDigests {
   /** The file's version: its SHA-256, or on a site its URL. */
   readonly file: string;
   /** By cell id, the digest of the cell's kind and source. A code cell adds a slash and the digest of its outputs. */
@@ -14,13 +14,13 @@ export interface ChapterBase {
 }
 
 /** A cell's source and output digests. A text cell has no output digest, and an unknown cell has neither. */
-export function marksOf({ cells }: ChapterBase, id: string): { readonly text?: string; readonly output?: string } {
+export function digestsOfCell({ cells }: ChapterDigests, id: string): { readonly text?: string; readonly output?: string } {
   const [text, output] = cells[id]?.split("/") ?? [];
   return { ...(text === undefined ? {} : { text }), ...(output === undefined ? {} : { output }) };
 }
 
 /** Computes the digests of a notebook's cells. `digestOf` makes a short digest of a text. */
-export function cellMarks(notebook: Notebook, digestOf: (text: string) => string): ChapterBase["cells"] {
+export function computeCellDigests(notebook: Notebook, digestOf: (text: string) => string): ChapterDigests["cells"] {
   // Digests are stored for years, so hash the nbformat data rather than the page's internal model.
   const cells = readNotebook(notebook).cells.map(({ id, kind, source }, index) => {
     const text = digestOf(`${kind}\n${source}`);
@@ -44,12 +44,12 @@ function canonicalJson(value: Json | undefined): string {
 }
 
 /** The cells of a copy that differ from its merge base. Deleted cells count as edited. */
-export function changesSince(
-  base: ChapterBase,
-  copy: ChapterBase,
+export function changedCellsSince(
+  base: ChapterDigests,
+  copy: ChapterDigests,
 ): { readonly edited: readonly string[]; readonly ran: readonly string[] } {
   const ids = [...new Set([...Object.keys(base.cells), ...Object.keys(copy.cells)])];
-  const edited = ids.filter((id) => marksOf(base, id).text !== marksOf(copy, id).text);
-  const ran = ids.filter((id) => !edited.includes(id) && marksOf(base, id).output !== marksOf(copy, id).output);
+  const edited = ids.filter((id) => digestsOfCell(base, id).text !== digestsOfCell(copy, id).text);
+  const ran = ids.filter((id) => !edited.includes(id) && digestsOfCell(base, id).output !== digestsOfCell(copy, id).output);
   return { edited, ran };
 }

@@ -1,11 +1,11 @@
 /** Adds a reader's progress to the course map, the table of contents that the home page shows. */
-import { answeredOf, type ChapterQuestion } from "../course/questions";
+import { answerStatusOf, type ChapterQuestion } from "../course/questions";
 import type { Chapter, CourseMap, Exercise } from "../course/contract";
 import type { Answers } from "./answers";
-import type { Records } from "./records";
+import type { ProgressRecords } from "./records";
 
 /** A chapter's metadata, without the reader's progress. Only static sites provide `hasFile`. */
-export interface MappedChapter extends Omit<Chapter, "exercises" | "predictions" | "progress"> {
+export interface ChapterMetadata extends Omit<Chapter, "exercises" | "predictions" | "progress"> {
   readonly exercises: readonly (Pick<Exercise, "id" | "title" | "points"> & { readonly hasFile?: boolean })[];
   /** The chapter's prediction questions. Their correct answers are not copied into the map. */
   readonly questions: readonly ChapterQuestion[];
@@ -13,25 +13,25 @@ export interface MappedChapter extends Omit<Chapter, "exercises" | "predictions"
 
 interface ProgressSources {
   readonly answers: Answers;
-  readonly records: Records;
+  readonly records: ProgressRecords;
   /** The best score so far, by exercise. */
-  readonly earned: { readonly [id: string]: { readonly best: number } | undefined };
+  readonly scores: { readonly [id: string]: { readonly best: number } | undefined };
 }
 
-export async function readersMap(
+export async function courseMapWithProgress(
   course: Pick<CourseMap, "title" | "homepage">,
-  chapterInfos: readonly MappedChapter[],
-  { answers, records, earned: scores }: ProgressSources,
+  chapterInfos: readonly ChapterMetadata[],
+  { answers, records, scores }: ProgressSources,
 ): Promise<CourseMap> {
   const [progress, predictions] = await Promise.all([records.progress(), records.predictions()]);
-  const exerciseWithProgress = async ({ hasFile, ...info }: MappedChapter["exercises"][number]): Promise<Exercise> => {
-    const started = await answers.started(info.id, hasFile);
+  const exerciseWithProgress = async ({ hasFile, ...info }: ChapterMetadata["exercises"][number]): Promise<Exercise> => {
+    const started = await answers.isStarted(info.id, hasFile);
     return { ...info, started: started ?? false, hasFile: started !== null, best: scores[info.id]?.best ?? 0 };
   };
   const chapters = chapterInfos.map(async ({ questions, ...info }) => ({
     ...info,
     exercises: await Promise.all(info.exercises.map(exerciseWithProgress)),
-    predictions: answeredOf(questions, predictions),
+    predictions: answerStatusOf(questions, predictions),
     progress: progress.chapters[info.id] ?? null,
   }));
   return { ...course, chapters: await Promise.all(chapters), leftOff: progress.leftOff };

@@ -2,7 +2,7 @@
  * Backups of the reader's answers and notebooks, made before they are replaced. Each is a file in `.distlab/kept/`,
  * named after the original path and a timestamp.
  */
-import type { KeptText } from "../course/contract";
+import type { AnswerBackup } from "../course/contract";
 import type { Store } from "./store";
 
 /** The length of a timestamp such as "2026-01-31T12-00-00.000Z". */
@@ -14,30 +14,30 @@ const fileNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 
  * The path of a file's backup.
  * @param time the backup's timestamp (ISO 8601)
  */
-export const keptPlace = (path: string, time: string): string =>
+export const backupPathOf = (path: string, time: string): string =>
   `.distlab/kept/${path.slice(0, -fileNameOf(path).length)}${time.replaceAll(":", "-")}-${fileNameOf(path)}`;
 
 /** The original path of a backup. */
-export const keptFrom = (backupPath: string): string =>
+export const originalPathOf = (backupPath: string): string =>
   backupPath.slice(".distlab/kept/".length, -fileNameOf(backupPath).length) +
   fileNameOf(backupPath).slice(timestampLength + 1);
 
 /** Whether the file `name` in the backup folder is a backup of `path`. */
-export const isVersionOf = (path: string, name: string): boolean =>
+export const isBackupOf = (path: string, name: string): boolean =>
   name.slice(timestampLength) === `-${fileNameOf(path)}`;
 
 /** The paths of a file's backups, newest first. */
-export async function keptPlaces(store: Store, path: string): Promise<readonly string[]> {
+export async function listBackupPaths(store: Store, path: string): Promise<readonly string[]> {
   const paths = await store.list(`.distlab/kept/${path.slice(0, path.lastIndexOf("/"))}`);
   return paths
-    .filter((backupPath) => isVersionOf(path, fileNameOf(backupPath)))
+    .filter((backupPath) => isBackupOf(path, fileNameOf(backupPath)))
     .toSorted()
     .toReversed();
 }
 
 /** Reads all backups of a file, newest first. */
-export async function keptTexts(store: Store, path: string): Promise<readonly KeptText[]> {
-  const texts = (await keptPlaces(store, path)).map(async (backupPath): Promise<KeptText[]> => {
+export async function readBackups(store: Store, path: string): Promise<readonly AnswerBackup[]> {
+  const texts = (await listBackupPaths(store, path)).map(async (backupPath): Promise<AnswerBackup[]> => {
     const file = await store.read(backupPath);
     const timestamp = fileNameOf(backupPath).slice(0, timestampLength);
     return file === null ? [] : [{ at: timestamp.replace(/T(\d\d)-(\d\d)-/, "T$1:$2:"), content: file.text }];
@@ -47,7 +47,7 @@ export async function keptTexts(store: Store, path: string): Promise<readonly Ke
 
 /** The path of an existing backup whose content hash is `version`, or null. */
 async function findIdenticalBackup(store: Store, path: string, version: string): Promise<string | null> {
-  for (const backupPath of await keptPlaces(store, path)) {
+  for (const backupPath of await listBackupPaths(store, path)) {
     if ((await store.read(backupPath))?.version === version) return backupPath;
   }
   return null;
@@ -55,7 +55,7 @@ async function findIdenticalBackup(store: Store, path: string, version: string):
 
 /** An unused backup path for this time, or for the next free millisecond. */
 async function unusedBackupPath(store: Store, path: string, time: string): Promise<string> {
-  const backupPath = keptPlace(path, time);
+  const backupPath = backupPathOf(path, time);
   return (await store.read(backupPath)) === null
     ? backupPath
     : unusedBackupPath(store, path, new Date(Date.parse(time) + 1).toISOString());
@@ -66,7 +66,7 @@ async function unusedBackupPath(store: Store, path: string, time: string): Promi
  * @param time the backup's timestamp
  * @returns the backup's path
  */
-export async function keepText(store: Store, path: string, text: string, time = new Date().toISOString()) {
+export async function backUpText(store: Store, path: string, text: string, time = new Date().toISOString()) {
   const existingPath = await findIdenticalBackup(store, path, store.versionOf(text));
   const backupPath = existingPath ?? (await unusedBackupPath(store, path, time));
   if (existingPath === null) await store.write(backupPath, text, time);
@@ -77,7 +77,7 @@ export async function keepText(store: Store, path: string, text: string, time = 
  * Backs up a file byte for byte, unless an identical backup exists.
  * @returns the backup's path; null if the file does not exist
  */
-export async function keepFile(store: Store, path: string): Promise<string | null> {
+export async function backUpFile(store: Store, path: string): Promise<string | null> {
   const file = await store.read(path);
   if (file === null) return null;
   const existingPath = await findIdenticalBackup(store, path, file.version);

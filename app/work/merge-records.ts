@@ -5,10 +5,10 @@ import { fingerprintOf } from "../notebook/needs/fingerprint";
 import type { ChapterProgress, Prediction, Progress } from "../course/contract";
 import { exercisePath } from "./answers";
 import { attemptsPath, type AttemptRecord } from "./attempts";
-import { isFields, type Fields } from "./fields";
-import { keepText } from "./kept";
-import { isPrediction, progressFrom } from "./progress";
-import { fieldsIn, WorkRecord } from "./record";
+import { isJsonFields, type JsonFields } from "./fields";
+import { backUpText } from "./kept";
+import { isPrediction, parseProgress } from "./progress";
+import { parseJsonFields, WorkRecord } from "./record";
 import { predictionsPath, progressPath } from "./records";
 import type { Store } from "./store";
 
@@ -25,8 +25,8 @@ function mergeChapter(mine: ChapterProgress | undefined, theirs: ChapterProgress
   };
 }
 
-function mergeProgress(myFields: Fields, theirFields: Fields): Progress {
-  const [mine, theirs] = [progressFrom(myFields), progressFrom(theirFields)];
+function mergeProgress(myFields: JsonFields, theirFields: JsonFields): Progress {
+  const [mine, theirs] = [parseProgress(myFields), parseProgress(theirFields)];
   const chapters = Object.entries(theirs.chapters).map(([id, chapter]) => [
     id,
     mergeChapter(mine.chapters[id], chapter),
@@ -40,9 +40,9 @@ function mergeProgress(myFields: Fields, theirFields: Fields): Progress {
 
 /** @returns the merged predictions, and those that lost to a newer, different answer */
 function mergePredictions(
-  myFields: Fields,
-  theirFields: Fields,
-): { readonly next: Fields; readonly older: Prediction[] } {
+  myFields: JsonFields,
+  theirFields: JsonFields,
+): { readonly next: JsonFields; readonly superseded: Prediction[] } {
   const next: Record<string, unknown> = { ...myFields };
   const superseded: Prediction[] = [];
   for (const theirs of Object.values(theirFields).filter(isPrediction)) {
@@ -51,7 +51,7 @@ function mergePredictions(
     next[theirs.id] = winner;
     if (isPrediction(mine) && mine.answer !== theirs.answer) superseded.push(winner === mine ? theirs : mine);
   }
-  return { next, older: superseded };
+  return { next, superseded };
 }
 
 /** A hint that was opened in either copy stays open. */
@@ -63,8 +63,8 @@ function mergeStageHints(mine: AttemptRecord, theirs: AttemptRecord): Pick<Attem
 }
 
 /** @param isImported whether the other copy's answer was imported, in which case its last result is used too */
-function mergeAttempts(myFields: Fields, theirFields: Fields, isImported: (id: string) => boolean): Fields {
-  const validEntries = Object.entries(theirFields).filter(([, value]) => isFields(value));
+function mergeAttempts(myFields: JsonFields, theirFields: JsonFields, isImported: (id: string) => boolean): JsonFields {
+  const validEntries = Object.entries(theirFields).filter(([, value]) => isJsonFields(value));
   const merged = validEntries.map(([id, value]) => {
     const theirs = value as unknown as AttemptRecord;
     const mine = myFields[id] as AttemptRecord | undefined;
@@ -82,11 +82,11 @@ function mergeAttempts(myFields: Fields, theirFields: Fields, isImported: (id: s
 
 export interface MergedRecords {
   /** The numbers of run cells, predictions and exercises in the other copy's records. */
-  readonly known: { readonly ran: number; readonly predictions: number; readonly exercises: number };
+  readonly counts: { readonly ran: number; readonly predictions: number; readonly exercises: number };
   /** How many predictions lost to a newer answer, and the path of their backup. */
-  readonly older: { readonly count: number; readonly kept: string } | null;
+  readonly superseded: { readonly count: number; readonly kept: string } | null;
   /** The paths of the other copy's record files that cannot be parsed. */
-  readonly damaged: readonly string[];
+  readonly damagedPaths: readonly string[];
 }
 
 /**
@@ -95,9 +95,9 @@ export interface MergedRecords {
  */
 export async function mergeRecords(from: Store, to: Store, importedPaths: ReadonlySet<string>): Promise<MergedRecords> {
   const damagedPaths: string[] = [];
-  const readTheirs = async (path: string): Promise<Fields> => {
+  const readTheirs = async (path: string): Promise<JsonFields> => {
     const file = await from.read(path);
-    const fields = file === null ? {} : fieldsIn(file.text);
+    const fields = file === null ? {} : parseJsonFields(file.text);
     if (fields === null) damagedPaths.push(path);
     return fields ?? {};
   };
@@ -110,29 +110,29 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   const predictions = await readTheirs(predictionsPath);
   const superseded = await myRecord(predictionsPath).change((mine) => {
     const merged = mergePredictions(mine, predictions);
-    return { next: merged.next, result: merged.older };
+    return { next: merged.next, result: merged.superseded };
   });
   const text = `${JSON.stringify(superseded, null, 2)}\n`;
   const backupPath =
-    superseded.length === 0 ? null : await to.inTurn(() => keepText(to, "predictions/older.json", text));
+    superseded.length === 0 ? null : await to.withLock(() => backUpText(to, "predictions/older.json", text));
   const attempts = await convertVersions(to, from, await readTheirs(attemptsPath));
   const isImported = (id: string): boolean => importedPaths.has(`exercises/${id}.ts`);
   await myRecord(attemptsPath).change((mine) => ({ next: mergeAttempts(mine, attempts, isImported), result: null }));
-  const ranCount = Object.values(progressFrom(progress).chapters).reduce((sum, chapter) => sum + chapter.ran.length, 0);
+  const ranCount = Object.values(parseProgress(progress).chapters).reduce((sum, chapter) => sum + chapter.ran.length, 0);
   return {
-    known: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length },
-    older: backupPath === null ? null : { count: superseded.length, kept: backupPath },
-    damaged: damagedPaths,
+    counts: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length },
+    superseded: backupPath === null ? null : { count: superseded.length, kept: backupPath },
+    damagedPaths,
   };
 }
 
 /** Converts each last result's version to the target store's hash, so that it still matches the current answer. */
-async function convertVersions(to: Store, from: Store, attempts: Fields): Promise<Fields> {
+async function convertVersions(to: Store, from: Store, attempts: JsonFields): Promise<JsonFields> {
   const entries = Object.entries(attempts).map(async ([id, value]) => {
     const last = (value as AttemptRecord | null)?.last;
     const file = last === undefined ? null : await from.read(exercisePath(id)).catch(() => null);
     if (file === null || ![file.version, fingerprintOf(file.text)].includes(last!.version)) return [id, value];
     return [id, { ...(value as AttemptRecord), last: { ...last, version: to.versionOf(file.text) } }];
   });
-  return Object.fromEntries(await Promise.all(entries)) as Fields;
+  return Object.fromEntries(await Promise.all(entries)) as JsonFields;
 }

@@ -1,14 +1,14 @@
 /** Parses and updates a learner's stored progress: plain data, the same on disk and in a browser. */
 import { isShortAnswer } from "../course/numbered";
 import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../course/contract";
-import { isFields } from "./fields";
-import type { Fields } from "./fields";
+import { isJsonFields } from "./fields";
+import type { JsonFields } from "./fields";
 
 const stringsIn = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item): item is string => typeof item === "string") : [];
 
 function parseChapterProgress(value: unknown): ChapterProgress | null {
-  if (!isFields(value) || typeof value["openedAt"] !== "string") return null;
+  if (!isJsonFields(value) || typeof value["openedAt"] !== "string") return null;
   const { openedAt, lastAt, cell } = value;
   return {
     openedAt,
@@ -19,14 +19,14 @@ function parseChapterProgress(value: unknown): ChapterProgress | null {
   };
 }
 
-export function progressFrom(value: Fields): Progress {
+export function parseProgress(value: JsonFields): Progress {
   const chapters: Record<string, ChapterProgress> = {};
-  for (const [id, entry] of Object.entries(isFields(value["chapters"]) ? value["chapters"] : {})) {
+  for (const [id, entry] of Object.entries(isJsonFields(value["chapters"]) ? value["chapters"] : {})) {
     const progress = parseChapterProgress(entry);
     if (progress !== null) chapters[id] = progress;
   }
   const leftOff = value["leftOff"];
-  const isValid = isFields(leftOff) && typeof leftOff["chapter"] === "string" && typeof leftOff["at"] === "string";
+  const isValid = isJsonFields(leftOff) && typeof leftOff["chapter"] === "string" && typeof leftOff["at"] === "string";
   if (!isValid) return { chapters, leftOff: null };
   const { chapter, cell, at } = leftOff;
   return {
@@ -36,7 +36,7 @@ export function progressFrom(value: Fields): Progress {
 }
 
 /** The progress after a change in a chapter at time `at`. */
-export function progressAfter(old: Progress, chapter: string, change: ProgressChange, at: string): Progress {
+export function applyProgressChange(old: Progress, chapter: string, change: ProgressChange, at: string): Progress {
   const previous = old.chapters[chapter];
   const result: ChapterProgress = {
     openedAt: previous?.openedAt ?? at,
@@ -52,5 +52,5 @@ export function progressAfter(old: Progress, chapter: string, change: ProgressCh
 }
 
 export function isPrediction(value: unknown): value is Prediction {
-  return isFields(value) && typeof value["id"] === "string" && typeof value["confidence"] === "number";
+  return isJsonFields(value) && typeof value["id"] === "string" && typeof value["confidence"] === "number";
 }

@@ -10,18 +10,18 @@ import type {
   ExerciseReset,
   ExerciseResult,
   ExerciseState,
-  Findable,
+  SearchIndexEntry,
   ChapterSummary,
-  KeptText,
+  AnswerBackup,
   NewPrediction,
   OriginalChapter,
   Prediction,
   ProgressChange,
   SettledPrediction,
-  ShownSolution,
-  TypeFault,
+  ReferenceSolution,
+  AnswerTypeError,
 } from "../course/contract";
-import type { ExerciseSave } from "./answers";
+import type { ExerciseSaveResult } from "./answers";
 
 /** A notebook as Jupyter's contents service gives it. */
 export interface NotebookModel {
@@ -37,7 +37,7 @@ export interface ReadersWork {
   /** Loads the table of contents. `isCourse` is false on a Jupyter server, which has no exercises or progress. */
   loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
   /** Loads the search index. */
-  findables(): Promise<readonly Findable[]>;
+  findables(): Promise<readonly SearchIndexEntry[]>;
   summaries(): Promise<readonly ChapterSummary[]>;
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
 
@@ -49,12 +49,12 @@ export interface ReadersWork {
 
   loadExercise(id: string): Promise<ExerciseFile>;
   /** @param baseVersion the version that the edit is based on */
-  saveExercise(id: string, content: string, baseVersion: string): Promise<ExerciseSave>;
+  saveExercise(id: string, content: string, baseVersion: string): Promise<ExerciseSaveResult>;
   resetExercise(id: string): Promise<ExerciseReset>;
   /** The backups of an answer, newest first. */
-  keptTexts(id: string): Promise<readonly KeptText[]>;
+  keptTexts(id: string): Promise<readonly AnswerBackup[]>;
   /** Backs up a text of the answer, and returns all its backups. */
-  keepText(id: string, content: string): Promise<readonly KeptText[]>;
+  keepText(id: string, content: string): Promise<readonly AnswerBackup[]>;
 
   /** This method and the next four return null if the server has no grader. */
   exerciseState(id: string): Promise<ExerciseState | null>;
@@ -62,9 +62,9 @@ export interface ReadersWork {
   /** Opens the next hint. */
   openHint(id: string): Promise<ExerciseState | null>;
   /** The reference solution, for a reader who has passed or explicitly asked for it. */
-  showSolution(id: string): Promise<ShownSolution | null>;
+  showSolution(id: string): Promise<ReferenceSolution | null>;
   /** Type-checks a text of the answer, which need not be saved. */
-  typeFaults(id: string, content: string): Promise<readonly TypeFault[] | null>;
+  typeFaults(id: string, content: string): Promise<readonly AnswerTypeError[] | null>;
 
   /** A chapter's original text. Also backs up the reader's version. */
   originalChapter(id: string): Promise<OriginalChapter>;

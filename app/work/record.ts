@@ -2,42 +2,42 @@
  * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, a callback is notified
  * and the value stays in memory, so that the reader can go on working.
  */
-import { isFields, type Fields } from "./fields";
+import { isJsonFields, type JsonFields } from "./fields";
 import { errorCode, type Store } from "./store";
 
 /** Called when a record could not be saved, with its path and the system's error code. */
-export type Unsaved = (path: string, code: string) => void;
+export type SaveErrorHandler = (path: string, code: string) => void;
 
 export class WorkRecord {
-  private unwritten: Fields | null = null;
+  private unsavedValue: JsonFields | null = null;
 
   constructor(
     private readonly store: Store,
     private readonly path: string,
-    private readonly unsaved: Unsaved,
+    private readonly onSaveError: SaveErrorHandler,
   ) {}
 
-  async read(): Promise<Fields> {
-    return this.unwritten ?? fieldsIn((await this.store.read(this.path))?.text) ?? {};
+  async read(): Promise<JsonFields> {
+    return this.unsavedValue ?? parseJsonFields((await this.store.read(this.path))?.text) ?? {};
   }
 
   /** An atomic read-modify-write. A damaged file is backed up first. */
-  change<Result>(update: (old: Fields) => { readonly next: object; readonly result: Result }): Promise<Result> {
-    return this.store.inTurn(async () => {
+  change<Result>(update: (old: JsonFields) => { readonly next: object; readonly result: Result }): Promise<Result> {
+    return this.store.withLock(async () => {
       const text = (await this.store.read(this.path))?.text;
-      const current = this.unwritten ?? fieldsIn(text);
+      const current = this.unsavedValue ?? parseJsonFields(text);
       const { next, result } = update(current ?? {});
       try {
-        if (text !== undefined && fieldsIn(text) === null) {
+        if (text !== undefined && parseJsonFields(text) === null) {
           await this.store.copy(this.path, `${this.path}.unreadable-${Date.now()}`);
         }
         await this.store.write(this.path, `${JSON.stringify(next, null, 2)}\n`);
-        this.unwritten = null;
+        this.unsavedValue = null;
       } catch (error) {
         const code = errorCode(error);
         if (code === null) throw error;
-        this.unwritten = next as Fields;
-        this.unsaved(this.path, code);
+        this.unsavedValue = next as JsonFields;
+        this.onSaveError(this.path, code);
       }
       return result;
     });
@@ -45,10 +45,10 @@ export class WorkRecord {
 }
 
 /** Parses a JSON object. Returns null for anything else, such as a damaged file. */
-export function fieldsIn(text: string | undefined): Fields | null {
+export function parseJsonFields(text: string | undefined): JsonFields | null {
   try {
     const value: unknown = JSON.parse(text ?? "");
-    return isFields(value) ? value : null;
+    return isJsonFields(value) ? value : null;
   } catch {
     return null;
   }

@@ -1,30 +1,30 @@
 /** Stores the reader's chapter progress and predictions (answers to the questions asked before a cell runs). */
 import type { ChapterProgress, NewPrediction, Prediction, Progress, ProgressChange } from "../course/contract";
-import { isPrediction, progressAfter, progressFrom } from "./progress";
-import { WorkRecord, type Unsaved } from "./record";
+import { isPrediction, applyProgressChange, parseProgress } from "./progress";
+import { WorkRecord, type SaveErrorHandler } from "./record";
 import type { Store } from "./store";
 
 export const progressPath = ".distlab/progress.json";
 export const predictionsPath = ".distlab/predictions.json";
 
-export class Records {
+export class ProgressRecords {
   private readonly progressRecord: WorkRecord;
   private readonly predictionRecord: WorkRecord;
 
-  constructor(store: Store, onSaveError: Unsaved = () => {}) {
+  constructor(store: Store, onSaveError: SaveErrorHandler = () => {}) {
     this.progressRecord = new WorkRecord(store, progressPath, onSaveError);
     this.predictionRecord = new WorkRecord(store, predictionsPath, onSaveError);
   }
 
   async progress(): Promise<Progress> {
-    return progressFrom(await this.progressRecord.read());
+    return parseProgress(await this.progressRecord.read());
   }
 
   /** Records a visit to a chapter now, and applies a change to its progress. */
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress> {
     const at = new Date().toISOString();
     return this.progressRecord.change((fields) => {
-      const next = progressAfter(progressFrom(fields), chapter, change, at);
+      const next = applyProgressChange(parseProgress(fields), chapter, change, at);
       return { next, result: next.chapters[chapter]! };
     });
   }
@@ -48,7 +48,7 @@ export class Records {
    * Deletes the predictions that match `predicate`, so that their questions can be answered again.
    * @returns the deleted predictions
    */
-  forgetPredictions(predicate: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
+  deletePredictions(predicate: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
     return this.predictionRecord.change((old) => {
       const deleted = Object.values(old).filter(isPrediction).filter(predicate);
       const ids = new Set(deleted.map(({ id }) => id));

@@ -1,28 +1,28 @@
 // A three-way merge of a learner's chapter copy with the course's newer version. Untouched cells are updated, and the
 // learner's edits and outputs stay. A cell that both changed appears in both versions, for the learner to choose.
 import { merge, otherVersionOf } from "../notebook/merge";
-import type { Ancestor } from "../notebook/merge";
+import type { AncestorCell } from "../notebook/merge";
 import { writeNotebook } from "../notebook/notebook";
 import type { Cell, Notebook } from "../notebook/notebook";
-import { changesSince, marksOf } from "./chapter-marks";
-import type { ChapterBase } from "./chapter-marks";
+import { changedCellsSince, digestsOfCell } from "./chapter-marks";
+import type { ChapterDigests } from "./chapter-marks";
 import { checkNotebook, formatNotebook } from "../notebook/nbformat";
 
-export interface RenewedChapter {
+export interface MergedChapter {
   readonly notebook: Notebook;
   /** The number of cells that both sides changed. */
   readonly conflicts: number;
 }
 
 /** One side of the merge: the learner's copy, or the course's new chapter. */
-export interface ChapterSide {
+export interface MergeSide {
   readonly notebook: Notebook;
-  readonly marks: ChapterBase;
+  readonly marks: ChapterDigests;
 }
 
 /** @returns null if the learner has changed nothing, so that the new chapter simply replaces the copy */
-export function renewChapter(base: ChapterBase, mine: ChapterSide, theirs: ChapterSide): RenewedChapter | null {
-  const { edited, ran } = changesSince(base, mine.marks);
+export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs: MergeSide): MergedChapter | null {
+  const { edited, ran } = changedCellsSince(base, mine.marks);
   if (edited.length === 0 && ran.length === 0) return null;
   const merged = merge(reconstructBase(base, mine, theirs, new Set(ran)), mine.notebook, theirs.notebook);
   // A merge is repeated after a crash between writing the copy and its base. Do not add the same conflict twice.
@@ -39,19 +39,19 @@ export function renewChapter(base: ChapterBase, mine: ChapterSide, theirs: Chapt
 const conflictKey = (cell: Cell): string => `${otherVersionOf(cell)}\n${cell.kind}\n${cell.source}`;
 
 /** The text of the notebook's file, formatted as Jupyter writes it. */
-export const textOf = (notebook: Notebook): string => formatNotebook(checkNotebook(writeNotebook(notebook)));
+export const serialiseNotebook = (notebook: Notebook): string => formatNotebook(checkNotebook(writeNotebook(notebook)));
 
 /** Reconstructs the merge base. Only its digests are stored, so the texts are looked up on both sides. */
 function reconstructBase(
-  base: ChapterBase,
-  mine: ChapterSide,
-  theirs: ChapterSide,
+  base: ChapterDigests,
+  mine: MergeSide,
+  theirs: MergeSide,
   ranCellIds: ReadonlySet<string>,
-): Ancestor[] {
+): AncestorCell[] {
   return Object.keys(base.cells).map((id) => {
-    const { text } = marksOf(base, id);
-    const unchangedSide = [mine, theirs].find(({ marks: digests }) => marksOf(digests, id).text === text);
-    const cellOf = ({ notebook }: ChapterSide): Cell | undefined => notebook.cells.find((cell) => cell.id === id);
+    const { text } = digestsOfCell(base, id);
+    const unchangedSide = [mine, theirs].find(({ marks: digests }) => digestsOfCell(digests, id).text === text);
+    const cellOf = ({ notebook }: MergeSide): Cell | undefined => notebook.cells.find((cell) => cell.id === id);
     // If neither side has the text any more, use a placeholder that differs from both.
     const { kind, source } = (unchangedSide && cellOf(unchangedSide)) ?? {
       kind: "raw" as const,
@@ -65,7 +65,7 @@ function reconstructBase(
  * The one-time notice about an updated chapter.
  * @param backupLocation where the old copy was backed up; null if the reader had edited nothing
  */
-export function newsOf(conflicts: number, backupLocation: string | null): string {
+export function formatUpdateNotice(conflicts: number, backupLocation: string | null): string {
   const cells = conflicts === 1 ? "One cell was" : `${conflicts} cells were`;
   const conflictNotice =
     conflicts === 0 ? "" : ` ${cells} changed by both you and the course: choose which version to keep.`;

@@ -24,13 +24,13 @@ export interface Store {
   /** The paths of all files below a folder, sorted. */
   list(folder: string): Promise<readonly string[]>;
   /** Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. */
-  inTurn<Result>(change: () => Promise<Result>): Promise<Result>;
+  withLock<Result>(change: () => Promise<Result>): Promise<Result>;
   /** The version that a file with this text would have. */
   versionOf(text: string): string;
 }
 
 /** Thrown when a requested exercise, file or solution does not exist. */
-export class Missing extends Error {
+export class NotFoundError extends Error {
   override readonly name = "Missing";
 }
 

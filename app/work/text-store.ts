@@ -5,7 +5,7 @@ import type { Store, StoredFile } from "./store";
 export type TextFile = Pick<StoredFile, "text" | "at">;
 
 export abstract class TextStore implements Store {
-  private last: Promise<unknown> = Promise.resolve();
+  private queueTail: Promise<unknown> = Promise.resolve();
 
   protected abstract get(path: string): Promise<TextFile | undefined>;
   /** Writes files by their paths atomically: all of them, or none. */
@@ -32,9 +32,9 @@ export abstract class TextStore implements Store {
     return (await this.paths()).filter((path) => path.startsWith(folder === "" ? "" : `${folder}/`)).toSorted();
   }
 
-  inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
-    const result = this.last.then(change);
-    this.last = result.catch(() => undefined);
+  withLock<Result>(change: () => Promise<Result>): Promise<Result> {
+    const result = this.queueTail.then(change);
+    this.queueTail = result.catch(() => undefined);
     return result;
   }
 

@@ -2,7 +2,7 @@
  * The work file: an export of a reader's work in a browser, with the same paths as in a learner's folder. A static
  * site's page writes and reads it, and `distlab import` reads it.
  */
-import { isFields } from "./fields";
+import { isJsonFields } from "./fields";
 
 export interface WorkFile {
   /** The format's version. Later releases must still read it. */
@@ -20,19 +20,19 @@ const isSafePath = (path: string): boolean =>
   !path.split("/").some((segment) => segment === ".." || segment === "");
 
 /** @throws Error that says what is wrong with the text */
-export function readWork(text: string): WorkFile {
+export function parseWorkFile(text: string): WorkFile {
   let value: unknown = null;
   try {
     value = JSON.parse(text);
   } catch {
     // Invalid JSON leaves `value` null, which the next check rejects.
   }
-  if (!isFields(value) || value["distlabWork"] === undefined) throw new Error("this is no file of saved work");
+  if (!isJsonFields(value) || value["distlabWork"] === undefined) throw new Error("this is no file of saved work");
   if (value["distlabWork"] !== 1) throw new Error("a newer version of the course has saved this file; use that one");
-  const files = isFields(value["files"]) ? value["files"] : {};
+  const files = isJsonFields(value["files"]) ? value["files"] : {};
   for (const [path, file] of Object.entries(files)) {
     const isValidFile =
-      isFields(file) && typeof file["text"] === "string" && !Number.isNaN(Date.parse(String(file["at"])));
+      isJsonFields(file) && typeof file["text"] === "string" && !Number.isNaN(Date.parse(String(file["at"])));
     if (!isSafePath(path) || !isValidFile)
       throw new Error(`this file of saved work is damaged at ${JSON.stringify(path)}`);
   }

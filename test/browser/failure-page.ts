@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { failuresIn, type Failure } from "../../app/course/failures";
+import { failuresIn, type FamousFailure } from "../../app/course/failures";
 import { readNotebook } from "../../app/notebook/notebook";
 import { poll } from "./harness";
 
@@ -27,7 +27,7 @@ async function tap(page: Page, name: string): Promise<void> {
   await button.tap();
 }
 
-export async function twoTapsTellAll(page: Page, { id, title }: Failure): Promise<void> {
+export async function twoTapsTellAll(page: Page, { id, title }: FamousFailure): Promise<void> {
   await page.getByRole("heading", { name: title, level: 1 }).waitFor({ timeout: 60_000 });
   await page.getByRole("group", { name: /^Player/ }).waitFor({ timeout: 60_000 });
   await tap(page, "What goes wrong?");

@@ -1,7 +1,7 @@
 /** A link to a famous failure opens its run one step before it goes wrong, and the reader prevents it with one change. */
 import type { Browser, BrowserContext, Locator } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { isNumbered } from "../../app/course/numbered";
+import { isNumberedChapter } from "../../app/course/numbered";
 import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "./course";
 import { failures, isOnScreen, phone, twoTapsTellAll } from "./failure-page";
 import { cellOf, launch, newContext, open, poll, serve } from "./harness";
@@ -54,7 +54,7 @@ test("DynamoDB 2025: from a link to the moment before, and saved by one lost mes
 test("the first page leads to the gallery, its pictures to a failure, and that explains itself on a phone", async () => {
   const small = await newContext(browser, server, phone);
   const { page, faults } = await open(small, server, "");
-  const chapters = chaptersOfTheCourse().filter(isNumbered);
+  const chapters = chaptersOfTheCourse().filter(isNumberedChapter);
   expect(await page.locator(".kicker").first().innerText()).toMatch(new RegExp(`^${chapters.length} chapters`, "i"));
   await page.getByRole("region", { name: "Gallery" }).getByRole("link").tap();
   const list = page.getByRole("navigation", { name: "Failures" });

@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { simulate } from "distlab";
 import type { Run } from "distlab";
-import { text } from "../../app/notebook/canonical";
+import { multilineText } from "../../app/notebook/canonical";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import { cellOf, poll, scrollTo } from "./harness";
 import { showCode } from "./lines-parts";
@@ -17,7 +17,7 @@ function queueRun(): Run {
     readFileSync(new URL("../../notebooks/04-back-pressure.ipynb", import.meta.url), "utf8"),
   );
   const sources = ["queue", "the-others", "pushed-back"].map((id) =>
-    text(cells.find((cell) => cell.id === id)!.source),
+    multilineText(cells.find((cell) => cell.id === id)!.source),
   );
   const { code } = transformSync(sources.join("\n").replace(/^import\b.*|^show\([^]*/gm, ""), { loader: "ts" });
   return new Function("simulate", `${code}; return sixVideos;`)(simulate) as Run;

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 import { KernelClient } from "../../app/kernel/client";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { nothingRun, planOf } from "../../app/notebook/needs/needs";
+import { emptyKernelValues, planOf } from "../../app/notebook/needs/needs";
 
 export interface Edit {
   /** The id of the Markdown cell that invites it. */
@@ -52,7 +52,7 @@ export async function makeEdits(name: string): Promise<void> {
       const code = cells
         .filter(({ cell_type }) => cell_type === "code")
         .map((one) => ({ id: String(one["id"]), source: one["id"] === cell ? edited : joined(one.source) }));
-      const plan = planOf(code, nothingRun, [run]);
+      const plan = planOf(code, emptyKernelValues, [run]);
       const sources = [plan.imports, ...code.filter(({ id }) => plan.cells.includes(id)).map(({ source }) => source)];
       for (const source of sources.slice(0, -1)) {
         // oxlint-disable-next-line no-await-in-loop -- one cell after the other

@@ -1,11 +1,11 @@
 /** Rules for what makes a chapter easy to see and to revise from: figures, a summary, outcomes and links. Each returns the faults. */
-import { cellAfter, evening } from "../../app/course/evening";
+import { cellAfterStop, eveningTour } from "../../app/course/evening";
 import { controlMime, figureMime, playerMime, predictMime, runMime } from "../../app/notebook/display";
 import { exerciseOf } from "../../app/notebook/exercise";
 import { statementsOf } from "../../app/notebook/needs/cell";
 import type { Cell, Notebook } from "../../app/notebook/notebook";
 import { outline } from "../../app/notebook/outline";
-import { answeredBy, summaryIn } from "../../app/notebook/summary";
+import { exercisesAnsweredBy, summaryCellsOf } from "../../app/notebook/summary";
 import type { FigureLayouts } from "../../lib/draw/figure/types";
 import { layoutFaults, widthOf } from "../draw/figure-faults";
 
@@ -34,7 +34,7 @@ export function figureFaults({ cells }: Notebook): readonly string[] {
 }
 
 export function summaryFaults({ cells }: Notebook): readonly string[] {
-  const summary = summaryIn(cells);
+  const summary = summaryCellsOf(cells);
   if (summary.length === 0) return ['no cell begins with "## Summary"'];
   const code = summary.filter(({ id }) => id.startsWith("summary-code"));
   const inLessons = cells.filter((cell) => !summary.includes(cell)).filter(shows(figureMime)).length;
@@ -65,7 +65,7 @@ export function answerFaults({ cells }: Notebook): readonly string[] {
     .filter(({ kind }) => kind === "code")
     .flatMap((cell) => {
       const statements = statementsOf(cell.source);
-      const answers = answeredBy(cell);
+      const answers = exercisesAnsweredBy(cell);
       for (const [name, { importOf }] of statements.flatMap(({ declares }) => [...declares])) {
         if (answers.length === 0) declaredIn.delete(name);
         else if (importOf === null || !imported.has(name)) declaredIn.set(name, cell.id);
@@ -86,11 +86,11 @@ export function answerFaults({ cells }: Notebook): readonly string[] {
 export function outcomeFaults(id: string, notebook: Notebook): readonly string[] {
   const cells = notebook.cells.filter((cell) => exerciseOf(cell) === null);
   const indexOf = (cell: string | undefined): number => cells.findIndex((one) => one.id === cell);
-  const onRoute = evening.stops.flatMap((stop) => {
-    const { chapter, place } = stop;
+  const onRoute = eveningTour.stops.flatMap((stop) => {
+    const { chapter, target: place } = stop;
     if (chapter !== id || place === null || !("section" in place)) return [];
     const first = outline(notebook).find(({ slug }) => slug === place.section)?.cellId;
-    return cells.slice(indexOf(first), indexOf(cellAfter(stop, notebook)));
+    return cells.slice(indexOf(first), indexOf(cellAfterStop(stop, notebook)));
   });
   const statements = cells.flatMap(({ kind, source }) =>
     kind === "code" ? statementsOf(source).map((one) => ({ ...one, text: source.slice(one.from, one.to) })) : [],

@@ -3,17 +3,17 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { isNumbered } from "../../app/course/numbered";
+import { isNumberedChapter } from "../../app/course/numbered";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import { fromText } from "../../app/notebook/text-form";
-import { text as textOf } from "../../app/notebook/canonical";
+import { multilineText as textOf } from "../../app/notebook/canonical";
 import { stagedFiles } from "../tidy/source";
 import { chapterOf, minutesOf, missingParts, proseOverCode, readChapter, rules, solvedIn } from "./parts";
 import type { PartRule } from "./parts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url)).replace(/\/$/, "");
 const files = stagedFiles(root, "notebooks").filter(
-  ({ path }) => isNumbered(basename(path)) && path.endsWith(".ipynb"),
+  ({ path }) => isNumberedChapter(basename(path)) && path.endsWith(".ipynb"),
 );
 const chapters = files.map(({ path, text }) => ({ name: basename(path, ".ipynb"), chapter: readChapter(text) }));
 const exists = (path: string): boolean => existsSync(join(root, "notebooks", path));

@@ -4,9 +4,9 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import type { Cell, Notebook } from "../../app/notebook/nbformat";
-import { isNumbered } from "../../app/course/numbered";
-import { partOf as partOfCourse } from "../../app/course/reading-order";
-import { text } from "../../app/notebook/canonical";
+import { isNumberedChapter } from "../../app/course/numbered";
+import { partTitleOf as partOfCourse } from "../../app/course/reading-order";
+import { multilineText } from "../../app/notebook/canonical";
 import { exerciseOf } from "../../app/notebook/exercise";
 import { readNotebook } from "../../app/notebook/notebook";
 import type { Json, JsonObject } from "../../app/notebook/json";
@@ -16,7 +16,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The course's chapters. */
 const chapterIds: readonly string[] = readdirSync(join(root, "notebooks"))
-  .filter((name) => isNumbered(name) && name.endsWith(".ipynb"))
+  .filter((name) => isNumberedChapter(name) && name.endsWith(".ipynb"))
   .map((name) => basename(name, ".ipynb"));
 
 const drawingsMin = 3;
@@ -65,16 +65,16 @@ export function chapterOf(notebook: Notebook): Chapter {
     ? exercises.map((exercise) => (isObject(exercise) ? exercise["id"] : undefined))
     : [];
   const textsOf = (kind: string): string[] =>
-    cells.filter((cell) => cell.cell_type === kind).map((cell) => text(cell.source));
+    cells.filter((cell) => cell.cell_type === kind).map((cell) => multilineText(cell.source));
   return {
-    id: text(id),
+    id: multilineText(id),
     minutes,
     minutesNeeded: minutesOf(cells),
     prerequisites: isList(prerequisites) ? prerequisites.filter(isText) : [],
     exercises: listed.filter(isText),
     prose: textsOf("markdown"),
     code: textsOf("code"),
-    openCode: cells.filter((cell) => cell.cell_type === "code" && !isFolded(cell)).map((cell) => text(cell.source)),
+    openCode: cells.filter((cell) => cell.cell_type === "code" && !isFolded(cell)).map((cell) => multilineText(cell.source)),
     checked: readNotebook(notebook).cells.map(exerciseOf).filter(isText),
   };
 }
@@ -88,7 +88,7 @@ export function minutesOf(cells: readonly Cell[]): number {
   let minutes = 0;
   let heading = "";
   for (const cell of cells) {
-    const source = text(cell.source);
+    const source = multilineText(cell.source);
     const isProse = cell.cell_type === "markdown";
     if (isProse) heading = /^## (.*)/m.exec(source)?.[1] ?? heading;
     if (heading === "Beyond the hour" || heading === "Further reading") break;

@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { questionOf, settlementOf, todaysWords } from "../../app/notebook/prediction";
+import { questionOf, predictionSolutionOf, currentChoiceText } from "../../app/notebook/prediction";
 import { readNotebook } from "../../app/notebook/notebook";
 import { readFile, stagedFiles } from "../tidy/source";
 
@@ -16,7 +16,7 @@ const earlier = JSON.parse(readFile(root, "test/formats/1/predictions.json").tex
 describe.each(chapters)("$name", ({ name, cells }) => {
   const asked = cells.flatMap((cell) => {
     const question = questionOf(cell);
-    return question === null ? [] : [{ question, settlement: settlementOf(cell) }];
+    return question === null ? [] : [{ question, settlement: predictionSolutionOf(cell) }];
   });
 
   test("each question has a right answer among its choices, and a reason", () => {
@@ -32,7 +32,7 @@ describe.each(chapters)("$name", ({ name, cells }) => {
     for (const { question, settlement } of asked) {
       const lost = (earlier[question.id] ?? [])
         .filter((old) => settlement?.formerly[old] !== null)
-        .filter((old) => !question.choices.includes(todaysWords(old, settlement)));
+        .filter((old) => !question.choices.includes(currentChoiceText(old, settlement)));
       expect(lost, question.id).toEqual([]);
     }
   });
@@ -41,7 +41,7 @@ describe.each(chapters)("$name", ({ name, cells }) => {
 test("the right answer cannot be guessed from its place: it is rarely the first or the last choice", () => {
   const places = chapters.flatMap(({ cells }) =>
     cells.flatMap((cell) => {
-      const [question, settlement] = [questionOf(cell), settlementOf(cell)];
+      const [question, settlement] = [questionOf(cell), predictionSolutionOf(cell)];
       if (question === null || settlement === null) return [];
       return [{ at: question.choices.indexOf(settlement.right), last: question.choices.length - 1 }];
     }),

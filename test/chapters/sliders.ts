@@ -2,7 +2,7 @@
 import { statementsOf } from "../../app/notebook/needs/cell";
 import type { Cell, Notebook } from "../../app/notebook/notebook";
 import { questionOf } from "../../app/notebook/prediction";
-import { heldBack } from "../../app/page/model/outcomes";
+import { findHiddenCells } from "../../app/page/model/outcomes";
 
 /**
  * Follows the controls of the first cell through declarations, assignments and changes to objects. Unlike the page, it
@@ -44,7 +44,7 @@ export function predictionsAfterSliders({ cells }: Notebook): readonly string[] 
     return cells.slice(index + 1).flatMap((cell) => {
       const question = questionOf(cell);
       if (question === null) return [];
-      return [cell.id, ...heldBack(cells, ({ id }) => id === question.id).keys()]
+      return [cell.id, ...findHiddenCells(cells, ({ id }) => id === question.id).keys()]
         .filter((result) => uses.has(result))
         .map((result) => `${cell.id}: ${result} uses ${uses.get(result)!.join(", ")}, set by a control in ${control}`);
     });

@@ -3,7 +3,7 @@ import dictionary from "dictionary-en-gb";
 import nspell from "nspell";
 import ts from "typescript";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { text } from "../../app/notebook/canonical";
+import { multilineText } from "../../app/notebook/canonical";
 import type { TextFile } from "../tidy/source";
 
 /** Whether a word is spelt right. */
@@ -103,7 +103,7 @@ function passages({ path, text: content }: TextFile): Passage[] {
   if (path.endsWith(".ipynb")) {
     return parseNotebook(content)
       .cells.filter((cell) => cell.cell_type === "markdown")
-      .map((cell) => ({ prose: proseOf(text(cell.source)), place: (line) => `${text(cell["id"])}:${line}` }));
+      .map((cell) => ({ prose: proseOf(multilineText(cell.source)), place: (line) => `${multilineText(cell["id"])}:${line}` }));
   }
   if (path.endsWith(".ts")) return comments(content);
   return [{ prose: proseOf(content), place: String }];

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, test } from "vitest";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { text as textOf } from "../../app/notebook/canonical";
+import { multilineText as textOf } from "../../app/notebook/canonical";
 import { stagedFiles } from "../tidy/source";
 
 /** The names in `{ name }` that the code does not declare itself. */

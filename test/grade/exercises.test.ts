@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createRequire } from "node:module";
 import type * as distlab from "distlab";
 import { describe, expect, test } from "vitest";
-import { saysWhatDiffers, variantsOf } from "../../app/grade/mutants/examine";
+import { startsWithComment, variantsOf } from "../../app/grade/mutants/examine";
 import { readMutants } from "../../app/grade/mutants/read";
 
 const root = join(__dirname, "..", "..");
@@ -22,7 +22,7 @@ describe.each(ids)("%s", (id) => {
 
   test("six wrong answers or more, each with its mistake and the check that catches it", () => {
     const names = exercise.checks.map(({ name }) => name);
-    const { mutants, faults } = readMutants(root, id);
+    const { mutants, errors: faults } = readMutants(root, id);
     expect(faults).toEqual([]);
     expect(mutants.length).toBeGreaterThanOrEqual(6);
     for (const { name, mistake, caughtBy } of mutants) {
@@ -47,6 +47,6 @@ describe.each(ids)("%s", (id) => {
   test("two right answers or more that are written differently, each saying how", () => {
     const variants = variantsOf(root, id);
     expect(variants.length).toBeGreaterThanOrEqual(2);
-    for (const path of variants) expect([path, saysWhatDiffers(readFileSync(path, "utf8"))]).toEqual([path, true]);
+    for (const path of variants) expect([path, startsWithComment(readFileSync(path, "utf8"))]).toEqual([path, true]);
   });
 });

@@ -1,7 +1,7 @@
 /** The clock costs no points: a check that it ends is unjudged, and no report shows it as failed. */
 import { expect, test } from "vitest";
 import { feedbackMarkdown } from "../../app/grade/reports/feedback";
-import { awaitsGrade, gradescope, junit } from "../../app/grade/reports/formats";
+import { awaitsGrade, gradescopeReport, junitReport } from "../../app/grade/reports/formats";
 import { checkAnswer } from "../../lib/grade/check-answer";
 import type { CheckParts } from "../../lib/grade/check-answer";
 import { explainResult } from "../../lib/grade/feedback/explain";
@@ -38,8 +38,8 @@ test("a check that runs out of time has not failed", async () => {
   const reports = [
     explainResult(result),
     feedbackMarkdown(submission),
-    junit([submission]),
-    JSON.stringify(gradescope(submission)),
+    junitReport([submission]),
+    JSON.stringify(gradescopeReport(submission)),
   ];
   for (const report of reports) expect(report).not.toMatch(/✗|<failure|"failed"|(?<!at least )1 of 2/);
   expect([submission, { ...submission, byHand: { points: 1, comment: "" } }].map(awaitsGrade)).toEqual([true, false]);

@@ -1,7 +1,7 @@
 /** No wrong answer that is kept is caught only by the luck of the default seeds. */
 import { expect, test } from "vitest";
 import { seedOffsetOf } from "../../app/grade/batch";
-import { newNames } from "../../app/grade/mutants/new-names";
+import { renamedChecks } from "../../app/grade/mutants/new-names";
 import { readMutants } from "../../app/grade/mutants/read";
 import { grading, root } from "../grade/both-ways";
 import { createRandom } from "../../lib/sim/random";
@@ -14,7 +14,7 @@ test("wrong answers that are drawn for two minutes lose points with other seeds,
   const lucky: string[] = [];
   for (const seed of seedsFor(120)) {
     const { id, mutant } = createRandom(seed).pick(all);
-    const verdictOf = newNames.get(mutant.caughtBy) ?? mutant.caughtBy;
+    const verdictOf = renamedChecks.get(mutant.caughtBy) ?? mutant.caughtBy;
     // As `distlab grade --seed-from` makes it.
     const seedOffset = seedOffsetOf(String(seed), "Ada");
     const how = { root, id, source: mutant.source, seedOffset, verdictOf, types: false, drawings: "none" } as const;

@@ -4,7 +4,7 @@ import { formatNotebook, parseNotebook } from "../../app/notebook/nbformat";
 import type { Cell, Notebook } from "../../app/notebook/nbformat";
 import { galleryId, isShortAnswer } from "../../app/course/numbered";
 import { subjects } from "../../app/course/reading-order";
-import { canonicalNotebook, text } from "../../app/notebook/canonical";
+import { canonicalNotebook, multilineText } from "../../app/notebook/canonical";
 import { tagsOf } from "../../app/notebook/run";
 import { nbformatFaults } from "./nbformat";
 import { importsOf } from "./source";
@@ -86,11 +86,11 @@ const isQuestion = (value: Json | undefined): value is string => isWords(value) 
 
 function shortAnswerFaults(about: JsonObject, name: string, { cells }: Notebook): string[] {
   const { id, title, description, subject, minutes, chapters, asked } = about;
-  const ids = cells.map((cell) => text(cell["id"]));
+  const ids = cells.map((cell) => multilineText(cell["id"]));
   const rules: readonly (readonly [boolean, string])[] = [
     [id === name && /^q(-[a-z0-9]+)+$/.test(name), "id is not the file's name, like q-torn-write"],
     [isQuestion(title) && title.length <= 70, "title is no question of at most 70 characters"],
-    [text(cells[0]?.source).startsWith(`# ${String(title)}\n`), "title is not the first heading"],
+    [multilineText(cells[0]?.source).startsWith(`# ${String(title)}\n`), "title is not the first heading"],
     [isWords(description) && description.length <= 160, "description is no text of at most 160 characters"],
     [isWords(subject) && subjects.includes(subject), `subject is none of: ${subjects.join(", ")}`],
     [minutes === 5, "minutes is not 5"],
@@ -136,14 +136,14 @@ function exerciseFaults(about: JsonObject, name: string): string[] {
 
 function openingFaults({ cells }: Notebook): string[] {
   const first = cells[0];
-  const headed = first?.cell_type === "markdown" && text(first.source).startsWith("# ");
-  const empty = cells.filter((cell) => text(cell.source) === "").map((cell) => `cell ${text(cell["id"])} is empty`);
+  const headed = first?.cell_type === "markdown" && multilineText(first.source).startsWith("# ");
+  const empty = cells.filter((cell) => multilineText(cell.source) === "").map((cell) => `cell ${multilineText(cell["id"])} is empty`);
   return headed ? empty : ["the first cell is no Markdown that begins with # and the title", ...empty];
 }
 
 const codeCells = ({ cells }: Notebook): Cell[] => cells.filter((cell) => cell.cell_type === "code");
 const lineCount = (cell: Cell): number =>
-  text(cell.source)
+  multilineText(cell.source)
     .split("\n")
     .filter((line) => line.trim() !== "").length;
 
@@ -154,7 +154,7 @@ function isFolded({ metadata }: Cell): boolean {
 }
 
 /** A summary has a whole mechanism in one cell. */
-const isSummary = (cell: Cell): boolean => text(cell["id"]).startsWith("summary-code");
+const isSummary = (cell: Cell): boolean => multilineText(cell["id"]).startsWith("summary-code");
 
 function codeFaults(notebook: Notebook, isShort: boolean): string[] {
   const widthMax = isShort ? shortAnswerWidthMax : codeWidthMax;
@@ -162,16 +162,16 @@ function codeFaults(notebook: Notebook, isShort: boolean): string[] {
   const long = code.flatMap((cell) => {
     const most = isSummary(cell) ? summaryLinesMax : isFolded(cell) ? foldedLinesMax : codeLinesMax;
     const lines = lineCount(cell);
-    return lines <= most ? [] : [`cell ${text(cell["id"])} has ${lines} lines of code; at most ${most}`];
+    return lines <= most ? [] : [`cell ${multilineText(cell["id"])} has ${lines} lines of code; at most ${most}`];
   });
   const wide = code.flatMap((cell) => {
     const widest = Math.max(
-      ...text(cell.source)
+      ...multilineText(cell.source)
         .split("\n")
         .map((line) => line.length),
     );
     if (widest <= widthMax) return [];
-    return [`cell ${text(cell["id"])} has a line of ${widest} characters; at most ${widthMax}`];
+    return [`cell ${multilineText(cell["id"])} has a line of ${widest} characters; at most ${widthMax}`];
   });
   const read = code.filter((cell) => !isFolded(cell) && !isSummary(cell));
   const lengths = read.map(lineCount).toSorted((a, b) => a - b);
@@ -183,7 +183,7 @@ function codeFaults(notebook: Notebook, isShort: boolean): string[] {
 
 function executionFaults(notebook: Notebook): string[] {
   return codeCells(notebook).flatMap((cell, index) => {
-    const id = text(cell["id"]);
+    const id = multilineText(cell["id"]);
     if (cell["execution_count"] !== index + 1) return [`cell ${id} was not executed in order (distlab run --write)`];
     const failed = isList(cell["outputs"]) && cell["outputs"].some(isError);
     const announced = tagsOf(cell).includes("raises-exception");
@@ -196,9 +196,9 @@ const isError = (output: Json): boolean => isObject(output) && output["output_ty
 
 function importFaults(notebook: Notebook): string[] {
   return codeCells(notebook).flatMap((cell) => {
-    const imports = importsOf({ path: "cell.ts", text: text(cell.source) });
+    const imports = importsOf({ path: "cell.ts", text: multilineText(cell.source) });
     return imports
       .filter(({ specifier }) => specifier !== "distlab" && !specifier.startsWith("node:"))
-      .map(({ specifier }) => `cell ${text(cell["id"])} imports ${specifier}: only "distlab" (and node:)`);
+      .map(({ specifier }) => `cell ${multilineText(cell["id"])} imports ${specifier}: only "distlab" (and node:)`);
   });
 }

@@ -14,7 +14,7 @@ import { explore } from "../../lib/verify/explore";
 import { answerRequest, differencesBetween, offeredChanges } from "../../lib/what-if";
 import type { ChangedRun, RunChange } from "../../lib/what-if";
 import { judgeRescue } from "../../lib/what-if/rescue";
-import { firstOf } from "../../app/page/player/future-words";
+import { describeFirstDifference } from "../../app/page/player/future-words";
 
 const nameOf = (run: Traced, options?: PlayerOptions) =>
   /data-distlab-player="(\w+)"/.exec(player(run, options).toMimeBundle()["text/html"] as string)![1]!;
@@ -48,7 +48,7 @@ describe("a run that counts steps", () => {
   test("says that the original's violation is gone, and quotes the message", () => {
     const future = after(counterexample!, 0, { kind: "drop", ...to("C") });
     expect(future.story).toEqual(["“add z” from A to C is lost"]);
-    expect(firstOf(future)).toBe(
+    expect(describeFirstDifference(future)).toBe(
       "If the other steps stay the same, the property “one copy” no longer fails (before, both have z).",
     );
     expect([future.turningPoints, future.model.steps.at(-1)!.at]).toEqual([[1], 1]);
@@ -61,14 +61,14 @@ describe("a run that counts steps", () => {
       { kind: "crash", node: "B" },
     ];
     const run = playSchedule({ ...system, properties: [up] }, { moves });
-    expect(firstOf(after(run, 0, { kind: "deliver", ...to("C") }))).toBe(
+    expect(describeFirstDifference(after(run, 0, { kind: "deliver", ...to("C") }))).toBe(
       "If the other steps stay the same, the property “B is up” still fails (B is down).",
     );
   });
 
   test("without an original, says what has happened so far, and does not look ahead", () => {
     const future = after(playSchedule(system, { moves: [] }), 0, { kind: "deliver", ...to("B") });
-    expect(firstOf(future)).toBe("So far, no property fails, and there is no new answer, leader or decision.");
+    expect(describeFirstDifference(future)).toBe("So far, no property fails, and there is no new answer, leader or decision.");
   });
 });
 
@@ -103,7 +103,7 @@ describe("replicas", () => {
   test("no longer agree, or now agree, and only the item that differs is named", () => {
     const future = futureOf(run, { at: 1, kind: "drop", message: 2 });
     expect(future.story).toEqual(["“add z” from A to C is lost at 1 ms"]);
-    expect(firstOf(future)).toBe("A, B and C no longer agree on “items”: C ends with z missing from “items”.");
+    expect(describeFirstDifference(future)).toBe("A, B and C no longer agree on “items”: C ends with z missing from “items”.");
     const twice = simulate({
       protocol: lists,
       network,
@@ -118,8 +118,8 @@ describe("replicas", () => {
     const protocol = withClients(raft({ members: 3, firstLeader: "A" }), clients);
     const healthy = simulate({ protocol, network, untilMs: 140 });
     const future = futureOf(healthy, { at: 1, kind: "cut", from: ["A"], to: ["C"] });
-    expect(firstOf(future)).toMatch(/^Clients get the same answers as before/);
-    expect(firstOf(future)).not.toContain(" = ");
+    expect(describeFirstDifference(future)).toMatch(/^Clients get the same answers as before/);
+    expect(describeFirstDifference(future)).not.toContain(" = ");
     expect(future.differences.map(({ text }) => text).join()).toContain("log = ");
   });
 
@@ -140,7 +140,7 @@ describe("replicas", () => {
       },
     };
     const once = simulate({ protocol, network, untilMs: 500 });
-    expect(firstOf(futureOf(once, { at: 1, kind: "duplicate", message: 1 }))).toMatch(/but shop ends with orders = 2/);
+    expect(describeFirstDifference(futureOf(once, { at: 1, kind: "duplicate", message: 1 }))).toMatch(/but shop ends with orders = 2/);
   });
 
   test("no difference is marked before the change", () => {
@@ -163,7 +163,7 @@ describe("a run that fails", () => {
     const verdict = judgeRescue(run, { C: "nobody can read" });
     const future = futureOf(run, { at: 1, kind: "crash", node: "C" }, { verdict });
     expect(future.verdict!.text).toBe("It fails in another way, at 1 ms: C is down, so nobody can read");
-    expect(firstOf(future)).toBe("This failure replaces the original one (before, both have z).");
+    expect(describeFirstDifference(future)).toBe("This failure replaces the original one (before, both have z).");
   });
 
   test("offers no change once it is over, nor does one that has fallen silent, unless a node can come back", () => {

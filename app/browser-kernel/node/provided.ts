@@ -12,14 +12,14 @@ import * as util from "node:util";
 import * as v8 from "node:v8";
 import * as vm from "node:vm";
 import { absent } from "./absent";
-import { provide } from "./require";
+import { registerModule } from "./require";
 
 /** Node modules without a polyfill. They can be imported, but their functions throw. */
 const unavailableModules =
   "assert async_hooks child_process cluster crypto dgram dns events http http2 https inspector net readline repl stream tls tty worker_threads zlib";
 
 /** Registers the Node modules with `require`. */
-export function provideNode(): void {
+export function registerNodeModules(): void {
   const polyfills: { readonly [name: string]: object } = {
     buffer,
     fs: { ...fs, promises },
@@ -38,6 +38,6 @@ export function provideNode(): void {
     perf_hooks: { performance },
     process,
   };
-  for (const name of unavailableModules.split(" ")) provide(name, () => absent(name));
-  for (const [name, polyfill] of Object.entries(polyfills)) provide(name, () => polyfill);
+  for (const name of unavailableModules.split(" ")) registerModule(name, () => absent(name));
+  for (const [name, polyfill] of Object.entries(polyfills)) registerModule(name, () => polyfill);
 }

@@ -20,20 +20,20 @@ const factories = new Map<string, () => unknown>();
 const instances = new Map<string, unknown>();
 const files = new Map<string, ModuleFunction>();
 
-export const loaded: Require["cache"] = {};
+export const requireCache: Require["cache"] = {};
 
 /** Registers a module. `factory` runs when the module is first required. */
-export function provide(name: string, factory: () => unknown): void {
+export function registerModule(name: string, factory: () => unknown): void {
   factories.set(name, factory);
   instances.delete(name);
 }
 
-export interface ProvidedFiles {
+export interface BundledFiles {
   readonly [path: string]: ModuleFunction;
 }
 
 /** Registers files by absolute path. */
-export function provideFiles(bundle: ProvidedFiles): void {
+export function registerFiles(bundle: BundledFiles): void {
   for (const [path, file] of Object.entries(bundle)) files.set(path, file);
 }
 
@@ -50,11 +50,11 @@ export function requireModule(id: string): unknown {
 }
 
 function load(path: string): unknown {
-  const cached = loaded[path];
+  const cached = requireCache[path];
   if (cached !== undefined) return cached.exports;
   const module = { exports: {} };
   // Cache the module before running it, to allow circular imports.
-  loaded[path] = module;
+  requireCache[path] = module;
   files.get(path)!(module.exports, requireFrom(path), module, path, path.slice(0, path.lastIndexOf("/")));
   return module.exports;
 }
@@ -70,5 +70,5 @@ export function requireFrom(from: string): Require {
     );
   };
   const requireById = (id: string): unknown => (id.startsWith(".") ? load(resolve(id)) : requireModule(id));
-  return Object.assign(requireById, { resolve, cache: loaded });
+  return Object.assign(requireById, { resolve, cache: requireCache });
 }

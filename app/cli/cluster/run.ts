@@ -6,14 +6,14 @@ import { judgeTrace, player, traceFileText } from "distlab";
 import type { Traced } from "distlab";
 import { Cluster } from "../../cluster/cluster";
 import type { ClusterProtocol } from "../../cluster/catalogue";
-import { removeRun, runFolder } from "../../cluster/folders";
+import { removeRunFolder, runFolder } from "../../cluster/folders";
 import { isWritable } from "../../course/places";
-import { judge, judgementText, propertiesText } from "../../cluster/verdict";
+import { judgeClientHistory, judgementText, propertiesText } from "../../cluster/verdict";
 import type { Context } from "../context";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { parseScript, Session } from "./session";
-import { typedLines } from "./typed";
-import { unheard } from "./unheard";
+import { runInteractively } from "./typed";
+import { withMutedConsole } from "./unheard";
 
 export interface ClusterFlags {
   readonly nodes?: number;
@@ -50,19 +50,19 @@ export async function runCluster(
   try {
     const cluster = await Cluster.start({
       protocol,
-      nodes: flags.nodes ?? protocol.nodesDefault,
+      nodes: flags.nodes ?? protocol.defaultNodeCount,
       folder,
       entry: processScript,
       groupCommit: flags.fsync === "batched",
-      onNews: (text) => {
+      onFailure: (text) => {
         failures.push(text);
-        session?.tell(text);
+        session?.log(text);
       },
-      onRemark: (text) => session?.tell(text),
+      onLog: (text) => session?.log(text),
     });
     session = new Session(cluster, context, flags.json === true);
     if (interrupted) session.interrupt();
-    await (script === undefined ? typedLines(session, context) : session.runAll(script));
+    await (script === undefined ? runInteractively(session, context) : session.runAll(script));
     await cluster.end(!interrupted);
     if (interrupted) return exitCodes.interrupted;
     return await checkAndReport(session, flags, context, failures);
@@ -70,7 +70,7 @@ export async function runCluster(
     await session?.cluster.end(false);
     removeInterruptHandler();
     if (flags.keep) context.error.line(`the processes' files are in ${folder}`);
-    else await removeRun(folder);
+    else await removeRunFolder(folder);
   }
 }
 
@@ -93,15 +93,15 @@ async function readScript({ script }: ClusterFlags, context: Context): Promise<r
  * Merges the processes' traces, checks the history and the properties, and prints the result. @returns the exit code
  */
 async function checkAndReport(
-  { cluster, answers, isMute: isUnresponsive }: Session,
+  { cluster, answers, isUnresponsive }: Session,
   flags: ClusterFlags,
   context: Context,
   failures: readonly string[],
 ): Promise<number> {
-  const run = await cluster.merged();
-  const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judge(run.trace);
-  const { judged, module } = cluster.entry;
-  const propertyResults = judged && unheard(() => judgeTrace(run, judged.properties, judged.nodes));
+  const run = await cluster.mergedTrace();
+  const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
+  const { judged, module } = cluster.protocol;
+  const propertyResults = judged && withMutedConsole(() => judgeTrace(run, judged.properties, judged.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
     const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
@@ -114,7 +114,7 @@ async function checkAndReport(
   } else {
     context.out.line(`${run.trace.events.length} events in one trace`);
     if (judgement !== undefined) context.out.line(judgementText(judgement));
-    else if (cluster.entry.client !== undefined)
+    else if (cluster.protocol.client !== undefined)
       context.out.line("nothing was asked, so nothing was judged: try put, get or load");
     if (propertyResults !== undefined) context.out.line(propertiesText(judged!.properties, propertyResults));
     if (isUnresponsive) context.out.line("the last reads got no answer, although every fault was healed");
@@ -127,7 +127,7 @@ async function checkAndReport(
 async function writeTrace(run: Traced, path: string, context: Context): Promise<void> {
   const { nodes, events } = run.trace;
   const playerEvents = events.slice(0, maxPlayerEvents);
-  const html = unheard(() =>
+  const html = withMutedConsole(() =>
     player({ ...run, trace: { ...run.trace, events: playerEvents } }, { maxEvents: maxDiagramEvents }).toMimeBundle(),
   )["text/html"];
   const page = `<!doctype html><meta charset="utf-8"><title>${run.trace.origin}</title>${String(html)}\n`;

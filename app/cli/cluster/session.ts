@@ -5,11 +5,11 @@ import type { Cluster } from "../../cluster/cluster";
 import { commandHelp, parseCommand } from "../../cluster/commands";
 import type { ClusterCommand } from "../../cluster/commands";
 import { keysOf } from "../../cluster/operations";
-import { lookRows } from "../../cluster/view";
-import type { ClusterLook } from "../../cluster/view";
+import { statusRows } from "../../cluster/view";
+import type { ClusterSnapshot } from "../../cluster/view";
 import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
-import { columns } from "../terminal";
+import { alignColumns } from "../terminal";
 
 /** The timeout for `wait for …` and for the reads with which `check` ends a session. */
 const waitTimeoutMs = 60_000;
@@ -23,14 +23,14 @@ const maxOperations = 20_000;
 
 export class Session {
   /** Receives status messages in an interactive session. Without it, they go to stderr. */
-  onTell: ((text: string) => void) | undefined;
+  onLog: ((text: string) => void) | undefined;
   /** The user's requests and their results, for `--json`. An operation without an answer has no result. */
   readonly answers: { readonly asked: Data; readonly result?: Data }[] = [];
   /** Whether the final reads of `check` timed out, although all faults were healed. */
-  isMute = false;
-  private over = false;
+  isUnresponsive = false;
+  private hasEnded = false;
   private readonly interruption = new AbortController();
-  private before: ClusterLook | undefined;
+  private previousSnapshot: ClusterSnapshot | undefined;
 
   constructor(
     readonly cluster: Cluster,
@@ -39,28 +39,28 @@ export class Session {
   ) {}
 
   get isOver(): boolean {
-    return this.over;
+    return this.hasEnded;
   }
 
   /** Aborts the running command, and stops all processes immediately. */
   interrupt(): void {
-    this.over = true;
+    this.hasEnded = true;
     this.interruption.abort();
     void this.cluster.end(false);
   }
 
-  tell(text: string): void {
-    if (this.onTell !== undefined) this.onTell(text);
+  log(text: string): void {
+    if (this.onLog !== undefined) this.onLog(text);
     else if (!this.quiet) this.context.error.line(text);
   }
 
   /** @throws CommandError that names the line that failed */
   async runAll(script: readonly ScriptLine[]): Promise<void> {
     for (const { number, text, command } of script) {
-      if (this.over) return;
-      this.tell(`> ${text}`);
+      if (this.hasEnded) return;
+      this.log(`> ${text}`);
       await this.run(command).catch((error: unknown) => {
-        if (!this.over) throw new CommandError(`line ${number}, ${text}: ${(error as Error).message}`);
+        if (!this.hasEnded) throw new CommandError(`line ${number}, ${text}: ${(error as Error).message}`);
       });
     }
   }
@@ -72,7 +72,7 @@ export class Session {
       case "pause":
       case "resume":
       case "restart":
-        return this.toNode(command.kind, command.node);
+        return this.controlNode(command.kind, command.node);
       case "request":
         return this.request(command.operation);
       case "send":
@@ -82,26 +82,26 @@ export class Session {
       case "heal":
         return cluster.heal();
       case "slow":
-        await cluster.look();
+        await cluster.refreshStatus();
         return cluster.slow(cluster.resolve(command.from), cluster.resolve(command.to), command.delayMs);
       case "load":
-        return this.load(command.clients);
+        return this.startLoad(command.clients);
       case "stop load":
         return cluster.stopLoad();
       case "wait":
         return this.wait(command.milliseconds);
       case "wait for role":
-        return this.until(`a ${command.role}`, () => this.hasRole(command.role));
+        return this.waitUntil(`a ${command.role}`, () => this.hasRole(command.role));
       case "wait for operations":
-        return this.until(`${command.operations} operations`, () => cluster.completed >= command.operations);
+        return this.waitUntil(`${command.operations} operations`, () => cluster.completedOperations >= command.operations);
       case "status":
         return this.printStatus();
       case "help":
-        return this.tell(commandHelp);
+        return this.log(commandHelp);
       case "check":
         return this.check();
       case "quit":
-        this.over = true;
+        this.hasEnded = true;
     }
   }
 
@@ -109,25 +109,25 @@ export class Session {
     const result = await this.cluster.request(operation, requestTimeoutMs);
     this.answers.push({ asked: operation, ...(result === undefined ? {} : { result }) });
     const isRead = operation.kind === "get";
-    if (result !== undefined) this.answer(isRead ? JSON.stringify(result) : "ok");
+    if (result !== undefined) this.printResult(isRead ? JSON.stringify(result) : "ok");
     else
-      this.answer(
+      this.printResult(
         `no answer within ${requestTimeoutMs / 1000} s${isRead ? "" : "; it may have taken effect, or still do so"}`,
       );
   }
 
   private async send(name: string, message: Data): Promise<void> {
-    await this.cluster.look();
+    await this.cluster.refreshStatus();
     const replies = await this.cluster.send(this.cluster.resolve(name), message, replyTimeoutMs);
     this.answers.push({ asked: message, result: replies });
-    for (const reply of replies) this.answer(`${reply.from}: ${JSON.stringify(reply.message)}`);
-    if (replies.length === 0) this.answer(`no reply within ${replyTimeoutMs / 1000} s`);
+    for (const reply of replies) this.printResult(`${reply.from}: ${JSON.stringify(reply.message)}`);
+    if (replies.length === 0) this.printResult(`no reply within ${replyTimeoutMs / 1000} s`);
   }
 
   /** Prints a command's result: in the interactive view, or on stdout for a script. */
-  private answer(text: string): void {
-    if (this.over) return;
-    if (this.onTell !== undefined) this.onTell(`  ${text}`);
+  private printResult(text: string): void {
+    if (this.hasEnded) return;
+    if (this.onLog !== undefined) this.onLog(`  ${text}`);
     else if (!this.quiet) this.context.out.line(text);
   }
 
@@ -136,16 +136,16 @@ export class Session {
     await sleep(milliseconds, undefined, { signal: this.interruption.signal }).catch(() => undefined);
   }
 
-  private async toNode(kind: "crash" | "pause" | "resume" | "restart", name: string): Promise<void> {
+  private async controlNode(kind: "crash" | "pause" | "resume" | "restart", name: string): Promise<void> {
     const { cluster } = this;
-    if (!cluster.servers.includes(name)) await cluster.look();
+    if (!cluster.servers.includes(name)) await cluster.refreshStatus();
     const node = cluster.resolve(name);
     await cluster[kind](node);
-    if (node !== name) this.tell(`  ${name} is ${node}`);
+    if (node !== name) this.log(`  ${name} is ${node}`);
   }
 
   private async partition(groups: readonly (readonly string[])[]): Promise<void> {
-    await this.cluster.look();
+    await this.cluster.refreshStatus();
     const nodeGroups = groups.map((group) => group.map((name) => this.cluster.resolve(name)));
     const nodes = nodeGroups.flat();
     const duplicate = nodes.find((node, index) => nodes.indexOf(node) !== index);
@@ -153,7 +153,7 @@ export class Session {
     this.cluster.partition(nodeGroups);
   }
 
-  private load(clients: number): Promise<void> {
+  private startLoad(clients: number): Promise<void> {
     const pauseMs = [5, 25] as const;
     return this.cluster.startLoad({ clients, seed: 1, operations: maxOperations, pauseMs, kind: "mixed" });
   }
@@ -167,12 +167,12 @@ export class Session {
     }
   }
 
-  private async until(description: string, condition: () => boolean): Promise<void> {
+  private async waitUntil(description: string, condition: () => boolean): Promise<void> {
     const { cluster } = this;
     const deadline = cluster.nowMs + waitTimeoutMs;
     for (;;) {
-      await cluster.look();
-      if (condition() || this.over) return;
+      await cluster.refreshStatus();
+      if (condition() || this.hasEnded) return;
       if (cluster.nowMs > deadline) throw new Error(`there was no ${description} within ${waitTimeoutMs / 1000} s`);
       await sleep(50);
     }
@@ -189,37 +189,37 @@ export class Session {
       else if (member.paused) cluster.resume(node);
     }
     const keys = [...new Set([...(cluster.load === undefined ? [] : keysOf(cluster.load)), ...cluster.typedKeys])];
-    if (keys.length > 0) this.tell("  all faults are healed; reading every key once more");
+    if (keys.length > 0) this.log("  all faults are healed; reading every key once more");
     if (keys.length > 0 && !(await cluster.readAll(keys, waitTimeoutMs))) {
-      this.isMute = true;
-      if (!this.over)
-        this.tell(
+      this.isUnresponsive = true;
+      if (!this.hasEnded)
+        this.log(
           "after all faults were healed, the cluster did not answer the last reads; only the earlier answers are judged",
         );
     }
-    this.over = true;
+    this.hasEnded = true;
   }
 
   /** Fetches every process's status, and formats it as a table. */
-  async look(): Promise<readonly string[]> {
+  async fetchStatusTable(): Promise<readonly string[]> {
     const { cluster } = this;
-    await cluster.look();
-    const snapshot: ClusterLook = {
+    await cluster.refreshStatus();
+    const snapshot: ClusterSnapshot = {
       atMs: cluster.nowMs,
-      processes: cluster.all
+      processes: cluster.processes
         .filter(({ up, spec }) => up || spec.part.kind === "server")
         .map(({ spec, pid, up, paused, status }) => {
           return { process: spec.process, pid, condition: up ? (paused ? "paused" : "up") : "down", status };
         }),
     };
-    const rows = lookRows(snapshot, this.before);
-    this.before = snapshot;
-    return columns(rows);
+    const rows = statusRows(snapshot, this.previousSnapshot);
+    this.previousSnapshot = snapshot;
+    return alignColumns(rows);
   }
 
   private async printStatus(): Promise<void> {
-    const lines = await this.look();
-    if (this.onTell === undefined && !this.quiet) for (const line of lines) this.context.out.line(line);
+    const lines = await this.fetchStatusTable();
+    if (this.onLog === undefined && !this.quiet) for (const line of lines) this.context.out.line(line);
   }
 }
 

@@ -11,29 +11,29 @@ const maxLogLines = 20;
 const prompt = "> ";
 
 /** Reads commands from the terminal until `quit`, `check`, Ctrl-C or Ctrl-D ends the session. */
-export async function typedLines(session: Session, context: Context): Promise<void> {
+export async function runInteractively(session: Session, context: Context): Promise<void> {
   await new InteractiveView(session, context).run();
 }
 
 class InteractiveView {
-  private news: string[] = ["help lists the commands"];
-  private busy: Promise<void> = Promise.resolve();
-  private readonly lines: Interface;
+  private logLines: string[] = ["help lists the commands"];
+  private commandQueue: Promise<void> = Promise.resolve();
+  private readonly readline: Interface;
 
   constructor(
     private readonly session: Session,
     private readonly context: Context,
   ) {
-    this.lines = createInterface({ input: process.stdin, output: process.stdout, prompt });
-    session.onTell = (text) => {
-      this.news = [...this.news, ...text.split("\n")].slice(-maxLogLines);
+    this.readline = createInterface({ input: process.stdin, output: process.stdout, prompt });
+    session.onLog = (text) => {
+      this.logLines = [...this.logLines, ...text.split("\n")].slice(-maxLogLines);
     };
   }
 
   async run(): Promise<void> {
-    const { lines: readline, session, context } = this;
+    const { readline, session, context } = this;
     const inputClosed = new Promise<void>((resolve) => readline.once("close", resolve));
-    readline.on("line", (line) => this.take(line));
+    readline.on("line", (line) => this.enqueue(line));
     // Readline receives Ctrl-C as a key, so no signal arrives. Emit the event rather than send a real SIGINT, which on
     // Windows would kill the process.
     readline.on("SIGINT", () => process.emit("SIGINT"));
@@ -43,35 +43,35 @@ class InteractiveView {
     await inputClosed;
     clearInterval(redrawTimer);
     clearInterval(endPollTimer);
-    await this.busy;
+    await this.commandQueue;
     context.out.line();
   }
 
   /** Queues a command, so that commands run in the order typed. */
-  private take(line: string): void {
-    this.busy = this.carryOut(line, this.busy);
+  private enqueue(line: string): void {
+    this.commandQueue = this.execute(line, this.commandQueue);
   }
 
-  private async carryOut(line: string, previousCommand: Promise<void>): Promise<void> {
+  private async execute(line: string, previousCommand: Promise<void>): Promise<void> {
     const { session } = this;
     await previousCommand;
     try {
       const command = parseCommand(line);
       if (command === undefined || session.isOver) return;
-      session.tell(`${prompt}${line.trim()}`);
+      session.log(`${prompt}${line.trim()}`);
       await session.run(command);
     } catch (error) {
-      session.tell(`  ${(error as Error).message}`);
+      session.log(`  ${(error as Error).message}`);
     }
     await this.draw();
   }
 
   private async draw(): Promise<void> {
-    const { context, lines: readline, session } = this;
+    const { context, readline, session } = this;
     if (session.isOver) return;
-    const table = await session.look();
+    const table = await session.fetchStatusTable();
     const width = context.out.width;
-    const screenLines = [...table, "", ...this.news].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
+    const screenLines = [...table, "", ...this.logLines].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
     context.out.write(`\u001B[H${screenLines.join("")}\u001B[J`);
     // Redraw the prompt with the partly typed line.
     readline.prompt(true);

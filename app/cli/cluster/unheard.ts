@@ -5,7 +5,7 @@
 
 const consoleMethods = ["log", "info", "debug", "warn", "error", "table"] as const;
 
-export function unheard<Result>(work: () => Result): Result {
+export function withMutedConsole<Result>(work: () => Result): Result {
   const originalMethods = Object.fromEntries(consoleMethods.map((method) => [method, console[method]]));
   for (const method of consoleMethods) console[method] = () => undefined;
   try {

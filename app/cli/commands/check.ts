@@ -4,14 +4,14 @@ import { basename, dirname, resolve as resolvePath } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import { grading } from "distlab";
-import { answerOrStub, answerPath, prepareAnswers } from "../../work/disk/answers";
+import { answerOrStubPath, answerPath, prepareAnswers } from "../../work/disk/answers";
 import { makeFolder } from "../../work/disk/files";
-import { learnersWork, type How } from "../../work/disk/grader";
-import { placesOf, shownPath, tellUnsaved } from "../context";
+import { openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
+import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { exitCodes, UsageError } from "../errors";
-import { counted, duration, StatusLine } from "../terminal";
-import { emphasis, idsFrom, seedOffset, stageOption } from "./exercise-ids";
+import { formatCount, formatDuration, StatusLine } from "../terminal";
+import { terminalStyles, resolveExerciseIds, seedOffset, stageOption } from "./exercise-ids";
 
 interface Flags {
   readonly watch?: true;
@@ -63,10 +63,10 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
         throw new UsageError(
           `${path} is no exercise; to check a file, write for example: distlab check 24 --file ${path}`,
         );
-      const ids = await idsFrom(context, args, flags.solutions === true);
+      const ids = await resolveExerciseIds(context, args, flags.solutions === true);
       if (flags.file !== undefined) validateFileOption(flags.file, args.length === 0 ? [] : ids, context);
       else if (flags.solutions !== true) {
-        for (const remark of await prepareAnswers(placesOf(context), ids)) context.error.line(remark);
+        for (const remark of await prepareAnswers(courseFoldersOf(context), ids)) context.error.line(remark);
       }
       const resolvedFlags = resolveReplayCheck(ids, flags, context);
       if (flags.watch === true) return watchAnswers(ids, resolvedFlags, context);
@@ -96,7 +96,7 @@ function resolveReplayCheck(ids: readonly string[], flags: Flags, { root }: Cont
   const number = flags.replay[0] || exercise.checks.findLastIndex(({ stage }) => stage === flags.stage) + 1;
   if (number === 0) throw new UsageError(`--replay needs --stage, from 1 to ${exercise.stages.length}`);
   if (number > length)
-    throw new UsageError(`--replay names check ${number}; ${exercise.id} has ${counted(length, "check")}`);
+    throw new UsageError(`--replay names check ${number}; ${exercise.id} has ${formatCount(length, "check")}`);
   return { ...flags, replay: [number, flags.replay[1]] };
 }
 
@@ -119,7 +119,7 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
     context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));
   } else if (ids.length === 0)
     context.out.line("You have not started an exercise yet: distlab next shows the next one.");
-  else if (ids.length > 1) context.out.line(`${score} of ${counted(maxScore, "point")}`);
+  else if (ids.length > 1) context.out.line(`${score} of ${formatCount(maxScore, "point")}`);
   if (controller.signal.aborted) return exitCodes.interrupted;
   const hasPassed = ({ passed, checks }: grading.ExerciseResult): boolean =>
     flags.replay === undefined ? passed : checks[flags.replay[0] - 1]?.passed === true;
@@ -128,7 +128,7 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
 
 function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
   const { id, checks, passed, isQuick } = result;
-  const formatOptions = { emphasis: emphasis(out), full: flags.full === true };
+  const formatOptions = { emphasis: terminalStyles(out), full: flags.full === true };
   const replayedCheck = flags.replay && checks[flags.replay[0] - 1];
   if (replayedCheck) return grading.explainCheck(replayedCheck, formatOptions);
   if (flags.file !== undefined) {
@@ -178,10 +178,10 @@ async function checkWithProgress(
   }
 }
 
-function runChecks(id: string, options: How, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
+function runChecks(id: string, options: DiskCheckOptions, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
   const { root, learner } = context;
   const overrideFile = overrideFileOf(id, flags, context);
-  const path = overrideFile ?? answerOrStub(placesOf(context), id);
+  const path = overrideFile ?? answerOrStubPath(courseFoldersOf(context), id);
   if (flags.replay !== undefined) {
     const checkName = grading.loadExercise(root, id).checks[flags.replay[0] - 1]!.name;
     return grading.checkFile({
@@ -196,12 +196,12 @@ function runChecks(id: string, options: How, flags: Flags, context: Context): Pr
     });
   }
   if (overrideFile !== undefined) return grading.checkFile({ root, id, path, ...options });
-  if (root === learner && !existsSync(answerPath(placesOf(context), id))) {
+  if (root === learner && !existsSync(answerPath(courseFoldersOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,
     );
   }
-  return learnersWork(placesOf(context), tellUnsaved(context)).attempts.check(id, options);
+  return openLearnersWork(courseFoldersOf(context), saveFailureReporter(context)).attempts.check(id, options);
 }
 
 /** Rechecks each answer when it is saved, until Ctrl-C. Watches the folders, because editors save by renaming files. */
@@ -211,7 +211,7 @@ async function watchAnswers(ids: readonly string[], flags: Flags, context: Conte
       "--watch needs an exercise: you have not started one yet, and distlab next shows the next one",
     );
   const idsByPath = new Map(
-    ids.map((id) => [overrideFileOf(id, flags, context) ?? answerPath(placesOf(context), id), id]),
+    ids.map((id) => [overrideFileOf(id, flags, context) ?? answerPath(courseFoldersOf(context), id), id]),
   );
   const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>();
   let checkQueue: Promise<void> = Promise.resolve();
@@ -256,10 +256,10 @@ async function checkAgain(
   const result = await checkWithProgress(id, flags, context, signal);
   if (signal.aborted) return;
   const watchedLabel =
-    ids.length === 1 ? (flags.file ?? shownPath(context, `exercises/${id}.ts`)) : `one of ${ids.length} files`;
+    ids.length === 1 ? (flags.file ?? displayPath(context, `exercises/${id}.ts`)) : `one of ${ids.length} files`;
   if (context.out.isTerminal && ids.length === 1) context.out.write("\u001B[2J\u001B[H");
   context.out.line(formatResult(result, flags, context));
   context.out.line(
-    `\nchecked in ${duration(result.milliseconds)}; waiting for ${watchedLabel} to be saved (Ctrl-C ends)`,
+    `\nchecked in ${formatDuration(result.milliseconds)}; waiting for ${watchedLabel} to be saved (Ctrl-C ends)`,
   );
 }

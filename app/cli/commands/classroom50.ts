@@ -5,8 +5,8 @@ import { join, resolve } from "node:path";
 import { writeAtomically } from "../../work/disk/files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { counted } from "../terminal";
-import { idsFrom, stageOption } from "./exercise-ids";
+import { formatCount } from "../terminal";
+import { resolveExerciseIds, stageOption } from "./exercise-ids";
 
 interface Flags {
   readonly out: string;
@@ -30,7 +30,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
 
 async function writeAutograder(args: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
   const { classroom50Files } = await import("../../grade/portable/classroom50");
-  const ids = await idsFrom(context, args, true);
+  const ids = await resolveExerciseIds(context, args, true);
   const folder = resolve(context.cwd, out);
   try {
     const files = classroom50Files(context.root, ids, stage);
@@ -39,6 +39,6 @@ async function writeAutograder(args: readonly string[], { out, stage }: Flags, c
   } catch (error) {
     throw new CommandError(error instanceof Error ? error.message : String(error));
   }
-  context.out.line(`${counted(ids.length, "exercise")}: ${out}`);
+  context.out.line(`${formatCount(ids.length, "exercise")}: ${out}`);
   return exitCodes.done;
 }

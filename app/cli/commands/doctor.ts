@@ -7,7 +7,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--json", "print [{name, status, detail, remedy}] instead")
     .addHelpText("after", "\nExit codes: 0 everything that the course needs is here · 1 something is missing")
     .action(async (flags: { readonly json?: true }) => {
-      const { doctor } = await import("../doctor/doctor");
-      finish(await doctor(flags.json === true, context));
+      const { runDoctor } = await import("../doctor/doctor");
+      finish(await runDoctor(flags.json === true, context));
     });
 }

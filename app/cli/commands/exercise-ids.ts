@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
-import { answerOrStub } from "../../work/disk/answers";
-import { readIfPresent, unixLines } from "../../work/disk/files";
+import { answerOrStubPath } from "../../work/disk/answers";
+import { readIfPresent, toUnixLineEndings } from "../../work/disk/files";
 import { inReadingOrder } from "../../course/reading-order";
-import { placesOf } from "../context";
+import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { nearest } from "../suggest";
@@ -15,16 +15,16 @@ import type { Writer } from "../terminal";
  * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
  * exercises that the learner has started, or every exercise if `all` is set.
  */
-export async function idsFrom(context: Context, args: readonly string[], all: boolean): Promise<readonly string[]> {
+export async function resolveExerciseIds(context: Context, args: readonly string[], all: boolean): Promise<readonly string[]> {
   const allIds = inReadingOrder(grading.exerciseIds(context.root));
   if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, allIds)))];
   if (all) return allIds;
-  const startedFlags = await Promise.all(allIds.map((id) => isBegun(context, id)));
+  const startedFlags = await Promise.all(allIds.map((id) => isExerciseStarted(context, id)));
   return allIds.filter((_, index) => startedFlags[index]);
 }
 
 /** Whether an argument matches a chapter's name or number. The leading zero is optional. */
-export function isChapterMeant(arg: string, chapter: string): boolean {
+export function matchesChapter(arg: string, chapter: string): boolean {
   const number = /^\d+$/.test(arg) ? arg.padStart(2, "0") : arg;
   return chapter === arg || chapter.startsWith(`${number}-`);
 }
@@ -32,7 +32,7 @@ export function isChapterMeant(arg: string, chapter: string): boolean {
 function findMatchingIds(arg: string, allIds: readonly string[]): readonly string[] {
   const matches = allIds.filter((id) => {
     const [chapter = "", name = ""] = id.split("/");
-    return id === arg || name === arg || isChapterMeant(arg, chapter);
+    return id === arg || name === arg || matchesChapter(arg, chapter);
   });
   if (matches.length > 0) return matches;
   const suggestion =
@@ -46,21 +46,21 @@ function findMatchingIds(arg: string, allIds: readonly string[]): readonly strin
 }
 
 /** Resolves an argument to exactly one exercise id, or throws. */
-export async function oneId(context: Context, arg: string): Promise<string> {
-  const ids = await idsFrom(context, [arg], false);
+export async function resolveExerciseId(context: Context, arg: string): Promise<string> {
+  const ids = await resolveExerciseIds(context, [arg], false);
   if (ids.length === 1) return ids[0]!;
   throw new UsageError(`"${arg}" means ${ids.join(", ")}: which of them?`);
 }
 
 /** Whether the learner's file differs from the exercise's starter code. */
-export async function isBegun(context: Context, id: string): Promise<boolean> {
+export async function isExerciseStarted(context: Context, id: string): Promise<boolean> {
   const { stub } = grading.exerciseFiles(context.root, id);
-  const answer = answerOrStub(placesOf(context), id);
+  const answer = answerOrStubPath(courseFoldersOf(context), id);
   const [answerBytes, stubBytes] = await Promise.all([answer, stub].map((path) => readIfPresent(path)));
   return (
     answerBytes !== null &&
     answerBytes !== undefined &&
-    !(stubBytes && unixLines(answerBytes).equals(unixLines(stubBytes)))
+    !(stubBytes && toUnixLineEndings(answerBytes).equals(toUnixLineEndings(stubBytes)))
   );
 }
 
@@ -71,7 +71,7 @@ export function seedOffset(text: string | undefined): number {
 }
 
 /** The terminal styles with which a check's result is printed. */
-export function emphasis(out: Writer): grading.Emphasis {
+export function terminalStyles(out: Writer): grading.Emphasis {
   return {
     good: (text) => out.style("green", text),
     bad: (text) => out.style("red", text),

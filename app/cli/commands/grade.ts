@@ -8,11 +8,11 @@ import type { Batch } from "../../grade/batch";
 import { pointsText, problemsOf, withoutPictures } from "../../grade/reports/formats";
 import { allRemarks, remarkLines } from "../../grade/reports/remarks";
 import type { Context } from "../context";
-import type { Known } from "../../grade/roster/class";
+import type { TeacherInputs } from "../../grade/roster/class";
 import { CommandError, exitCodes, UsageError } from "../errors";
-import { counted, duration } from "../terminal";
-import { idsFrom, stageOption } from "./exercise-ids";
-import { knownFrom } from "./teachers-files";
+import { formatCount, formatDuration } from "../terminal";
+import { resolveExerciseIds, stageOption } from "./exercise-ids";
+import { readTeacherInputs } from "./teachers-files";
 import type { TeachersFlags } from "./teachers-files";
 
 interface Flags extends TeachersFlags {
@@ -79,7 +79,7 @@ async function grade(args: readonly string[], flags: Flags, context: Context): P
   const paths = args.map((path) => resolve(context.cwd, path));
   const missingPath = paths.find((path) => !existsSync(path));
   if (missingPath !== undefined) throw new UsageError(`there is no ${missingPath}`);
-  const teacherInputs = await knownFrom(flags, context);
+  const teacherInputs = await readTeacherInputs(flags, context);
   const controller = new AbortController();
   const removeInterruptHandler = context.onInterrupt(() => controller.abort());
   try {
@@ -102,23 +102,23 @@ async function gradeAndWriteReports(
   paths: readonly string[],
   jobs: number,
   flags: Flags,
-  teacherInputs: Known,
+  teacherInputs: TeacherInputs,
   signal: AbortSignal,
   context: Context,
 ): Promise<Batch> {
   const { gradeBatch } = await import("../../grade/batch");
-  const { marksNow } = await import("../../grade/roster/by-hand");
-  const { withKnown } = await import("../../grade/roster/class");
-  const { addUnclear, correctionsFile, unclearIn } = await import("../../grade/roster/corrections");
-  const { ownersAmong } = await import("../../grade/roster/owners");
+  const { reloadMarks } = await import("../../grade/roster/by-hand");
+  const { applyTeacherInputs } = await import("../../grade/roster/class");
+  const { appendUnclearItems, correctionsFile, unclearItemsOf } = await import("../../grade/roster/corrections");
+  const { createOwnerFinder } = await import("../../grade/roster/owners");
   const { writeForUpload } = await import("../../grade/roster/upload");
   const { writeReports, writeScores } = await import("../../grade/reports/write");
   const out = resolve(context.cwd, flags.out);
-  const exercises = flags.exercise && (await idsFrom(context, flags.exercise, false));
+  const exercises = flags.exercise && (await resolveExerciseIds(context, flags.exercise, false));
   const { roster, corrections } = teacherInputs;
   const locations = { root: context.root, paths, out };
   const separator = roster?.table.separator === ";" ? ";" : ",";
-  const ownersOf = roster && ownersAmong(roster.people);
+  const ownersOf = roster && createOwnerFinder(roster.people);
   try {
     const gradedBatch = await gradeBatch({
       ...locations,
@@ -134,20 +134,20 @@ async function gradeAndWriteReports(
       ...(flags.seedFrom === undefined ? {} : { seedFrom: flags.seedFrom }),
       onProgress: (gradedCount, total, result) => context.error.line(formatProgress(gradedCount, total, result)),
       async onScores(scoredBatch) {
-        await writeScores(out, withKnown(scoredBatch, teacherInputs), separator);
+        await writeScores(out, applyTeacherInputs(scoredBatch, teacherInputs), separator);
         context.error.line("scores.csv is written. Comparing wrong answers with known mistakes, for the summary …");
       },
     });
     // Reread the manual marks: the teacher may have edited them during grading.
-    const { marks, remarks: markRemarks } = await marksNow(out, teacherInputs.marks);
-    const markedBatch = withKnown(gradedBatch, { ...teacherInputs, marks });
-    const unassignedNames = unclearIn(markedBatch);
+    const { marks, remarks: markRemarks } = await reloadMarks(out, teacherInputs.marks);
+    const markedBatch = applyTeacherInputs(gradedBatch, { ...teacherInputs, marks });
+    const unassignedNames = unclearItemsOf(markedBatch);
     const batch = {
       ...markedBatch,
       remarks: [...unassignedRemarks(correctionsFile, unassignedNames.length), ...markRemarks, ...markedBatch.remarks],
     };
     await writeReports(out, batch, context.environment, new Date(), { separator, assistants: flags.assistants ?? [] });
-    await addUnclear(join(out, correctionsFile), unassignedNames, separator);
+    await appendUnclearItems(join(out, correctionsFile), unassignedNames, separator);
     const remarks = await writeForUpload(out, batch, {
       paths,
       ...(teacherInputs.roster === undefined ? {} : { roster: teacherInputs.roster }),
@@ -162,7 +162,7 @@ async function gradeAndWriteReports(
 function unassignedRemarks(file: string, nameCount: number): readonly string[] {
   if (nameCount === 0) return [];
   return [
-    `${file} lists ${counted(nameCount, "name")} that could not be assigned. Write behind each ` +
+    `${file} lists ${formatCount(nameCount, "name")} that could not be assigned. Write behind each ` +
       "what it is (a learner, an exercise, or nobody), and grade again with --resume",
   ];
 }
@@ -170,7 +170,7 @@ function unassignedRemarks(file: string, nameCount: number): readonly string[] {
 function formatProgress(gradedCount: number, total: number, result: grading.SubmissionResult): string {
   const { learner } = result;
   const [problem, ...otherProblems] = problemsOf(result);
-  const othersNote = otherProblems.length === 0 ? "" : `, and ${counted(otherProblems.length, "problem")} more`;
+  const othersNote = otherProblems.length === 0 ? "" : `, and ${formatCount(otherProblems.length, "problem")} more`;
   const problemNote = problem === undefined ? "" : `  (${problem}${othersNote})`;
   return `${String(gradedCount).padStart(String(total).length)}/${total}  ${learner}  ${pointsText(result)}${problemNote}`;
 }
@@ -194,8 +194,8 @@ function printSummary(
   ).length;
   const totalCount = gradedCount + missing;
   const countText =
-    missing === 0 ? counted(totalCount, "submission") : `${gradedCount} of ${counted(totalCount, "submission")}`;
-  out.line(`${countText} graded in ${duration(milliseconds)}; reports are in ${flags.out}`);
+    missing === 0 ? formatCount(totalCount, "submission") : `${gradedCount} of ${formatCount(totalCount, "submission")}`;
+  out.line(`${countText} graded in ${formatDuration(milliseconds)}; reports are in ${flags.out}`);
   out.line(`Sandbox: ${sandbox.level}: ${sandbox.description}.`);
   const lines = remarkLines(allRemarks(remarks, results));
   if (lines.length > 0) out.line(`\nRemarks, which are in summary.html too:`);

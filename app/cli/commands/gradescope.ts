@@ -7,8 +7,8 @@ import { writeAtomically } from "../../work/disk/files";
 import type { GradescopeOptions } from "../../grade/portable/gradescope";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { counted } from "../terminal";
-import { idsFrom, stageOption } from "./exercise-ids";
+import { formatCount } from "../terminal";
+import { resolveExerciseIds, stageOption } from "./exercise-ids";
 
 interface Flags extends GradescopeOptions {
   readonly out: string;
@@ -44,7 +44,7 @@ async function writeAutograder(
 ): Promise<number> {
   const { gradescopeFiles } = await import("../../grade/portable/gradescope");
   const { zipOf } = await import("../../grade/zip");
-  const ids = await idsFrom(context, args, true);
+  const ids = await resolveExerciseIds(context, args, true);
   try {
     const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage, options));
     await writeAtomically(resolve(context.cwd, out), archive);
@@ -53,7 +53,7 @@ async function writeAutograder(
       (sum, id) => sum + grading.pointsOf(grading.upToStage(grading.loadExercise(context.root, id), stage)),
       0,
     );
-    context.out.line(`${counted(ids.length, "exercise")}, ${counted(points, "point")}: ${out} (${size})`);
+    context.out.line(`${formatCount(ids.length, "exercise")}, ${formatCount(points, "point")}: ${out} (${size})`);
     const minutes = ids.some((id) => grading.loadExercise(context.root, id).stages !== undefined) ? 40 : 20;
     context.out.line(
       `In the assignment's settings, choose at least 1.5 GB of memory and a timeout of ${minutes} minutes.`,

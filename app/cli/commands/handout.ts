@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { counted } from "../terminal";
+import { formatCount } from "../terminal";
 
 interface Flags {
   readonly out: string;
@@ -31,14 +31,14 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
 async function createHandout({ out, release = [], updatesFrom }: Flags, context: Context): Promise<number> {
   const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
-  const { releasesFrom, warnOfRehearsal } = await import("./publishing");
-  const releases = await releasesFrom(release, context);
-  await warnOfRehearsal(context);
+  const { parseReleases, warnOfLeftoverEdits } = await import("./publishing");
+  const releases = await parseReleases(release, context);
+  await warnOfLeftoverEdits(context);
   try {
     const { changed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom });
     const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
     terminal.line(
-      `${counted(changed, "file")} updated in ${out}, without ${solutions}, known mistakes or git history.`,
+      `${formatCount(changed, "file")} updated in ${out}, without ${solutions}, known mistakes or git history.`,
     );
     for (const [id, stage] of releases)
       terminal.line(`  Released: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`);

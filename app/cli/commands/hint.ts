@@ -1,9 +1,9 @@
 /** `distlab hint`: shows an exercise's next hint. */
 import type { Command } from "commander";
-import { learnersWork } from "../../work/disk/grader";
-import { placesOf, tellUnsaved } from "../context";
+import { openLearnersWork } from "../../work/disk/grader";
+import { courseFoldersOf, saveFailureReporter } from "../context";
 import type { Context } from "../context";
-import { oneId } from "./exercise-ids";
+import { resolveExerciseId } from "./exercise-ids";
 
 export function define(command: Command, context: Context): void {
   command
@@ -15,8 +15,8 @@ export function define(command: Command, context: Context): void {
 
 async function showHints(arg: string, all: boolean, context: Context): Promise<void> {
   const { out } = context;
-  const id = await oneId(context, arg);
-  const { hints, hintCount, stage } = await learnersWork(placesOf(context), tellUnsaved(context)).attempts.hint(
+  const id = await resolveExerciseId(context, arg);
+  const { hints, hintCount, stage } = await openLearnersWork(courseFoldersOf(context), saveFailureReporter(context)).attempts.hint(
     id,
     all,
   );

@@ -2,12 +2,12 @@
 import { realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
-import { isSamePlace } from "../../course/same-place";
-import type { TakenOver } from "../../work/disk/take-over";
-import { placesOf, shownPath } from "../context";
+import { isSamePath } from "../../course/same-place";
+import type { ImportReport } from "../../work/disk/take-over";
+import { courseFoldersOf, displayPath } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { counted } from "../terminal";
+import { formatCount } from "../terminal";
 
 const helpFooter = `
 Brings over your answers, edited and run chapters, notebooks of your own, predictions
@@ -26,16 +26,16 @@ export function define(command: Command, context: Context): void {
     .addHelpText("after", helpFooter)
     .action(async (arg: string) => {
       const sourcePath = resolve(context.cwd, arg);
-      const { takeOver } = await import("../../work/disk/take-over");
+      const { importLearnerWork } = await import("../../work/disk/take-over");
       if (statSync(sourcePath, { throwIfNoEntry: false })?.isFile() === true && /\.json(?:\.txt)?$/.test(sourcePath)) {
         const { unpackWork } = await import("../../work/disk/unpack-work");
         await unpackWork(sourcePath, async (folder) =>
-          printSummary(await takeOver(folder, placesOf(context)), sourcePath, context),
+          printSummary(await importLearnerWork(folder, courseFoldersOf(context)), sourcePath, context),
         );
         return;
       }
       const folder = requireCourseCopy(sourcePath, context);
-      printSummary(await takeOver(folder, placesOf(context)), folder, context);
+      printSummary(await importLearnerWork(folder, courseFoldersOf(context)), folder, context);
     });
 }
 
@@ -48,7 +48,7 @@ function requireCourseCopy(folder: string, { learner }: Context): string {
   if (info === undefined) throw new UsageError(`there is no folder ${folder}`);
   if (!info.isDirectory()) throw new UsageError(`${folder} is a file`, "If it is an archive, unpack it first.");
   const realPath = realpathSync(folder);
-  if (isSamePlace(folder, learner)) {
+  if (isSamePath(folder, learner)) {
     throw new UsageError(`${folder} is this copy of the course`, "Name the folder of the other one.");
   }
   if (isCourseCopy(realPath)) return realPath;
@@ -59,7 +59,7 @@ function requireCourseCopy(folder: string, { learner }: Context): string {
 }
 
 function printSummary(
-  { files, chapters, both: conflicts, known: importedRecords, unreadable }: TakenOver,
+  { files, chapters, both: conflicts, recordCounts: importedRecords, unreadable }: ImportReport,
   folder: string,
   context: Context,
 ): void {
@@ -67,26 +67,26 @@ function printSummary(
   const answers = files.filter((path) => /^exercises\/[^/]+\/[^/]+\.ts$/.test(path));
   const otherFiles = files.filter((path) => !answers.includes(path));
   const formatList = (noun: string, paths: readonly string[]): string[] =>
-    paths.length === 0 ? [] : [counted(paths.length, noun), ...paths.map((path) => `  ${path}`)];
+    paths.length === 0 ? [] : [formatCount(paths.length, noun), ...paths.map((path) => `  ${path}`)];
   const lines = [
     ...formatList("answer", answers),
     ...formatList(
       "chapter",
-      chapters.map(({ path, edited }) => `${path}${edited === 0 ? "" : `  (${counted(edited, "cell")} edited)`}`),
+      chapters.map(({ path, edited }) => `${path}${edited === 0 ? "" : `  (${formatCount(edited, "cell")} edited)`}`),
     ),
     ...formatList("other file", otherFiles),
   ];
   for (const line of lines) out.line(line);
-  for (const { path, counts: winner, kept: backupPath } of conflicts) {
+  for (const { path, winner, kept: backupPath } of conflicts) {
     const resolution = winner === "other" ? "the imported one is newer and counts" : "the one here is newer and stays";
-    out.line(`${path}: both copies had one; ${resolution}. The other is in ${shownPath(context, backupPath)}`);
+    out.line(`${path}: both copies had one; ${resolution}. The other is in ${displayPath(context, backupPath)}`);
   }
   for (const path of unreadable) error.line(`${join(folder, path)} is damaged and was left out`);
   const { ran: cellsRun, predictions, exercises } = importedRecords;
   const records = [
-    ...(cellsRun > 0 ? [`${counted(cellsRun, "cell")} run`] : []),
-    ...(predictions > 0 ? [counted(predictions, "prediction")] : []),
-    ...(exercises > 0 ? [`points of ${counted(exercises, "exercise")}`] : []),
+    ...(cellsRun > 0 ? [`${formatCount(cellsRun, "cell")} run`] : []),
+    ...(predictions > 0 ? [formatCount(predictions, "prediction")] : []),
+    ...(exercises > 0 ? [`points of ${formatCount(exercises, "exercise")}`] : []),
   ];
   if (records.length > 0) out.line(`Progress: ${records.join(", ")}`);
   if (lines.length + conflicts.length + records.length === 0)

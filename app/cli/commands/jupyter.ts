@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { KernelspecOptions, KernelspecResult } from "../../kernel/kernelspec";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { settle } from "../settle";
+import { configureCommand } from "../settle";
 
 interface Flags {
   readonly dir?: string;
@@ -18,13 +18,13 @@ Afterwards JupyterLab, Notebook and VS Code offer "TypeScript".`;
 
 export function define(command: Command, context: Context): void {
   const folderOption = ["--dir <folder>", "Jupyter's data folder (default: this user's)"] as const;
-  settle(command.command("install"), context)
+  configureCommand(command.command("install"), context)
     .description("write the kernelspec; Python is not needed")
     .option(...folderOption)
     .option("--remove", "the same as distlab jupyter remove")
     .addHelpText("after", helpFooter)
     .action((flags: Flags) => changeKernelspec(flags.remove === true ? "remove" : "install", flags, context));
-  settle(command.command("remove"), context)
+  configureCommand(command.command("remove"), context)
     .description("remove the kernelspec; others stay as they are")
     .option(...folderOption)
     .action((flags: Flags) => changeKernelspec("remove", flags, context));

@@ -2,16 +2,16 @@
 import type { Command } from "commander";
 import { CourseReader } from "../../course/map";
 import type { ChapterInfo } from "../../course/map";
-import { answeredOf } from "../../course/questions";
-import { timeFor } from "../../course/reading-order";
-import { Records } from "../../work/records";
-import { attemptsIn, type AllAttempts } from "../../work/attempts";
+import { answerStatusOf } from "../../course/questions";
+import { formatChapterDuration } from "../../course/reading-order";
+import { ProgressRecords } from "../../work/records";
+import { readAttempts, type AttemptRecords } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
-import { standingInWords, standingOf } from "../../course/standing";
-import type { Standing } from "../../course/standing";
-import { placesOf } from "../context";
+import { formatCompletion, chapterCompletionOf } from "../../course/standing";
+import type { ChapterCompletion } from "../../course/standing";
+import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
-import { columns, counted } from "../terminal";
+import { alignColumns, formatCount } from "../terminal";
 
 export function define(command: Command, context: Context): void {
   command
@@ -20,28 +20,28 @@ export function define(command: Command, context: Context): void {
 }
 
 async function listChapters(json: boolean, context: Context): Promise<void> {
-  const chapters = await new CourseReader(placesOf(context), "overview").chapters();
+  const chapters = await new CourseReader(courseFoldersOf(context), "overview").chapters();
   if (json) {
     const rows = chapters.map(({ id, title, minutes, exercises }) => ({ id, title, minutes, exercises }));
     context.out.line(JSON.stringify(rows, null, 2));
     return;
   }
-  const store = new DiskStore(placesOf(context));
-  const records = new Records(store);
+  const store = new DiskStore(courseFoldersOf(context));
+  const records = new ProgressRecords(store);
   const [progress, predictions, attempts] = await Promise.all([
     records.progress(),
     records.predictions(),
-    attemptsIn(store),
+    readAttempts(store),
   ]);
   if (chapters.length === 0) context.out.line("There are no chapters in notebooks/ yet.");
   const rows = chapters.map((chapter) => {
-    const completion = standingOf({
+    const completion = chapterCompletionOf({
       exercises: chapter.exercises.map(({ id, points }) => ({ points, best: attempts[id]?.best ?? 0 })),
-      predictions: answeredOf(chapter.questions, predictions),
+      predictions: answerStatusOf(chapter.questions, predictions),
     });
     return chapterRow(chapter, completion, progress.chapters[chapter.id] !== undefined, attempts, context);
   });
-  for (const [index, line] of columns(rows).entries()) {
+  for (const [index, line] of alignColumns(rows).entries()) {
     context.out.line(line);
     for (const { id, points } of chapters[index]!.exercises)
       context.out.line(formatExercise(id, points, attempts, context));
@@ -55,18 +55,18 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
 }
 
 /** Formats an exercise's line: its id and points. */
-function formatExercise(id: string, points: number | null, attempts: AllAttempts, { out }: Context): string {
+function formatExercise(id: string, points: number | null, attempts: AttemptRecords, { out }: Context): string {
   const bestScore = attempts[id]?.best ?? 0;
-  const pointsText = points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${counted(points, "point")}`;
+  const pointsText = points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
   const mark = points !== null && bestScore >= points ? out.style("green", "✓") : " ";
   return `       ${mark} ${id}${out.style("dim", pointsText)}`;
 }
 
 function chapterRow(
   { id: name, own: isUserNotebook, title, minutes, exercises: tasks }: ChapterInfo,
-  completion: Standing,
+  completion: ChapterCompletion,
   isStarted: boolean,
-  attempts: AllAttempts,
+  attempts: AttemptRecords,
   { out }: Context,
 ): string[] {
   const bestScore = tasks.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
@@ -75,14 +75,14 @@ function chapterRow(
   const exercises =
     tasks.length === 0
       ? ""
-      : `${counted(tasks.length, "exercise")}, ${bestScore > 0 ? `${bestScore} of ` : ""}${counted(points, "point")}`;
+      : `${formatCount(tasks.length, "exercise")}, ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
   const hasTasks = completion.exercises + completion.predictions > 0;
-  const progressText = hasTasks ? standingInWords(completion, isStarted) : "not begun";
+  const progressText = hasTasks ? formatCompletion(completion, isStarted) : "not begun";
   return [
     completion.done ? out.style("green", "✓") : progressText === "not begun" ? " " : out.style("cyan", "▸"),
     out.style("bold", number),
     title,
-    out.style("dim", minutes === null ? "" : timeFor(name, minutes)),
+    out.style("dim", minutes === null ? "" : formatChapterDuration(name, minutes)),
     out.style("dim", exercises),
     progressText === "not begun" ? "" : progressText,
   ];

@@ -4,11 +4,11 @@ import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeAtomically } from "../../work/disk/files";
-import type { Assignable } from "../../grade/nbgrader";
+import type { AssignmentExercise } from "../../grade/nbgrader";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import { counted } from "../terminal";
-import { idsFrom } from "./exercise-ids";
+import { formatCount } from "../terminal";
+import { resolveExerciseIds } from "./exercise-ids";
 
 interface Flags {
   readonly out: string;
@@ -32,7 +32,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
 
 async function writeAssignments(args: readonly string[], flags: Flags, context: Context): Promise<number> {
   const { assignmentNotebook, nbgraderConfiguration } = await import("../../grade/nbgrader");
-  const ids = await idsFrom(context, args, true);
+  const ids = await resolveExerciseIds(context, args, true);
   const out = resolve(context.cwd, flags.out);
   const byChapter = groupByChapter(await inChapterOrder(ids, context.root));
   for (const [chapter, exerciseIds] of byChapter) {
@@ -42,7 +42,7 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
     await writeAtomically(join(folder, `${chapter}.ipynb`), assignmentNotebook(chapter, exercises));
   }
   await writeAtomically(join(out, "nbgrader_config.py"), nbgraderConfiguration);
-  context.out.line(`${counted(ids.length, "exercise")} in ${counted(byChapter.size, "assignment")}: ${flags.out}`);
+  context.out.line(`${formatCount(ids.length, "exercise")} in ${formatCount(byChapter.size, "assignment")}: ${flags.out}`);
   return exitCodes.done;
 }
 
@@ -62,7 +62,7 @@ function groupByChapter(ids: readonly string[]): Map<string, string[]> {
   return groups;
 }
 
-async function loadExercises(ids: readonly string[], solutions: boolean, root: string): Promise<readonly Assignable[]> {
+async function loadExercises(ids: readonly string[], solutions: boolean, root: string): Promise<readonly AssignmentExercise[]> {
   const { makeJudge } = await import("../../grade/entry");
   const { exerciseFiles } = await import("../../grade/nbgrader");
   const tempFolder = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));

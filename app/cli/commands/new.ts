@@ -6,11 +6,11 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Command } from "commander";
 import { linkLibrary } from "../../course/library-link";
 import { installedCourse } from "../../course/places";
-import { isSamePlace } from "../../course/same-place";
+import { isSamePath } from "../../course/same-place";
 import { nodeTypesFolder } from "../../course/paths";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { columns } from "../terminal";
+import { alignColumns } from "../terminal";
 
 const helpFooter = `
 The folder gets protocol.ts, an election that you can change or replace, a test
@@ -49,7 +49,7 @@ async function createProject(folderArg: string, context: Context): Promise<void>
   const files = { ...configFiles(folder, isPnpm, context), ".gitignore": "node_modules/\n" };
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const { writeNotebook } = await import("../own/notebook");
-  await writeNotebook(join(folder, "protocol.ts"), { explores: true, simulates: true, runIn: undefined });
+  await writeNotebook(join(folder, "protocol.ts"), { canExplore: true, canSimulate: true, runExport: undefined });
   // On a disk without symlinks, such as a USB stick, the user has to run the package manager.
   const isLinked = await linkPackages(folder, context).then(
     () => true,
@@ -62,7 +62,7 @@ async function createProject(folderArg: string, context: Context): Promise<void>
 function packagesOf({ root, learner }: Context) {
   // Prefer the path through node_modules, which survives upgrades: the real folder may differ for each version.
   const installedPath = installedCourse(learner);
-  const course = installedPath !== undefined && isSamePlace(installedPath, root) ? installedPath : root;
+  const course = installedPath !== undefined && isSamePath(installedPath, root) ? installedPath : root;
   const compiler = dirname(createRequire(join(root, "package.json")).resolve("typescript/package.json"));
   return [
     { name: "distlab", path: course, command: "distlab", script: "app/bin/distlab.mjs" },
@@ -123,7 +123,7 @@ const formatJson = (value: object): string => `${JSON.stringify(value, null, 2)}
 
 function printNextSteps(folderArg: string, isPnpm: boolean, isLinked: boolean, { out, root }: Context): void {
   const [manager, distlab] = isPnpm ? ["pnpm", "pnpm exec distlab"] : ["npm", "npx distlab"];
-  const steps = columns([
+  const steps = alignColumns([
     ...(isLinked ? [] : [[`${manager} install`, "# links the library and the command"]]),
     [`${distlab} run protocol.ts`, "# draws one run; --open shows it in the page"],
     [`${distlab} explore protocol.ts`, "# checks every run within its bounds"],

@@ -4,9 +4,9 @@ import { grading } from "distlab";
 import { prepareAnswers } from "../../work/disk/answers";
 import { CourseReader } from "../../course/map";
 import { inReadingOrder } from "../../course/reading-order";
-import { attemptsIn } from "../../work/attempts";
+import { readAttempts } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
-import { placesOf, shownPath, tellUnsaved } from "../context";
+import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 
 export function define(command: Command, context: Context): void {
@@ -15,9 +15,9 @@ export function define(command: Command, context: Context): void {
 
 async function showNextExercise(context: Context): Promise<void> {
   const { root, out } = context;
-  const folders = placesOf(context);
+  const folders = courseFoldersOf(context);
   const [records, chapters] = await Promise.all([
-    attemptsIn(new DiskStore(folders)),
+    readAttempts(new DiskStore(folders)),
     new CourseReader(folders, "overview").chapters(),
   ]);
   // Take each exercise's maximum points from the course: the maximum saved with an attempt may be outdated.
@@ -38,8 +38,8 @@ async function showNextExercise(context: Context): Promise<void> {
   out.line(
     `${out.style("bold", exercise.title)}  ${record ? `${record.best} of ` : ""}${grading.pointsOf(exercise)} points`,
   );
-  for (const remark of await prepareAnswers(folders, [id], tellUnsaved(context))) out.line(remark);
-  out.line(`  edit    ${shownPath(context, `exercises/${id}.ts`)}`);
+  for (const remark of await prepareAnswers(folders, [id], saveFailureReporter(context))) out.line(remark);
+  out.line(`  edit    ${displayPath(context, `exercises/${id}.ts`)}`);
   out.line(`  check   distlab check ${id} --watch`);
   out.line(`  hint    distlab hint ${id}`);
 }

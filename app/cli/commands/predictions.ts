@@ -3,15 +3,15 @@
  * how well the learner's confidence matched the results (the calibration).
  */
 import type { Command } from "commander";
-import { calibrationInWords, calibrationOf } from "../../course/calibration";
+import { describeCalibration, calibrationOf } from "../../course/calibration";
 import { CourseReader } from "../../course/map";
 import { settledPredictions } from "../../course/questions";
 import { DiskStore } from "../../work/disk/disk-store";
-import { Records } from "../../work/records";
+import { ProgressRecords } from "../../work/records";
 import type { SettledPrediction } from "../../course/contract";
-import { placesOf } from "../context";
+import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
-import { columns } from "../terminal";
+import { alignColumns } from "../terminal";
 
 export function define(command: Command, context: Context): void {
   command.action(() => printPredictions(context));
@@ -21,8 +21,8 @@ const formatPercent = (fraction: number): string => `${Math.round(fraction * 100
 
 async function printPredictions(context: Context): Promise<void> {
   const { out } = context;
-  const chapters = await new CourseReader(placesOf(context)).chapters();
-  const answers = settledPredictions(chapters, await new Records(new DiskStore(placesOf(context))).predictions());
+  const chapters = await new CourseReader(courseFoldersOf(context)).chapters();
+  const answers = settledPredictions(chapters, await new ProgressRecords(new DiskStore(courseFoldersOf(context))).predictions());
   for (const { id, title } of chapters) {
     const chapterAnswers = answers.filter(({ chapter }) => chapter === id);
     if (chapterAnswers.length === 0) continue;
@@ -31,12 +31,12 @@ async function printPredictions(context: Context): Promise<void> {
     out.line("");
   }
   const calibration = calibrationOf(answers);
-  out.line(calibrationInWords(calibration));
-  const rows = calibration.levels.map(({ sure, right, answers: total }) => [
+  out.line(describeCalibration(calibration));
+  const rows = calibration.levels.map(({ confidence: sure, right, answers: total }) => [
     `  ${formatPercent(sure)} sure`,
     `${right} of ${total} right`,
   ]);
-  for (const line of columns(rows)) out.line(line);
+  for (const line of alignColumns(rows)) out.line(line);
 }
 
 function formatPrediction(

@@ -4,21 +4,21 @@
  */
 import { existsSync } from "node:fs";
 import { grading } from "distlab";
-import { rehearsalTraces } from "../../course/rehearsal";
+import { findChapterLeftovers } from "../../course/rehearsal";
 import type { Releases } from "../../course/releases";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { idsFrom } from "./exercise-ids";
+import { resolveExerciseIds } from "./exercise-ids";
 
 /**
  * Maps each exercise whose solution is published to its last published stage, or to Infinity for all stages.
  * @param args the values of `--release`: chapters, exercises, or labs up to a stage (`store:3`)
  */
-export async function releasesFrom(args: readonly string[], context: Context): Promise<Releases> {
+export async function parseReleases(args: readonly string[], context: Context): Promise<Releases> {
   const releases = new Map<string, number>();
   for (const arg of args) {
     const [, name = arg, stage] = /^(.+):(\d+)$/.exec(arg) ?? [];
-    for (const id of await idsFrom(context, [name], false)) {
+    for (const id of await resolveExerciseIds(context, [name], false)) {
       const lastStage = stage === undefined ? Infinity : resolveReleasedStage(context.root, id, Number(stage));
       releases.set(id, Math.max(lastStage, releases.get(id) ?? 0));
     }
@@ -41,8 +41,8 @@ function resolveReleasedStage(root: string, id: string, stage: number): number {
  * Warns if chapters still contain changes from a teacher's trial run, which learners would see.
  * @param paths the absolute paths of the notebooks to publish. Default: all
  */
-export async function warnOfRehearsal({ root, error }: Context, paths?: readonly string[]): Promise<void> {
-  const leftovers = await rehearsalTraces(root, paths);
+export async function warnOfLeftoverEdits({ root, error }: Context, paths?: readonly string[]): Promise<void> {
+  const leftovers = await findChapterLeftovers(root, paths);
   if (leftovers.length === 0) return;
   error.line("Warning: learners will see the following in these chapters.");
   for (const leftover of leftovers) error.line(`  ${leftover}`);

@@ -1,15 +1,15 @@
 /** `distlab reset`: resets chapters, exercises or predictions, and backs up the learner's version. */
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
-import { answerPath, stubOf } from "../../work/disk/answers";
-import { learnersWork } from "../../work/disk/grader";
+import { answerPath, createStubReader } from "../../work/disk/answers";
+import { openLearnersWork } from "../../work/disk/grader";
 import { resetChapter } from "../../work/disk/original";
 import { DiskStore } from "../../work/disk/disk-store";
-import { keepText } from "../../work/kept";
-import { placesOf, shownPath, tellUnsaved } from "../context";
+import { backUpText } from "../../work/kept";
+import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { idsFrom, isChapterMeant } from "./exercise-ids";
+import { resolveExerciseIds, matchesChapter } from "./exercise-ids";
 
 export function define(command: Command, context: Context): void {
   command
@@ -24,15 +24,15 @@ export function define(command: Command, context: Context): void {
 
 async function resetPredictions(args: readonly string[], context: Context): Promise<void> {
   const { out } = context;
-  const chapters = new Set((await idsFrom(context, args, true)).map((id) => id.split("/")[0]));
+  const chapters = new Set((await resolveExerciseIds(context, args, true)).map((id) => id.split("/")[0]));
   const isSelected = ({ id }: { readonly id: string }): boolean => args.length === 0 || chapters.has(id.split("/")[0]);
-  const { records } = learnersWork(placesOf(context), tellUnsaved(context));
+  const { records } = openLearnersWork(courseFoldersOf(context), saveFailureReporter(context));
   const selectedPredictions = (await records.predictions()).filter(isSelected);
   if (selectedPredictions.length === 0) return out.line("There are no predictions to reset.");
   const text = `${JSON.stringify(selectedPredictions, null, 2)}\n`;
-  const backupPath = await keepText(new DiskStore(placesOf(context)), "predictions/made.json", text);
-  const backupLabel = shownPath(context, backupPath);
-  await records.forgetPredictions(isSelected);
+  const backupPath = await backUpText(new DiskStore(courseFoldersOf(context)), "predictions/made.json", text);
+  const backupLabel = displayPath(context, backupPath);
+  await records.deletePredictions(isSelected);
   const countText =
     selectedPredictions.length === 1 ? "1 prediction is" : `${selectedPredictions.length} predictions are`;
   out.line(`${countText} reset; a backup is in ${backupLabel}. Reload the page to answer again.`);
@@ -40,9 +40,9 @@ async function resetPredictions(args: readonly string[], context: Context): Prom
 
 async function reset(args: readonly string[], all: boolean, context: Context): Promise<void> {
   if (args.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
-  const ids = await idsFrom(context, args, all);
+  const ids = await resolveExerciseIds(context, args, all);
   for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? ""))) {
-    if (args.some((arg) => isChapterMeant(arg, chapter))) {
+    if (args.some((arg) => matchesChapter(arg, chapter))) {
       context.out.line(await resetNotebook(context, chapter));
     }
   }
@@ -50,17 +50,17 @@ async function reset(args: readonly string[], all: boolean, context: Context): P
 }
 
 async function resetNotebook(context: Context, chapter: string): Promise<string> {
-  const original = await resetChapter(placesOf(context), `${chapter}.ipynb`, new Date());
+  const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, new Date());
   if (original === null) return `${chapter}: there is no original chapter to restore`;
   if (original.kept === null) return `${chapter}: the chapter is unchanged`;
-  return `${chapter}: the original chapter is restored; yours is in ${shownPath(context, original.kept)}`;
+  return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.kept)}`;
 }
 
 async function resetExercise(context: Context, id: string): Promise<string> {
-  const folders = placesOf(context);
-  const { answers } = learnersWork(folders);
-  if ((await stubOf(folders)(id)) === null) return `${id}: there is no original file to restore`;
-  if (existsSync(answerPath(folders, id)) && (await answers.file(id)).pristine) return `${id}: is unchanged`;
+  const folders = courseFoldersOf(context);
+  const { answers } = openLearnersWork(folders);
+  if ((await createStubReader(folders)(id)) === null) return `${id}: there is no original file to restore`;
+  if (existsSync(answerPath(folders, id)) && (await answers.read(id)).pristine) return `${id}: is unchanged`;
   const { kept: backupPath } = await answers.reset(id);
-  return `${id}: the original file is restored${backupPath === null ? "" : `; your text is in ${shownPath(context, backupPath)}`}`;
+  return `${id}: the original file is restored${backupPath === null ? "" : `; your text is in ${displayPath(context, backupPath)}`}`;
 }

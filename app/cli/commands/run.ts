@@ -97,7 +97,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       if (flags.write === true && flags.kernel !== "course") {
         throw new UsageError("--write needs --kernel course: committed outputs are made by the course's kernel");
       }
-      const { run } = await import("../run/run");
-      finish(await run(notebooks, flags, context));
+      const { runNotebooks } = await import("../run/run");
+      finish(await runNotebooks(notebooks, flags, context));
     });
 }

@@ -50,6 +50,6 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .addHelpText("after", helpFooter)
     .action(async (file: string, flags: SeedsFlags) => {
       if (flags.open === true) await (await import("../own/notebook")).openInPage(file, context);
-      else finish(await (await import("../own/seeds")).seeds(file, flags, context));
+      else finish(await (await import("../own/seeds")).runSeeds(file, flags, context));
     });
 }

@@ -48,7 +48,7 @@ export function define(command: Command, context: Context): void {
     .addHelpText("after", helpFooter)
     .action(async (chapters: readonly string[], { out, name, solutions, release, oneFile }: Flags) => {
       const { findNotebook } = await import("../run/notebooks");
-      const { releasesFrom, warnOfRehearsal } = await import("./publishing");
+      const { parseReleases, warnOfLeftoverEdits } = await import("./publishing");
       if (oneFile !== undefined) {
         if (chapters.length > 0)
           throw new UsageError(`--one-file takes one chapter, and you also named ${chapters[0]!}`);
@@ -56,7 +56,7 @@ export function define(command: Command, context: Context): void {
         if (release !== undefined)
           throw new UsageError("--release is for a whole site, and --one-file writes one chapter");
         const path = findNotebook(oneFile, context);
-        await warnOfRehearsal(context, [path]);
+        await warnOfLeftoverEdits(context, [path]);
         const { writeOneFile } = await import("../site/write-one-file");
         await writeOneFile({ path, out: out ?? ".", solutions }, context);
         return;
@@ -64,8 +64,8 @@ export function define(command: Command, context: Context): void {
       if (out === undefined) throw new UsageError("--out is missing", "Name a folder: distlab site --out site");
       const { writeSite } = await import("../site/write");
       const paths = chapters.map((arg) => findNotebook(arg, context));
-      const releases = await releasesFrom(release ?? [], context);
-      await warnOfRehearsal(context, paths.length === 0 ? undefined : paths);
+      const releases = await parseReleases(release ?? [], context);
+      await warnOfLeftoverEdits(context, paths.length === 0 ? undefined : paths);
       await writeSite(
         {
           out,

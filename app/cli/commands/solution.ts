@@ -1,11 +1,11 @@
 /** `distlab solution`: shows the course's solution once the learner has passed the exercise, or with `--show`. */
 import type { Command } from "commander";
-import { learnersWork } from "../../work/disk/grader";
-import { Missing } from "../../work/store";
-import { placesOf, shownPath, tellUnsaved } from "../context";
+import { openLearnersWork } from "../../work/disk/grader";
+import { NotFoundError } from "../../work/store";
+import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { oneId } from "./exercise-ids";
+import { resolveExerciseId } from "./exercise-ids";
 
 interface Flags {
   readonly show?: true;
@@ -22,12 +22,12 @@ export function define(command: Command, context: Context): void {
 
 async function showSolution(arg: string, flags: Flags, context: Context): Promise<void> {
   const { out } = context;
-  const id = await oneId(context, arg);
-  const { answers, attempts } = learnersWork(placesOf(context), tellUnsaved(context));
+  const id = await resolveExerciseId(context, arg);
+  const { answers, attempts } = openLearnersWork(courseFoldersOf(context), saveFailureReporter(context));
   const solution = await attempts
     .solution(id, flags.show === true || flags.continue === true)
     .catch(async (error: unknown) => {
-      if (!(error instanceof Missing)) throw error;
+      if (!(error instanceof NotFoundError)) throw error;
       // Name the stage in the error, because the teacher may have released the solutions of earlier stages.
       const { stage } = await attempts.state(id);
       const missingItem = stage === undefined ? "solutions" : `solution for stage ${stage.number}`;
@@ -46,8 +46,8 @@ async function showSolution(arg: string, flags: Flags, context: Context): Promis
       );
     }
     const { path, kept: backupPath } = await answers.replace(id, stage.continued);
-    const backupNote = backupPath === null ? "" : `; your text is in ${shownPath(context, backupPath)}`;
-    return out.line(`${shownPath(context, path)} is now the course's solution of stage ${stage.number}${backupNote}`);
+    const backupNote = backupPath === null ? "" : `; your text is in ${displayPath(context, backupPath)}`;
+    return out.line(`${displayPath(context, path)} is now the course's solution of stage ${stage.number}${backupNote}`);
   }
   out.write(solution.content);
   if (stage !== undefined)

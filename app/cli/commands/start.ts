@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
 import type { StartServerOptions } from "../../server/options";
-import { placesOf } from "../context";
+import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
 
@@ -34,7 +34,7 @@ export function define(command: Command, context: Context): void {
 async function start({ open, origin = [], ...listenOptions }: Flags, context: Context): Promise<void> {
   const { prepareAnswers } = await import("../../work/disk/answers");
   const { grading } = await import("distlab");
-  const remarks = await prepareAnswers(placesOf(context), grading.exerciseIds(context.root));
+  const remarks = await prepareAnswers(courseFoldersOf(context), grading.exerciseIds(context.root));
   for (const remark of remarks) context.out.line(remark);
   await serve({ ...listenOptions, origins: origin, openBrowser: open }, context);
 }
@@ -45,7 +45,7 @@ export async function serve(options: Partial<StartServerOptions>, context: Conte
   const { courseGrader } = await import("../../work/disk/grader");
   const { root, learner } = context;
   try {
-    await startServer({ root, learner, grader: courseGrader(placesOf(context)), ...options });
+    await startServer({ root, learner, grader: courseGrader(courseFoldersOf(context)), ...options });
   } catch (error) {
     if (error instanceof StartError) throw new CommandError(error.message);
     throw error;

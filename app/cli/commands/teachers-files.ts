@@ -1,7 +1,7 @@
 /** Reads the teacher's inputs to `distlab grade`: roster, groups, deadline, manual marks and corrections. */
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Extension, Known } from "../../grade/roster/class";
+import type { Extension, TeacherInputs } from "../../grade/roster/class";
 import type { Roster } from "../../grade/roster/people";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
@@ -15,19 +15,19 @@ export interface TeachersFlags {
 }
 
 /** Reads all inputs before grading starts, so that a mistake in one is reported at once. */
-export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): Promise<Known> {
+export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Context): Promise<TeacherInputs> {
   const { deadline, out } = flags;
   const { allMarks } = await import("../../grade/roster/by-hand");
-  const { deadlineOf } = await import("../../grade/roster/class");
+  const { parseDeadline } = await import("../../grade/roster/class");
   const { correctionsFile, readCorrections } = await import("../../grade/roster/corrections");
   const { grading: library } = await import("distlab");
-  const deadlineTime = deadline === undefined ? undefined : deadlineOf(deadline);
+  const deadlineTime = deadline === undefined ? undefined : parseDeadline(deadline);
   if (deadline !== undefined && deadlineTime === undefined) {
     throw new UsageError(`--deadline is ${deadline}; write a day, 2026-03-01, or a time, 2026-03-01T18:00`);
   }
   const extensions = (flags.extension ?? []).map((arg): Extension => {
     const [, learner = "", until = ""] = /^(.+)=(.+)$/.exec(arg) ?? [];
-    const extendedDeadline = deadlineOf(until);
+    const extendedDeadline = parseDeadline(until);
     if (extendedDeadline === undefined)
       throw new UsageError(`--extension is ${arg}; write a learner and a day or time: "Ada Lovelace=2026-03-08"`);
     return { learner: learner.trim(), deadline: extendedDeadline };

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { Checkout } from "../../course/git";
 import { isInstalled } from "../../course/places";
-import type { Updated } from "../../work/disk/update";
+import type { CourseUpdateResult } from "../../work/disk/update";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { counted } from "../terminal";
+import { formatCount } from "../terminal";
 
 const helpFooter = `
 Your answers stay in exercises/, also where the course has a new stub. Chapters that you
@@ -34,7 +34,7 @@ async function update(context: Context, from?: string): Promise<void> {
   }
   error.line("Fetching the newest course …");
   const { updateCourse, UpdateError } = await import("../../work/disk/update");
-  let result: Updated;
+  let result: CourseUpdateResult;
   try {
     result = await updateCourse(root);
   } catch (failure) {
@@ -56,7 +56,7 @@ async function tryUpdateHandout({ root, out, error }: Context, from?: string): P
     throw new CommandError("--from is for a handout, and this course has no handout.json");
   if (manifest === null) return false;
   const git = new Checkout(root);
-  const origin = (await git.isTop()) ? await git.ask("remote", "get-url", "origin") : null;
+  const origin = (await git.isTopLevel()) ? await git.tryRun("remote", "get-url", "origin") : null;
   const repository = from ?? manifest.updatesFrom ?? origin;
   if (repository === null)
     throw new CommandError(
@@ -66,7 +66,7 @@ async function tryUpdateHandout({ root, out, error }: Context, from?: string): P
   if (repository === origin) return false;
   error.line(`Fetching the newest handout from ${repository} …`);
   const { changed, skipped } = await updateHandout(root, repository).catch(throwHandoutError);
-  out.line(`This is the newest handout: ${counted(changed, "file")} changed.`);
+  out.line(`This is the newest handout: ${formatCount(changed, "file")} changed.`);
   for (const path of skipped)
     out.line(`  ${path}: your version stays. To get your teacher's, rename yours and update again`);
   if (changed > 0) installAndBuild(root);
@@ -93,9 +93,9 @@ function reinstallCommand(learner: string): string {
   return `npm install ${name}@${versionSpec.replace(/^[\d^~*].*/, "latest")}`;
 }
 
-function printSummary({ commits, answers, chapters, branch }: Updated, { out }: Context): void {
+function printSummary({ commits, answers, chapters, branch }: CourseUpdateResult, { out }: Context): void {
   if (commits === 0) return out.line("This is the newest course.");
-  out.line(`The course is the newest now: ${counted(commits, "change")} came.`);
+  out.line(`The course is the newest now: ${formatCount(commits, "change")} came.`);
   for (const { path, kept: backupPath } of answers) {
     if (backupPath === null) out.line(`  ${path}: your answer is in its place; the new stub is test/${path}`);
     else out.line(`  ${path}: the course has this exercise no more; your answer is in ${backupPath}`);

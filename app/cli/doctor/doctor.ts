@@ -1,16 +1,16 @@
 /** `distlab doctor`: runs all checks of the machine, and prints a table. */
 import { defaultPort } from "../../server/options";
 import { workingFolder } from "../../course/places";
-import { placesOf } from "../context";
+import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import { columns, StatusLine } from "../terminal";
+import { alignColumns, StatusLine } from "../terminal";
 import type { Writer } from "../terminal";
-import type { Finding, Status } from "./findings";
-import { thisMachine } from "./machine";
+import type { Finding, FindingStatus } from "./findings";
+import { localMachine } from "./machine";
 import type { Machine } from "./machine";
 import { checkBuild, checkFolders, checkKernel, checkNode, checkPackages, checkPort } from "./needed";
-import { checkDependencies, checkLearnersFolder, installAgain, isCheckout } from "./package";
+import { checkDependencies, checkLearnersFolder, reinstallAdvice, isCheckout } from "./package";
 import { checkChromium, checkEtcd, checkJupyter, checkKernelspec, checkNbclient, checkSandbox } from "./optional";
 
 type Check = readonly [name: string, run: () => Finding | Promise<Finding>];
@@ -31,8 +31,8 @@ function listChecks(context: Context, machine: Machine): Check[] {
     ["Chromium", () => checkChromium(machine)],
   ];
   const inCheckout = isCheckout(root, machine);
-  const folder = workingFolder(placesOf(context));
-  const remedy = inCheckout ? "npm ci, then npm run build" : installAgain;
+  const folder = workingFolder(courseFoldersOf(context));
+  const remedy = inCheckout ? "npm ci, then npm run build" : reinstallAdvice;
   return [
     ["Node", () => checkNode(machine)],
     ...(inCheckout ? checkoutChecks : packageChecks),
@@ -47,10 +47,10 @@ function listChecks(context: Context, machine: Machine): Check[] {
 }
 
 /** @returns the exit code: 1 when something that the course needs is missing */
-export async function doctor(
+export async function runDoctor(
   json: boolean,
   context: Context,
-  machine = thisMachine(context.environment),
+  machine = localMachine(context.environment),
 ): Promise<number> {
   const status = new StatusLine(context.error);
   const findings: Finding[] = [];
@@ -64,7 +64,7 @@ export async function doctor(
   return findings.some((finding) => finding.status === "missing") ? exitCodes.failed : exitCodes.done;
 }
 
-const statusMarks: Readonly<Record<Status, readonly [mark: string, style: "green" | "red" | "dim"]>> = {
+const statusMarks: Readonly<Record<FindingStatus, readonly [mark: string, style: "green" | "red" | "dim"]>> = {
   ok: ["✓", "green"],
   missing: ["✗", "red"],
   optional: ["–", "dim"],
@@ -75,7 +75,7 @@ function formatFindings(findings: readonly Finding[], writer: Writer): string[] 
     const [mark, style] = statusMarks[status];
     return [writer.style(style, mark), name, status === "ok" ? writer.style("dim", detail) : detail];
   });
-  const lines = columns(rows).flatMap((line, index) => {
+  const lines = alignColumns(rows).flatMap((line, index) => {
     const { remedy } = findings[index]!;
     return remedy === "" ? [line] : [line, `${" ".repeat(15)}${writer.style("cyan", `→ ${remedy}`)}`];
   });

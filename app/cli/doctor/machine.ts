@@ -11,7 +11,7 @@ export interface Machine {
   /** The path of a program on PATH; undefined when there is none. */
   find(program: string): string | undefined;
   /** Runs a program and returns its trimmed stdout; undefined when it fails or takes more than ten seconds. */
-  ask(program: string, args: readonly string[]): string | undefined;
+  run(program: string, args: readonly string[]): string | undefined;
   exists(path: string): boolean;
   /** The file's text; undefined when it cannot be read. */
   read(path: string): string | undefined;
@@ -23,13 +23,13 @@ export interface Machine {
 
 const runTimeoutMs = 10_000;
 
-export function thisMachine(environment: Environment): Machine {
+export function localMachine(environment: Environment): Machine {
   const find = (program: string) => findProgram(program, environment);
   return {
     nodeVersion: process.versions.node,
     platform: process.platform,
     find,
-    ask(program, args) {
+    run(program, args) {
       const result = spawnSync(program, args, {
         encoding: "utf8",
         timeout: runTimeoutMs,

@@ -1,8 +1,8 @@
 /** `distlab doctor`'s checks of requirements: Node, packages, the build, writable folders, a port and the kernel. */
 import { join } from "node:path";
 import type { Kernel } from "../context";
-import { duration } from "../terminal";
-import { fine, missing } from "./findings";
+import { formatDuration } from "../terminal";
+import { okFinding, missingFinding } from "./findings";
 import type { Finding } from "./findings";
 import type { Machine } from "./machine";
 
@@ -13,14 +13,14 @@ export function checkNode(machine: Machine): Finding {
   const [major = 0, minor = 0] = machine.nodeVersion.split(".").map(Number);
   const isTooOld = major < minNodeVersion[0] || (major === minNodeVersion[0] && minor < minNodeVersion[1]);
   if (isTooOld) {
-    return missing(
+    return missingFinding(
       "Node",
       `${machine.nodeVersion}, needed is ${minNodeVersion.join(".")} or newer`,
       "get it from https://nodejs.org",
     );
   }
   const isTested = testedNodeVersions.includes(String(major));
-  return fine(
+  return okFinding(
     "Node",
     isTested ? machine.nodeVersion : `${machine.nodeVersion} (tested on ${testedNodeVersions.join(", ")})`,
   );
@@ -40,22 +40,22 @@ export function checkPackages(root: string, machine: Machine): Finding {
   const lockedPackages = parseLockFile(machine.read(join(root, "package-lock.json")));
   const installedPackages = parseLockFile(machine.read(join(root, "node_modules/.package-lock.json")));
   if (lockedPackages === undefined)
-    return missing("packages", "package-lock.json is missing", "git checkout package-lock.json");
+    return missingFinding("packages", "package-lock.json is missing", "git checkout package-lock.json");
   const [otherManager] =
     Object.entries(packageManagerMarkers).find(([, marker]) => machine.exists(join(root, "node_modules", marker))) ??
     [];
   if (installedPackages === undefined && otherManager !== undefined)
-    return fine("packages", `installed with ${otherManager}`);
-  if (installedPackages === undefined) return missing("packages", "nothing is installed", "npm ci");
+    return okFinding("packages", `installed with ${otherManager}`);
+  if (installedPackages === undefined) return missingFinding("packages", "nothing is installed", "npm ci");
   const requiredPackages = Object.entries(lockedPackages).filter(
     ([path, { optional, dev }]) => path !== "" && !optional && !dev,
   );
   const missingPackages = requiredPackages.filter(
     ([path, { version }]) => installedPackages[path]?.version !== version,
   );
-  if (missingPackages.length === 0) return fine("packages", `${requiredPackages.length} as the lock file says`);
+  if (missingPackages.length === 0) return okFinding("packages", `${requiredPackages.length} as the lock file says`);
   const names = missingPackages.slice(0, 3).map(([path]) => path.replace(/^.*node_modules\//, ""));
-  return missing("packages", `${missingPackages.length} missing or of another version: ${names.join(", ")}`, "npm ci");
+  return missingFinding("packages", `${missingPackages.length} missing or of another version: ${names.join(", ")}`, "npm ci");
 }
 
 function parseLockFile(text: string | undefined): NonNullable<LockFile["packages"]> | undefined {
@@ -68,12 +68,12 @@ function parseLockFile(text: string | undefined): NonNullable<LockFile["packages
 
 export function checkBuild(root: string, machine: Machine): Finding {
   if (!machine.exists(join(root, "app/dist/.built")))
-    return missing("build", "the course has not been built", "npm run build");
-  const staleSteps = machine.ask(process.execPath, [join(root, "app/bin/build.mjs"), "--stale"]);
-  if (staleSteps === undefined) return missing("build", "could not be compared with the source", "npm run build");
+    return missingFinding("build", "the course has not been built", "npm run build");
+  const staleSteps = machine.run(process.execPath, [join(root, "app/bin/build.mjs"), "--stale"]);
+  if (staleSteps === undefined) return missingFinding("build", "could not be compared with the source", "npm run build");
   return staleSteps === ""
-    ? fine("build", "up to date")
-    : missing("build", `older than the source: ${staleSteps}`, "npm run build");
+    ? okFinding("build", "up to date")
+    : missingFinding("build", `older than the source: ${staleSteps}`, "npm run build");
 }
 
 const writableFolders = [".", "notebooks", "exercises"];
@@ -82,18 +82,18 @@ export function checkFolders(root: string, machine: Machine): Finding {
   for (const folder of writableFolders.map((name) => join(root, name))) {
     const reason = machine.whyUnwritable(folder);
     if (reason !== undefined) {
-      return missing("folder", reason, "copy the course to a folder of your own, or change the folder's permissions");
+      return missingFinding("folder", reason, "copy the course to a folder of your own, or change the folder's permissions");
     }
   }
-  return fine("folder", `can be written: ${root}`);
+  return okFinding("folder", `can be written: ${root}`);
 }
 
 export async function checkPort(port: number, machine: Machine): Promise<Finding> {
   const reason = await machine.whyPortTaken(port);
-  if (reason === undefined) return fine("port", `${port} is free`);
+  if (reason === undefined) return okFinding("port", `${port} is free`);
   const anyPortError = await machine.whyPortTaken(0);
-  if (anyPortError === undefined) return fine("port", `${port} is in use; distlab start takes the next free one`);
-  return missing(
+  if (anyPortError === undefined) return okFinding("port", `${port} is in use; distlab start takes the next free one`);
+  return missingFinding(
     "port",
     `nothing can listen on this machine's loopback address: ${anyPortError}`,
     "ask who runs this machine",
@@ -109,12 +109,12 @@ export async function checkKernel(start: () => Promise<Kernel>, remedy: string):
     const result = await kernel.execute("1 + 1", { timeoutMs: 30_000 });
     const outputJson = JSON.stringify(result.outputs);
     if (result.status === "ok" && /"2(\\n)?"/.test(outputJson)) {
-      return fine("kernel", `answers after ${duration(performance.now() - startMs)}`);
+      return okFinding("kernel", `answers after ${formatDuration(performance.now() - startMs)}`);
     }
-    return missing("kernel", `1 + 1 gave ${outputJson}`, remedy);
+    return missingFinding("kernel", `1 + 1 gave ${outputJson}`, remedy);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return missing("kernel", reason.split("\n")[0] ?? reason, remedy);
+    return missingFinding("kernel", reason.split("\n")[0] ?? reason, remedy);
   } finally {
     await kernel?.shutdown();
   }

@@ -1,12 +1,12 @@
 /** `distlab doctor`'s checks of optional tools. The result for a missing tool names the feature that needs it. */
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { isKnownEtcd } from "../../etcd/servers";
-import { obstacleTo } from "../../grade/namespaces";
-import { isolation } from "../../grade/sandbox";
+import { isSupportedEtcd } from "../../etcd/servers";
+import { diagnoseNamespaces } from "../../grade/namespaces";
+import { isolationFlags } from "../../grade/sandbox";
 import { jupyterDataFolder } from "../../kernel/kernelspec";
 import type { Environment } from "../terminal";
-import { fine, optional } from "./findings";
+import { okFinding, optionalFinding } from "./findings";
 import type { Finding } from "./findings";
 import type { Machine } from "./machine";
 
@@ -28,12 +28,12 @@ export function checkJupyter(machine: Machine): Finding {
   const programPath = ["jupyter-lab", "jupyter-notebook", "jupyter"].map((name) => machine.find(name)).find(Boolean);
   const purpose = "only for JupyterLab and Notebook; distlab start needs none";
   if (programPath === undefined)
-    return optional(
+    return optionalFinding(
       "Jupyter",
       `not found (${purpose})`,
       installAdvice(machine, { debian: "jupyter-notebook", brew: "jupyterlab", windows: "pip install jupyterlab" }),
     );
-  return fine("Jupyter", programPath);
+  return okFinding("Jupyter", programPath);
 }
 
 /** Checks whether the kernelspec `tslab` belongs to this copy of the course. */
@@ -44,19 +44,19 @@ export function checkKernelspec(root: string, machine: Machine, environment: Env
   const text = machine.read(join(folder, "kernel.json"));
   const remedy = "distlab jupyter install";
   if (text === undefined)
-    return optional("kernelspec", "Jupyter and VS Code do not know the course's kernel yet", remedy);
-  if (text.includes(JSON.stringify(root))) return fine("kernelspec", folder);
-  return optional("kernelspec", `${folder} belongs to another tslab or another clone`, remedy);
+    return optionalFinding("kernelspec", "Jupyter and VS Code do not know the course's kernel yet", remedy);
+  if (text.includes(JSON.stringify(root))) return okFinding("kernelspec", folder);
+  return optionalFinding("kernelspec", `${folder} belongs to another tslab or another clone`, remedy);
 }
 
 export function checkNbclient(machine: Machine): Finding {
   const pythonPaths = ["python3", "python"].map((name) => machine.find(name)).filter((path) => path !== undefined);
   // Debian's packages belong to Debian's Python, which need not be the first on PATH.
   const programPath = [...new Set([...pythonPaths, "/usr/bin/python3"])].find(
-    (path) => machine.exists(path) && machine.ask(path, ["-c", "import nbclient"]) !== undefined,
+    (path) => machine.exists(path) && machine.run(path, ["-c", "import nbclient"]) !== undefined,
   );
-  if (programPath !== undefined) return fine("nbclient", `for ${programPath}`);
-  return optional(
+  if (programPath !== undefined) return okFinding("nbclient", `for ${programPath}`);
+  return optionalFinding(
     "nbclient",
     "not found (only npm run test:jupyter needs it)",
     installAdvice(machine, { debian: "python3-nbclient jupyter-notebook", windows: "pip install nbclient notebook" }),
@@ -81,8 +81,8 @@ export function findChromium(machine: Machine): string | undefined {
 
 export function checkChromium(machine: Machine): Finding {
   const programPath = findChromium(machine);
-  if (programPath !== undefined) return fine("Chromium", programPath);
-  return optional(
+  if (programPath !== undefined) return okFinding("Chromium", programPath);
+  return optionalFinding(
     "Chromium",
     "not found (only distlab run --kernel browser and npm run test:browser need it)",
     installAdvice(machine, {
@@ -96,17 +96,17 @@ export function checkChromium(machine: Machine): Finding {
 export function checkSandbox(machine: Machine): Finding {
   const bubblewrap = machine.find("bwrap");
   if (bubblewrap !== undefined) {
-    const works = machine.ask(bubblewrap, [...isolation, "--ro-bind", "/", "/", "true"]) !== undefined;
-    if (works) return fine("sandbox", `bubblewrap, ${bubblewrap}`);
+    const works = machine.run(bubblewrap, [...isolationFlags, "--ro-bind", "/", "/", "true"]) !== undefined;
+    if (works) return okFinding("sandbox", `bubblewrap, ${bubblewrap}`);
   }
   const unshare = machine.find("unshare");
-  const unshareWorks = unshare !== undefined && machine.ask(unshare, ["-rn", "true"]) !== undefined;
+  const unshareWorks = unshare !== undefined && machine.run(unshare, ["-rn", "true"]) !== undefined;
   const { why, remedy } =
     bubblewrap === undefined
       ? { why: "not found", remedy: installAdvice(machine, { debian: "bubblewrap" }) }
-      : obstacleTo((path) => machine.read(path), bubblewrap);
+      : diagnoseNamespaces((path) => machine.read(path), bubblewrap);
   const unshareNote = unshareWorks ? "; unshare works" : "";
-  return optional("sandbox", `bubblewrap ${why}${unshareNote} (needed only for grading other people's code)`, remedy);
+  return optionalFinding("sandbox", `bubblewrap ${why}${unshareNote} (needed only for grading other people's code)`, remedy);
 }
 
 export function checkEtcd(machine: Machine): Finding {
@@ -114,15 +114,15 @@ export function checkEtcd(machine: Machine): Finding {
   const version =
     programPath === undefined
       ? undefined
-      : /etcd Version: (\S+)/.exec(machine.ask(programPath, ["--version"]) ?? "")?.[1];
-  if (version !== undefined && !isKnownEtcd(version))
-    return optional(
+      : /etcd Version: (\S+)/.exec(machine.run(programPath, ["--version"]) ?? "")?.[1];
+  if (version !== undefined && !isSupportedEtcd(version))
+    return optionalFinding(
       "etcd",
       `${version} at ${programPath}; 3.3 or newer is needed`,
       installAdvice(machine, { debian: "etcd-server", brew: "etcd" }),
     );
-  if (programPath !== undefined) return fine("etcd", programPath);
-  return optional(
+  if (programPath !== undefined) return okFinding("etcd", programPath);
+  return optionalFinding(
     "etcd",
     "not found (only comparing with a real etcd needs it)",
     installAdvice(machine, { debian: "etcd-server", brew: "etcd" }),

@@ -3,11 +3,11 @@
  * already built, and its folder need not be writable.
  */
 import { dirname, join } from "node:path";
-import { fine, missing } from "./findings";
+import { okFinding, missingFinding } from "./findings";
 import type { Finding } from "./findings";
 import type { Machine } from "./machine";
 
-export const installAgain = "install the course again, as you did before";
+export const reinstallAdvice = "install the course again, as you did before";
 
 /** False for a course that is installed as a package, which has no build scripts. */
 export const isCheckout = (root: string, machine: Machine): boolean => machine.exists(join(root, "app/bin/build.mjs"));
@@ -21,16 +21,16 @@ export function checkDependencies(root: string, machine: Machine): Finding {
   const missingNames = names.filter(
     (name) => !folders.some((folder) => machine.exists(join(folder, name, "package.json"))),
   );
-  if (missingNames.length === 0) return fine("packages", `${names.length} that the course depends on`);
-  return missing("packages", `not found: ${missingNames.join(", ")}`, installAgain);
+  if (missingNames.length === 0) return okFinding("packages", `${names.length} that the course depends on`);
+  return missingFinding("packages", `not found: ${missingNames.join(", ")}`, reinstallAdvice);
 }
 
 /** Checks that the learner's folder, or its nearest existing ancestor, is writable. */
 export function checkLearnersFolder(learner: string, machine: Machine): Finding {
   const folder = folderAndAncestors(learner).find((path) => machine.exists(path)) ?? learner;
   const reason = machine.whyUnwritable(folder);
-  if (reason === undefined) return fine("folder", `your work is saved in ${learner}`);
-  return missing("folder", reason, "start in a folder of your own, or name one with DISTLAB_HOME");
+  if (reason === undefined) return okFinding("folder", `your work is saved in ${learner}`);
+  return missingFinding("folder", reason, "start in a folder of your own, or name one with DISTLAB_HOME");
 }
 
 function folderAndAncestors(folder: string): string[] {

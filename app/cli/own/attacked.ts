@@ -1,8 +1,8 @@
 /** `distlab seeds --adversary`: replaces the faults in a user's file with the adversary, a random fault injector. */
 import { adversary } from "distlab";
 import type { AdversaryOptions, CheckSeedsOptions, ExploreOptions, SimulateOptions } from "distlab";
-import { toSimulate } from "./file";
-import type { OwnFile } from "./file";
+import { seedOptionsOf } from "./file";
+import type { UserFile } from "./file";
 
 type FaultLimit = NonNullable<ExploreOptions["faults"]>["crashes"];
 
@@ -34,9 +34,9 @@ function adversaryOptionsOf(
  * The file's options for `checkSeeds`, with the adversary as their faults. If the file exports a function `run`, its
  * network is unchanged, and the protocol's declared assumptions (its contract card) decide which faults are allowed.
  */
-export function attacked(file: OwnFile): CheckSeedsOptions {
-  const options = toSimulate(file);
-  const setup = file.runIn ? undefined : file.setup;
+export function seedOptionsWithAdversary(file: UserFile): CheckSeedsOptions {
+  const options = seedOptionsOf(file);
+  const setup = file.runExport ? undefined : file.setup;
   return {
     ...options,
     run(seed) {

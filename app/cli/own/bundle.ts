@@ -67,7 +67,7 @@ const buildWithAliases = (options: BuildOptions): Promise<unknown> =>
  * this course's library.
  * @param file the path from the command line
  */
-export async function withModule<Result>(
+export async function withBundledFile<Result>(
   file: string,
   { cwd, root }: Context,
   use: (url: string) => Promise<Result>,

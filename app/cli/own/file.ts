@@ -4,15 +4,15 @@ import { toSimulation } from "distlab";
 import type { AnyProtocol, CheckSeedsOptions, ExploreOptions, Property } from "distlab";
 import { CommandError } from "../errors";
 
-export interface OwnFile {
+export interface UserFile {
   /** The default export, if it holds options for `explore`. */
   readonly setup: ExploreOptions | undefined;
   /** The options for `checkSeeds`: exported by the file, or derived from `setup`. */
   readonly seeds: CheckSeedsOptions | undefined;
   /** How the file exports its own function `run`, which maps a seed to simulation options. Undefined if it has none. */
-  readonly runIn: "default export" | "named export" | undefined;
+  readonly runExport: "default export" | "named export" | undefined;
   /** Whether the exports look like a system to check. If not, `distlab run` treats the file as an ordinary script. */
-  readonly isMeant: boolean;
+  readonly exportsSystem: boolean;
   /** Warnings about exports that no command reads. */
   readonly remarks: readonly string[];
 }
@@ -24,17 +24,17 @@ type Module = Exports & { readonly default?: Exports };
 const isProperty = (value: unknown): boolean => typeof (value as Partial<Property> | null)?.holds === "function";
 
 /** Imports the file, which runs it. @param url the bundle's URL */
-export async function load(url: string): Promise<OwnFile> {
+export async function loadUserFile(url: string): Promise<UserFile> {
   process.setSourceMapsEnabled(true);
   const userModule = (await import(url)) as Module;
   const file = readExports(userModule);
   return { ...file, remarks: unusedExportWarnings(userModule, file) };
 }
 
-function readExports(userModule: Module): Omit<OwnFile, "remarks"> {
+function readExports(userModule: Module): Omit<UserFile, "remarks"> {
   const defaultExport = userModule.default ?? {};
   if (typeof defaultExport.run === "function") {
-    return { setup: undefined, seeds: defaultExport as CheckSeedsOptions, runIn: "default export", isMeant: true };
+    return { setup: undefined, seeds: defaultExport as CheckSeedsOptions, runExport: "default export", exportsSystem: true };
   }
   const setup =
     defaultExport.protocol === undefined && defaultExport.model === undefined
@@ -43,7 +43,7 @@ function readExports(userModule: Module): Omit<OwnFile, "remarks"> {
   if (typeof userModule.run === "function") {
     const seeds =
       setup === undefined ? { ...userModule, default: undefined, run: userModule.run } : { run: userModule.run };
-    return { setup, seeds, runIn: "named export", isMeant: true };
+    return { setup, seeds, runExport: "named export", exportsSystem: true };
   }
   const exportsSystem =
     setup !== undefined ||
@@ -53,8 +53,8 @@ function readExports(userModule: Module): Omit<OwnFile, "remarks"> {
   return {
     setup,
     seeds: defaultExport.protocol && deriveSeedOptions(defaultExport as ExploreOptions),
-    runIn: undefined,
-    isMeant: exportsSystem,
+    runExport: undefined,
+    exportsSystem,
   };
 }
 
@@ -63,7 +63,7 @@ const optionNames = ["faults", "within", "firings", "network", "time", "clients"
 /** Warns about options and properties that are exported outside the default export, where no command reads them. */
 function unusedExportWarnings(
   userModule: Module,
-  { setup, runIn: runExport }: Omit<OwnFile, "remarks">,
+  { setup, runExport }: Omit<UserFile, "remarks">,
 ): readonly string[] {
   // A file's own `run` function may use any of the exports, so there is nothing to warn about.
   if (setup === undefined || runExport !== undefined) return [];
@@ -94,25 +94,25 @@ function deriveSeedOptions(setup: ExploreOptions): CheckSeedsOptions {
 const exampleExport = "export default { protocol, properties, faults }";
 
 /** The file's options for `explore`. @throws Error if it exports none */
-export function toExplore({ setup }: OwnFile): ExploreOptions {
+export function exploreOptionsOf({ setup }: UserFile): ExploreOptions {
   if (setup === undefined) throw new Error(`its default export has no protocol; write ${exampleExport}`);
   return setup;
 }
 
 /** The file's options for `checkSeeds`. @throws Error if it exports nothing that can be simulated */
-export function toSimulate({ setup, seeds }: OwnFile): CheckSeedsOptions {
+export function seedOptionsOf({ setup, seeds }: UserFile): CheckSeedsOptions {
   if (seeds !== undefined) return seeds;
   if (setup !== undefined) throw new Error("a plain model cannot be simulated; use distlab explore");
   throw new Error(`its default export has no protocol and no function run; write ${exampleExport}`);
 }
 
 /** An error's message, with the line in the user's code if the stack has one. */
-export function withLine(error: unknown): string {
+export function messageWithLine(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const missingExport = /does not provide an export named '(.+)'|Named export '(.+?)' not found/.exec(error.message);
   if (missingExport) return `distlab has no function or value ${missingExport[1] ?? missingExport[2]}`;
   const { stack = "" } = error.cause instanceof Error ? error.cause : error;
-  // Source maps are enabled in `load`, so only the user's files appear as .ts frames.
+  // Source maps are enabled in `loadUserFile`, so only the user's files appear as .ts frames.
   const userFrame = /^ +at (?:.*? \()?(.+\.[cm]?ts):(\d+):\d+\)?$/m.exec(stack);
   return userFrame
     ? error.message.replace(/$/m, () => ` (line ${userFrame[2]} of ${basename(userFrame[1]!)})`)
@@ -120,13 +120,13 @@ export function withLine(error: unknown): string {
 }
 
 /** Formats warnings as output lines. */
-export const remarkLines = (remarks: readonly string[]): readonly string[] => remarks.map((remark) => `! ${remark}`);
+export const formatWarnings = (remarks: readonly string[]): readonly string[] => remarks.map((remark) => `! ${remark}`);
 
 /** Runs `work`, and rethrows errors as a `CommandError` that names the file. */
-export async function blaming<Result>(file: string, work: () => Promise<Result>): Promise<Result> {
+export async function withFileInErrors<Result>(file: string, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();
   } catch (error) {
-    throw error instanceof CommandError ? error : new CommandError(`${file}: ${withLine(error)}`);
+    throw error instanceof CommandError ? error : new CommandError(`${file}: ${messageWithLine(error)}`);
   }
 }

@@ -1,22 +1,22 @@
 /** Generates a notebook for a user's file, and opens it in the page for `--open`. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join, resolve } from "node:path";
-import { isNumbered } from "../../course/numbered";
-import { projectMark } from "../../course/places";
+import { isNumberedChapter } from "../../course/numbered";
+import { projectMarkerFile } from "../../course/places";
 import { formatNotebook } from "../../notebook/nbformat";
 import { fromText } from "../../notebook/text-form";
 import { errorCode } from "../../work/store";
 import { serve } from "../commands/start";
 import type { Context } from "../context";
-import { withModule } from "./bundle";
-import { blaming, load, toExplore } from "./file";
-import type { OwnFile } from "./file";
+import { withBundledFile } from "./bundle";
+import { withFileInErrors, loadUserFile, exploreOptionsOf } from "./file";
+import type { UserFile } from "./file";
 
 /** The features that a file supports, which decide its notebook's cells. */
-export interface Offered {
-  readonly explores: boolean;
-  readonly simulates: boolean;
-  readonly runIn: OwnFile["runIn"];
+export interface FileCapabilities {
+  readonly canExplore: boolean;
+  readonly canSimulate: boolean;
+  readonly runExport: UserFile["runExport"];
 }
 
 const simulateCells = `
@@ -56,7 +56,7 @@ if (report.smallest) show(player(report.smallest));
 
 function importStatements(
   moduleName: string,
-  { explores: canExplore, simulates: canSimulate, runIn: runExport }: Offered,
+  { canExplore, canSimulate, runExport }: FileCapabilities,
 ): string {
   const path = JSON.stringify(`./${moduleName}`);
   if (runExport === "default export") return `import options from ${path};\nconst { run } = options;`;
@@ -64,8 +64,8 @@ function importStatements(
   return `import setup from ${path};${canSimulate ? "\nconst run = (_seed: number) => toSimulation(setup);" : ""}`;
 }
 
-function notebookText(name: string, capabilities: Offered): string {
-  const { explores: canExplore, simulates: canSimulate, runIn: runExport } = capabilities;
+function notebookText(name: string, capabilities: FileCapabilities): string {
+  const { canExplore, canSimulate, runExport } = capabilities;
   const openingCells = `---
 ---
 
@@ -96,22 +96,22 @@ async function writeIfMissing(path: string, text: string): Promise<void> {
 }
 
 /** Generates a notebook in `notebooks/` beside the user's file, unless one exists. @returns the notebook's id */
-export async function writeNotebook(path: string, capabilities: Offered): Promise<string> {
+export async function writeNotebook(path: string, capabilities: FileCapabilities): Promise<string> {
   const stem = basename(path, extname(path));
   // A notebook whose name begins with a number would be mistaken for a chapter.
-  const id = isNumbered(stem) ? `my-${stem}` : stem;
+  const id = isNumberedChapter(stem) ? `my-${stem}` : stem;
   const text = formatNotebook(fromText(notebookText(basename(path), capabilities)));
   await writeIfMissing(join(dirname(path), "notebooks", `${id}.ipynb`), text);
-  await writeIfMissing(join(dirname(path), projectMark), "*\n!.gitignore\n");
+  await writeIfMissing(join(dirname(path), projectMarkerFile), "*\n!.gitignore\n");
   return id;
 }
 
 /** Starts the course's server, with the file's folder as the learner's folder, and opens the file's notebook. */
 export async function openInPage(file: string, context: Context): Promise<void> {
-  const capabilities = await blaming(file, async (): Promise<Offered> => {
-    const userFile = await withModule(file, context, load);
-    if (userFile.seeds === undefined) toExplore(userFile);
-    return { explores: userFile.setup !== undefined, simulates: userFile.seeds !== undefined, runIn: userFile.runIn };
+  const capabilities = await withFileInErrors(file, async (): Promise<FileCapabilities> => {
+    const userFile = await withBundledFile(file, context, loadUserFile);
+    if (userFile.seeds === undefined) exploreOptionsOf(userFile);
+    return { canExplore: userFile.setup !== undefined, canSimulate: userFile.seeds !== undefined, runExport: userFile.runExport };
   });
   const path = resolve(context.cwd, file);
   const notebook = await writeNotebook(path, capabilities);

@@ -2,31 +2,31 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { CommandError } from "../errors";
-import type { Answer, Asked, Task, Told, Tried } from "../seeds-thread";
+import type { SeedsResponse, SeedsRequest, SeedsWorkerData, FormattedReport, SeedResults } from "../seeds-thread";
 import { watchWorkers } from "./watchdog";
 
 /** A worker thread that handles one request at a time. */
 class SeedsWorker {
   private readonly worker: Worker;
-  private settle: {
-    readonly resolve: (response: Answer | undefined) => void;
+  private pendingRequest: {
+    readonly resolve: (response: SeedsResponse | undefined) => void;
     readonly reject: (error: Error) => void;
   } = { resolve: () => undefined, reject: () => undefined };
 
-  constructor(workerScript: string, task: Task, file: string) {
+  constructor(workerScript: string, task: SeedsWorkerData, file: string) {
     this.worker = new Worker(workerScript, { workerData: task });
-    this.worker.on("message", (response: Answer) => {
-      if (response.kind === "failed") this.settle.reject(new CommandError(`${file}: ${response.message}`));
-      else this.settle.resolve(response);
+    this.worker.on("message", (response: SeedsResponse) => {
+      if (response.kind === "failed") this.pendingRequest.reject(new CommandError(`${file}: ${response.message}`));
+      else this.pendingRequest.resolve(response);
     });
-    this.worker.on("error", (error: Error) => this.settle.reject(new CommandError(`${file}: ${error.message}`)));
-    this.worker.on("exit", () => this.settle.resolve(undefined));
+    this.worker.on("error", (error: Error) => this.pendingRequest.reject(new CommandError(`${file}: ${error.message}`)));
+    this.worker.on("exit", () => this.pendingRequest.resolve(undefined));
   }
 
   /** Sends a request. Resolves to undefined if the thread exits before it replies. */
-  ask(request: Asked): Promise<Answer | undefined> {
+  send(request: SeedsRequest): Promise<SeedsResponse | undefined> {
     return new Promise((resolve, reject) => {
-      this.settle = { resolve, reject };
+      this.pendingRequest = { resolve, reject };
       this.worker.postMessage(request, []);
     });
   }
@@ -36,22 +36,22 @@ class SeedsWorker {
   }
 }
 
-export class Pool {
+export class WorkerPool {
   private readonly threads: readonly SeedsWorker[];
   private ended = false;
-  private readonly endWatch = watchWorkers();
+  private readonly stopWatchdog = watchWorkers();
 
-  constructor(root: string, task: Task, count: number, file: string) {
+  constructor(root: string, task: SeedsWorkerData, count: number, file: string) {
     const workerScript = join(root, "app/dist/cli/seeds-thread.js");
     this.threads = Array.from({ length: count }, () => new SeedsWorker(workerScript, task, file));
   }
 
   /** Checks all chunks, and calls `onResults` with each result. Stops early after `end`. */
-  async tryAll(chunks: readonly (readonly number[])[], onResults: (results: Tried) => void): Promise<void> {
+  async checkChunks(chunks: readonly (readonly number[])[], onResults: (results: SeedResults) => void): Promise<void> {
     let nextChunk = 0;
     const work = async (thread: SeedsWorker): Promise<void> => {
       while (nextChunk < chunks.length && !this.ended) {
-        const response = await thread.ask({ kind: "try", seeds: chunks[nextChunk++]! });
+        const response = await thread.send({ kind: "try", seeds: chunks[nextChunk++]! });
         if (response?.kind !== "tried") continue;
         onResults(response);
         // The protocol loops without advancing simulated time. Skip the remaining seeds, each of which would take a
@@ -63,16 +63,16 @@ export class Pool {
   }
 
   /** Asks a worker to shrink the runs of the given failing seeds, and to format the report. */
-  async tell(results: Tried, seedsToShrink: readonly number[]): Promise<Told> {
+  async shrinkAndFormat(results: SeedResults, seedsToShrink: readonly number[]): Promise<FormattedReport> {
     const response = this.ended
       ? undefined
-      : await this.threads[0]!.ask({ kind: "tell", found: results, alike: seedsToShrink });
+      : await this.threads[0]!.send({ kind: "tell", found: results, seedsToShrink });
     return response?.kind === "told" ? response : { text: "", replay: "" };
   }
 
   async end(): Promise<void> {
     this.ended = true;
-    this.endWatch();
+    this.stopWatchdog();
     await Promise.all(this.threads.map((thread) => thread.end()));
   }
 }

@@ -4,9 +4,9 @@ import { explore, safetyOf, simulate, spaceTime } from "distlab";
 import type { Counterexample, Exploration, HandlerError, Progress } from "distlab";
 import type { Context } from "../context";
 import { exitCodes, UsageError } from "../errors";
-import { withModule } from "./bundle";
-import { blaming, load, remarkLines, toExplore, toSimulate, withLine } from "./file";
-import { watchThisThread } from "./watchdog";
+import { withBundledFile } from "./bundle";
+import { withFileInErrors, loadUserFile, formatWarnings, exploreOptionsOf, seedOptionsOf, messageWithLine } from "./file";
+import { watchMainThread } from "./watchdog";
 import type { RunFlags } from "../run/run";
 
 export interface ExploreFlags {
@@ -24,13 +24,13 @@ export async function runFile(
 ): Promise<number> {
   if (open === true) return (await import("./notebook")).openInPage(file, context).then(() => exitCodes.done);
   process.argv = [process.execPath, resolve(context.cwd, file), ...scriptArgs];
-  watchThisThread(file, context);
-  return blaming(file, async () => {
-    const userFile = await withModule(file, context, load);
-    if (!userFile.isMeant) return exitCodes.done;
+  watchMainThread(file, context);
+  return withFileInErrors(file, async () => {
+    const userFile = await withBundledFile(file, context, loadUserFile);
+    if (!userFile.exportsSystem) return exitCodes.done;
     if (scriptArgs.length > 0)
       throw new UsageError(`${file} runs alone: name only one file`, "Only a program takes arguments.");
-    const { run: optionsOf, properties, check } = toSimulate(userFile);
+    const { run: optionsOf, properties, check } = seedOptionsOf(userFile);
     const options = optionsOf(seed);
     const explicitProperties = [...(options.properties ?? []), ...(properties ?? [])];
     const hasExplicitChecks = options.properties !== undefined || properties !== undefined || check !== undefined;
@@ -58,7 +58,7 @@ export async function runFile(
     );
     context.out.line(`${drawing}${summary.trimEnd()}`);
     const isChecked = check !== undefined || (run.options.properties ?? []).length > 0;
-    for (const line of remarkLines([...(isChecked ? [] : [noPropertyWarning]), ...userFile.remarks]))
+    for (const line of formatWarnings([...(isChecked ? [] : [noPropertyWarning]), ...userFile.remarks]))
       context.out.line(line);
     const verdict = hasFailed ? true : (check?.(run) ?? true);
     if (verdict !== true) context.out.line(`✗ check: ${verdict}`);
@@ -76,15 +76,15 @@ sending a message again adds no state. Or count the retries in the node's state.
 
 /** @returns the exit code */
 export function exploreFile(file: string, { json }: ExploreFlags, context: Context): Promise<number> {
-  watchThisThread(file, context);
-  return blaming(file, async () => {
-    const userFile = await withModule(file, context, load);
-    const progress = process.stderr.isTTY ? {} : { onProgress: progressInLines(context) };
-    const exploration = explore({ ...progress, ...toExplore(userFile), onFailure: "report" });
+  watchMainThread(file, context);
+  return withFileInErrors(file, async () => {
+    const userFile = await withBundledFile(file, context, loadUserFile);
+    const progress = process.stderr.isTTY ? {} : { onProgress: createProgressLogger(context) };
+    const exploration = explore({ ...progress, ...exploreOptionsOf(userFile), onFailure: "report" });
     if (json === true) context.out.line(JSON.stringify(toJsonReport(exploration, userFile.remarks), null, 2));
     else {
       context.out.line(
-        [addErrorLine(String(exploration), exploration.failure?.error), ...remarkLines(userFile.remarks)].join("\n"),
+        [addErrorLine(String(exploration), exploration.failure?.error), ...formatWarnings(userFile.remarks)].join("\n"),
       );
       if (exploration.complete && exploration.verdicts.some(({ outcome }) => outcome === "unknown"))
         context.out.line(unknownVerdictHelp);
@@ -99,7 +99,7 @@ const firstProgressMs = 5000;
 const progressIntervalMs = 15_000;
 
 /** Reports progress as occasional lines, for output that is not a terminal. */
-export function progressInLines({ error }: Pick<Context, "error">): (progress: Progress) => void {
+export function createProgressLogger({ error }: Pick<Context, "error">): (progress: Progress) => void {
   let nextMs = firstProgressMs;
   return ({ distinct, waiting, depth, milliseconds }) => {
     if (milliseconds < nextMs) return;
@@ -117,7 +117,7 @@ const runToDisplay = ({ counterexample, verdicts }: Exploration): Counterexample
 
 /** Adds the failed handler's line number to its error message in `text`. */
 function addErrorLine(text: string, failure: HandlerError | undefined): string {
-  return failure === undefined ? text : text.replace(failure.message, () => withLine(failure));
+  return failure === undefined ? text : text.replace(failure.message, () => messageWithLine(failure));
 }
 
 function toJsonReport(exploration: Exploration, fileWarnings: readonly string[]): object {
@@ -129,7 +129,7 @@ function toJsonReport(exploration: Exploration, fileWarnings: readonly string[])
     distinct,
     verdicts: verdicts.map(({ property, kind, outcome, text }) => ({ property, kind, outcome, text })),
     counterexample: runToDisplay(exploration) ? exploration.replay.split("\n") : null,
-    failure: failure ? withLine(failure.error) : null,
+    failure: failure ? messageWithLine(failure.error) : null,
     ...(remarks.length === 0 ? {} : { remarks }),
   };
 }

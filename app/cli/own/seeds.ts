@@ -2,10 +2,10 @@
 import { remarksOfBoth } from "distlab";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import type { Told, Tried } from "../seeds-thread";
-import { bar, StatusLine } from "../terminal";
-import { withModule } from "./bundle";
-import { Pool } from "./pool";
+import type { FormattedReport, SeedResults } from "../seeds-thread";
+import { formatProgressBar, StatusLine } from "../terminal";
+import { withBundledFile } from "./bundle";
+import { WorkerPool } from "./pool";
 
 export interface SeedsFlags {
   /** The first seed. */
@@ -24,15 +24,15 @@ const maxChunkSize = 50;
 /** The number of failing runs to shrink, which is the same as in `checkSeeds`. */
 const maxRunsToShrink = 5;
 
-export function seeds(file: string, flags: SeedsFlags, context: Context): Promise<number> {
-  return withModule(file, context, (url) => checkBundle(url, file, flags, context));
+export function runSeeds(file: string, flags: SeedsFlags, context: Context): Promise<number> {
+  return withBundledFile(file, context, (url) => checkBundle(url, file, flags, context));
 }
 
 async function checkBundle(url: string, file: string, flags: SeedsFlags, context: Context): Promise<number> {
   const chunks = splitIntoChunks(flags);
-  const pool = new Pool(
+  const pool = new WorkerPool(
     context.root,
-    { url, isAttacked: flags.adversary === true },
+    { url, usesAdversary: flags.adversary === true },
     Math.min(flags.jobs, chunks.length),
     file,
   );
@@ -44,7 +44,7 @@ async function checkBundle(url: string, file: string, flags: SeedsFlags, context
   try {
     const results = await checkWithProgress(pool, chunks, flags, context);
     if (interrupted) return reportInterruption(results, context);
-    const report = await pool.tell(results, selectSeedsToShrink(results));
+    const report = await pool.shrinkAndFormat(results, selectSeedsToShrink(results));
     if (interrupted) return reportInterruption(results, context);
     printReport(results, report, flags, context);
     return results.failing.length === 0 ? exitCodes.done : exitCodes.failed;
@@ -63,18 +63,18 @@ function splitIntoChunks({ from, seeds: count, jobs }: SeedsFlags): readonly (re
 }
 
 async function checkWithProgress(
-  pool: Pool,
+  pool: WorkerPool,
   chunks: readonly (readonly number[])[],
   { seeds: count }: SeedsFlags,
   context: Context,
-): Promise<Tried> {
+): Promise<SeedResults> {
   const line = new StatusLine(context.error);
-  let results: Tried = { total: 0, failing: [], neverHeld: [], notJudged: [], remarks: [], events: 0 };
+  let results: SeedResults = { total: 0, failing: [], neverHeld: [], notJudged: [], remarks: [], events: 0 };
   try {
-    await pool.tryAll(chunks, (chunkResults) => {
+    await pool.checkChunks(chunks, (chunkResults) => {
       results = mergeResults(results, chunkResults);
       const { total, failing } = results;
-      line.show(`${bar(total / count)} ${total} of ${count} seeds, ${failing.length} failed`);
+      line.show(`${formatProgressBar(total / count)} ${total} of ${count} seeds, ${failing.length} failed`);
     });
   } finally {
     line.clear();
@@ -83,7 +83,7 @@ async function checkWithProgress(
 }
 
 /** Merges the results of two chunks. `neverHeld` keeps only the properties that both results list. */
-function mergeResults(first: Tried, second: Tried): Tried {
+function mergeResults(first: SeedResults, second: SeedResults): SeedResults {
   return {
     total: first.total + second.total,
     failing: [...first.failing, ...second.failing].toSorted((left, right) => left.seed - right.seed),
@@ -95,12 +95,12 @@ function mergeResults(first: Tried, second: Tried): Tried {
 }
 
 /** The first few seeds that violate the same property as the first failure. */
-function selectSeedsToShrink({ failing }: Tried): readonly number[] {
+function selectSeedsToShrink({ failing }: SeedResults): readonly number[] {
   const sameFailures = failing.filter(({ property }) => property === failing[0]!.property);
   return sameFailures.slice(0, maxRunsToShrink).map(({ seed }) => seed);
 }
 
-function printReport(results: Tried, report: Told, { json }: SeedsFlags, { out }: Context): void {
+function printReport(results: SeedResults, report: FormattedReport, { json }: SeedsFlags, { out }: Context): void {
   const { total, failing, events, remarks } = results;
   if (json) {
     const passed = total - failing.length;
@@ -117,7 +117,7 @@ function printReport(results: Tried, report: Told, { json }: SeedsFlags, { out }
   if (failing.length > 0) out.line(`\n${report.replay}`);
 }
 
-function reportInterruption({ total, failing }: Tried, { out }: Context): number {
+function reportInterruption({ total, failing }: SeedResults, { out }: Context): number {
   out.line(`stopped after ${total} seeds, of which ${failing.length} failed`);
   return exitCodes.interrupted;
 }

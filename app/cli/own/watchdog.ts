@@ -7,7 +7,7 @@ import { Worker } from "node:worker_threads";
 import { runningHandler } from "distlab";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import { withLine } from "./file";
+import { messageWithLine } from "./file";
 
 const pollIntervalMs = 1000;
 /** The limit counts polls, not seconds, so that a suspended machine causes no false alarm. */
@@ -22,20 +22,20 @@ function loadInspector(): typeof import("node:inspector") | undefined {
 }
 
 /** Installs the poll hook in the thread that runs handlers. `onStuck` is called inside the stuck handler. */
-export function answerLooks(onStuck: (message: string) => void): void {
+export function installPollHook(onStuck: (message: string) => void): void {
   Reflect.set(globalThis, Symbol.for(pollHookName), () => {
     const { name, looks: pollCount } = runningHandler() ?? {};
     if (pollCount !== maxPolls) return;
     const message = `${name} has not returned after ${(maxPolls * pollIntervalMs) / 1000} s`;
     const advice = "A handler cannot wait in a loop: return, and go on when the next message arrives or a timer fires.";
-    onStuck(`${withLine(new Error(message))}\n  ${advice}`);
+    onStuck(`${messageWithLine(new Error(message))}\n  ${advice}`);
   });
 }
 
 /** Starts a watchdog that exits the process with an error if a handler in the main thread never returns. */
-export function watchThisThread(file: string, { error }: Context): void {
+export function watchMainThread(file: string, { error }: Context): void {
   if (loadInspector() === undefined) return;
-  answerLooks((message) => {
+  installPollHook((message) => {
     writeSync(2, `${error.style("red", "error:")} ${file}: ${message}\n`);
     // Close stderr, or Node would print "Waiting for the debugger to disconnect" on exit.
     closeSync(2);
@@ -52,7 +52,7 @@ export function watchThisThread(file: string, { error }: Context): void {
   new Worker(pollerScript, { eval: true }).on("error", () => undefined).unref();
 }
 
-/** Polls all workers, each of which has called `answerLooks`. @returns a function that stops polling */
+/** Polls all workers, each of which has called `installPollHook`. @returns a function that stops polling */
 export function watchWorkers(): () => void {
   const inspectorModule = loadInspector();
   if (inspectorModule === undefined) return () => undefined;

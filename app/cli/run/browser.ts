@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { HeadlessKernel } from "../../browser-kernel/headless";
 import type { Kernel } from "../context";
-import { thisMachine } from "../doctor/machine";
+import { localMachine } from "../doctor/machine";
 import { findChromium } from "../doctor/optional";
 import { CommandError } from "../errors";
 import type { Environment } from "../terminal";
@@ -11,7 +11,7 @@ import type { Environment } from "../terminal";
 /** @param course the course's folder */
 export async function startBrowserKernel(course: string, environment: Environment): Promise<Kernel> {
   const variable = environment["FIREFOX"] === undefined ? "CHROMIUM" : "FIREFOX";
-  const browser = environment[variable] ?? findChromium(thisMachine(environment));
+  const browser = environment[variable] ?? findChromium(localMachine(environment));
   if (browser === undefined || !existsSync(browser)) {
     const problem =
       browser === undefined ? "no Chromium or Chrome was found" : `${variable} is ${browser}, which does not exist`;

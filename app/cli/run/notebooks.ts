@@ -19,7 +19,7 @@ export interface NotebookFile {
   /** The hash of the file as it was read. */
   readonly digest: string;
   /** Why the file cannot be read; the notebook is then an empty one. */
-  readonly fault?: string;
+  readonly readError?: string;
 }
 
 const emptyNotebook: Notebook = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] };
@@ -62,7 +62,7 @@ export async function readNotebook(path: string, root: string, copy: string | nu
     return { path: copy ?? path, name, notebook: parseNotebook(text), digest: digest(text) };
   } catch (error) {
     const readError = error instanceof Error ? error.message : String(error);
-    return { path: copy ?? path, name, notebook: emptyNotebook, digest: "", fault: readError };
+    return { path: copy ?? path, name, notebook: emptyNotebook, digest: "", readError };
   }
 }
 

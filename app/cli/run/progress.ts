@@ -1,5 +1,5 @@
 /** The progress bar of `distlab run`, shown only on a terminal. */
-import { bar, counted, StatusLine } from "../terminal";
+import { formatProgressBar, formatCount, StatusLine } from "../terminal";
 import type { Writer } from "../terminal";
 
 interface RunningNotebook {
@@ -25,18 +25,18 @@ export class Progress {
   }
 
   /** Records that notebook `index` has finished `doneCells` cells and is running cell `cellId`. */
-  note(index: number, name: string, doneCells: number, cellId: string): void {
+  update(index: number, name: string, doneCells: number, cellId: string): void {
     this.#running.set(index, { name, done: doneCells, id: cellId });
     this.#draw();
   }
 
-  done(index: number): void {
+  markFinished(index: number): void {
     this.#running.delete(index);
     this.#finished.add(index);
   }
 
   /** Erases the progress line, so that a result can be printed. The next redraw appears below that result. */
-  pause(): void {
+  clear(): void {
     this.#line.clear();
   }
 
@@ -52,7 +52,7 @@ export class Progress {
     const time = `${Math.floor((performance.now() - this.#startMs) / 1000)} s`;
     const names = [...this.#running.values()].map(({ name, id: cellId }) => `${shortName(name)} ${cellId}`.trim());
     const fraction = total === 0 ? 0 : doneCells / total;
-    this.#line.show(`${bar(fraction)} ${doneCells} of ${counted(total, "cell")} · ${time} · ${names.join(" · ")}`);
+    this.#line.show(`${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`);
   }
 }
 

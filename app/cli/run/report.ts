@@ -1,12 +1,12 @@
 /** Formats the report of `distlab run`: one line for a notebook that passed, and details for one that failed. */
 import { stripVTControlCharacters } from "node:util";
-import { text } from "../../notebook/canonical";
+import { multilineText } from "../../notebook/canonical";
 import { describeDifference } from "../../notebook/compare";
-import { shownText } from "../../notebook/shown";
+import { cellOutputText } from "../../notebook/shown";
 import type { CellReport, NotebookReport } from "../../notebook/run";
-import { counted, duration } from "../terminal";
+import { formatCount, formatDuration } from "../terminal";
 import type { Writer } from "../terminal";
-import { codeCells, isOk } from "./result";
+import { countCodeCells, isOk } from "./result";
 import type { RunResult } from "./result";
 import { isObject } from "../../notebook/json";
 import type { Json } from "../../notebook/json";
@@ -17,13 +17,13 @@ const maxOutputLines = 10;
 
 /** Formats one notebook's result. */
 export function describeResult(result: RunResult, writer: Writer): string {
-  const { file, report, fault: errorMessage, written } = result;
+  const { file, report, errorMessage, written } = result;
   const ok = isOk(result);
   const mark = ok ? writer.style("green", "✓") : writer.style("red", "✗");
   const name = writer.style("bold", file.name);
-  const cells = counted(codeCells(file.notebook), "cell");
+  const cells = formatCount(countCodeCells(file.notebook), "cell");
   const writeNote = written === undefined ? "" : written ? " · written" : " · unchanged";
-  const heading = `${mark} ${name}  ${writer.style("dim", `${cells}, ${duration(result.milliseconds)}${writeNote}`)}`;
+  const heading = `${mark} ${name}  ${writer.style("dim", `${cells}, ${formatDuration(result.milliseconds)}${writeNote}`)}`;
   if (ok) return heading;
   const lines = [heading, ...(report === undefined ? [] : describeReport(report, writer))];
   if (errorMessage !== undefined) lines.push(`  ${writer.style("red", errorMessage)}`);
@@ -40,7 +40,7 @@ function describeReport(report: NotebookReport, writer: Writer): string[] {
   if (others.length > 0) lines.push(`  also different: ${others.map((cell) => cellLabel(cell)).join(", ")}`);
   for (const cell of failedCells) lines.push(...describeFailure(cell, writer));
   if (skippedCount > 0)
-    lines.push(`  ${counted(skippedCount, "cell")} after it ${skippedCount === 1 ? "was" : "were"} not run`);
+    lines.push(`  ${formatCount(skippedCount, "cell")} after it ${skippedCount === 1 ? "was" : "were"} not run`);
   return lines;
 }
 
@@ -62,10 +62,10 @@ function describeChangedOutput(cell: CellReport, writer: Writer): string[] {
 
 function describeFailure(cell: CellReport, writer: Writer): string[] {
   const error = cell.outputs.findLast((output) => isObject(output) && output["output_type"] === "error");
-  const outputText = shownText(cell.outputs.filter((output) => output !== error) as Json);
+  const outputText = cellOutputText(cell.outputs.filter((output) => output !== error) as Json);
   return [
     "",
-    `  cell ${writer.style("bold", cellLabel(cell))} failed after ${duration(cell.milliseconds)}:`,
+    `  cell ${writer.style("bold", cellLabel(cell))} failed after ${formatDuration(cell.milliseconds)}:`,
     "",
     ...formatSourceListing(cell.source, writer),
     "",
@@ -88,10 +88,10 @@ function formatSourceListing(source: string, writer: Writer): string[] {
 
 function errorLines(error: Json | undefined, writer: Writer): string[] {
   if (!isObject(error)) return [writer.style("red", "the kernel did not run this cell")];
-  const traceback = Array.isArray(error["traceback"]) ? error["traceback"].map((line) => text(line)) : [];
-  const errorTexts = traceback.length > 0 ? traceback : [`${text(error["ename"])}: ${text(error["evalue"])}`];
+  const traceback = Array.isArray(error["traceback"]) ? error["traceback"].map((line) => multilineText(line)) : [];
+  const errorTexts = traceback.length > 0 ? traceback : [`${multilineText(error["ename"])}: ${multilineText(error["evalue"])}`];
   const lines = errorTexts.flatMap((line) => line.split("\n")).filter((line) => line.trim() !== "");
-  const printableLines = writer.colours ? lines : lines.map((line) => stripVTControlCharacters(line));
+  const printableLines = writer.usesColours ? lines : lines.map((line) => stripVTControlCharacters(line));
   return printableLines.length > maxErrorLines ? [...printableLines.slice(0, maxErrorLines), "…"] : printableLines;
 }
 
@@ -101,9 +101,9 @@ const lastLines = (lines: readonly string[], count: number): string[] =>
 const indent = (line: string): string => (line === "" ? "" : `    ${line}`);
 
 /** The summary line after several notebooks. */
-export function summary(results: readonly RunResult[], writer: Writer): string {
+export function formatSummary(results: readonly RunResult[], writer: Writer): string {
   const passedCount = results.filter(isOk).length;
   const failedCount = results.length - passedCount;
-  const message = `${counted(passedCount, "notebook")} ok${failedCount > 0 ? `, ${failedCount} not` : ""}`;
+  const message = `${formatCount(passedCount, "notebook")} ok${failedCount > 0 ? `, ${failedCount} not` : ""}`;
   return writer.style(failedCount > 0 ? "red" : "green", message);
 }

@@ -8,7 +8,7 @@ export interface RunResult {
   /** The result of each cell. Undefined if the notebook could not be run, for example because no kernel started. */
   readonly report?: NotebookReport;
   /** The error message if the notebook could not be read, run or written. */
-  readonly fault?: string;
+  readonly errorMessage?: string;
   /** With --write: whether the file has changed. */
   readonly written?: boolean;
   /** The duration of the run, including the kernel's start-up. */
@@ -26,14 +26,14 @@ export interface JsonRow {
   readonly milliseconds: number;
 }
 
-export const isOk = (result: RunResult): boolean => result.fault === undefined && result.report?.ok === true;
+export const isOk = (result: RunResult): boolean => result.errorMessage === undefined && result.report?.ok === true;
 
-export function codeCells(notebook: Notebook): number {
+export function countCodeCells(notebook: Notebook): number {
   return notebook.cells.filter((cell) => cell.cell_type === "code").length;
 }
 
-export function jsonRow(result: RunResult): JsonRow {
-  const cells = codeCells(result.file.notebook);
+export function toJsonRow(result: RunResult): JsonRow {
+  const cells = countCodeCells(result.file.notebook);
   const failedCount = result.report?.cells.filter(
     ({ outcome }) => outcome === "failed" || outcome === "differs",
   ).length;

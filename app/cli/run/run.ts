@@ -2,20 +2,20 @@
 import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { ChapterCopies } from "../../work/disk/chapter-copies";
-import { cellsFolder, workingFolder } from "../../course/places";
+import { notebookWorkingFolder, workingFolder } from "../../course/places";
 import { pathCleaner } from "../../notebook/normalise";
-import { keepUnchanged, runNotebook } from "../../notebook/run";
-import { takeNews } from "../../notebook/news";
+import { reuseUnchangedOutputs, runNotebook } from "../../notebook/run";
+import { takeNotebookNotice } from "../../notebook/news";
 import { readNotebook as readPage } from "../../notebook/notebook";
 import type { NotebookReport } from "../../notebook/run";
-import { placesOf } from "../context";
+import { courseFoldersOf } from "../context";
 import type { Context, Kernel, KernelKind } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { Progress } from "./progress";
 import { allNotebooks, findNotebook, readNotebook, writeNotebook } from "./notebooks";
 import type { NotebookFile } from "./notebooks";
-import { describeResult, summary } from "./report";
-import { codeCells, isOk, jsonRow } from "./result";
+import { describeResult, formatSummary } from "./report";
+import { countCodeCells, isOk, toJsonRow } from "./result";
 import type { RunResult } from "./result";
 
 export interface RunFlags {
@@ -36,18 +36,18 @@ export interface RunFlags {
 const maxDefaultJobs = 4;
 
 /** @returns the exit code */
-export async function run(names: readonly string[], flags: RunFlags, context: Context): Promise<number> {
+export async function runNotebooks(names: readonly string[], flags: RunFlags, context: Context): Promise<number> {
   const paths = flags.all === true ? allNotebooks(context.root) : names.map((name) => findNotebook(name, context));
   const files = await Promise.all([...new Set(paths)].map((path) => readNotebookToRun(path, flags, context)));
   const [firstFile, ...others] = files;
-  if (firstFile?.fault !== undefined && others.length === 0)
-    throw new CommandError(`${firstFile.name}: ${firstFile.fault}`);
+  if (firstFile?.readError !== undefined && others.length === 0)
+    throw new CommandError(`${firstFile.name}: ${firstFile.readError}`);
   warnAboutNode(flags, context);
   const batch = new NotebookBatch(flags, context, files);
   const results = await batch.run();
-  if (flags.json === true) context.out.line(JSON.stringify(results.map(jsonRow), null, 2));
+  if (flags.json === true) context.out.line(JSON.stringify(results.map(toJsonRow), null, 2));
   else if (files.length === 0) context.out.line("There are no notebooks to run.");
-  else if (files.length > 1) context.out.line(summary(results, context.out));
+  else if (files.length > 1) context.out.line(formatSummary(results, context.out));
   if (batch.interrupted) return exitCodes.interrupted;
   return results.every(isOk) ? exitCodes.done : exitCodes.failed;
 }
@@ -56,10 +56,10 @@ export async function run(names: readonly string[], flags: RunFlags, context: Co
 async function readNotebookToRun(path: string, flags: RunFlags, context: Context): Promise<NotebookFile> {
   const { root, error } = context;
   const isChapter = dirname(path) === join(root, "notebooks") && flags.check !== true && flags.write !== true;
-  const copy = isChapter ? await new ChapterCopies(placesOf(context)).find(basename(path)) : null;
+  const copy = isChapter ? await new ChapterCopies(courseFoldersOf(context)).refresh(basename(path)) : null;
   const file = await readNotebook(path, root, copy);
   if (copy !== null) error.line(`${file.name}: your copy runs, as in the page; --check runs the course's own`);
-  const { news: updateNotice } = takeNews(readPage(file.notebook));
+  const { news: updateNotice } = takeNotebookNotice(readPage(file.notebook));
   if (updateNotice !== null) error.line(`  ${updateNotice}`);
   return file;
 }
@@ -83,7 +83,7 @@ class NotebookBatch {
   ) {
     this.#progress = new Progress(
       context.error,
-      files.map(({ notebook }) => codeCells(notebook)),
+      files.map(({ notebook }) => countCodeCells(notebook)),
     );
   }
 
@@ -116,7 +116,7 @@ class NotebookBatch {
   }
 
   #printResult(result: RunResult): void {
-    this.#progress.pause();
+    this.#progress.clear();
     if (this.flags.json !== true) this.context.out.line(describeResult(result, this.context.out));
     else if (!isOk(result)) this.context.error.line(describeResult(result, this.context.error));
   }
@@ -124,11 +124,11 @@ class NotebookBatch {
   async #runFile(index: number, file: NotebookFile): Promise<RunResult> {
     const startMs = performance.now();
     const elapsedMs = () => performance.now() - startMs;
-    if (file.fault !== undefined) {
-      this.#progress.done(index);
-      return { file, fault: file.fault, milliseconds: elapsedMs() };
+    if (file.readError !== undefined) {
+      this.#progress.markFinished(index);
+      return { file, errorMessage: file.readError, milliseconds: elapsedMs() };
     }
-    this.#progress.note(index, file.name, 0, "starting the kernel");
+    this.#progress.update(index, file.name, 0, "starting the kernel");
     let kernel: Kernel | undefined;
     try {
       kernel = await this.context.startKernel({
@@ -141,9 +141,9 @@ class NotebookBatch {
       const writeResult = this.flags.write === true ? await this.#write(file, report) : {};
       return { file, report, ...writeResult, milliseconds: elapsedMs() };
     } catch (error) {
-      return { file, fault: error instanceof Error ? error.message : String(error), milliseconds: elapsedMs() };
+      return { file, errorMessage: error instanceof Error ? error.message : String(error), milliseconds: elapsedMs() };
     } finally {
-      this.#progress.done(index);
+      this.#progress.markFinished(index);
       await kernel?.shutdown();
       if (kernel !== undefined) this.#kernels.delete(kernel);
     }
@@ -151,8 +151,8 @@ class NotebookBatch {
 
   /** The cells' working directory. Unmodified tslab can import the library only in a folder where it is installed. */
   #folderOf({ path }: NotebookFile): string {
-    const folders = placesOf(this.context);
-    return this.flags.kernel === "stock" ? workingFolder(folders) : cellsFolder(folders, dirname(path));
+    const folders = courseFoldersOf(this.context);
+    return this.flags.kernel === "stock" ? workingFolder(folders) : notebookWorkingFolder(folders, dirname(path));
   }
 
   #execute(index: number, file: NotebookFile, kernel: Kernel): Promise<NotebookReport> {
@@ -164,18 +164,18 @@ class NotebookBatch {
       keepGoing: flags.keepGoing === true,
       cleanPaths,
       ...(flags.check === true ? { compare: { mode, cleanPaths } } : {}),
-      onProgress: ({ done, id }) => this.#progress.note(index, file.name, done, id),
+      onProgress: ({ done, id }) => this.#progress.update(index, file.name, done, id),
     });
   }
 
   /** Saves the outputs for `--write`, unless the run failed: a reader would mistake its outputs for correct ones. */
-  async #write(file: NotebookFile, report: NotebookReport): Promise<{ written?: boolean; fault?: string }> {
+  async #write(file: NotebookFile, report: NotebookReport): Promise<{ written?: boolean; errorMessage?: string }> {
     if (!report.ok || this.interrupted) return {};
-    const updatedNotebook = keepUnchanged(file.notebook, report.executed, pathCleaner(this.context.root));
+    const updatedNotebook = reuseUnchangedOutputs(file.notebook, report.executed, pathCleaner(this.context.root));
     try {
       return { written: await writeNotebook(file, updatedNotebook) };
     } catch (error) {
-      return { fault: error instanceof Error ? error.message : String(error) };
+      return { errorMessage: error instanceof Error ? error.message : String(error) };
     }
   }
 }

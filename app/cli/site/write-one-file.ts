@@ -4,7 +4,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { makeOneFile } from "../../site/make-one-file";
+import { buildSingleFile } from "../../site/make-one-file";
 
 export interface OneFileOptions {
   /** The absolute path of the chapter's notebook. */
@@ -26,7 +26,7 @@ export async function writeOneFile(
   const existingText = await readFile(file, "utf8").catch(() => null);
   if (existingText !== null && !existingText.includes("data-alone="))
     throw new CommandError(`${file} exists and is not a saved chapter`, "Name a new file: --out two-generals.html");
-  const text = await makeOneFile(root, { chapter }, solutions);
+  const text = await buildSingleFile(root, { chapter }, solutions);
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, text);
   const megabytes = (Buffer.byteLength(text) / 1e6).toFixed(1);

@@ -4,16 +4,16 @@ import { copyFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promi
 import { basename, extname, join, resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { counted } from "../terminal";
-import { failureName, galleryId, isNumbered, isShortAnswer } from "../../course/numbered";
+import { formatCount } from "../terminal";
+import { failurePageName, galleryId, isNumberedChapter, isShortAnswer } from "../../course/numbered";
 import type { Releases } from "../../course/releases";
-import { courseId, type SiteList } from "../../site/contents";
+import { courseId, type SiteManifest } from "../../site/contents";
 import { readFailures, writeFailurePages } from "../../site/failure-pages";
 import { workerScript } from "../../site/frame";
-import { coursePicture, courseSvg, openPainter } from "../../site/link-preview";
+import { coursePreviewImage, coursePreviewSvg, createPngRenderer } from "../../site/link-preview";
 import { serviceWorker } from "../../site/offline";
-import { withChapters, writePages } from "../../site/pages";
-import { addParts, siteFrame, type Parts } from "../../site/parts";
+import { withChapterList, writePages } from "../../site/pages";
+import { addSiteAssets, siteFrame, type AssetSink } from "../../site/parts";
 
 /** The folder for the site's assets. Their names have a content hash, so they can be cached for ever. */
 const assetsFolder = "parts";
@@ -32,7 +32,7 @@ export interface SiteOptions {
 }
 
 /** Writes the site's assets under content-hashed names, and records the path of each. */
-class AssetWriter implements Parts {
+class AssetWriter implements AssetSink {
   readonly files: { [name: string]: string } = {};
   constructor(readonly folder: string) {}
 
@@ -109,7 +109,7 @@ export async function removeSolutions(folder: string, currentFiles: readonly str
     staleFiles.filter((name) => /^(?:course|solutions|summaries|.+-exercises)$/.test(stemOf(name))),
   );
   // Also remove an old chapter whose summary gives away an exercise's answer, and that chapter's compiled cells.
-  for (const name of staleFiles.filter((file) => isNumbered(stemOf(file)))) {
+  for (const name of staleFiles.filter((file) => isNumberedChapter(stemOf(file)))) {
     if (!(await readFile(join(assetsPath, name), "utf8")).includes('"answers":')) continue;
     filesWithSolutions.add(name);
     for (const cells of staleFiles.filter((file) => stemOf(file) === `${stemOf(name)}-cells`))
@@ -144,7 +144,7 @@ const inlineHashes = [retryLoadScript, workerScript]
  * Adapts index.html for a static site: points assets to `parts/`, allows the worker that runs cells, and drops the
  * server's client code.
  */
-export function siteIndex(index: string, manifestPath: string, name: string | undefined): string {
+export function adaptIndexForSite(index: string, manifestPath: string, name: string | undefined): string {
   const nameAttribute = name === undefined ? "" : ` data-name="${name}"`;
   return index
     .replaceAll(/\s*<link [^>]*data-for="server"[^>]*>/g, "")
@@ -168,30 +168,30 @@ export async function writeSite(
   const pageFiles = (await readdir(pageFolder)).filter((name) => !/\.(?:gz|html)$/.test(name));
   for (const name of pageFiles) await copyFile(join(pageFolder, name), join(folder, assetsFolder, name));
   const assets = new AssetWriter(folder);
-  const siteContent = await addParts(assets, { root, solutions, releases, paths });
+  const siteContent = await addSiteAssets(assets, { root, solutions, releases, paths });
   const { chapters } = siteContent.course.map;
   const failures = chapters.some(({ id }) => id === galleryId) ? await readFailures(root) : [];
-  const manifest: SiteList = {
+  const manifest: SiteManifest = {
     id: siteName === undefined ? courseId : `${courseId}-${siteName}`,
     files: assets.files,
     page: [
       ...pageFiles.map((name) => `${assetsFolder}/${name}`),
-      ...failures.map(({ id }) => `${failureName(id)}.html`),
+      ...failures.map(({ id }) => `${failurePageName(id)}.html`),
     ],
   };
   const manifestPath = await assets.add("list.json", JSON.stringify(manifest));
   await writeFile(join(folder, "frame.html"), siteFrame());
   await writeFile(join(folder, "sw.js"), serviceWorker);
   await writeFile(join(folder, "404.html"), notFoundPage(siteContent.course.map.homepage ?? "./"));
-  const renderImage = await openPainter(root);
-  await writeFile(join(folder, coursePicture.image), renderImage(courseSvg(failures[0]?.picture ?? "")));
+  const renderImage = await createPngRenderer(root);
+  await writeFile(join(folder, coursePreviewImage.image), renderImage(coursePreviewSvg(failures[0]?.picture ?? "")));
   // The pages are written last, so that an earlier build in this folder works until all new assets exist.
-  const index = siteIndex(await readFile(join(pageFolder, "index.html"), "utf8"), manifestPath, siteName);
+  const index = adaptIndexForSite(await readFile(join(pageFolder, "index.html"), "utf8"), manifestPath, siteName);
   await writePages(folder, root, index, siteContent, assets.files, (message) => writer.line(message));
   if (failures.length > 0) await writeFailurePages(folder, root, index, siteContent.course.map.homepage ?? null);
-  await writeFile(join(folder, "index.html"), withChapters(index, siteContent));
+  await writeFile(join(folder, "index.html"), withChapterList(index, siteContent));
   if (!solutions) await removeSolutions(folder, Object.values(assets.files));
-  const contents = contentsInWords(chapters.map(({ id }) => id));
+  const contents = describeContents(chapters.map(({ id }) => id));
   writer.line(`Wrote ${contents} to ${folder}. Any web server can host that folder.`);
   if (!siteContent.course.map.homepage)
     writer.line(
@@ -200,10 +200,10 @@ export async function writeSite(
 }
 
 /** Describes the notebooks with these ids, as in "20 chapters, 3 short answers and the gallery". */
-export function contentsInWords(ids: readonly string[]): string {
+export function describeContents(ids: readonly string[]): string {
   const phrases = [
-    counted(ids.filter(isNumbered).length, "chapter"),
-    counted(ids.filter(isShortAnswer).length, "short answer"),
+    formatCount(ids.filter(isNumberedChapter).length, "chapter"),
+    formatCount(ids.filter(isShortAnswer).length, "short answer"),
     ...(ids.includes(galleryId) ? ["the gallery"] : []),
   ].filter((part) => !part.startsWith("0 "));
   return phrases.join(", ").replace(/, (?=[^,]*$)/, " and ") || "0 chapters";

@@ -16,7 +16,7 @@ interface Hunk {
  * lines must occur in the text exactly once, at any indentation.
  * @throws Error that quotes the lines which are not found, or found more than once
  */
-export function changed(text: string, diff: string): string {
+export function applyDiff(text: string, diff: string): string {
   const lines = text.split("\n");
   const edits = parseHunks(diff).map((hunk) => ({ place: hunk, at: findHunk(lines, hunk) }));
   for (const { place: hunk, at: start } of edits.toSorted((a, b) => b.at - a.at)) {

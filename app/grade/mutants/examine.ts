@@ -5,37 +5,37 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { grading } from "distlab";
-import { newNames } from "./new-names";
+import { renamedChecks } from "./new-names";
 import { readMutants } from "./read";
 import type { Mutant } from "./read";
 
-export const mutantsLeast = 6;
-export const variantsLeast = 2;
+export const minMutants = 6;
+export const minVariants = 2;
 const timeoutMs = 1_800_000;
 
 /** The result of judging one test answer. */
-export interface Judged {
+export interface JudgedAnswer {
   /** A label for messages: a path, or an exercise's id and a mutant's name. */
   readonly where: string;
   readonly mutant?: Mutant;
   readonly result: grading.ExerciseResult;
   /** Describes an unexpected result. Omitted if the answer was judged as expected. */
-  readonly fault?: string;
+  readonly problem?: string;
 }
 
-export interface Examined {
+export interface Examination {
   readonly id: string;
-  readonly wrong: readonly Judged[];
-  readonly right: readonly Judged[];
-  readonly stub: Judged;
+  readonly wrong: readonly JudgedAnswer[];
+  readonly right: readonly JudgedAnswer[];
+  readonly stub: JudgedAnswer;
   /** Error messages for the mutants that could not be read. */
-  readonly unread: readonly string[];
+  readonly readErrors: readonly string[];
   /** Other problems, such as too few mutants or variants. */
   readonly missing: readonly string[];
 }
 
 /** @param fullFeedback runs all checks on each mutant and builds their feedback, which takes much longer */
-export async function examine(root: string, id: string, fullFeedback = false): Promise<Examined> {
+export async function examine(root: string, id: string, fullFeedback = false): Promise<Examination> {
   const files = grading.exerciseFiles(root, id);
   const { kind, stages } = grading.loadExercise(root, id);
   const judge = (
@@ -52,7 +52,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
       drawings: "none",
       timeMsMax: timeoutMs,
     });
-  const judgeFile = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
+  const judgeFile = async (path: string, isRight: boolean, stage?: number): Promise<JudgedAnswer> => {
     // A stub needs only a score. `verdictOf: ""` skips the feedback and, since it names no check, runs all checks.
     const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
     return {
@@ -62,11 +62,11 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     };
   };
 
-  const { mutants, faults: readErrors } = readMutants(root, id);
+  const { mutants, errors: readErrors } = readMutants(root, id);
   const stub = await judgeFile(files.stub, false);
-  const wrong: Judged[] = [];
+  const wrong: JudgedAnswer[] = [];
   for (const mutant of mutants) {
-    const options = fullFeedback ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy };
+    const options = fullFeedback ? {} : { verdictOf: renamedChecks.get(mutant.caughtBy) ?? mutant.caughtBy };
     const quickResult = await judge(mutant.source, options);
     const needsFullRun = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedCheckNames(quickResult));
     const result = needsFullRun ? await judge(mutant.source, { ...options, isQuick: false }) : quickResult;
@@ -77,7 +77,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
       ...optionalProblem(mutantProblem(mutant, result, kind === "break" || stages !== undefined)),
     });
   }
-  const right: Judged[] = [];
+  const right: JudgedAnswer[] = [];
   const variants = variantsOf(root, id);
   for (const path of [files.solution, ...variants]) right.push(await judgeFile(path, true));
   for (let stage = 1; stage < (stages?.length ?? 0); stage++) {
@@ -87,10 +87,10 @@ export async function examine(root: string, id: string, fullFeedback = false): P
   const otherSeedsProblem = rightAnswerProblem(
     await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }),
   );
-  if (otherSeedsProblem !== undefined) right[0] = { ...right[0]!, fault: `with other seeds ${otherSeedsProblem}` };
+  if (otherSeedsProblem !== undefined) right[0] = { ...right[0]!, problem: `with other seeds ${otherSeedsProblem}` };
   const plausibleCount = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
   const uncommentedVariants = variants
-    .filter((path) => !saysWhatDiffers(readFileSync(path, "utf8")))
+    .filter((path) => !startsWithComment(readFileSync(path, "utf8")))
     .map((path) => relative(root, path));
   const commentProblems = uncommentedVariants.map(
     (path) => `${path} must begin with a comment that says what is different`,
@@ -100,24 +100,24 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     wrong,
     right,
     stub,
-    unread: readErrors,
+    readErrors,
     missing: [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems],
   };
 }
 
-const optionalProblem = (problem: string | undefined): { readonly fault?: string } =>
-  problem === undefined ? {} : { fault: problem };
+const optionalProblem = (problem: string | undefined): { readonly problem?: string } =>
+  problem === undefined ? {} : { problem };
 
 function tooFewAnswersProblems(id: string, plausibleCount: number, variants: number): readonly string[] {
   const problems: string[] = [];
-  if (plausibleCount < mutantsLeast)
-    problems.push(`${id} has too few wrong answers that pass a check: ${plausibleCount} of ${mutantsLeast}`);
-  if (variants < variantsLeast) problems.push(`${id} has too few variants: ${variants} of ${variantsLeast}`);
+  if (plausibleCount < minMutants)
+    problems.push(`${id} has too few wrong answers that pass a check: ${plausibleCount} of ${minMutants}`);
+  if (variants < minVariants) problems.push(`${id} has too few variants: ${variants} of ${minVariants}`);
   return problems;
 }
 
 /** Whether a variant's source begins with a comment, which should say how it differs from the solution. */
-export const saysWhatDiffers = (text: string): boolean => /^\s*(?:\/\/|\/\*[*\s]*)[ \t]*[^\s/*]/.test(text);
+export const startsWithComment = (text: string): boolean => /^\s*(?:\/\/|\/\*[*\s]*)[ \t]*[^\s/*]/.test(text);
 
 export function variantsOf(root: string, id: string): readonly string[] {
   const folder = join(root, "test", "variants", id);
@@ -145,14 +145,14 @@ function mutantProblem(
 }
 
 /** Whether a mutant fails the check that it names, regardless of other problems. */
-export const isKilled = ({ mutant, result }: Judged): boolean =>
+export const isKilled = ({ mutant, result }: JudgedAnswer): boolean =>
   !result.passed && mutant !== undefined && isCaughtBy(mutant.caughtBy, failedCheckNames(result));
 
 const failedCheckNames = ({ checks }: grading.ExerciseResult): readonly string[] =>
   checks.filter(({ passed }) => !passed).map(({ name }) => name);
 
 export const isCaughtBy = (check: string, failed: readonly string[]): boolean =>
-  failed.includes(check) || failed.includes(newNames.get(check) ?? check);
+  failed.includes(check) || failed.includes(renamedChecks.get(check) ?? check);
 
 function rightAnswerProblem(result: grading.ExerciseResult): string | undefined {
   return result.passed ? undefined : describeScore(result, false);

@@ -14,7 +14,7 @@ import type { Json, JsonObject } from "../../notebook/json";
 import { isObject } from "../../notebook/json";
 
 /** @returns messages that say what was updated, and what the author still has to do */
-export async function follow(root: string, id: string): Promise<readonly string[]> {
+export async function updateDerivedFiles(root: string, id: string): Promise<readonly string[]> {
   return [...(await updateLearnerFile(root, id)), ...(await updateChapterMetadata(root, id))];
 }
 

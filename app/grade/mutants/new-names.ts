@@ -1,7 +1,7 @@
 /**
  * Maps legacy names of checks to their current names. A teacher's mutants (known wrong answers) may use the old ones.
  */
-export const newNames: ReadonlyMap<string, string> = new Map([
+export const renamedChecks: ReadonlyMap<string, string> = new Map([
   ["it is said how sure you are", "a confidence is given"],
   ["there is a reason", "a reason is given"],
   [

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFiles } from "../../../lib/grade/loader";
-import { changed } from "./change";
+import { applyDiff } from "./change";
 
 /** A plausible wrong answer. */
 export interface Mutant {
@@ -21,11 +21,11 @@ export interface Mutant {
 export interface Mutants {
   readonly mutants: readonly Mutant[];
   /** Error messages for the mutants that could not be read. */
-  readonly faults: readonly string[];
+  readonly errors: readonly string[];
 }
 
 /** Whether a mutant is in the older format: a .ts file of its own. */
-export const isOwnFile = (root: string, id: string, name: string): boolean =>
+export const isLegacyMutant = (root: string, id: string, name: string): boolean =>
   existsSync(join(mutantsPath(root, id), `${name}.ts`));
 
 /** The base path of an exercise's mutants: a file with `.md` appended, or a folder of `.ts` files. */
@@ -35,7 +35,7 @@ export const mutantsPath = (root: string, id: string): string => join(root, "tes
 export function readMutants(root: string, id: string, path: string = mutantsPath(root, id)): Mutants {
   const mutants = existsSync(path) ? readLegacyMutants(path) : [];
   const errors: string[] = [];
-  if (!existsSync(`${path}.md`)) return { mutants, faults: errors };
+  if (!existsSync(`${path}.md`)) return { mutants, errors };
   const { solution: solutionPath } = exerciseFiles(root, id);
   const solution = existsSync(solutionPath) ? readFileSync(solutionPath, "utf8") : null;
   for (const section of sectionsOf(readFileSync(`${path}.md`, "utf8"))) {
@@ -46,12 +46,12 @@ export function readMutants(root: string, id: string, path: string = mutantsPath
       errors.push(`${id}, wrong answer "${section.name}": ${(error as Error).message}`);
     }
   }
-  return { mutants, faults: errors };
+  return { mutants, errors };
 }
 
 /** Reads one mutant. @throws Error if none has this name, or its diff does not apply */
 export function readMutant(root: string, id: string, name: string): Mutant {
-  const { mutants, faults: errors } = readMutants(root, id);
+  const { mutants, errors } = readMutants(root, id);
   const match = mutants.find((mutant) => mutant.name === name);
   if (match === undefined) throw new Error(errors.join("\n") || `${id} has no wrong answer "${name}"`);
   return match;
@@ -97,7 +97,7 @@ function mutantOf({ name, text, code }: Section, solution: string | null): Mutan
     throw new Error("it needs its changes to the solution in a block ```diff, or one whole answer in a block ```ts");
   if (solution === null) throw new Error("the solution that it changes is not there");
   const diff = [first, ...otherBlocks].map((block) => block.text).join("\n@@\n");
-  return { ...metadata, source: changed(solution, diff) };
+  return { ...metadata, source: applyDiff(solution, diff) };
 }
 
 /** Reads the older format, which teachers may still use: a file per mutant, with mistake and check in two comments. */

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { isOwnFile, readMutants } from "./read";
+import { isLegacyMutant, readMutants } from "./read";
 
 /** The same options as for learners' answers. All mutants are compiled in one run. */
 const compilerOptions = {
@@ -23,7 +23,7 @@ const compilerOptions = {
  * The first type error of each mutant, by exercise. Mutants in the legacy format (a .ts file each) are skipped.
  * @throws Error if the compiler itself fails
  */
-export async function typeFaults(
+export async function typeCheckMutants(
   root: string,
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
@@ -32,7 +32,7 @@ export async function typeFaults(
   try {
     for (const id of ids) {
       for (const { name, source } of readMutants(root, id).mutants) {
-        if (isOwnFile(root, id, name)) continue;
+        if (isLegacyMutant(root, id, name)) continue;
         count += 1;
         const path = join(folder, id, `${name}.ts`);
         await mkdir(dirname(path), { recursive: true });
@@ -43,7 +43,7 @@ export async function typeFaults(
     const paths = { distlab: [join(root, "lib/dist/index.d.ts")] };
     await writeFile(join(folder, "console.d.ts"), "declare const console: { log(...given: unknown[]): void };\n");
     await writeFile(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions: { ...compilerOptions, paths } }));
-    const { said: output, exitCode } = await compile(root, folder);
+    const { output, exitCode } = await compile(root, folder);
     const errors = parseErrors(output, folder);
     if (exitCode !== 0 && errors.size === 0)
       throw new Error(`the wrong answers could not be compiled: ${output.trim()}`);
@@ -53,14 +53,14 @@ export async function typeFaults(
   }
 }
 
-function compile(root: string, folder: string): Promise<{ readonly said: string; readonly exitCode: number | null }> {
+function compile(root: string, folder: string): Promise<{ readonly output: string; readonly exitCode: number | null }> {
   const compiler = join(root, "node_modules/typescript-native/bin/tsc");
   const child = spawn(process.execPath, [compiler, "-p", folder, "--pretty", "false"], { cwd: folder });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
   return new Promise((resolve, reject) => {
     child.on("error", reject);
-    child.on("close", (exitCode) => resolve({ said: output, exitCode }));
+    child.on("close", (exitCode) => resolve({ output, exitCode }));
   });
 }
 

@@ -4,7 +4,7 @@
  * Source: Classroom 50, "Advanced Autograding" and runner.py.
  */
 import { transformSync } from "esbuild";
-import type { Packed } from "../zip";
+import type { ZipInputFile } from "../zip";
 import { zipOf } from "../zip";
 import { graderFiles } from "./course";
 
@@ -14,7 +14,7 @@ const maxBytes = 10_000_000;
  * Minifies built code. The sources of the library and the checks stay as they are: the judge is bundled from them.
  * Our own code keeps its names, for stack traces.
  */
-function minifyFile(file: Packed): Packed {
+function minifyFile(file: ZipInputFile): ZipInputFile {
   const isCompiler = file.name.endsWith("/lib/typescript.js");
   if (!isCompiler && !/^course\/(?:app|lib)\/dist\/.*\.js$/.test(file.name)) return file;
   // Node finds the named exports of a CommonJS file by its syntax, so only white space and comments may go there.
@@ -26,7 +26,7 @@ function minifyFile(file: Packed): Packed {
 }
 
 /** @param ids the exercises to grade @param stage the last stage to grade, for exercises with stages */
-export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly Packed[] {
+export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly ZipInputFile[] {
   const grader = zipOf(graderFiles(root).map(minifyFile));
   if (grader.length > maxBytes) {
     throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${maxBytes}`);

@@ -3,8 +3,8 @@
  * each submission, as root, in /autograder, where `submission/` has the learner's files and `results/` is empty.
  * Source: Gradescope, "Autograder Specifications".
  */
-import type { Packed } from "../zip";
-import { graderFiles, nodeProgram } from "./course";
+import type { ZipInputFile } from "../zip";
+import { graderFiles, nodeBinary } from "./course";
 
 export interface GradescopeOptions {
   /** A secret text from which the seeds are derived. Default: the seeds of the learners' own checks. */
@@ -17,13 +17,13 @@ export interface GradescopeOptions {
 export function gradescopeFiles(
   root: string,
   ids: readonly string[],
-  node: Packed = nodeProgram(root),
+  node: ZipInputFile = nodeBinary(root),
   stage?: number,
   options: GradescopeOptions = {},
-): readonly Packed[] {
+): readonly ZipInputFile[] {
   return [
-    { name: "setup.sh", bytes: setupScript, isProgram: true },
-    { name: "run_autograder", bytes: autograderScript(ids, stage, options), isProgram: true },
+    { name: "setup.sh", bytes: setupScript, isExecutable: true },
+    { name: "run_autograder", bytes: autograderScript(ids, stage, options), isExecutable: true },
     node,
     ...graderFiles(root),
   ];

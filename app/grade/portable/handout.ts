@@ -7,11 +7,11 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
-import { isOwn } from "../../course/map";
+import { isReadersNotebook } from "../../course/map";
 import { isReleasedFile, type Releases } from "../../course/releases";
 import { readPublished } from "../../course/summaries";
 import { parseNotebook } from "../../notebook/nbformat";
-import { readManifest, replaceFiles } from "../../work/disk/handout-files";
+import { readManifest, replaceHandoutFiles } from "../../work/disk/handout-files";
 import type { HandoutChanges, HandoutFile } from "../../work/disk/handout-files";
 
 /** Omitted paths: solutions, known mistakes, and the tests and workflows that use them. Exercises' checks stay. */
@@ -60,7 +60,7 @@ export async function writeHandout(
     const bytes = replacement === undefined ? await readFile(source) : Buffer.from(replacement);
     files.push({ path, bytes, mode: (await stat(source)).mode });
   }
-  return replaceFiles(out, files, updatesFrom);
+  return replaceHandoutFiles(out, files, updatesFrom);
 }
 
 /** Untracked files that are handed out too: chapters' pictures, and the files of checks. */
@@ -71,7 +71,7 @@ async function isChapter(root: string, path: string): Promise<boolean> {
   const [, id] = /^notebooks\/(\d\d-[^/]+)\.ipynb$/.exec(path) ?? [];
   if (id === undefined) return false;
   try {
-    return !isOwn(id, parseNotebook(await readFile(join(root, path), "utf8")).metadata["distlab"]);
+    return !isReadersNotebook(id, parseNotebook(await readFile(join(root, path), "utf8")).metadata["distlab"]);
   } catch {
     // An unreadable notebook is not handed out.
     return false;

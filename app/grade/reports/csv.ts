@@ -6,7 +6,7 @@ export type Cell = string | number;
 export const byteOrderMark = "\uFEFF";
 
 /** The delimiters of a CSV file. */
-export interface Marks {
+export interface CsvDelimiters {
   readonly separator: string;
   readonly lineEnd: string;
 }
@@ -14,12 +14,12 @@ export interface Marks {
 /** Plain CSV for other programs, with no formula escaping. */
 export const csvFile = (
   rows: readonly (readonly Cell[])[],
-  { separator, lineEnd }: Marks = { separator: ",", lineEnd: "\r\n" },
+  { separator, lineEnd }: CsvDelimiters = { separator: ",", lineEnd: "\r\n" },
 ): string =>
   rows.map((row) => row.map((cell) => quoteField(String(cell), separator)).join(separator) + lineEnd).join("");
 
 /** CSV for programs, guarded against formula injection in case it is opened in a spreadsheet. */
-export const guardedFile = (rows: readonly (readonly Cell[])[]): string =>
+export const formulaSafeCsv = (rows: readonly (readonly Cell[])[]): string =>
   csvFile(
     rows.map((row) =>
       row.map((cell) => (/^[=+\-@\t\r]/.test(String(cell)) && typeof cell === "string" ? `'${cell}` : cell)),
@@ -49,7 +49,7 @@ export function spreadsheetFile(rows: readonly (readonly Cell[])[], separator = 
 const decimalComma = (number: number): string => String(number).replace(".", ",");
 
 /** Rows to append to a `spreadsheetFile`. */
-export const spreadsheetRows = (rows: readonly (readonly Cell[])[], delimiters?: Marks): string =>
+export const spreadsheetRows = (rows: readonly (readonly Cell[])[], delimiters?: CsvDelimiters): string =>
   csvFile(
     rows.map((row) => row.map((cell) => (typeof cell === "string" ? escapeAsText(cell) : cell))),
     delimiters,
@@ -85,7 +85,7 @@ function escapeAsText(text: string): string {
 }
 
 /** Unwraps a cell of the form `="…"`. */
-export function shownText(cell: string): string {
+export function unescapeCell(cell: string): string {
   const [, text] = /^="((?:[^"]|"")*)"$/s.exec(cell) ?? [];
   return text === undefined ? cell : text.replaceAll('""', '"');
 }

@@ -2,9 +2,9 @@
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { checkText, pointsText } from "./formats";
-import { xml } from "../../course/xml";
+import { escapeXml } from "../../course/xml";
 import { totalOf } from "../roster/class";
-import { fenced, page, plain } from "./frame";
+import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./frame";
 
 /** The learner's name from the roster, or else the submission's name. */
 const displayNameOf = ({ name = "", learner }: SubmissionResult): string => name || learner;
@@ -13,30 +13,30 @@ const displayNameOf = ({ name = "", learner }: SubmissionResult): string => name
 export function feedbackMarkdown(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
   const lines = [
-    `# ${plain(displayNameOf(result))}: ${pointsText(result)} points`,
+    `# ${escapeMarkdown(displayNameOf(result))}: ${pointsText(result)} points`,
     "",
     `Judged in the sandbox “${sandbox}”.`,
   ];
-  for (const line of teacherNotes(result)) lines.push("", plain(line));
-  for (const problem of problems) lines.push("", `**${plain(problem)}**`);
-  for (const remark of remarks) lines.push("", plain(remark));
+  for (const line of teacherNotes(result)) lines.push("", escapeMarkdown(line));
+  for (const problem of problems) lines.push("", `**${escapeMarkdown(problem)}**`);
+  for (const remark of remarks) lines.push("", escapeMarkdown(remark));
   for (const exercise of exercises) lines.push("", ...exerciseMarkdown(exercise));
   return `${lines.join("\n")}\n`;
 }
 
 function exerciseMarkdown(exercise: ExerciseResult): string[] {
   const { id, title, problems, checks, printed, difference, missing } = exercise;
-  const lines = [`## ${plain(title)} (${id}): ${pointsText(exercise)}`];
-  for (const problem of problems) lines.push("", `**${plain(problem)}**`);
+  const lines = [`## ${escapeMarkdown(title)} (${id}): ${pointsText(exercise)}`];
+  for (const problem of problems) lines.push("", `**${escapeMarkdown(problem)}**`);
   if (missing) return lines;
   for (const check of deduplicateCases(checks)) {
-    lines.push("", `### ${checkHeading(check, plain)}`);
+    lines.push("", `### ${checkHeading(check, escapeMarkdown)}`);
     if (repeatsProblem(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
-    if (!check.passed) lines.push("", ...fenced(text));
-    if (!check.passed && check.replay !== undefined) lines.push("", replayIntro, "", ...fenced(check.replay, "ts"));
+    if (!check.passed) lines.push("", ...fencedCodeBlock(text));
+    if (!check.passed && check.replay !== undefined) lines.push("", replayIntro, "", ...fencedCodeBlock(check.replay, "ts"));
   }
-  if (printed.length > 0) lines.push("", "The answer printed:", "", ...fenced(printed.join("\n")));
+  if (printed.length > 0) lines.push("", "The answer printed:", "", ...fencedCodeBlock(printed.join("\n")));
   if (difference !== undefined) lines.push("", `${solutionNoteIntro(exercise)} ${difference}`);
   return lines;
 }
@@ -91,21 +91,21 @@ export function feedbackHtml(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
   const title = `${displayNameOf(result)}: ${pointsText(result)} points`;
   const notesHtml = [
-    ...teacherNotes(result).map((line) => `<p>${xml(line)}</p>\n`),
-    ...problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`),
-    ...remarks.map((remark) => `<p>${xml(remark)}</p>\n`),
+    ...teacherNotes(result).map((line) => `<p>${escapeXml(line)}</p>\n`),
+    ...problems.map((problem) => `<p><strong>${escapeXml(problem)}</strong></p>\n`),
+    ...remarks.map((remark) => `<p>${escapeXml(remark)}</p>\n`),
   ].join("");
   const body = exercises.map(exerciseHtml).join("");
-  return page(title, `<h1>${xml(title)}</h1>\n<p>Judged in the sandbox “${xml(sandbox)}”.</p>\n${notesHtml}${body}`);
+  return htmlPage(title, `<h1>${escapeXml(title)}</h1>\n<p>Judged in the sandbox “${escapeXml(sandbox)}”.</p>\n${notesHtml}${body}`);
 }
 
 function exerciseHtml(exercise: ExerciseResult): string {
   const { id, title, problems, checks, printed, difference, missing } = exercise;
-  const problemsHtml = problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`).join("");
-  const output = printed.length === 0 ? "" : `<p>The answer printed:</p><pre>${xml(printed.join("\n"))}</pre>\n`;
+  const problemsHtml = problems.map((problem) => `<p><strong>${escapeXml(problem)}</strong></p>\n`).join("");
+  const output = printed.length === 0 ? "" : `<p>The answer printed:</p><pre>${escapeXml(printed.join("\n"))}</pre>\n`;
   const solutionNote =
-    difference === undefined ? "" : `<p>${xml(solutionNoteIntro(exercise))} ${xml(difference)}</p>\n`;
-  const heading = `<h2>${xml(title)} (${xml(id)}): ${pointsText(exercise)}</h2>\n`;
+    difference === undefined ? "" : `<p>${escapeXml(solutionNoteIntro(exercise))} ${escapeXml(difference)}</p>\n`;
+  const heading = `<h2>${escapeXml(title)} (${escapeXml(id)}): ${pointsText(exercise)}</h2>\n`;
   if (missing) return heading + problemsHtml;
   return (
     heading +
@@ -119,15 +119,15 @@ function exerciseHtml(exercise: ExerciseResult): string {
 }
 
 function checkHtml(check: CheckResult, problems: readonly string[]): string {
-  const heading = `<h3>${checkHeading(check, xml)}</h3>\n`;
+  const heading = `<h3>${checkHeading(check, escapeXml)}</h3>\n`;
   if (check.passed || repeatsProblem(check, problems)) return heading;
   // SVG from the sandbox is untrusted. In an <img>, it cannot run scripts.
   const drawing = check.run?.bundle?.["image/svg+xml"];
   const image =
     typeof drawing === "string"
-      ? `<img alt="${xml(check.run?.sentence ?? "")}" src="data:image/svg+xml;base64,${Buffer.from(drawing).toString("base64")}" style="max-width:100%">\n`
+      ? `<img alt="${escapeXml(check.run?.sentence ?? "")}" src="data:image/svg+xml;base64,${Buffer.from(drawing).toString("base64")}" style="max-width:100%">\n`
       : "";
-  const replay = check.replay === undefined ? "" : `<p>${replayIntro}</p><pre>${xml(check.replay)}</pre>\n`;
-  const diagram = image === "" && check.run?.diagram ? `<pre class="diagram">${xml(check.run.diagram)}</pre>\n` : "";
-  return `${heading}<pre>${xml(checkText(check))}</pre>\n${image}${diagram}${replay}`;
+  const replay = check.replay === undefined ? "" : `<p>${replayIntro}</p><pre>${escapeXml(check.replay)}</pre>\n`;
+  const diagram = image === "" && check.run?.diagram ? `<pre class="diagram">${escapeXml(check.run.diagram)}</pre>\n` : "";
+  return `${heading}<pre>${escapeXml(checkText(check))}</pre>\n${image}${diagram}${replay}`;
 }

@@ -10,7 +10,7 @@ import {
   shortened,
 } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
-import { xml } from "../../course/xml";
+import { escapeXml } from "../../course/xml";
 
 /** Formats a check's result for all reports, omitting details that its message already has. */
 export function checkText(check: CheckResult): string {
@@ -88,7 +88,7 @@ function allChecks({ exercises }: SubmissionResult): readonly {
 }
 
 /** Gradescope's results.json. Source: Gradescope, autograder specifications. */
-export function gradescope(result: SubmissionResult): object {
+export function gradescopeReport(result: SubmissionResult): object {
   return {
     score: result.score,
     execution_time: Math.round(result.milliseconds) / 1000,
@@ -152,7 +152,7 @@ export function classroomRun(environment: Readonly<Record<string, string | undef
 }
 
 /** Classroom 50's result.json. Source: its wiki, "Advanced Autograding". All scores are whole numbers. */
-export function classroom50(result: SubmissionResult, run: ClassroomRun): object {
+export function classroom50Report(result: SubmissionResult, run: ClassroomRun): object {
   return {
     schema: "classroom50/result/v1",
     ...run,
@@ -169,15 +169,15 @@ export function classroom50(result: SubmissionResult, run: ClassroomRun): object
 }
 
 /** The message for submissions that an interrupted batch did not reach. */
-export const notGraded = "not graded yet: grading was interrupted, and --resume continues it";
+export const notGradedMessage = "not graded yet: grading was interrupted, and --resume continues it";
 
 /** JUnit's XML: a suite for each learner and exercise. Characters that XML forbids are left out. */
-export function junit(results: readonly SubmissionResult[], ungraded: readonly string[] = []): string {
+export function junitReport(results: readonly SubmissionResult[], ungraded: readonly string[] = []): string {
   const suites = results.flatMap((result) => result.exercises.map((exercise) => testSuiteXml(result, exercise)));
   const ungradedSuites = ungraded.map(
     (learner) =>
-      `  <testsuite name="${xml(learner)}" tests="1" failures="0" errors="1">\n    <testcase name="is graded">\n` +
-      `      <error message="${notGraded}"/>\n    </testcase>\n  </testsuite>\n`,
+      `  <testsuite name="${escapeXml(learner)}" tests="1" failures="0" errors="1">\n    <testcase name="is graded">\n` +
+      `      <error message="${notGradedMessage}"/>\n    </testcase>\n  </testsuite>\n`,
   );
   const exercises = results.flatMap((result) => result.exercises);
   const tests = exercises.reduce((sum, { checks }) => sum + checks.length, 0);
@@ -199,20 +199,20 @@ function testSuiteXml({ learner, sandbox }: SubmissionResult, exercise: Exercise
     ["sandbox", sandbox],
     ["score", String(score)],
     ["maxScore", String(maxScore)],
-  ].map(([name = "", value = ""]) => `      <property name="${xml(name)}" value="${xml(value)}"/>\n`);
+  ].map(([name = "", value = ""]) => `      <property name="${escapeXml(name)}" value="${escapeXml(value)}"/>\n`);
   const cases = checks.map((check) => testCaseXml(`${learner}.${id}`, check, missing === true));
   const time = (milliseconds / 1000).toFixed(3);
   return (
-    `  <testsuite name="${xml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${countFailures(exercise)}" errors="${countErrors(exercise)}" ` +
+    `  <testsuite name="${escapeXml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${countFailures(exercise)}" errors="${countErrors(exercise)}" ` +
     `skipped="${missing ? checks.length : 0}" time="${time}">\n    <properties>\n${properties.join("")}    </properties>\n${cases.join("")}  </testsuite>\n`
   );
 }
 
 function testCaseXml(className: string, check: CheckResult, isMissing: boolean): string {
-  const openingTag = `    <testcase name="${xml(check.name)}" classname="${xml(className)}" time="0"`;
+  const openingTag = `    <testcase name="${escapeXml(check.name)}" classname="${escapeXml(className)}" time="0"`;
   if (check.passed) return `${openingTag}/>\n`;
-  if (isMissing) return `${openingTag}>\n      <skipped message="${xml(check.message)}"/>\n    </testcase>\n`;
-  if (check.unjudged) return `${openingTag}>\n      <error message="${xml(check.message)}"/>\n    </testcase>\n`;
-  const failure = `<failure message="${xml(check.message)}" type="check">${xml(checkText(check))}</failure>`;
+  if (isMissing) return `${openingTag}>\n      <skipped message="${escapeXml(check.message)}"/>\n    </testcase>\n`;
+  if (check.unjudged) return `${openingTag}>\n      <error message="${escapeXml(check.message)}"/>\n    </testcase>\n`;
+  const failure = `<failure message="${escapeXml(check.message)}" type="check">${escapeXml(checkText(check))}</failure>`;
   return `${openingTag}>\n      ${failure}\n    </testcase>\n`;
 }

@@ -1,11 +1,11 @@
 /** Shared helpers of the reports: Markdown escaping and the HTML page template. */
-import { xml } from "../../course/xml";
+import { escapeXml } from "../../course/xml";
 
 /** Escapes text for Markdown. */
-export const plain = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|~]/g, "\\$&").replaceAll(/\s+/g, " ");
+export const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|~]/g, "\\$&").replaceAll(/\s+/g, " ");
 
 /** A Markdown code block, with a fence longer than any in the text. */
-export function fenced(text: string, language = ""): string[] {
+export function fencedCodeBlock(text: string, language = ""): string[] {
   const maxBackticks = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = "`".repeat(maxBackticks + 1);
   return [`${fence}${language}`, text, fence];
@@ -18,8 +18,8 @@ h1{font-size:1.6rem}h2{font-size:1.25rem;margin-top:2rem}h3{font-size:1rem;margi
 table{border-collapse:collapse;margin:1rem 0}.bar{display:inline-block;height:.75em;min-width:2px;background:currentColor;opacity:.6}td,th{padding:.25rem .75rem .25rem 0;text-align:left;vertical-align:top}td.n{text-align:right}`;
 
 /** A complete HTML page without scripts or external resources. */
-export function page(title: string, body: string): string {
+export function htmlPage(title: string, body: string): string {
   const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`;
   const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width">${policy}`;
-  return `<!doctype html>\n<html lang="en"><head>${head}<title>${xml(title)}</title><style>${style}</style></head>\n<body>\n${body}</body></html>\n`;
+  return `<!doctype html>\n<html lang="en"><head>${head}<title>${escapeXml(title)}</title><style>${style}</style></head>\n<body>\n${body}</body></html>\n`;
 }

@@ -1,6 +1,6 @@
 /** Finds an exercise's most frequent mistakes for the class summary, each with the shortest run that shows it. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../../../lib/grade/result";
-import { unchangedFile } from "../submissions/answers";
+import { unchangedStubMessage } from "../submissions/answers";
 
 export interface FrequentMistake {
   /** A known mistake in one sentence, or else a sentence that names the first failing check. */
@@ -37,7 +37,7 @@ export function frequentMistakes(
   for (const answer of answers) {
     const firstFailure = answer.exercise.checks.find(({ passed }) => !passed);
     // An unchanged stub is not a mistake.
-    if (firstFailure === undefined || answer.exercise.problems.includes(unchangedFile)) continue;
+    if (firstFailure === undefined || answer.exercise.problems.includes(unchangedStubMessage)) continue;
     // An answer with no points cannot be matched to a particular mistake.
     const knownMistake = answer.exercise.score === 0 ? undefined : matchMistakes(answer.exercise)[0];
     const mistake = knownMistake ?? `“${firstFailure.name}” fails`;

@@ -1,5 +1,5 @@
 /** Remarks for the teacher: how submissions were understood, what was left out, and why. */
-import { someOf } from "../submissions/answers";
+import { abbreviateList } from "../submissions/answers";
 import type { SubmissionResult } from "../../../lib/grade/result";
 
 export interface Remark {
@@ -31,6 +31,6 @@ export function remarkLines(remarks: readonly Remark[]): readonly string[] {
     if (learners.length < minLearnersToMerge) return [`${learner}: ${remark}`];
     if (printedRemarks.has(remark)) return [];
     printedRemarks.add(remark);
-    return [`${someOf(learners)}: ${remark}`];
+    return [`${abbreviateList(learners)}: ${remark}`];
   });
 }

@@ -3,11 +3,11 @@
  * Teachers' scripts rely on the plain values and the column order of `scores.csv`, so add new columns at the end.
  */
 import type { SubmissionResult } from "../../../lib/grade/result";
-import { guardedFile, spreadsheetFile } from "./csv";
+import { formulaSafeCsv, spreadsheetFile } from "./csv";
 import type { Cell } from "./csv";
 import { totalOf } from "../roster/class";
-import { localMinute } from "../roster/times";
-import { awaitsGrade, isUnjudged, notGraded, problemsOf } from "./formats";
+import { formatLocalTime } from "../roster/times";
+import { awaitsGrade, isUnjudged, notGradedMessage, problemsOf } from "./formats";
 
 export interface ScoresFiles {
   readonly forPrograms: string;
@@ -24,7 +24,7 @@ export function scoresFiles(
   separator = ",",
 ): ScoresFiles {
   const table = scoresTable(results, ungraded);
-  return { forPrograms: guardedFile(table), forSpreadsheets: spreadsheetFile(table, separator) };
+  return { forPrograms: formulaSafeCsv(table), forSpreadsheets: spreadsheetFile(table, separator) };
 }
 
 function scoresTable(results: readonly SubmissionResult[], ungraded: readonly string[]): readonly (readonly Cell[])[] {
@@ -38,7 +38,7 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
     const missing = exercises.filter((exercise) => exercise.missing).map(({ id }) => id);
     const scores = ids.map((id) => byId.get(id) ?? 0);
     const { name = "", id = "", handedIn, late = "", byHand } = result;
-    const time = handedIn === undefined ? "" : localMinute(handedIn);
+    const time = handedIn === undefined ? "" : formatLocalTime(handedIn);
     const extraCells = [
       name,
       id,
@@ -65,7 +65,7 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
     "",
     "",
     ...ids.map(() => ""),
-    notGraded,
+    notGradedMessage,
     "",
     ...extraColumns.map(() => ""),
   ]);

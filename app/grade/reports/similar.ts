@@ -4,21 +4,21 @@
  */
 import { digest } from "../../work/disk/files";
 import type { AnswerFile } from "../judge";
-import { xml } from "../../course/xml";
-import { page } from "./frame";
+import { escapeXml } from "../../course/xml";
+import { htmlPage } from "./frame";
 
 interface ComparedAnswer {
   readonly learner: string;
   readonly text: string;
   /** The 0-based indexes of the lines on which a k-gram begins that the other answer has too. */
-  readonly shared: ReadonlySet<number>;
+  readonly sharedLines: ReadonlySet<number>;
 }
 
-export interface Pair {
+export interface SimilarPair {
   /** The exercise's id. */
   readonly id: string;
   /** The fraction of the shorter answer's distinctive k-grams that the other has too: 0.6 to 1. */
-  readonly share: number;
+  readonly similarity: number;
   readonly sides: readonly [ComparedAnswer, ComparedAnswer];
 }
 
@@ -56,7 +56,7 @@ export function oncePerGroup(
 export function similarAnswers(
   answers: ReadonlyMap<string, readonly AnswerFile[]>,
   stubOf: (id: string) => string,
-): readonly Pair[] {
+): readonly SimilarPair[] {
   const ids = [...new Set([...answers.values()].flatMap((files) => files.map(({ id }) => id)))].toSorted();
   const pairs = ids.flatMap((id) => {
     const tokenisedAnswers = [...answers].flatMap(([learner, files]) =>
@@ -66,10 +66,10 @@ export function similarAnswers(
     );
     return pairsOf(id, tokenisedAnswers, tokenise("", stubOf(id)));
   });
-  return pairs.toSorted((a, b) => b.share - a.share);
+  return pairs.toSorted((a, b) => b.similarity - a.similarity);
 }
 
-function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub: TokenisedAnswer): readonly Pair[] {
+function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub: TokenisedAnswer): readonly SimilarPair[] {
   const frequencies = new Map<string, number>();
   // Identical answers count once, so that a much-copied text is not mistaken for an idiom.
   const uniqueAnswers = [...new Map(tokenisedAnswers.map((answer) => [answer.words, answer])).values()];
@@ -81,14 +81,14 @@ function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub:
     [...kgrams.keys()].filter((kgram) => !stub.runs.has(kgram) && frequencies.get(kgram)! <= maxFrequency),
   );
   return tokenisedAnswers.flatMap((a, first) =>
-    tokenisedAnswers.slice(first + 1).flatMap((b, index): readonly Pair[] => {
+    tokenisedAnswers.slice(first + 1).flatMap((b, index): readonly SimilarPair[] => {
       const second = first + 1 + index;
       const smallerCount = Math.min(distinctiveKgrams[first]!.length, distinctiveKgrams[second]!.length);
       if (smallerCount < minDistinctiveKgrams) return [];
       const commonKgrams = distinctiveKgrams[first]!.filter((kgram) => b.runs.has(kgram));
       const similarity = Math.min(1, commonKgrams.length / smallerCount);
       if (similarity < minSimilarity) return [];
-      return [{ id, share: similarity, sides: [markSharedLines(a, commonKgrams), markSharedLines(b, commonKgrams)] }];
+      return [{ id, similarity, sides: [markSharedLines(a, commonKgrams), markSharedLines(b, commonKgrams)] }];
     }),
   );
 }
@@ -97,7 +97,7 @@ function markSharedLines(
   { learner, text, runs: kgrams }: TokenisedAnswer,
   commonKgrams: readonly string[],
 ): ComparedAnswer {
-  return { learner, text, shared: new Set(commonKgrams.map((kgram) => kgrams.get(kgram) ?? -1)) };
+  return { learner, text, sharedLines: new Set(commonKgrams.map((kgram) => kgrams.get(kgram) ?? -1)) };
 }
 
 const tokenPattern =
@@ -137,11 +137,11 @@ function normaliseToken(token: string): string {
 /** A group of answers to one exercise, connected by similar pairs. */
 interface Cluster {
   readonly id: string;
-  readonly pairs: readonly Pair[];
+  readonly pairs: readonly SimilarPair[];
 }
 
-function clustersOf(pairs: readonly Pair[]): readonly Cluster[] {
-  const clusters: { readonly id: string; readonly pairs: Pair[]; readonly learners: Set<string> }[] = [];
+function clustersOf(pairs: readonly SimilarPair[]): readonly Cluster[] {
+  const clusters: { readonly id: string; readonly pairs: SimilarPair[]; readonly learners: Set<string> }[] = [];
   for (const pair of pairs) {
     const learners = pair.sides.map(({ learner }) => learner);
     const overlapping = clusters.filter(
@@ -161,7 +161,7 @@ const maxColumns = 4;
 
 function clusterHtml({ id, pairs }: Cluster): string {
   const texts = new Map<string, { readonly learners: Set<string>; readonly shared: Set<number> }>();
-  for (const { learner, text, shared } of pairs.flatMap(({ sides }) => sides)) {
+  for (const { learner, text, sharedLines: shared } of pairs.flatMap(({ sides }) => sides)) {
     const version = texts.get(text) ?? { learners: new Set<string>(), shared: new Set<number>() };
     version.learners.add(learner);
     for (const line of shared) version.shared.add(line);
@@ -171,21 +171,21 @@ function clusterHtml({ id, pairs }: Cluster): string {
   const columns = [...texts].slice(0, maxColumns).map(([text, { shared }], index) => {
     const lines = text
       .split("\n")
-      .map((line, lineIndex) => (shared.has(lineIndex) ? `<mark>${xml(line)}</mark>` : xml(line)));
-    return `<div><h3>${xml(names[index]!)}</h3><pre>${lines.join("\n")}</pre></div>\n`;
+      .map((line, lineIndex) => (shared.has(lineIndex) ? `<mark>${escapeXml(line)}</mark>` : escapeXml(line)));
+    return `<div><h3>${escapeXml(names[index]!)}</h3><pre>${lines.join("\n")}</pre></div>\n`;
   });
-  const percentages = pairs.map(({ share: similarity }) => Math.round(similarity * 100));
+  const percentages = pairs.map(({ similarity }) => Math.round(similarity * 100));
   const [minPercent, maxPercent] = [Math.min(...percentages), Math.max(...percentages)];
   const percentRange = minPercent === maxPercent ? `${maxPercent}%` : `${minPercent} to ${maxPercent}%`;
   const answers = [...texts.values()].reduce((sum, { learners }) => sum + learners.size, 0);
   const hiddenNames = names.slice(maxColumns);
   return (
-    `<h2>${xml(id)}: ${answers} answers, ${percentRange} alike</h2>\n<div class="columns">${columns.join("")}</div>\n` +
-    (hiddenNames.length === 0 ? "" : `<p>Also alike, but not shown: ${xml(hiddenNames.join(", "))}</p>\n`)
+    `<h2>${escapeXml(id)}: ${answers} answers, ${percentRange} alike</h2>\n<div class="columns">${columns.join("")}</div>\n` +
+    (hiddenNames.length === 0 ? "" : `<p>Also alike, but not shown: ${escapeXml(hiddenNames.join(", "))}</p>\n`)
   );
 }
 
-export function similarHtml(pairs: readonly Pair[]): string {
+export function similarHtml(pairs: readonly SimilarPair[]): string {
   const parts = clustersOf(pairs).map(clusterHtml);
   const emptyMessage = "<p>No two answers are unusually similar.</p>\n";
   const intro =
@@ -194,5 +194,5 @@ export function similarHtml(pairs: readonly Pair[]): string {
     "A passage is ignored if it is in more than three answers and in more than a fifth of all answers; equal answers " +
     "count as one here. Learners may have worked together, or from the same source: ask them to explain their " +
     "answers.</p>\n";
-  return page("Similar answers", intro + (parts.length === 0 ? emptyMessage : parts.join("")));
+  return htmlPage("Similar answers", intro + (parts.length === 0 ? emptyMessage : parts.join("")));
 }

@@ -1,7 +1,7 @@
 /** Renders the teacher's summary of a graded class as Markdown and as HTML. */
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
-import { xml } from "../../course/xml";
-import { fenced, page, plain } from "./frame";
+import { escapeXml } from "../../course/xml";
+import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./frame";
 import type { FrequentMistake } from "./frequent";
 import { remarkLines } from "./remarks";
 import type { ClassSummary } from "./summary";
@@ -46,7 +46,7 @@ export function summaryMarkdown(summary: ClassSummary): string {
     if (handedIn > 0) lines.push("");
     lines.push("| check | failed | |", "|---|---:|---:|");
     for (const { name, failed } of checks)
-      lines.push(`| ${plain(name)} | ${failed} | ${formatPercent(failed, handedIn)} |`);
+      lines.push(`| ${escapeMarkdown(name)} | ${failed} | ${formatPercent(failed, handedIn)} |`);
     for (const mistake of frequent) lines.push("", ...mistakeMarkdown(mistake));
   }
   const withMistakes = exercises.filter(({ mistakes }) => mistakes.length > 0);
@@ -54,9 +54,9 @@ export function summaryMarkdown(summary: ClassSummary): string {
   for (const { id, mistakes } of withMistakes) {
     lines.push("", `### ${id}`, "");
     for (const { mistake, learners: names } of mistakes)
-      lines.push(`- ${plain(mistake)} (${names.map(plain).join(", ")})`);
+      lines.push(`- ${escapeMarkdown(mistake)} (${names.map(escapeMarkdown).join(", ")})`);
   }
-  if (remarks.length > 0) lines.push("", "## Remarks", "", ...remarkLines(remarks).map((line) => `- ${plain(line)}`));
+  if (remarks.length > 0) lines.push("", "## Remarks", "", ...remarkLines(remarks).map((line) => `- ${escapeMarkdown(line)}`));
   return `${lines.join("\n")}\n`;
 }
 
@@ -77,30 +77,30 @@ function mistakeMarkdown({
   replay,
 }: FrequentMistake): readonly string[] {
   const lines = [
-    `### ${formatAnswerCount(learners)}: ${plain(mistake)}`,
+    `### ${formatAnswerCount(learners)}: ${escapeMarkdown(mistake)}`,
     "",
-    `In “${plain(check)}”: ${plain(message)}`,
+    `In “${escapeMarkdown(check)}”: ${escapeMarkdown(message)}`,
   ];
-  if (calls !== undefined) lines.push("", ...fenced(calls.join("\n")));
-  if (run !== undefined) lines.push("", ...fenced(runText(run)));
+  if (calls !== undefined) lines.push("", ...fencedCodeBlock(calls.join("\n")));
+  if (run !== undefined) lines.push("", ...fencedCodeBlock(runText(run)));
   if (replay !== undefined)
     lines.push(
       "",
       "To replay this run, copy the answer into the exercise's file and run this in a notebook cell:",
       "",
-      ...fenced(replay, "ts"),
+      ...fencedCodeBlock(replay, "ts"),
     );
   return lines;
 }
 
 function mistakeHtml({ mistake, learners, check, message, calls, run, replay }: FrequentMistake): string {
-  const head = `<h3>${formatAnswerCount(learners)}: ${xml(mistake)}</h3>\n<p>In “${xml(check)}”: ${xml(message)}</p>\n`;
+  const head = `<h3>${formatAnswerCount(learners)}: ${escapeXml(mistake)}</h3>\n<p>In “${escapeXml(check)}”: ${escapeXml(message)}</p>\n`;
   const text = run === undefined ? calls?.join("\n") : runText(run);
-  const exampleHtml = text === undefined ? "" : `<pre>${xml(text)}</pre>\n`;
+  const exampleHtml = text === undefined ? "" : `<pre>${escapeXml(text)}</pre>\n`;
   const replayHtml =
     replay === undefined
       ? ""
-      : `<p>To replay this run, copy the answer into the exercise's file and run this in a notebook cell:</p><pre>${xml(replay)}</pre>\n`;
+      : `<p>To replay this run, copy the answer into the exercise's file and run this in a notebook cell:</p><pre>${escapeXml(replay)}</pre>\n`;
   return head + exampleHtml + replayHtml;
 }
 
@@ -110,20 +110,20 @@ export function summaryHtml(summary: ClassSummary): string {
     const { id, checks, scores, handedIn, frequent } = exercise;
     const rows = checks.map(
       ({ name, failed }) =>
-        `<tr><td>${xml(name)}</td><td class="n">${failed}</td><td class="n">${formatPercent(failed, handedIn)}</td></tr>\n`,
+        `<tr><td>${escapeXml(name)}</td><td class="n">${failed}</td><td class="n">${formatPercent(failed, handedIn)}</td></tr>\n`,
     );
     const distribution = scores.map(
       (row) =>
         `<tr><td class="n">${row.score}</td><td class="n">${row.learners}</td><td>${htmlBar(row.learners, handedIn)}</td></tr>\n`,
     );
     const points = `<table><tr><th>points</th><th>learners</th><th></th></tr>\n${distribution.join("")}</table>\n`;
-    const head = `<h2>${xml(id)}</h2>\n<p>${describeResults(exercise, learners)}</p>\n`;
+    const head = `<h2>${escapeXml(id)}</h2>\n<p>${describeResults(exercise, learners)}</p>\n`;
     const table = `<table><tr><th>check</th><th>failed</th><th></th></tr>\n${rows.join("")}</table>\n`;
     return head + (handedIn === 0 ? "" : points) + table + frequent.map(mistakeHtml).join("");
   });
-  const intro = `<h1>Class summary</h1>\n<p>${learners} learners, judged in the sandbox “${xml(sandbox)}”.</p>\n`;
+  const intro = `<h1>Class summary</h1>\n<p>${learners} learners, judged in the sandbox “${escapeXml(sandbox)}”.</p>\n`;
   const warning = incompleteWarning(summary).map((line) => `<p><strong>${line}</strong></p>\n`);
-  return page("Class summary", intro + warning.join("") + parts.join("") + namesHtml(exercises, remarks));
+  return htmlPage("Class summary", intro + warning.join("") + parts.join("") + namesHtml(exercises, remarks));
 }
 
 const matchingNote = "An answer is named if it fails the same checks as a known mistake.";
@@ -133,7 +133,7 @@ function namesHtml(exercises: ClassSummary["exercises"], remarks: ClassSummary["
   const listHtml = (title: string, lines: readonly string[]): string =>
     lines.length === 0
       ? ""
-      : `<h3>${xml(title)}</h3>\n<ul>\n${lines.map((line) => `<li>${xml(line)}</li>\n`).join("")}</ul>\n`;
+      : `<h3>${escapeXml(title)}</h3>\n<ul>\n${lines.map((line) => `<li>${escapeXml(line)}</li>\n`).join("")}</ul>\n`;
   const mistakes = exercises.map((exercise) =>
     listHtml(
       exercise.id,

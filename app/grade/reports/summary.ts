@@ -1,7 +1,7 @@
 /** Computes the class's statistics for the teacher. */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
-import { failingChecks, failingWords } from "../batch";
-import type { KnownMistake, Resemblance } from "../batch";
+import { failingChecks, failingMessages } from "../batch";
+import type { KnownMistake, MistakesByExercise } from "../batch";
 import { frequentMistakes } from "./frequent";
 import type { FrequentMistake } from "./frequent";
 import { allRemarks } from "./remarks";
@@ -35,7 +35,7 @@ export interface ClassSummary {
 /** @param remarks the remarks about the whole class. Default: none */
 export function classSummary(
   results: readonly SubmissionResult[],
-  mistakesByExercise: Resemblance,
+  mistakesByExercise: MistakesByExercise,
   remarks: readonly string[] = [],
   ungraded: readonly string[] = [],
 ): ClassSummary {
@@ -94,6 +94,6 @@ function mistakesOf(
 /** The known mistakes that fail the same checks, narrowed to those with the same messages if there are any. */
 function matchingMistakes(exercise: ExerciseResult, knownMistakes: readonly KnownMistake[]): readonly string[] {
   const withSameChecks = knownMistakes.filter(({ failing }) => failing === failingChecks(exercise));
-  const withSameMessages = withSameChecks.filter(({ found: messages }) => messages === failingWords(exercise));
+  const withSameMessages = withSameChecks.filter(({ found: messages }) => messages === failingMessages(exercise));
   return (withSameMessages.length > 0 ? withSameMessages : withSameChecks).map(({ mistake }) => mistake);
 }

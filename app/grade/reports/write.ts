@@ -8,7 +8,7 @@ import type { Batch } from "../batch";
 import { addLearners } from "../roster/by-hand";
 import { foldedName } from "../submissions/names";
 import { feedbackHtml, feedbackMarkdown } from "./feedback";
-import { classroom50, classroomRun, gradescope, junit, withoutPictures } from "./formats";
+import { classroom50Report, classroomRun, gradescopeReport, junitReport, withoutPictures } from "./formats";
 import { scoresFiles } from "./scores";
 import { oncePerGroup, similarAnswers, similarHtml } from "./similar";
 import { classSummary } from "./summary";
@@ -20,13 +20,13 @@ const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)
 const learnerReports: Readonly<
   Record<string, (result: SubmissionResult, run: ReturnType<typeof classroomRun>) => string>
 > = {
-  "gradescope.json": (result) => formatJson(gradescope(result)),
-  "classroom50.json": (result, run) => formatJson(classroom50(result, run)),
+  "gradescope.json": (result) => formatJson(gradescopeReport(result)),
+  "classroom50.json": (result, run) => formatJson(classroom50Report(result, run)),
   "feedback.md": (result) => feedbackMarkdown(result),
   "feedback.html": (result) => feedbackHtml(result),
 };
 
-export interface TeachersStyle {
+export interface ReportOptions {
   /** The teaching assistants who share the manual marking. Default: those with a `by-hand-NAME.csv` in the folder. */
   readonly assistants?: readonly string[];
   /** The CSV separator of the teacher's spreadsheet program. Default: a comma. */
@@ -51,10 +51,10 @@ export async function writeScores(
  */
 export async function writeReports(
   out: string,
-  { results, resemblance: knownMistakes, remarks, sandbox, ungraded, answers, stubOf }: Batch,
+  { results, knownMistakes, remarks, sandbox, ungraded, answers, stubOf }: Batch,
   environment: Readonly<Record<string, string | undefined>>,
   now: Date,
-  { assistants = [], separator = "," }: TeachersStyle = {},
+  { assistants = [], separator = "," }: ReportOptions = {},
 ): Promise<void> {
   const pairs = similarAnswers(oncePerGroup(answers), stubOf);
   const similarityRemarks =
@@ -66,7 +66,7 @@ export async function writeReports(
   await writeScores(out, { results, ungraded }, separator);
   const files: [string, string][] = [
     ["results.json", formatJson({ sandbox: level, submissions, remarks, ...incomplete })],
-    ["junit.xml", junit(results, ungraded)],
+    ["junit.xml", junitReport(results, ungraded)],
     ["summary.json", formatJson(summary)],
     ["summary.md", summaryMarkdown(summary)],
     ["summary.html", summaryHtml(summary)],

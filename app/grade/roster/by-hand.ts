@@ -70,7 +70,7 @@ export async function allMarks(folder: string): Promise<readonly Mark[]> {
 }
 
 /** Rereads the marks after grading. If a file has become invalid, falls back to those read before. */
-export async function marksNow(
+export async function reloadMarks(
   folder: string,
   previousMarks: readonly Mark[],
 ): Promise<{ readonly marks: readonly Mark[]; readonly remarks: readonly string[] }> {

@@ -1,18 +1,18 @@
 /** Applies the teacher's inputs to a class's grading results: the roster, the deadline and manual marks. */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
-import { someOf } from "../submissions/answers";
+import { abbreviateList } from "../submissions/answers";
 import type { Mark } from "./by-hand";
 import type { Corrections } from "./corrections";
-import { matched } from "./matching";
-import type { Matched } from "./matching";
-import { ownersAmong } from "./owners";
+import { matchToRoster } from "./matching";
+import type { MatchedBatch } from "./matching";
+import { createOwnerFinder } from "./owners";
 import type { Owners } from "./owners";
-import { finderOf, withoutZeros } from "./people";
+import { createPersonFinder, stripLeadingZeros } from "./people";
 import type { Person, Roster } from "./people";
-import { zonedTime } from "./times";
+import { formatZonedTime } from "./times";
 
-export interface Known {
+export interface TeacherInputs {
   /** The class list, if one was given. */
   readonly roster?: Roster;
   /** The teacher's manual assignments of submissions and files. */
@@ -29,16 +29,16 @@ export interface Extension {
   readonly deadline: number;
 }
 
-export function withKnown(batch: Batch, inputs: Known): Matched {
+export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): MatchedBatch {
   const { roster, corrections } = inputs;
   const people = roster?.people ?? corrections?.people ?? [];
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
-  const ownersOf = ownersAmong(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
+  const ownersOf = createOwnerFinder(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
   const isComplete = roster !== undefined;
-  const matchedBatch: Matched =
+  const matchedBatch: MatchedBatch =
     people.length === 0 && !isComplete
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
-      : matched(batch, { people, isComplete, ownersOf });
+      : matchToRoster(batch, { people, isComplete, ownersOf });
   const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
   const { entryOf: markOf, unused } = matchEntries(marks, matchedBatch, people, ownersOf);
   const extensions = matchEntries(inputs.extensions ?? [], matchedBatch, people, ownersOf);
@@ -57,13 +57,13 @@ export function withKnown(batch: Batch, inputs: Known): Matched {
     ...extensions.unused.map(
       ({ learner }) => `--extension was not used for ${learner}. Name each learner once, as in scores.csv`,
     ),
-    ...(roster?.table.isGuessed === true
+    ...(roster?.table.isEncodingGuessed === true
       ? ["The class list is not UTF-8. If letters in its names are wrong, save it as CSV UTF-8"]
       : []),
     ...(inputs.deadline === undefined
       ? []
       : [
-          `The deadline is ${zonedTime(inputs.deadline)}. ` +
+          `The deadline is ${formatZonedTime(inputs.deadline)}. ` +
             "For another time zone, add it after the time, as in 2026-03-01T18:00+01:00",
         ]),
     ...(unused.length === 0
@@ -75,7 +75,7 @@ export function withKnown(batch: Batch, inputs: Known): Matched {
     ...(inputs.deadline === undefined || resultsWithoutTime.length === 0
       ? []
       : [
-          `The deadline was not applied to ${someOf(resultsWithoutTime.map(({ learner }) => learner))}: the files do not say when ` +
+          `The deadline was not applied to ${abbreviateList(resultsWithoutTime.map(({ learner }) => learner))}: the files do not say when ` +
             "they were handed in. If you set a due date in Canvas, it marks late files; for Moodle, use its " +
             "grading worksheet as --roster",
         ]),
@@ -95,11 +95,11 @@ interface EntryMatches<Entry> {
  */
 function matchEntries<Entry extends { readonly learner: string }>(
   entries: readonly Entry[],
-  { results, ungraded, personOf, groupWork }: Matched,
+  { results, ungraded, personOf, groupWork }: MatchedBatch,
   people: readonly Person[],
   ownersOf: (learner: string) => Owners,
 ): EntryMatches<Entry> {
-  const { find } = finderOf(people);
+  const { find } = createPersonFinder(people);
   const groups = new Set(groupWork.values());
   const peopleOf = (learner: string): readonly Person[] => {
     // Do not look up a group's submission as a person: its name may contain a single learner's name or id.
@@ -110,7 +110,7 @@ function matchEntries<Entry extends { readonly learner: string }>(
   const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
     const owners = new Set<Person | undefined>(peopleOf(learner));
     if (owners.size > 0) return results.filter((result) => owners.has(personOf.get(result.learner)));
-    const hasSameNumber = (result: SubmissionResult): boolean => withoutZeros(result.learner) === withoutZeros(learner);
+    const hasSameNumber = (result: SubmissionResult): boolean => stripLeadingZeros(result.learner) === stripLeadingZeros(learner);
     const numberMatches = /^\d+$/.test(learner) ? results.filter(hasSameNumber) : [];
     return numberMatches.length === 1 ? numberMatches : [];
   };
@@ -138,7 +138,7 @@ function withLateness(result: SubmissionResult, deadline?: number, extension?: E
   );
   const remarks = extension && [
     ...(result.remarks ?? []),
-    `The deadline was extended to ${zonedTime(extension.deadline)}`,
+    `The deadline was extended to ${formatZonedTime(extension.deadline)}`,
   ];
   return { ...withoutLateFlag, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
 }
@@ -162,7 +162,7 @@ function formatLateness(
  * Parses a deadline: a date, which means the end of that day, or a date and a time. The default time zone is this
  * machine's.
  */
-export function deadlineOf(text: string): number | undefined {
+export function parseDeadline(text: string): number | undefined {
   const [, date = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];
   const parsed = Date.parse(`${date}T${time.replaceAll(" ", "")}`);
   return date === "" || Number.isNaN(parsed) ? undefined : parsed;

@@ -4,10 +4,10 @@
  */
 import { readIfPresent } from "../../work/disk/files";
 import { foldedName } from "../submissions/names";
-import { calledIn } from "./matching";
-import type { Matched } from "./matching";
+import { nameOrIdOf } from "./matching";
+import type { MatchedBatch } from "./matching";
 import { addRows } from "./own-table";
-import { finderOf } from "./people";
+import { createPersonFinder } from "./people";
 import type { Person } from "./people";
 import { readTable } from "./table";
 import type { Columns } from "./table";
@@ -49,7 +49,7 @@ export async function readCorrections(
   const exercises = new Map<string, string>();
   const owners = new Map<string, readonly Person[]>();
   const peopleByName = new Map<string, Person>();
-  const { find } = finderOf(people ?? []);
+  const { find } = createPersonFinder(people ?? []);
   const personOf = (name: string, location: string): Person => {
     const isPath = /^\d\d-.+\//.test(name);
     const matches = isPath ? [] : people === undefined ? [findOrCreatePerson(name, peopleByName)] : find(name);
@@ -104,7 +104,7 @@ function findOrCreatePerson(name: string, peopleByName: Map<string, Person>): Pe
   return person;
 }
 
-export interface Unclear {
+export interface UnclearItem {
   /** A submission's name, or a file's path prefixed with its learner: `ada/aufgabe1.ts`. */
   readonly found: string;
   /** The candidate learners or exercises. */
@@ -112,11 +112,11 @@ export interface Unclear {
 }
 
 /** The items that the teacher must assign: submissions that match no learner, and files that match no exercise. */
-export function unclearIn({ unassigned, unclear = [], results }: Matched): readonly Unclear[] {
+export function unclearItemsOf({ unassigned, unclear = [], results }: MatchedBatch): readonly UnclearItem[] {
   const isRosterKnown =
     results.some(({ name }) => name !== undefined) ||
-    unassigned.some(({ possible: candidates }) => candidates.length > 0);
-  const people = unassigned.map(({ learner, possible: candidates }) => ({
+    unassigned.some(({ candidates }) => candidates.length > 0);
+  const people = unassigned.map(({ learner, candidates }) => ({
     found: learner,
     perhaps: candidates.map((person) => uniqueLabelOf(person, candidates)).join(" or "),
   }));
@@ -129,12 +129,12 @@ export function unclearIn({ unassigned, unclear = [], results }: Matched): reado
 
 /** An unambiguous label for a person: the name, or the id if the name is shared. */
 function uniqueLabelOf(person: Person, candidates: readonly Person[]): string {
-  const isShared = finderOf(candidates).find(person.name).length > 1;
-  return isShared && person.id !== "" ? person.id : calledIn(person);
+  const isShared = createPersonFinder(candidates).find(person.name).length > 1;
+  return isShared && person.id !== "" ? person.id : nameOrIdOf(person);
 }
 
 /** Appends a row for each new unclear name. Existing rows are unchanged. */
-export async function addUnclear(path: string, unclear: readonly Unclear[], separator?: string): Promise<void> {
+export async function appendUnclearItems(path: string, unclear: readonly UnclearItem[], separator?: string): Promise<void> {
   if (unclear.length === 0) return;
   const rows = unclear.map(({ found, perhaps }) => ({ found, is: "", perhaps }));
   await addRows<"found" | "is" | "perhaps">(path, { ...columns, perhaps: /^perhaps$/ }, "found", rows, separator);

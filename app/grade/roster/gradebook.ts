@@ -8,12 +8,12 @@
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { csvFile } from "../reports/csv";
 import { awaitsGrade, problemsOf } from "../reports/formats";
-import { xml } from "../../course/xml";
+import { escapeXml } from "../../course/xml";
 import { totalOf } from "./class";
-import { worksheetPlaces } from "./moodle";
-import type { WorksheetPlaces } from "./moodle";
+import { findWorksheetColumns } from "./moodle";
+import type { WorksheetColumns } from "./moodle";
 import type { Roster } from "./people";
-import { plainWord } from "./table";
+import { normaliseName } from "./table";
 
 export interface Gradebook {
   readonly platform: "Canvas" | "Moodle";
@@ -41,7 +41,7 @@ export function gradebookOf(
   // Canvas has names in one column or, depending on the account's settings, in two.
   if (/^(student|lastname,firstname),id(,|$)/i.test(head.join(",")) && head.some(isSection))
     return fillCanvasGradebook(file, assignment);
-  const columns = worksheetPlaces(cells, header);
+  const columns = findWorksheetColumns(cells, header);
   return columns === undefined ? undefined : fillMoodleWorksheet(file, columns);
 }
 
@@ -70,11 +70,11 @@ function scalePoints(points: number, maxScore: number, platformMaximum: number):
 function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: string | undefined): Gradebook {
   const identityColumnCount = head.findIndex(isSection) + 1;
   const assignmentColumns = head.slice(identityColumnCount).filter((cell) => / \(\d+\)$/.test(cell));
-  const assignmentNameOf = (cell: string): string => plainWord(cell.replace(/ \(\d+\)$/, ""));
+  const assignmentNameOf = (cell: string): string => normaliseName(cell.replace(/ \(\d+\)$/, ""));
   const requestedColumn =
     assignment === undefined
       ? undefined
-      : assignmentColumns.find((cell) => assignmentNameOf(cell) === plainWord(assignment));
+      : assignmentColumns.find((cell) => assignmentNameOf(cell) === normaliseName(assignment));
   const column =
     requestedColumn ??
     (assignment === undefined && assignmentColumns.length === 1 ? assignmentColumns[0]! : (assignment ?? "distlab"));
@@ -118,7 +118,7 @@ function maximumOf(rows: GradeSheet["rows"], resultAt: GradeSheet["resultAt"]): 
 /** Fills in a Moodle worksheet. Moodle requires commas, UTF-8 and its original columns. */
 function fillMoodleWorksheet(
   { head, rows, resultAt }: GradeSheet,
-  { grade, most: maxGrade, comments }: WorksheetPlaces,
+  { grade, maxGrade, comments }: WorksheetColumns,
 ): Gradebook {
   const filledRows = rows.map((row, index) => {
     const result = resultAt(index);
@@ -169,6 +169,6 @@ function feedbackCommentOf(result: SubmissionResult): string {
   const reasons = firstFailures.map(({ name, message }) => `${name}: ${message}`);
   const teacherComment = result.byHand?.comment ?? "";
   return [...(teacherComment === "" ? [] : [teacherComment]), ...scores, ...reasons, ...problemsOf(result)]
-    .map(xml)
+    .map(escapeXml)
     .join("<br>");
 }

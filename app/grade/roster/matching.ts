@@ -1,10 +1,10 @@
 /** Matches submissions to the roster, so that each learner has one result: their own, their group's, or "missing". */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
-import { someOf } from "../submissions/answers";
-import { latestAnswers, together } from "./attempts";
+import { abbreviateList } from "../submissions/answers";
+import { latestAnswers, mergeAttempts } from "./attempts";
 import type { Owners } from "./owners";
-import { isNamedOtherwise } from "./people";
+import { hasNameMismatch } from "./people";
 import type { Person } from "./people";
 
 export interface ClassList {
@@ -15,14 +15,14 @@ export interface ClassList {
 }
 
 /** A submission that only the teacher can assign, with its possible owners. */
-export interface Unassigned {
+export interface UnassignedSubmission {
   readonly learner: string;
-  readonly possible: readonly Person[];
+  readonly candidates: readonly Person[];
 }
 
 /** A class's grading results after matching, with exactly one result per learner. */
-export interface Matched extends Batch {
-  readonly unassigned: readonly Unassigned[];
+export interface MatchedBatch extends Batch {
+  readonly unassigned: readonly UnassignedSubmission[];
   /** The roster entry for each learner name in the results. */
   readonly personOf: ReadonlyMap<string, Person>;
   /** The name of a group's submission, by each member's name in the results. */
@@ -38,13 +38,13 @@ interface OwnedSubmission {
 
 interface OwnerAssignment {
   readonly owned: readonly OwnedSubmission[];
-  readonly strangers: readonly SubmissionResult[];
-  readonly unassigned: readonly Unassigned[];
+  readonly unassignedResults: readonly SubmissionResult[];
+  readonly unassigned: readonly UnassignedSubmission[];
   /** Submissions that corrections.csv excludes. */
   readonly ignored: readonly string[];
 }
 
-export const calledIn = ({ name, id }: Person): string => name || id;
+export const nameOrIdOf = ({ name, id }: Person): string => name || id;
 
 const isCertain = (kind: Owners["kind"]): boolean => kind === "known" || kind === "corrected";
 
@@ -64,21 +64,21 @@ function assignOwners(results: readonly SubmissionResult[], ownersOf: ClassList[
       owners: people,
       kind,
     })),
-    strangers: others.map(({ result }) => result),
+    unassignedResults: others.map(({ result }) => result),
     unassigned: others.map(({ result: { learner }, people }) => ({ learner, possible: people })),
     ignored: matches.flatMap(({ result, kind }) => (kind === "nobody" ? [result.learner] : [])),
   };
 }
 
-export function matched(batch: Batch, list: ClassList): Matched {
+export function matchToRoster(batch: Batch, list: ClassList): MatchedBatch {
   const { people, isComplete, ownersOf } = list;
-  const { owned, strangers: unassignedResults, unassigned, ignored } = assignOwners(batch.results, ownersOf);
+  const { owned, unassignedResults, unassigned, ignored } = assignOwners(batch.results, ownersOf);
   const attempts = new Map<Person, OwnedSubmission[]>();
   for (const submission of owned)
     for (const person of submission.owners) attempts.set(person, [...(attempts.get(person) ?? []), submission]);
   // Learners who may own an unassigned or ungraded submission.
   const possibleOwners = new Set([
-    ...unassigned.flatMap((submission) => submission.possible),
+    ...unassigned.flatMap((submission) => submission.candidates),
     ...batch.ungraded.flatMap((learner) => ownersOf(learner).people),
   ]);
   const nonSubmitters = isComplete
@@ -91,7 +91,7 @@ export function matched(batch: Batch, list: ClassList): Matched {
   ]);
   const answers = new Map(unassignedResults.map(({ learner }) => [learner, batch.answers.get(learner) ?? []]));
   for (const [person, submissions] of attempts) {
-    const name = answers.has(calledIn(person)) ? `${person.name} (${person.id || person.line})` : calledIn(person);
+    const name = answers.has(nameOrIdOf(person)) ? `${person.name} (${person.id || person.line})` : nameOrIdOf(person);
     answers.set(name, latestAnswers(submissions, batch.answers));
   }
   return {
@@ -103,9 +103,9 @@ export function matched(batch: Batch, list: ClassList): Matched {
     unassigned,
     remarks: [
       ...uncertainMatchRemarks(owned),
-      ...(nonSubmitters.length === 0 ? [] : [`Handed in nothing: ${nonSubmitters.map(calledIn).join(", ")}`]),
+      ...(nonSubmitters.length === 0 ? [] : [`Handed in nothing: ${nonSubmitters.map(nameOrIdOf).join(", ")}`]),
       ...unassignedRemarks(unassigned, isComplete),
-      ...(ignored.length === 0 ? [] : [`Left out, as corrections.csv says: ${someOf(ignored)}`]),
+      ...(ignored.length === 0 ? [] : [`Left out, as corrections.csv says: ${abbreviateList(ignored)}`]),
       ...batch.remarks,
     ],
   };
@@ -113,7 +113,7 @@ export function matched(batch: Batch, list: ClassList): Matched {
 
 function rowOf(person: Person, submissions: readonly OwnedSubmission[], batch: Batch): Row {
   const result = withPersonDetails(
-    together(
+    mergeAttempts(
       submissions.map((submission) => submission.result),
       batch.answers,
     ),
@@ -121,7 +121,7 @@ function rowOf(person: Person, submissions: readonly OwnedSubmission[], batch: B
   );
   const partners = new Set(submissions.flatMap(({ owners }) => (owners.length > 1 ? owners : [])));
   if (partners.size === 0) return { result };
-  const remark = `Handed in by a group: ${[...partners].map(calledIn).join(", ")}`;
+  const remark = `Handed in by a group: ${[...partners].map(nameOrIdOf).join(", ")}`;
   // Each member of a group gets a separate row.
   const memberResult = { ...result, learner: person.id || person.name, remarks: [...(result.remarks ?? []), remark] };
   return { result: memberResult, work: result.learner };
@@ -129,11 +129,11 @@ function rowOf(person: Person, submissions: readonly OwnedSubmission[], batch: B
 
 function uncertainMatchRemarks(owned: readonly OwnedSubmission[]): readonly string[] {
   const remarkFor = (rule: string, submissions: readonly OwnedSubmission[]): readonly string[] => {
-    const names = submissions.map(({ result, owners }) => `${result.learner} (${owners.map(calledIn).join(", ")})`);
-    return names.length === 0 ? [] : [`${rule} (please check): ${someOf(names)}`];
+    const names = submissions.map(({ result, owners }) => `${result.learner} (${owners.map(nameOrIdOf).join(", ")})`);
+    return names.length === 0 ? [] : [`${rule} (please check): ${abbreviateList(names)}`];
   };
   const isMatchedOnlyById = ({ result, owners: [first, ...others], kind }: OwnedSubmission): boolean =>
-    kind === "known" && others.length === 0 && isNamedOtherwise(result.learner, first!);
+    kind === "known" && others.length === 0 && hasNameMismatch(result.learner, first!);
   return [
     ...remarkFor("Matched only by their id", owned.filter(isMatchedOnlyById)),
     ...remarkFor(
@@ -143,15 +143,15 @@ function uncertainMatchRemarks(owned: readonly OwnedSubmission[]): readonly stri
   ];
 }
 
-function unassignedRemarks(unassigned: readonly Unassigned[], isComplete: boolean): readonly string[] {
-  const unknownNames = unassigned.flatMap(({ learner, possible: candidates }) =>
+function unassignedRemarks(unassigned: readonly UnassignedSubmission[], isComplete: boolean): readonly string[] {
+  const unknownNames = unassigned.flatMap(({ learner, candidates }) =>
     candidates.length === 0 ? [learner] : [],
   );
   return [
     ...(unknownNames.length === 0 || !isComplete ? [] : [`Not on the roster: ${unknownNames.join(", ")}`]),
-    ...unassigned.flatMap(({ learner, possible: candidates }) => {
-      const names = candidates.map((person) => `${calledIn(person)} in line ${person.line}`);
-      return names.length === 0 ? [] : [`${learner} could be ${someOf(names)} of the roster`];
+    ...unassigned.flatMap(({ learner, candidates }) => {
+      const names = candidates.map((person) => `${nameOrIdOf(person)} in line ${person.line}`);
+      return names.length === 0 ? [] : [`${learner} could be ${abbreviateList(names)} of the roster`];
     }),
   ];
 }

@@ -1,8 +1,8 @@
 /** Appends rows to the CSV files that the teacher edits (by-hand.csv, corrections.csv), preserving those edits. */
 import { readIfPresent, writeAtomically } from "../../work/disk/files";
 import { byteOrderMark, spreadsheetFile, spreadsheetRows } from "../reports/csv";
-import { textOf } from "../submissions/gather";
-import { withoutZeros } from "./people";
+import { toUtf8 } from "../submissions/gather";
+import { stripLeadingZeros } from "./people";
 import { readTable } from "./table";
 import type { Columns } from "./table";
 
@@ -28,7 +28,7 @@ export async function addRows<Column extends string>(
   }
   const { cells, header, places: columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
   // A spreadsheet may have turned 00123 into 123.
-  const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? withoutZeros(text) : text);
+  const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? stripLeadingZeros(text) : text);
   const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[key])));
   const newRows = rows.filter((row) => !existingKeys.has(normaliseKey(row[key])));
   if (columnIndexes[key] === -1 || newRows.length === 0) return;
@@ -38,7 +38,7 @@ export async function addRows<Column extends string>(
       return name === undefined ? "" : row[name];
     }),
   );
-  const text = textOf(bytes).text.toString("utf8").replace(byteOrderMark, "");
+  const text = toUtf8(bytes).text.toString("utf8").replace(byteOrderMark, "");
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? "\r\n";
   const missingLineEnd = /[\r\n]$/.test(text) ? "" : lineEnd;
   // Always UTF-8, which can encode every name, with a byte order mark for Excel.

@@ -1,7 +1,7 @@
 /** Finds a submission's owners, a learner or a group, from its name. */
-import { finderOf, wordsOf } from "./people";
+import { createPersonFinder, wordsOf } from "./people";
 import type { Person } from "./people";
-import { plainWord } from "./table";
+import { normaliseName } from "./table";
 
 export interface Owners {
   /**
@@ -35,19 +35,19 @@ const memberSeparatorPattern = /[+&;,]|\s(?:and|und|et|y|e|en|i|a)\s/iu;
 /** Separators that may also occur inside a name. */
 const ambiguousSeparatorPattern = /[\s_-]/;
 
-export function ownersAmong(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
+export function createOwnerFinder(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
   const { corrected = () => undefined, ids = [] } = options;
-  const { find } = finderOf(people);
+  const { find } = createPersonFinder(people);
   const teams = new Map<string, Person[]>();
   for (const person of people) {
-    const team = plainWord(person.group ?? "");
+    const team = normaliseName(person.group ?? "");
     if (team !== "") teams.set(team, [...(teams.get(team) ?? []), person]);
   }
   /** Adds these people's team mates. */
   const withTeamMates = (learners: readonly Person[]): readonly Person[] => [
     ...new Set(
       learners.flatMap((member) =>
-        member.isInTeam ? (teams.get(plainWord(member.group ?? "")) ?? [member]) : [member],
+        member.isInTeam ? (teams.get(normaliseName(member.group ?? "")) ?? [member]) : [member],
       ),
     ),
   ];
@@ -69,11 +69,11 @@ export function ownersAmong(people: readonly Person[], options: OwnerOptions = {
       return { kind: correctedOwners.length === 0 ? "nobody" : "corrected", people: withTeamMates(correctedOwners) };
     const baseName = learner.replace(/ \(\d+\)$/, "");
     // Platforms append an id to a group's name, and it may equal a learner's id.
-    const team = teams.get(plainWord(baseName)) ?? teams.get(plainWord(baseName.replace(/_\d+$/, "")));
+    const team = teams.get(normaliseName(baseName)) ?? teams.get(normaliseName(baseName.replace(/_\d+$/, "")));
     if (team !== undefined) return { kind: "known", people: team };
     const matchedPeople = find(learner);
     // Before 4.1, Moodle appended one member to the group's name: `Team 3-Ada Lovelace_12345`.
-    const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) => teams.get(plainWord(baseName.slice(0, index))));
+    const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) => teams.get(normaliseName(baseName.slice(0, index))));
     const prefixTeam = prefixTeams.find(
       (members) => members !== undefined && matchedPeople.some((member) => members.includes(member)),
     );

@@ -1,9 +1,9 @@
 /** Reads a roster (class list) from the CSV export of a learning platform or a registrar, and looks up people in it. */
-import { worksheetPlaces } from "./moodle";
-import type { WorksheetPlaces } from "./moodle";
-import { linesAboveMost, plainWord, readTable } from "./table";
+import { findWorksheetColumns } from "./moodle";
+import type { WorksheetColumns } from "./moodle";
+import { maxHeaderSearchRows, normaliseName, readTable } from "./table";
 import type { Columns, Table } from "./table";
-import { timeOf } from "./times";
+import { parseDateTime } from "./times";
 
 export interface Person {
   /** The full name: `Ada Lovelace`. May be empty. */
@@ -60,7 +60,7 @@ export function readRoster(bytes: Buffer): Roster {
   // .xlsx and .ods files are zip archives.
   if (bytes.subarray(0, 2).toString() === "PK") throw new Error(`it is not a CSV file. ${formatAdvice}`);
   const table = readTable(bytes, columns);
-  const worksheets = table.cells.slice(0, linesAboveMost).map((_, index) => worksheetPlaces(table.cells, index));
+  const worksheets = table.cells.slice(0, maxHeaderSearchRows).map((_, index) => findWorksheetColumns(table.cells, index));
   const header = worksheets.findIndex((worksheetColumns) => worksheetColumns !== undefined);
   const roster =
     header === -1
@@ -76,7 +76,7 @@ export function readRoster(bytes: Buffer): Roster {
 function peopleInWorksheet(
   table: Table<RosterColumn>,
   header: number,
-  { identifier, group, grade, submitted }: WorksheetPlaces,
+  { identifier, group, grade, submitted }: WorksheetColumns,
 ): readonly Person[] {
   const valuesByLine = new Map(table.header === header ? table.rows.map(({ line, values }) => [line, values]) : []);
   // The second column normally has the name. With anonymous grading, it has the submission's status instead.
@@ -118,7 +118,7 @@ function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readon
   if (/^(points possible|test student)$/i.test(name)) return [];
   const ids = [number, platform, login, email].filter((id) => id !== "");
   if (name === "" && ids.length === 0) return [];
-  const handedIn = timeOf(submitted);
+  const handedIn = parseDateTime(submitted);
   const team = group === "" ? {} : { group };
   return [{ name, id: ids[0] ?? "", ids, line, ...team, ...(handedIn === undefined ? {} : { handedIn }) }];
 }
@@ -128,7 +128,7 @@ function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readon
  * @throws Error that names who is not on the roster, or is in two groups
  */
 export function withGroups(people: readonly Person[], groups: readonly Person[]): readonly Person[] {
-  const { find } = finderOf(people);
+  const { find } = createPersonFinder(people);
   const teams = new Map<Person, string>();
   for (const { group = "", name, id, ids, line } of groups) {
     if (group === "") continue;
@@ -137,7 +137,7 @@ export function withGroups(people: readonly Person[], groups: readonly Person[])
     if (others.length > 0)
       throw new Error(`line ${line}: ${name || id} could be several learners; add a column with ids`);
     const previousGroup = teams.get(match) ?? group;
-    if (plainWord(previousGroup) !== plainWord(group))
+    if (normaliseName(previousGroup) !== normaliseName(group))
       throw new Error(
         `line ${line} puts ${name || id} into ${group}, and an earlier line into ${previousGroup}; keep one of them`,
       );
@@ -167,7 +167,7 @@ function readHeaderlessRoster(cells: readonly (readonly string[])[]): readonly P
 }
 
 /** Looks up people on the roster by a submission's name. */
-export interface Finder {
+export interface PersonFinder {
   /** All people that the name may refer to. */
   find(learner: string): readonly Person[];
 }
@@ -176,20 +176,20 @@ export interface Finder {
  * Indexes a roster. A lookup tries these rules in order, until one matches: the text is an id; it is `name_id` and both
  * parts match; the name matches; the id after `_` matches; it is an id apart from leading zeros.
  */
-export function finderOf(people: readonly Person[]): Finder {
+export function createPersonFinder(people: readonly Person[]): PersonFinder {
   const entries = people.map((person) => ({
     person,
-    ids: new Set(person.ids.flatMap((id) => [foldedId(id), foldedId(id.replace(/@.*/, ""))])),
-    shortIds: new Set(person.ids.map((id) => withoutZeros(foldedId(id)))),
+    ids: new Set(person.ids.flatMap((id) => [normaliseId(id), normaliseId(id.replace(/@.*/, ""))])),
+    shortIds: new Set(person.ids.map((id) => stripLeadingZeros(normaliseId(id)))),
     names: new Set(spellingsOf(person.name)),
   }));
   return {
     find(submissionName) {
       const learner = submissionName.replace(/ \(\d+\)$/, "");
-      const fullId = foldedId(learner);
+      const fullId = normaliseId(learner);
       // Platforms append their id to the name: `Ada Lovelace_12345`.
       const [, namePart = learner, idPart = ""] = /^(.+?)_([^_]+(?:@.+)?)$/.exec(learner) ?? [];
-      const suffix = foldedId(idPart);
+      const suffix = normaliseId(idPart);
       const nameSpellings = new Set([...spellingsOf(learner), ...spellingsOf(namePart)]);
       const matchesName = ({ names }: (typeof entries)[number]): boolean =>
         [...names].some((name) => nameSpellings.has(name));
@@ -200,7 +200,7 @@ export function finderOf(people: readonly Person[]): Finder {
         // Ignore short numeric suffixes: `mueller_2` is a second attempt, even if somebody's id is 2.
         ({ ids }) => !/^\d{1,2}$/.test(suffix) && ids.has(suffix),
         // A spreadsheet may have turned 00123 into 123.
-        ({ shortIds }) => /^\d+$/.test(fullId) && shortIds.has(withoutZeros(fullId)),
+        ({ shortIds }) => /^\d+$/.test(fullId) && shortIds.has(stripLeadingZeros(fullId)),
       ];
       for (const rule of rules) {
         const matches = entries.filter((entry) => rule(entry));
@@ -212,22 +212,22 @@ export function finderOf(people: readonly Person[]): Finder {
 }
 
 /** Normalises an id for comparison. A spreadsheet may have saved 1002 as 1002.0 or 1002,00. */
-export const foldedId = (id: string): string =>
+export const normaliseId = (id: string): string =>
   id
     .normalize("NFC")
     .trim()
     .toLowerCase()
     .replace(/^(\d+)[.,]00?$/, "$1");
-export const withoutZeros = (id: string): string => id.replace(/^0+(?=.)/, "");
+export const stripLeadingZeros = (id: string): string => id.replace(/^0+(?=.)/, "");
 
 /** Whether a submission matched only by its id, while its name looks like another person's. */
-export function isNamedOtherwise(learner: string, { name, ids }: Person): boolean {
+export function hasNameMismatch(learner: string, { name, ids }: Person): boolean {
   const [, namePart = ""] = /^(\D+)_[^_]+(?: \(\d+\))?$/.exec(learner) ?? [];
   const words = wordsOf(name).flat();
   if (namePart === "" || words.length === 0) return false;
   const nameSpellings = wordsOf(namePart).map((parts) => parts.join(""));
   return (
-    ![learner, namePart].some((text) => ids.map(foldedId).includes(foldedId(text))) &&
+    ![learner, namePart].some((text) => ids.map(normaliseId).includes(normaliseId(text))) &&
     !words.some((word) => nameSpellings.some((text) => text.includes(word)))
   );
 }
@@ -251,7 +251,7 @@ export function wordsOf(name: string): readonly (readonly string[])[] {
     text
       .replaceAll(/ß/g, "ss")
       .split(/[^\p{L}\p{M}'’]+/u)
-      .map(plainWord)
+      .map(normaliseName)
       .filter((word) => word !== ""),
   );
 }

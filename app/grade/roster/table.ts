@@ -3,8 +3,8 @@
  * by name.
  */
 import { dsvFormat } from "d3-dsv";
-import { shownText } from "../reports/csv";
-import { textOf } from "../submissions/gather";
+import { unescapeCell } from "../reports/csv";
+import { toUtf8 } from "../submissions/gather";
 
 /** A pattern for each column's name, matched in lower case without accents, spaces or punctuation. */
 export type Columns<Column extends string> = { readonly [column in Column]: RegExp };
@@ -28,14 +28,14 @@ export interface Table<Column extends string> {
   /** The file's line number of the first row in `cells`. */
   readonly firstLine: number;
   /** Whether the character encoding was guessed. */
-  readonly isGuessed: boolean;
+  readonly isEncodingGuessed: boolean;
 }
 
 /** The number of rows that are searched for the header. */
-export const linesAboveMost = 20;
+export const maxHeaderSearchRows = 20;
 
 export function readTable<Column extends string>(bytes: Buffer, columns: Columns<Column>): Table<Column> {
-  const { text, isGuessed } = textOf(bytes);
+  const { text, isGuessed } = toUtf8(bytes);
   const content = text.toString("utf8").replace(/^\uFEFF/, "");
   // Excel's convention: a first line such as `sep=;` declares the separator.
   const [separatorLine, declaredSeparator] = /^"?sep=(.)"?\r?\n/i.exec(content) ?? [""];
@@ -43,13 +43,13 @@ export function readTable<Column extends string>(bytes: Buffer, columns: Columns
   const body = content.slice(separatorLine.length);
   const separators = declaredSeparator === undefined ? [",", ";", "\t", "|"] : [declaredSeparator];
   const candidates = separators.map((separator) => ({ separator, ...findHeader(parseRows(body, separator), columns) }));
-  const best = candidates.toSorted((a, b) => b.known - a.known || b.widest - a.widest)[0]!;
+  const best = candidates.toSorted((a, b) => b.matchCount - a.matchCount || b.maxRowLength - a.maxRowLength)[0]!;
   const { separator, cells, header, places: columnIndexes } = best;
   const rows = cells.flatMap((row, index) => {
     const isEmpty = row.every((cell) => cell.trim() === "");
     return index <= header || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, columnIndexes) }];
   });
-  return { separator, cells, header, places: columnIndexes, rows, firstLine, isGuessed };
+  return { separator, cells, header, places: columnIndexes, rows, firstLine, isEncodingGuessed: isGuessed };
 }
 
 /** A table that was copied from a chat or a wiki may have a Markdown fence around it. */
@@ -64,8 +64,8 @@ const parseRows = (text: string, separator: string): string[][] =>
 function findHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
-): Pick<Table<Column>, "cells" | "header" | "places"> & { readonly known: number; readonly widest: number } {
-  const indexesByRow = cells.slice(0, linesAboveMost).map((row) => findColumns(row, columns));
+): Pick<Table<Column>, "cells" | "header" | "places"> & { readonly matchCount: number; readonly maxRowLength: number } {
+  const indexesByRow = cells.slice(0, maxHeaderSearchRows).map((row) => findColumns(row, columns));
   const matchCounts = indexesByRow.map(
     (columnIndexes) => Object.values(columnIndexes).filter((index) => index !== -1).length,
   );
@@ -76,13 +76,13 @@ function findHeader<Column extends string>(
     cells,
     header,
     places: indexesByRow[header] ?? findColumns([], columns),
-    known: maxMatches,
-    widest: maxRowLength,
+    matchCount: maxMatches,
+    maxRowLength,
   };
 }
 
 function findColumns<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["places"] {
-  const names = row.map((cell) => plainWord(shownText(cell)));
+  const names = row.map((cell) => normaliseName(unescapeCell(cell)));
   const entries = (Object.entries(columns) as [Column, RegExp][]).map(([column, pattern]) => [
     column,
     names.findIndex((name) => pattern.test(name)),
@@ -96,13 +96,13 @@ function valuesOf<Column extends string>(
 ): Row<Column>["values"] {
   const entries = (Object.entries(columnIndexes) as [Column, number][]).map(([column, index]) => [
     column,
-    shownText(row[index] ?? "").trim(),
+    unescapeCell(row[index] ?? "").trim(),
   ]);
   return Object.fromEntries(entries) as Row<Column>["values"];
 }
 
 /** Normalises a name for comparison, so that `E-Mail address` equals `email_address`. */
-export const plainWord = (text: string): string =>
+export const normaliseName = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()

@@ -6,19 +6,19 @@ import { errorCode, writeAtomically } from "../../work/disk/files";
 import { fileNames } from "../batch";
 import type { Batch } from "../batch";
 import { feedbackHtml } from "../reports/feedback";
-import { someOf } from "../submissions/answers";
+import { abbreviateList } from "../submissions/answers";
 import { archiveSource } from "../submissions/archive";
 import { fileKind } from "../submissions/names";
-import { platformName } from "../submissions/platforms";
+import { parsePlatformName } from "../submissions/platforms";
 import { zipOf } from "../zip";
 import { gradebookOf } from "./gradebook";
-import type { Matched } from "./matching";
+import type { MatchedBatch } from "./matching";
 import type { Roster } from "./people";
-import { plainWord } from "./table";
+import { normaliseName } from "./table";
 
 const gradebookFile = "gradebook.csv";
 
-export interface Upload {
+export interface UploadOptions {
   /** The paths of the graded submissions. */
   readonly paths: readonly string[];
   readonly roster?: Roster;
@@ -29,8 +29,8 @@ export interface Upload {
 /** Writes the files, and returns notes for the teacher to read before uploading. */
 export async function writeForUpload(
   out: string,
-  batch: Batch & Partial<Pick<Matched, "personOf" | "groupWork">>,
-  upload: Upload,
+  batch: Batch & Partial<Pick<MatchedBatch, "personOf" | "groupWork">>,
+  upload: UploadOptions,
 ): Promise<readonly string[]> {
   const { results, personOf, groupWork } = batch;
   const submissions = results.map((result) => ({
@@ -44,7 +44,7 @@ export async function writeForUpload(
     const groupSubmission = groupWork?.get(learner);
     const { participant, name, group = "" } = personOf?.get(learner) ?? {};
     if (groupSubmission === undefined || participant === undefined) return nameOf(groupSubmission ?? learner);
-    const isNamedForGroup = plainWord(groupSubmission.replace(/_\d+(?: \(\d+\))?$/, "")) === plainWord(group);
+    const isNamedForGroup = normaliseName(groupSubmission.replace(/_\d+(?: \(\d+\))?$/, "")) === normaliseName(group);
     if (isNamedForGroup && nameOf(groupSubmission).includes("_assignsubmission_")) return nameOf(groupSubmission);
     return `${(name || "Participant").replaceAll(/[_/]/g, " ")}_${participant}_assignsubmission_file_feedback.html`;
   };
@@ -76,14 +76,14 @@ function unassignableFeedbackWarnings(
     .map(({ name, learner }) => name || learner);
   if (unassignableNames.length === 0) return [];
   const reason = "because it belongs to no uploaded file. Attach it in SpeedGrader";
-  return [`Canvas cannot assign the feedback for ${someOf(unassignableNames)}, ${reason}`];
+  return [`Canvas cannot assign the feedback for ${abbreviateList(unassignableNames)}, ${reason}`];
 }
 
 /** Writes gradebook.csv for the platform that exported the roster. */
 async function writeGradebook(
   out: string,
   results: readonly SubmissionResult[],
-  upload: Upload,
+  upload: UploadOptions,
 ): Promise<readonly string[]> {
   if (upload.roster === undefined) return await renameStaleGradebook(out, "Without --roster");
   const byLine = new Map(
@@ -136,7 +136,7 @@ export function uploadNames(
   // Canvas takes feedback only on the latest of somebody's submissions, whose files have the highest numbers.
   const byNumber = downloadedNames.toSorted((a, b) => canvasFileIdOf(a) - canvasFileIdOf(b));
   const byLearner = new Map(
-    byNumber.flatMap((name) => (platformName(name) ? [[platformName(name)!.learner, name]] : [])),
+    byNumber.flatMap((name) => (parsePlatformName(name) ? [[parsePlatformName(name)!.learner, name]] : [])),
   );
   const learners = new Set(results.map(({ learner }) => learner));
   return (learner) => {

@@ -1,8 +1,8 @@
 /** Builds a submission from the gathered files: one answer per exercise, and remarks about all other files. */
 import type { AnswerFile } from "../judge";
-import { chosen } from "./choose";
-import type { Candidate, KnownPrograms } from "./choose";
-import type { Gathered, Gathering } from "./gather";
+import { chooseAnswer } from "./choose";
+import type { Candidate, ProgramCache } from "./choose";
+import type { GatheredFiles, GatherContext } from "./gather";
 import { fileKind } from "./names";
 import type { FileKind } from "./names";
 
@@ -30,14 +30,14 @@ export interface Submission {
 }
 
 /** The problem reported for an unchanged stub. */
-export const unchangedFile = "the exercise's file was handed in unchanged";
+export const unchangedStubMessage = "the exercise's file was handed in unchanged";
 
 /** @param exercises the ids of the exercises to grade */
 export async function submissionOf(
-  files: Gathered,
+  files: GatheredFiles,
   exercises: readonly string[],
-  { root, exportsOf }: Gathering,
-  programCache: KnownPrograms,
+  { root, requiredExports: exportsOf }: GatherContext,
+  programCache: ProgramCache,
 ): Promise<Submission> {
   const {
     learner,
@@ -68,7 +68,7 @@ export async function submissionOf(
       (candidates.length > 1 && candidates.every(({ fits: matchingIds }) => matchingIds !== undefined))
     )
       continue;
-    const { answer, remark, isStub } = await chosen(candidates, root, programCache);
+    const { answer, remark, isStub } = await chooseAnswer(candidates, root, programCache);
     answers.push({ ...answer, ...platform });
     for (const { name } of candidates) unusedFiles.delete(name);
     if (isStub) unchanged.push(id);
@@ -93,7 +93,7 @@ export async function submissionOf(
   const common = { learner, answers, unchanged, unclear, isLate };
   if (answers.length === 0)
     return { ...common, problems: [noAnswerMessage(problems, [...unusedFiles], exercises)], remarks };
-  if (unusedFiles.size > 0) remarks.push(`Not judged, as they match no exercise: ${someOf([...unusedFiles])}`);
+  if (unusedFiles.size > 0) remarks.push(`Not judged, as they match no exercise: ${abbreviateList([...unusedFiles])}`);
   const { handedIn = Math.max(...answers.map(({ modified }) => modified)) } = files;
   const time = handedIn !== null && handedIn > 0 ? { handedIn } : {};
   const readErrors = problems.map((problem) => `not read: ${problem}`);
@@ -130,7 +130,7 @@ function noAnswerMessage(
 ): string {
   const describeFiles = (kinds: readonly FileKind[], explanation: string): readonly string[] => {
     const names = fileNames.filter((name) => kinds.includes(fileKind(name)));
-    return names.length === 0 ? [] : [`${someOf(names)}: ${explanation}`];
+    return names.length === 0 ? [] : [`${abbreviateList(names)}: ${explanation}`];
   };
   const reasons = [
     ...problems,
@@ -139,13 +139,13 @@ function noAnswerMessage(
     ...describeFiles(["other"], "only programs, notebooks, saved e-mails and .zip, .tar and .tgz archives are read"),
   ];
   const names =
-    exercises.length === 0 ? "files that are named for their exercises" : someOf(exercises.map(fileNameOf), 3);
+    exercises.length === 0 ? "files that are named for their exercises" : abbreviateList(exercises.map(fileNameOf), 3);
   const reason = reasons.length === 0 ? "nothing was handed in" : reasons.join("; ");
   return `no answer was found (${reason}). Hand in ${names}, alone or in a .zip archive`;
 }
 
 /** Formats a list of names, shortened with "and 5 more". */
-export function someOf(names: readonly string[], maxNames = 8): string {
+export function abbreviateList(names: readonly string[], maxNames = 8): string {
   const omittedCount = names.length - maxNames;
   return omittedCount > 1 ? `${names.slice(0, maxNames).join(", ")} and ${omittedCount} more` : names.join(", ");
 }

@@ -6,17 +6,17 @@ import type { Readable } from "node:stream";
 import PostalMime from "postal-mime";
 import { fromBufferPromise, getFileNameLowLevel, validateFileName } from "yauzl";
 import type { Entry, ZipFile } from "yauzl";
-import { readWork } from "../../work/work-file";
-import { refuseLarge, Unreadable } from "./listing";
-import type { Item, Source } from "./listing";
-import { isTar, untarred } from "./tar";
-import type { Packed } from "./tar";
+import { parseWorkFile } from "../../work/work-file";
+import { checkSizeLimit, Unreadable } from "./listing";
+import type { FolderEntry, FolderSource } from "./listing";
+import { isTar, readTar } from "./tar";
+import type { ArchiveEntry } from "./tar";
 
 /**
  * Opens an archive. Its format is detected from the content, not the name.
  * @throws Unreadable
  */
-export async function archiveSource(bytes: Buffer): Promise<Source> {
+export async function archiveSource(bytes: Buffer): Promise<FolderSource> {
   try {
     const entries = await readEntries(bytes);
     const pathError = entries.map(({ path }) => validateFileName(path)).find((problem) => problem !== null);
@@ -31,9 +31,9 @@ export async function archiveSource(bytes: Buffer): Promise<Source> {
   }
 }
 
-async function readEntries(bytes: Buffer): Promise<readonly Packed[]> {
+async function readEntries(bytes: Buffer): Promise<readonly ArchiveEntry[]> {
   if (looksLikeJson(bytes)) return readWorkFile(bytes);
-  if (isTar(bytes)) return await untarred(bytes);
+  if (isTar(bytes)) return await readTar(bytes);
   return isMail(bytes) ? await readMail(bytes) : await readZip(bytes);
 }
 
@@ -41,7 +41,7 @@ async function readEntries(bytes: Buffer): Promise<readonly Packed[]> {
 const isMail = (bytes: Buffer): boolean => /^\uFEFF?(?:From |[A-Za-z][\w-]*:)/.test(bytes.toString("utf8", 0, 100));
 
 /** The files that are attached to a saved e-mail; where there are none, its text. */
-async function readMail(bytes: Buffer): Promise<readonly Packed[]> {
+async function readMail(bytes: Buffer): Promise<readonly ArchiveEntry[]> {
   const { attachments, text = "", date = "" } = await PostalMime.parse(bytes);
   const sentAt = Date.parse(date) || 0;
   // Skip inline attachments, such as a signature's logo.
@@ -53,9 +53,9 @@ async function readMail(bytes: Buffer): Promise<readonly Packed[]> {
   return [inMemoryEntry("message.txt", Buffer.from(text), sentAt)];
 }
 
-function inMemoryEntry(path: string, bytes: Buffer, modified: number): Packed {
-  const open: Item["open"] = async (maxBytes) => {
-    refuseLarge(bytes.length, maxBytes);
+function inMemoryEntry(path: string, bytes: Buffer, modified: number): ArchiveEntry {
+  const open: FolderEntry["open"] = async (maxBytes) => {
+    checkSizeLimit(bytes.length, maxBytes);
     return { bytes, modified };
   };
   return { path, kind: "file", open };
@@ -64,15 +64,15 @@ function inMemoryEntry(path: string, bytes: Buffer, modified: number): Packed {
 const looksLikeJson = (bytes: Buffer): boolean => /^\s*\{/.test(bytes.toString("utf8", 0, 100));
 
 /** Reads the JSON file in which a site exports a learner's work. */
-function readWorkFile(bytes: Buffer): readonly Packed[] {
-  const { files } = readWork(bytes.toString("utf8"));
+function readWorkFile(bytes: Buffer): readonly ArchiveEntry[] {
+  const { files } = parseWorkFile(bytes.toString("utf8"));
   return Object.entries(files).map(([path, { text, at }]) => inMemoryEntry(path, Buffer.from(text), Date.parse(at)));
 }
 
 /** Builds the folder tree, adding the parent folders that an archive does not list. */
-function sourceOf(entries: readonly Packed[]): Source {
-  const folders = new Map<string, Map<string, Item>>([["", new Map()]]);
-  const add = (path: string, item: Omit<Item, "name">): void => {
+function sourceOf(entries: readonly ArchiveEntry[]): FolderSource {
+  const folders = new Map<string, Map<string, FolderEntry>>([["", new Map()]]);
+  const add = (path: string, item: Omit<FolderEntry, "name">): void => {
     const [, folder = "", name = path] = /^(.*)\/([^/]+)$/.exec(path) ?? [];
     if (!folders.has(folder)) add(folder, { kind: "folder", open: rejectFolderRead });
     const items = folders.get(folder)!;
@@ -95,9 +95,9 @@ const rejectFolderRead = async (): Promise<never> => {
   throw new Unreadable("is a folder");
 };
 
-async function readZip(bytes: Buffer): Promise<readonly Packed[]> {
+async function readZip(bytes: Buffer): Promise<readonly ArchiveEntry[]> {
   const zip = await fromBufferPromise(bytes, { decodeStrings: false });
-  const entries: Packed[] = [];
+  const entries: ArchiveEntry[] = [];
   for await (const entry of zip.eachEntry()) {
     const path = nameOf(entry);
     if (entry.isEncrypted()) throw new Unreadable(`"${path}" is encrypted; it must be packed without a password`);
@@ -119,15 +119,15 @@ function nameOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): str
 
 const [typeMask, symbolicLinkType, folder, regularFileType] = [0o170000, 0o120000, 0o040000, 0o100000];
 
-function kindOf({ externalFileAttributes }: Entry, path: string): Item["kind"] {
+function kindOf({ externalFileAttributes }: Entry, path: string): FolderEntry["kind"] {
   const type = (externalFileAttributes >>> 16) & typeMask;
   if (type === symbolicLinkType) return "symbolic link";
   if (path.endsWith("/") || type === folder) return "folder";
   return type === 0 || type === regularFileType ? "file" : "other";
 }
 
-async function readZipEntry(zip: ZipFile, entry: Entry, maxBytes: number): ReturnType<Item["open"]> {
-  refuseLarge(entry.uncompressedSize, maxBytes);
+async function readZipEntry(zip: ZipFile, entry: Entry, maxBytes: number): ReturnType<FolderEntry["open"]> {
+  checkSizeLimit(entry.uncompressedSize, maxBytes);
   try {
     // The zip library fails the stream if it exceeds the declared size.
     const bytes = await readStream(await zip.openReadStreamPromise(entry));

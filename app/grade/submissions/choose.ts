@@ -22,7 +22,7 @@ export interface Choice {
 }
 
 /** A cache of normalised stubs and solutions, by path. */
-export type KnownPrograms = Map<string, Promise<string>>;
+export type ProgramCache = Map<string, Promise<string>>;
 
 interface RankedCandidate {
   readonly candidate: Candidate;
@@ -49,7 +49,7 @@ const rejectionReasons = [
 /**
  * Whether a file is the learner's work: neither the exercise's stub nor, in `solutions/`, the course's own solution.
  */
-export async function isWritten({ id, name, source }: Candidate, root: string, cache: KnownPrograms): Promise<boolean> {
+export async function isLearnersWork({ id, name, source }: Candidate, root: string, cache: ProgramCache): Promise<boolean> {
   const { stub, solution } = exerciseFiles(root, id);
   const program = await normaliseSource(source);
   if (program === (await readNormalised(stub, cache))) return false;
@@ -59,7 +59,7 @@ export async function isWritten({ id, name, source }: Candidate, root: string, c
 const solutionsFolderPattern = /(^|\/)solutions\//;
 
 /** Picks the file to grade. @param candidates one learner's files for one exercise; at least one */
-export async function chosen(candidates: readonly Candidate[], root: string, cache: KnownPrograms): Promise<Choice> {
+export async function chooseAnswer(candidates: readonly Candidate[], root: string, cache: ProgramCache): Promise<Choice> {
   const [first] = candidates;
   if (first === undefined) throw new Error("there is nothing to choose from");
   const { stub, solution } = exerciseFiles(root, first.id);
@@ -115,7 +115,7 @@ function recencyKeyOf({ name: label, modified }: Candidate): readonly (number | 
   return [Number(isBackup), -attemptNumber, -Math.max(0, ...dates), -time, name.length, name];
 }
 
-function readNormalised(path: string, cache: KnownPrograms): Promise<string> {
+function readNormalised(path: string, cache: ProgramCache): Promise<string> {
   const program = cache.get(path) ?? readFile(path).then(normaliseSource, () => "there is none");
   cache.set(path, program);
   return program;

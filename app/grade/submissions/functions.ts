@@ -3,9 +3,9 @@ import { exerciseFiles } from "../../../lib/grade/loader";
 import { textOf } from "../../../lib/grade/modules";
 
 /** The names that an answer must export, by exercise id. */
-export type ExportsOf = ReadonlyMap<string, readonly string[]>;
+export type ExportsByExercise = ReadonlyMap<string, readonly string[]>;
 
-export const exportsIn = (root: string, ids: readonly string[]): ExportsOf =>
+export const readRequiredExports = (root: string, ids: readonly string[]): ExportsByExercise =>
   new Map(ids.map((id) => [id, exportedNamesOf(textOf(exerciseFiles(root, id).stub) ?? "")]));
 
 const exportedNamesOf = (stub: string): readonly string[] =>
@@ -15,14 +15,14 @@ const exportedNamesOf = (stub: string): readonly string[] =>
 const declares = (text: string, name: string): boolean =>
   new RegExp(`^(?:export\\s+)?(?:async\\s+)?(?:function\\*?|const|let|var|class)\\s+${name}\\b`, "m").test(text);
 
-export interface Fitting {
+export interface ExportMatch {
   readonly id: string;
   /** All exercises that ask for the same functions, this one among them. */
   readonly fits: readonly string[];
 }
 
 /** The exercises for which the source text declares every required function. */
-export function exercisesWith(text: string, requiredExports: ExportsOf): readonly Fitting[] {
+export function matchByExports(text: string, requiredExports: ExportsByExercise): readonly ExportMatch[] {
   const matches = [...requiredExports].filter(
     ([, names]) => names.length > 0 && names.every((name) => declares(text, name)),
   );

@@ -2,20 +2,20 @@
 import { isUtf8 } from "node:buffer";
 import { parseNotebook } from "../../notebook/nbformat";
 import type { Cell } from "../../notebook/nbformat";
-import { fileOfCells } from "../../notebook/answer-cells";
+import { extractAnswerSource } from "../../notebook/answer-cells";
 import { archiveSource } from "./archive";
-import { exercisesWith } from "./functions";
-import type { ExportsOf } from "./functions";
+import { matchByExports } from "./functions";
+import type { ExportsByExercise } from "./functions";
 import type { AnswerFile } from "../judge";
 import type { Candidate } from "./choose";
-import type { Clues, Learner } from "./learners";
-import { isChapterCopy, joined, limits, listed, reasonOf, Unreadable, withoutLitter } from "./listing";
-import type { HandedFile, LeftOut } from "./listing";
+import type { NameHints, Learner } from "./learners";
+import { isChapterCopy, joinPath, limits, listRecursively, describeReadError, Unreadable, withoutJunk } from "./listing";
+import type { SubmittedFile, SkippedEntry } from "./listing";
 import { exerciseOf, fileKind } from "./names";
-import { codeCellsIn, typedText } from "./saved-text";
+import { codeCellsIn, textFromHtml } from "./saved-text";
 import { withTimestamps } from "./timestamps";
 
-export interface Gathered extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
+export interface GatheredFiles extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
   /** Candidate answers. */
   readonly possible: readonly Candidate[];
@@ -29,7 +29,7 @@ export interface Gathered extends Pick<Learner, "handedIn" | "downloaded" | "isL
 }
 
 type ListField = "possible" | "unnamed" | "others" | "problems" | "remarks";
-type Accumulator = { -readonly [List in ListField]: Gathered[List][number][] } & {
+type Accumulator = { -readonly [List in ListField]: GatheredFiles[List][number][] } & {
   readonly learner: string;
   bytes: number;
   archives: number;
@@ -37,19 +37,19 @@ type Accumulator = { -readonly [List in ListField]: Gathered[List][number][] } &
   newest: number;
 };
 
-export interface Gathering extends Clues {
+export interface GatherContext extends NameHints {
   /** The course's folder. */
   readonly root: string;
   /** The exercise that corrections.csv assigns to a learner's file. */
   readonly exerciseOf: (learner: string, path: string) => string | undefined;
   /** The names that an answer must export, by exercise id. */
-  readonly exportsOf: ExportsOf;
+  readonly requiredExports: ExportsByExercise;
   /** How often each junk file, such as `.DS_Store`, was skipped, by name. */
-  readonly litter: Map<string, number>;
+  readonly junkCounts: Map<string, number>;
 }
 
 /** Reads a learner's files. Never rejects: read errors are listed in `problems`. */
-export async function gathered(learner: Learner, context: Gathering): Promise<Gathered> {
+export async function gatherFiles(learner: Learner, context: GatherContext): Promise<GatheredFiles> {
   const { name, listing, remarks, ...platform } = learner;
   const accumulator: Accumulator = {
     learner: name,
@@ -74,7 +74,7 @@ export async function gathered(learner: Learner, context: Gathering): Promise<Ga
     return {
       learner: name,
       ...noFiles,
-      problems: [`it ${reasonOf(error)}`],
+      problems: [`it ${describeReadError(error)}`],
       remarks: accumulator.remarks,
       ...platform,
     };
@@ -103,8 +103,8 @@ function belongsToCourseCopy(path: string, course: string): boolean {
 
 async function addFiles(
   accumulator: Accumulator,
-  { files, leftOut }: { readonly files: readonly HandedFile[]; readonly leftOut: readonly LeftOut[] },
-  context: Gathering,
+  { files, leftOut }: { readonly files: readonly SubmittedFile[]; readonly leftOut: readonly SkippedEntry[] },
+  context: GatherContext,
   depth: number,
 ): Promise<void> {
   if (files.length > limits.entries) {
@@ -115,18 +115,18 @@ async function addFiles(
     try {
       await addFile(accumulator, file, context, depth);
     } catch (error) {
-      accumulator.problems.push(describeSkipped({ path: file.path, why: reasonOf(error) }));
+      accumulator.problems.push(describeSkipped({ path: file.path, why: describeReadError(error) }));
     }
     if (accumulator.bytes > limits.totalBytes) throw new Unreadable(`has more than ${limits.totalBytes} bytes to read`);
   }
 }
 
-const describeSkipped = ({ path, why }: LeftOut): string => `${path || "the folder"} ${why}`;
+const describeSkipped = ({ path, why }: SkippedEntry): string => `${path || "the folder"} ${why}`;
 
 async function addFile(
   accumulator: Accumulator,
-  { path, open }: HandedFile,
-  context: Gathering,
+  { path, open }: SubmittedFile,
+  context: GatherContext,
   depth: number,
 ): Promise<void> {
   const assignedId = context.exerciseOf(accumulator.learner, path);
@@ -143,10 +143,10 @@ async function addFile(
       throw new Unreadable(`is one archive more than the ${limits.archives} allowed`);
     const { bytes, modified } = await open(limits.archiveBytes);
     if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
-    const { files, leftOut } = await listed(withoutLitter(await archiveSource(bytes), context.litter));
+    const { files, leftOut } = await listRecursively(withoutJunk(await archiveSource(bytes), context.junkCounts));
     const withArchivePath = <Listed extends { readonly path: string }>(entry: Listed): Listed => ({
       ...entry,
-      path: joined(path, entry.path),
+      path: joinPath(path, entry.path),
     });
     await addFiles(
       accumulator,
@@ -159,7 +159,7 @@ async function addFile(
   const { bytes, modified } = await open(limits.fileBytes);
   if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
   accumulator.bytes += bytes.length;
-  const { text: source, isGuessed } = textOf(bytes);
+  const { text: source, isGuessed } = toUtf8(bytes);
   if (isGuessed)
     accumulator.remarks.push(`${path} is not UTF-8; it was read as Windows-1252, so some letters may be wrong`);
   if (kind === "notebook") {
@@ -174,17 +174,17 @@ async function addFile(
   }
   const match = assignedId === undefined ? exerciseOf(path, context.ids) : { id: assignedId, isCertain: true };
   const text = source.toString("utf8");
-  const file = { name: path, source: isHtml ? Buffer.from(typedText(text)) : source, modified };
+  const file = { name: path, source: isHtml ? Buffer.from(textFromHtml(text)) : source, modified };
   const cells = isHtml ? undefined : codeCellsIn(text)?.map((cell) => ({ source: cell, isAnswer: true }));
   const answerTo = (id: string): typeof file =>
-    cells ? { ...file, source: Buffer.from(fileOfCells(cells, context.exportsOf.get(id) ?? [])) } : file;
+    cells ? { ...file, source: Buffer.from(extractAnswerSource(cells, context.requiredExports.get(id) ?? [])) } : file;
   if (match !== undefined && (assignedId !== undefined || !isHtml)) {
     accumulator.possible.push({ ...match, ...answerTo(match.id) });
     return;
   }
   if (isHtml) accumulator.others.push(path);
   else accumulator.unnamed.push({ id: "", isCertain: false, ...file });
-  const exportMatches = exercisesWith(file.source.toString("utf8"), context.exportsOf);
+  const exportMatches = matchByExports(file.source.toString("utf8"), context.requiredExports);
   accumulator.possible.push(
     ...exportMatches.map((exportMatch) => ({ ...exportMatch, isCertain: false, ...answerTo(exportMatch.id) })),
   );
@@ -194,7 +194,7 @@ async function addFile(
  * Converts text to UTF-8. UTF-16 is detected by its byte order mark. Other encodings cannot be detected and are read as
  * Windows-1252, which can affect only comments and strings.
  */
-export function textOf(bytes: Buffer): { readonly text: Buffer; readonly isGuessed: boolean } {
+export function toUtf8(bytes: Buffer): { readonly text: Buffer; readonly isGuessed: boolean } {
   const byteOrderMark = bytes.subarray(0, 2).toString("hex");
   const utf16 = byteOrderMark === "fffe" ? "utf-16le" : byteOrderMark === "feff" ? "utf-16be" : undefined;
   // A file with NUL bytes is binary, which the judge reports.
@@ -224,15 +224,15 @@ const decodeWindows1252 = (bytes: Buffer): string =>
 function notebookAnswersOf(
   path: string,
   source: Buffer,
-  context: Gathering,
+  context: GatherContext,
   assignedId: string | undefined,
 ): readonly (AnswerFile & Pick<Candidate, "fits"> & { readonly isCertain?: boolean })[] {
-  const { ids, exportsOf: requiredExports } = context;
+  const { ids, requiredExports } = context;
   const notebook = parseSubmittedNotebook(source.toString("utf8"));
   const cells = notebook.cells.filter((cell) => cell.cell_type === "code");
   const answerTo = (id: string, isAnswer: (cell: Cell) => boolean): Buffer => {
     const markedCells = cells.map((cell) => ({ source: String(cell.source), isAnswer: isAnswer(cell) }));
-    return Buffer.from(fileOfCells(markedCells, requiredExports.get(id) ?? []));
+    return Buffer.from(extractAnswerSource(markedCells, requiredExports.get(id) ?? []));
   };
   if (assignedId !== undefined) return [{ id: assignedId, name: path, source: answerTo(assignedId, () => true) }];
   const taggedIds = ids.filter((id) => cells.some((cell) => isTagged(cell, id)));
@@ -244,7 +244,7 @@ function notebookAnswersOf(
     }));
   }
   const text = cells.map((cell) => String(cell.source)).join("\n");
-  const exportMatches = exercisesWith(text, requiredExports);
+  const exportMatches = matchByExports(text, requiredExports);
   return exportMatches.map((exportMatch) => ({
     ...exportMatch,
     isCertain: false,

@@ -1,8 +1,8 @@
 /** Detects whether a folder or archive holds one learner's submission or a class's, and splits it by learner. */
-import { isCourse, joined, limits, listed, unusual } from "./listing";
-import type { Item, Listing, Source } from "./listing";
+import { isCourseCopy, joinPath, limits, listRecursively, skipReasons } from "./listing";
+import type { FolderEntry, Listing, FolderSource } from "./listing";
 import { exerciseOf, fileKind, stemOf } from "./names";
-import { gradescopeLearners, gradescopeMetadata, isDownload, platformName } from "./platforms";
+import { gradescopeLearners, gradescopeMetadata, isPlatformDownload, parsePlatformName } from "./platforms";
 
 /** One learner's submitted files, listed but not yet read. */
 export interface Learner {
@@ -43,10 +43,10 @@ interface Child {
  * - `nested`: an inner folder or an archive whose name suggests a class, such as `submissions`.
  * - `learner`: the name suggests one learner. It is split only if it turns out to be a platform's download.
  */
-export type Expectation = "class" | "perhaps" | "nested" | "learner";
+export type LayoutGuess = "class" | "perhaps" | "nested" | "learner";
 
 /** The exercises and the roster, which help to interpret file names. */
-export interface Clues {
+export interface NameHints {
   /** The ids of all the course's exercises. */
   readonly ids: readonly string[];
   /** Whether the roster has somebody of this name. */
@@ -54,21 +54,21 @@ export interface Clues {
 }
 
 /** Guesses from a name: `submissions/` and `homework-3.zip` hold a class; `ada/` and `ada.zip` one learner. */
-export const expectationOf = (name: string): Expectation =>
+export const guessLayout = (name: string): LayoutGuess =>
   /submission|assignment|class|course|homework|\bhw|export|download|abgabe|hand.?in|e-?mails?\b/i.test(name)
     ? "nested"
     : "learner";
 
 /** The learners in a folder or archive. A single learner is named `name`. */
-export async function learnersIn(source: Source, name: string, hints: Clues, guess: Expectation): Promise<Learners> {
+export async function learnersIn(source: FolderSource, name: string, hints: NameHints, guess: LayoutGuess): Promise<Learners> {
   const items = await source("");
-  if (isCourse(items)) return { learners: [{ name, listing: await listed(source), remarks: [] }], remarks: [] };
+  if (isCourseCopy(items)) return { learners: [{ name, listing: await listRecursively(source), remarks: [] }], remarks: [] };
   const children = await Promise.all(items.map((item) => childOf(item, source)));
-  const learnersInChild = (child: Child, childGuess: Expectation): Promise<Learners> =>
-    learnersIn((folder) => source(joined(child.name, folder)), child.name, hints, childGuess);
+  const learnersInChild = (child: Child, childGuess: LayoutGuess): Promise<Learners> =>
+    learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess);
   const [onlyChild] = children;
   if (onlyChild?.isFolder && children.length === 1) {
-    const childGuess = onlyChild.name === name ? "nested" : expectationOf(onlyChild.name);
+    const childGuess = onlyChild.name === name ? "nested" : guessLayout(onlyChild.name);
     const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess);
     if (inner.learners.length > 1) return inner;
   }
@@ -95,7 +95,7 @@ export async function learnersIn(source: Source, name: string, hints: Clues, gue
     };
   };
   const platformEntries = await groupPlatformEntries(children);
-  const isExport = guess !== "learner" || isDownload(children.map((child) => child.name));
+  const isExport = guess !== "learner" || isPlatformDownload(children.map((child) => child.name));
   if (isExport && platformEntries.learners.length > 0) {
     const others = await splitClass(platformEntries.others);
     return { learners: mergeByName([...platformEntries.learners, ...others.learners]), remarks: others.remarks };
@@ -110,32 +110,32 @@ export async function learnersIn(source: Source, name: string, hints: Clues, gue
  * Whether a subfolder may itself hold a class: a platform's download, a folder named like one, or a folder that has no
  * learner's name and contains several. Undefined otherwise.
  */
-function guessSubfolderLayout({ name, isFolder, listing }: Child, { isLearner }: Clues): Expectation | undefined {
+function guessSubfolderLayout({ name, isFolder, listing }: Child, { isLearner }: NameHints): LayoutGuess | undefined {
   if (!isFolder) return undefined;
   const names = [...new Set(listing.files.map(({ path }) => path.split("/")[0] ?? ""))];
-  if (isDownload(names)) return "learner";
+  if (isPlatformDownload(names)) return "learner";
   if (isLearner(name)) return undefined;
   if (names.filter((entryName) => isLearner(stemOf(entryName))).length > 1) return "class";
-  return expectationOf(name) === "nested" ? "nested" : undefined;
+  return guessLayout(name) === "nested" ? "nested" : undefined;
 }
 
 /** The learners for files given directly: one per file, unless a platform's names assign several to one learner. */
-export async function learnersOfFiles(items: readonly Item[]): Promise<readonly Learner[]> {
+export async function learnersOfFiles(items: readonly FolderEntry[]): Promise<readonly Learner[]> {
   const children = await Promise.all(items.map((item) => childOf(item, async () => [])));
   const { learners, others } = await groupPlatformEntries(children);
   return [...learners, ...others.map(({ name, listing }) => ({ name: stemOf(name), listing, remarks: [] }))];
 }
 
-async function childOf({ name, kind, open }: Item, source: Source): Promise<Child> {
-  if (kind === "folder") return { name, isFolder: true, listing: await listed(source, name) };
+async function childOf({ name, kind, open }: FolderEntry, source: FolderSource): Promise<Child> {
+  if (kind === "folder") return { name, isFolder: true, listing: await listRecursively(source, name) };
   const files = kind === "file" ? [{ path: name, open }] : [];
-  const leftOut = kind === "file" ? [] : [{ path: name, why: unusual[kind] }];
+  const leftOut = kind === "file" ? [] : [{ path: name, why: skipReasons[kind] }];
   return { name, isFolder: false, listing: { files, leftOut, courses: [] } };
 }
 
 /** Combines the entries' listings into the listing of their parent folder. */
 function combineListings(children: readonly Child[]): Listing {
-  const pathInParent = ({ name, isFolder }: Child, path: string): string => (isFolder ? joined(name, path) : path);
+  const pathInParent = ({ name, isFolder }: Child, path: string): string => (isFolder ? joinPath(name, path) : path);
   return {
     files: children.flatMap((child) =>
       child.listing.files.map(({ path, open }) => ({ path: pathInParent(child, path), open })),
@@ -166,7 +166,7 @@ function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly st
   return !fileMatches.some(({ id, isCertain }) => isCertain && id !== match.id);
 }
 
-function isClass(children: readonly Child[], { ids, isLearner }: Clues, guess: Expectation): boolean {
+function isClass(children: readonly Child[], { ids, isLearner }: NameHints, guess: LayoutGuess): boolean {
   if (guess === "learner") return false;
   const chapters = new Set(ids.map((id) => id.split("/")[0]));
   const isWorkFolder = ({ name }: Child): boolean =>
@@ -247,7 +247,7 @@ async function groupPlatformEntries(
   const others: Child[] = [];
   for (const child of children) {
     const { name, isFolder, listing } = child;
-    const parsedName = platformName(name);
+    const parsedName = parsePlatformName(name);
     const { learners: group, ...time } = submitters?.get(name) ?? { learners: [] };
     if (parsedName !== undefined) {
       const files = listing.files.map(({ path, open }) => ({ path: isFolder ? path : parsedName.file, open }));

@@ -20,41 +20,41 @@ export const limits = {
 /** Thrown for a file that cannot be read. The message is worded to follow the file's name: "is encrypted". */
 export class Unreadable extends Error {}
 
-export interface Opened {
+export interface FileContent {
   readonly bytes: Buffer;
   /** The modification time, in milliseconds since 1970. 0 if unknown. */
   readonly modified: number;
 }
 
 /** Reads a file. @throws Unreadable if that fails, or the file is larger than `maxBytes` */
-export type Open = (maxBytes: number) => Promise<Opened>;
+export type FileOpener = (maxBytes: number) => Promise<FileContent>;
 
 /** An entry of a folder, on disk or in an archive. */
-export interface Item {
+export interface FolderEntry {
   readonly name: string;
   readonly kind: "file" | "folder" | "symbolic link" | "other";
-  readonly open: Open;
+  readonly open: FileOpener;
 }
 
 /** Lists a folder's entries. The root is "". */
-export type Source = (folder: string) => Promise<readonly Item[]>;
+export type FolderSource = (folder: string) => Promise<readonly FolderEntry[]>;
 
-export interface HandedFile {
+export interface SubmittedFile {
   /** Relative to the listing's root, separated by `/`. */
   readonly path: string;
-  readonly open: Open;
+  readonly open: FileOpener;
 }
 
 /** A recursive listing of a folder. */
 export interface Listing {
-  readonly files: readonly HandedFile[];
+  readonly files: readonly SubmittedFile[];
   /** Entries that cannot be read. */
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedEntry[];
   /** Folders that are copies of the whole course. Only the learner's parts of them are listed. */
   readonly courses: readonly string[];
 }
 
-export interface LeftOut {
+export interface SkippedEntry {
   readonly path: string;
   /** The reason, worded to follow the path in a sentence: "is a symbolic link". */
   readonly why: string;
@@ -68,7 +68,7 @@ const isJunk = (name: string): boolean =>
  * Filters out the junk files of operating systems and tools, counting their names in `junkCounts`, and everything in
  * .distlab/ except the learner's chapters.
  */
-export function withoutLitter(source: Source, junkCounts: Map<string, number>): Source {
+export function withoutJunk(source: FolderSource, junkCounts: Map<string, number>): FolderSource {
   return async (folder) => {
     const items = await source(folder);
     const path = `/${folder}`;
@@ -89,7 +89,7 @@ export const isChapterCopy = (path: string): boolean => `/${path}/`.includes(`/$
 const learnersFolders = ["exercises", "notebooks", stateFolder];
 
 /** Whether a folder is a course copy: exercises/ with notebooks/ (a checkout) or .distlab/ (an installed package). */
-export function isCourse(items: readonly Item[]): boolean {
+export function isCourseCopy(items: readonly FolderEntry[]): boolean {
   const [hasExercises, ...others] = learnersFolders.map((folder) =>
     items.some(({ name, kind }) => name === folder && kind === "folder"),
   );
@@ -97,21 +97,21 @@ export function isCourse(items: readonly Item[]): boolean {
 }
 
 /** Lists a folder recursively. Never rejects: unreadable entries are listed in `leftOut`. */
-export async function listed(source: Source, root = ""): Promise<Listing> {
-  const files: HandedFile[] = [];
-  const leftOut: LeftOut[] = [];
+export async function listRecursively(source: FolderSource, root = ""): Promise<Listing> {
+  const files: SubmittedFile[] = [];
+  const leftOut: SkippedEntry[] = [];
   const courses: string[] = [];
   const walk = async (folder: string): Promise<void> => {
-    const items = await source(joined(root, folder)).catch((error: unknown) => {
-      leftOut.push({ path: folder, why: reasonOf(error) });
+    const items = await source(joinPath(root, folder)).catch((error: unknown) => {
+      leftOut.push({ path: folder, why: describeReadError(error) });
       return [];
     });
-    const isCopy = isCourse(items);
+    const isCopy = isCourseCopy(items);
     if (isCopy) courses.push(folder);
     for (const { name, kind, open } of items) {
-      const path = joined(folder, name);
+      const path = joinPath(folder, name);
       if (kind === "file") files.push({ path, open });
-      else if (kind !== "folder") leftOut.push({ path, why: unusual[kind] });
+      else if (kind !== "folder") leftOut.push({ path, why: skipReasons[kind] });
       // Stop descending past the limit: the submission will be rejected anyway.
       else if ((!isCopy || learnersFolders.includes(name)) && files.length <= limits.entries) await walk(path);
     }
@@ -120,12 +120,12 @@ export async function listed(source: Source, root = ""): Promise<Listing> {
   return { files, leftOut, courses };
 }
 
-export const joined = (folder: string, name: string): string => [folder, name].filter((part) => part !== "").join("/");
+export const joinPath = (folder: string, name: string): string => [folder, name].filter((part) => part !== "").join("/");
 
-export const unusual = { "symbolic link": "is a symbolic link", other: "is no ordinary file" } as const;
+export const skipReasons = { "symbolic link": "is a symbolic link", other: "is no ordinary file" } as const;
 
 /** Describes a read error, as the end of a sentence that begins with the file's name. */
-export function reasonOf(error: unknown): string {
+export function describeReadError(error: unknown): string {
   if (error instanceof Unreadable) return error.message;
   const code = errorCode(error);
   if (code === "EACCES" || code === "EPERM") return "may not be read by you (its permissions forbid it)";
@@ -134,7 +134,7 @@ export function reasonOf(error: unknown): string {
 }
 
 /** Reads a folder on disk. Symbolic links are not followed, since they could point to the teacher's private files. */
-export function folderSource(root: string): Source {
+export function folderSource(root: string): FolderSource {
   return async (folder) => {
     const entries = await readdir(join(root, folder), { withFileTypes: true });
     const items = entries.map((entry) => ({
@@ -146,26 +146,26 @@ export function folderSource(root: string): Source {
   };
 }
 
-function kindOf(entry: Pick<Dirent, "isFile" | "isDirectory" | "isSymbolicLink">): Item["kind"] {
+function kindOf(entry: Pick<Dirent, "isFile" | "isDirectory" | "isSymbolicLink">): FolderEntry["kind"] {
   if (entry.isFile()) return "file";
   if (entry.isDirectory()) return "folder";
   return entry.isSymbolicLink() ? "symbolic link" : "other";
 }
 
 const openFile =
-  (path: string): Open =>
+  (path: string): FileOpener =>
   async (maxBytes) => {
     const { size, mtimeMs } = await lstat(path);
-    refuseLarge(size, maxBytes);
+    checkSizeLimit(size, maxBytes);
     return { bytes: await readFile(path), modified: mtimeMs };
   };
 
 /** @throws Unreadable */
-export function refuseLarge(bytes: number, maxBytes: number): void {
+export function checkSizeLimit(bytes: number, maxBytes: number): void {
   if (bytes > maxBytes) throw new Unreadable(`has ${bytes} bytes; ${maxBytes} are allowed`);
 }
 
 /** The entry for a single submitted file on disk. */
-export async function fileItem(path: string, name: string): Promise<Item> {
+export async function fileItem(path: string, name: string): Promise<FolderEntry> {
   return { name, kind: kindOf(await lstat(path)), open: openFile(path) };
 }

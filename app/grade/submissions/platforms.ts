@@ -25,7 +25,7 @@ const namePatterns: readonly RegExp[] = [
   /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?<late>LATE_)?(?<id>\d{2,})_(?:\d{2,}_(?<file>.+)|(?<typed>(?:text|link)\.html))$/u,
 ];
 
-export function platformName(name: string): PlatformName | undefined {
+export function parsePlatformName(name: string): PlatformName | undefined {
   const parts = namePatterns.map((pattern) => pattern.exec(name)?.groups).find((groups) => groups !== undefined);
   if (parts === undefined) return undefined;
   const learner = parts["learner"] ?? `${parts["name"]}_${parts["id"]}`;
@@ -33,14 +33,14 @@ export function platformName(name: string): PlatformName | undefined {
 }
 
 /** Whether these names come from a platform's download, rather than matching its pattern by chance. */
-export function isDownload(names: readonly string[]): boolean {
-  const learners = new Set(names.flatMap((name) => platformName(name)?.learner ?? []));
+export function isPlatformDownload(names: readonly string[]): boolean {
+  const learners = new Set(names.flatMap((name) => parsePlatformName(name)?.learner ?? []));
   return learners.size > 1 || names.some((name) => name === gradescopeMetadata || name.includes("_assignsubmission_"));
 }
 
 export const gradescopeMetadata = "submission_metadata.yml";
 
-export interface Handed {
+export interface GradescopeSubmission {
   /** The submitters: several for a group. */
   readonly learners: readonly string[];
   /** The submission time, in milliseconds since 1970. */
@@ -48,7 +48,7 @@ export interface Handed {
 }
 
 /** Parses Gradescope's metadata: the submitters and submission time of each folder. */
-export function gradescopeLearners(text: string): ReadonlyMap<string, Handed> {
+export function gradescopeLearners(text: string): ReadonlyMap<string, GradescopeSubmission> {
   const documents = parseAllDocuments(text, { logLevel: "silent", uniqueKeys: false });
   const folders = [...documents].map((document): unknown => document.toJS()).filter(isObject);
   return new Map(

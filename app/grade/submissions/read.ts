@@ -4,21 +4,21 @@
  */
 import { lstat } from "node:fs/promises";
 import { basename } from "node:path";
-import { someOf, submissionOf } from "./answers";
+import { abbreviateList, submissionOf } from "./answers";
 import type { Submission } from "./answers";
 import { archiveSource } from "./archive";
-import { isWritten } from "./choose";
-import type { Candidate, KnownPrograms } from "./choose";
-import { exportsIn } from "./functions";
-import { gathered } from "./gather";
-import type { Gathered, Gathering } from "./gather";
-import { expectationOf, learnersIn, learnersOfFiles } from "./learners";
-import type { Expectation, Learner, Learners } from "./learners";
-import { fileItem, folderSource, limits, listed, reasonOf, withoutLitter } from "./listing";
-import type { Item } from "./listing";
+import { isLearnersWork } from "./choose";
+import type { Candidate, ProgramCache } from "./choose";
+import { readRequiredExports } from "./functions";
+import { gatherFiles } from "./gather";
+import type { GatheredFiles, GatherContext } from "./gather";
+import { guessLayout, learnersIn, learnersOfFiles } from "./learners";
+import type { LayoutGuess, Learner, Learners } from "./learners";
+import { fileItem, folderSource, limits, listRecursively, describeReadError, withoutJunk } from "./listing";
+import type { FolderEntry } from "./listing";
 import { fileKind, foldedName, stemOf } from "./names";
 
-export interface HandedIn {
+export interface ClassSubmissions {
   /** The submissions, sorted by their learners' names, which are unique. */
   readonly submissions: readonly Submission[];
   /** The ids of the exercises to grade. */
@@ -42,23 +42,23 @@ export interface Course {
 }
 
 /** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
-export async function readSubmissions(paths: readonly string[], course: Course): Promise<HandedIn> {
+export async function readSubmissions(paths: readonly string[], course: Course): Promise<ClassSubmissions> {
   const { root, ids, isLearner = () => false, exerciseOf = () => undefined } = course;
-  const context: Gathering = { root, ids, isLearner, exerciseOf, exportsOf: exportsIn(root, ids), litter: new Map() };
+  const context: GatherContext = { root, ids, isLearner, exerciseOf, requiredExports: readRequiredExports(root, ids), junkCounts: new Map() };
   const { learners, remarks } =
     course.oneLearner === true ? await oneLearnerAt(paths, context) : await learnersAt(paths, context);
   const classRemarks = [...remarks];
-  const learnerFiles: Gathered[] = [];
+  const learnerFiles: GatheredFiles[] = [];
   // Sequential, so that the whole class's files need not fit into memory.
   for (const learner of learners) {
     const contents =
       course.oneLearner === true
         ? { learners: [learner], remarks: [] }
-        : await expandSoleArchive(learner, context, learners.length === 1 ? expectationOf(learner.name) : "learner");
+        : await expandSoleArchive(learner, context, learners.length === 1 ? guessLayout(learner.name) : "learner");
     classRemarks.push(...contents.remarks);
-    for (const entry of contents.learners) learnerFiles.push(await gathered(entry, context));
+    for (const entry of contents.learners) learnerFiles.push(await gatherFiles(entry, context));
   }
-  const programCache: KnownPrograms = new Map();
+  const programCache: ProgramCache = new Map();
   const exercises = course.exercises ?? (await inferExercises(learnerFiles, root, programCache));
   const submissions: Submission[] = [];
   for (const entry of withUniqueNames(learnerFiles))
@@ -73,11 +73,11 @@ export async function readSubmissions(paths: readonly string[], course: Course):
 }
 
 /** Treats all paths as one learner, named after the first path. Archives are opened later, with the other files. */
-async function oneLearnerAt(paths: readonly string[], { litter: junkCounts }: Gathering): Promise<Learners> {
+async function oneLearnerAt(paths: readonly string[], { junkCounts }: GatherContext): Promise<Learners> {
   const name = stemOf(basename(paths[0] ?? "")) || "submission";
   const listings = await Promise.all(
     paths.map(async (path) => {
-      if ((await lstat(path)).isDirectory()) return await listed(withoutLitter(folderSource(path), junkCounts));
+      if ((await lstat(path)).isDirectory()) return await listRecursively(withoutJunk(folderSource(path), junkCounts));
       const { open } = await fileItem(path, basename(path));
       return { files: [{ path: basename(path), open }], leftOut: [], courses: [] };
     }),
@@ -90,16 +90,16 @@ async function oneLearnerAt(paths: readonly string[], { litter: junkCounts }: Ga
   return { learners: [{ name, listing, remarks: [] }], remarks: [] };
 }
 
-async function learnersAt(paths: readonly string[], context: Gathering): Promise<Learners> {
-  const { litter: junkCounts } = context;
-  const [learners, remarks, files] = [[], [], []] as [Learner[], string[], Item[]];
+async function learnersAt(paths: readonly string[], context: GatherContext): Promise<Learners> {
+  const { junkCounts } = context;
+  const [learners, remarks, files] = [[], [], []] as [Learner[], string[], FolderEntry[]];
   for (const path of paths) {
     const name = basename(path) || "submission";
     if (!(await lstat(path)).isDirectory()) {
       files.push(await fileItem(path, name));
       continue;
     }
-    const source = withoutLitter(folderSource(path), junkCounts);
+    const source = withoutJunk(folderSource(path), junkCounts);
     const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps").catch(
       (error: unknown) => ({
         learners: [unreadableSubmission(name, "", error)],
@@ -113,14 +113,14 @@ async function learnersAt(paths: readonly string[], context: Gathering): Promise
 }
 
 /** Replaces a submission that is a single archive with its contents. */
-async function expandSoleArchive(learner: Learner, context: Gathering, guess: Expectation): Promise<Learners> {
+async function expandSoleArchive(learner: Learner, context: GatherContext, guess: LayoutGuess): Promise<Learners> {
   const { name, listing, remarks, handedIn, ...platform } = learner;
   const [onlyFile] = listing.files;
   const isArchive = onlyFile !== undefined && fileKind(onlyFile.path) === "archive";
   if (!isArchive || listing.files.length + listing.leftOut.length > 1) return { learners: [learner], remarks: [] };
   try {
     const { bytes, modified } = await onlyFile.open(limits.archiveBytes);
-    const source = withoutLitter(await archiveSource(bytes), context.litter);
+    const source = withoutJunk(await archiveSource(bytes), context.junkCounts);
     const contents = await learnersIn(source, name, context, guess);
     // Without a submission time from the platform, the timestamps inside the learner's archive are used.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};
@@ -138,7 +138,7 @@ async function expandSoleArchive(learner: Learner, context: Gathering, guess: Ex
 
 const unreadableSubmission = (name: string, path: string, error: unknown): Learner => ({
   name,
-  listing: { files: [], leftOut: [{ path, why: reasonOf(error) }], courses: [] },
+  listing: { files: [], leftOut: [{ path, why: describeReadError(error) }], courses: [] },
   remarks: [],
 });
 
@@ -148,16 +148,16 @@ const unreadableSubmission = (name: string, path: string, error: unknown): Learn
  * more, an exercise needs answers from two learners. If no exercise qualifies, all submitted ones are graded.
  */
 async function inferExercises(
-  learnerFiles: readonly Gathered[],
+  learnerFiles: readonly GatheredFiles[],
   root: string,
-  programCache: KnownPrograms,
+  programCache: ProgramCache,
 ): Promise<readonly string[]> {
   const matchedIds = matchedExerciseIds(learnerFiles);
   const idsPerLearner: ReadonlySet<string>[] = [];
   for (const { possible: candidates } of learnerFiles) {
     const ids = new Set<string>();
     for (const candidate of candidates)
-      if (!ids.has(candidate.id) && (await isWritten(candidate, root, programCache))) ids.add(candidate.id);
+      if (!ids.has(candidate.id) && (await isLearnersWork(candidate, root, programCache))) ids.add(candidate.id);
     idsPerLearner.push(ids);
   }
   const minLearners = idsPerLearner.filter(({ size }) => size > 0).length < 3 ? 1 : 2;
@@ -168,7 +168,7 @@ async function inferExercises(
 /**
  * The exercises that files match unambiguously, by name or by functions. If there are none, all that files may match.
  */
-function matchedExerciseIds(learnerFiles: readonly Gathered[]): readonly string[] {
+function matchedExerciseIds(learnerFiles: readonly GatheredFiles[]): readonly string[] {
   const candidates = learnerFiles.flatMap((entry) => entry.possible);
   const isUnambiguous = ({ isCertain, fits = [] }: Candidate): boolean => isCertain || fits.length === 1;
   const certainCandidates = candidates.filter(isUnambiguous);
@@ -176,7 +176,7 @@ function matchedExerciseIds(learnerFiles: readonly Gathered[]): readonly string[
 }
 
 /** Makes learner names unique: `a/answer.ts` and `b/answer.ts` would have the same one. */
-function withUniqueNames(learnerFiles: readonly Gathered[]): readonly Gathered[] {
+function withUniqueNames(learnerFiles: readonly GatheredFiles[]): readonly GatheredFiles[] {
   const usedNames = new Set<string>();
   const sorted = learnerFiles.toSorted((a, b) => (a.learner < b.learner ? -1 : a.learner > b.learner ? 1 : 0));
   return sorted.map((entry) => {
@@ -189,9 +189,9 @@ function withUniqueNames(learnerFiles: readonly Gathered[]): readonly Gathered[]
 
 /** @param advice is appended to the remark about exercises that do not count */
 function generalRemarks(
-  learnerFiles: readonly Gathered[],
+  learnerFiles: readonly GatheredFiles[],
   exercises: readonly string[],
-  { litter: junkCounts }: Gathering,
+  { junkCounts }: GatherContext,
   advice: string,
 ): readonly string[] {
   const remarks: string[] = [];
@@ -204,9 +204,9 @@ function generalRemarks(
     ),
   );
   if (ungradedIds.size > 0)
-    remarks.push(`Answers to other exercises were not judged: ${someOf([...ungradedIds].toSorted(), 3)}${advice}`);
+    remarks.push(`Answers to other exercises were not judged: ${abbreviateList([...ungradedIds].toSorted(), 3)}${advice}`);
   const names = [...junkCounts].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, count]) => `${name} (${count})`);
-  if (names.length > 0) remarks.push(`Left out, as operating systems and tools make them: ${someOf(names)}`);
+  if (names.length > 0) remarks.push(`Left out, as operating systems and tools make them: ${abbreviateList(names)}`);
   return [...remarks, ...similarNameWarnings(learnerFiles.map(({ learner }) => learner))];
 }
 

@@ -5,7 +5,7 @@ import { decodeHTMLStrict } from "entities";
  * Extracts the text that a learner typed into a platform, which saves it as HTML. The input is untrusted, so each step
  * takes linear time.
  */
-export function typedText(html: string): string {
+export function textFromHtml(html: string): string {
   const text = ["head", "style", "script"]
     .reduce(removeElements, html)
     .replaceAll(/\r?\n(?=[ \t]*<(?:p|div|br)\b)/gi, "")

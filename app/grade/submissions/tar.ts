@@ -4,11 +4,11 @@
  */
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
-import { limits, refuseLarge, Unreadable } from "./listing";
-import type { Item } from "./listing";
+import { limits, checkSizeLimit, Unreadable } from "./listing";
+import type { FolderEntry } from "./listing";
 
 /** An archive entry with its full path. */
-export type Packed = Omit<Item, "name"> & { readonly path: string };
+export type ArchiveEntry = Omit<FolderEntry, "name"> & { readonly path: string };
 
 const gunzipAsync = promisify(gunzip);
 const blockBytes = 512;
@@ -20,9 +20,9 @@ export const isTar = (bytes: Buffer): boolean => isGzip(bytes) || isHeader(bytes
 const isHeader = (block: Buffer): boolean => block.length === blockBytes && checksum(block) === numberAt(block, 148, 8);
 
 /** @throws Error that says what is wrong with the archive */
-export async function untarred(archive: Buffer): Promise<readonly Packed[]> {
+export async function readTar(archive: Buffer): Promise<readonly ArchiveEntry[]> {
   const bytes = isGzip(archive) ? await gunzipWithLimit(archive) : archive;
-  const entries: Packed[] = [];
+  const entries: ArchiveEntry[] = [];
   const contents = new Map<string, Buffer>();
   let longName: string | undefined;
   for (let offset = 0; offset < bytes.length;) {
@@ -50,14 +50,14 @@ export async function untarred(archive: Buffer): Promise<readonly Packed[]> {
 }
 
 const createOpener =
-  (bytes: Buffer, modified: number): Packed["open"] =>
+  (bytes: Buffer, modified: number): ArchiveEntry["open"] =>
   async (maxBytes) => {
-    refuseLarge(bytes.length, maxBytes);
+    checkSizeLimit(bytes.length, maxBytes);
     // A copy, so that the archive need not stay in memory.
     return { bytes: Buffer.from(bytes), modified };
   };
 
-function kindOf(type: string): Packed["kind"] {
+function kindOf(type: string): ArchiveEntry["kind"] {
   if (type === "5") return "folder";
   if (type === "2") return "symbolic link";
   return ["0", "\0", "1", "7"].includes(type) ? "file" : "other";

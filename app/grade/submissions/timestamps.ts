@@ -1,14 +1,14 @@
 /** Reads submission times from the `timestamp.txt` that nbgrader puts beside each assignment's files. */
 import { limits } from "./listing";
-import type { HandedFile } from "./listing";
+import type { SubmittedFile } from "./listing";
 
 const timestampPathPattern = /^((?:[^/]+\/)?)timestamp\.txt$/;
 
 /** Sets each file's modification time to its assignment's timestamp, and omits the timestamp files themselves. */
 export async function withTimestamps(
-  files: readonly HandedFile[],
+  files: readonly SubmittedFile[],
   onRemark: (text: string) => void,
-): Promise<readonly HandedFile[]> {
+): Promise<readonly SubmittedFile[]> {
   const times = new Map<string, number>();
   for (const { path, open } of files.slice(0, limits.entries)) {
     const folder = timestampPathPattern.exec(path)?.[1];
@@ -23,7 +23,7 @@ export async function withTimestamps(
   }
   return files
     .filter(({ path }) => !timestampPathPattern.test(path))
-    .map(({ path, open }): HandedFile => {
+    .map(({ path, open }): SubmittedFile => {
       const modified = times.get("") ?? times.get(`${path.split("/")[0]}/`);
       return {
         path,

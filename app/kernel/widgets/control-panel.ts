@@ -1,9 +1,9 @@
 /** A Jupyter widget with a cell's sliders and choices, and below them all output that follows the first control. */
-import type { HeldControl } from "../held-values";
-import { displayOutput, reference, type Fields, type Models } from "./models";
+import type { CurrentControl } from "../held-values";
+import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
 /** A control as `slider` and `choice` display it. */
-export interface Control extends HeldControl {
+export interface Control extends CurrentControl {
   readonly label?: string;
   readonly unit?: string;
   readonly min?: number;
@@ -46,16 +46,16 @@ export class ControlPanel {
   #outputs: Fields[] = [];
 
   constructor(
-    private readonly models: Models,
-    private readonly cell: string,
+    private readonly models: WidgetModels,
+    private readonly cellId: string,
   ) {
-    this.#outputAreaId = models.open(cell, "Output", { outputs: [] });
-    this.#styleId = models.open(cell, "HTML", { value: disconnectedStyle });
-    this.id = models.open(cell, "VBox", { children: [], _dom_classes: ["distlab-controls"] });
+    this.#outputAreaId = models.open(cellId, "Output", { outputs: [] });
+    this.#styleId = models.open(cellId, "HTML", { value: disconnectedStyle });
+    this.id = models.open(cellId, "VBox", { children: [], _dom_classes: ["distlab-controls"] });
   }
 
   /** Clears the collected output before a rerun. @returns the control values to run with */
-  restart(): readonly HeldControl[] {
+  beginRerun(): readonly CurrentControl[] {
     this.isStale = false;
     this.#visibleInputs = [];
     this.#outputs = [];
@@ -75,8 +75,8 @@ export class ControlPanel {
 
   #createInput(control: Control): Input {
     const name = control.options === undefined ? "FloatSlider" : "RadioButtons";
-    const state = { ...widgetStateOf(control), ...this.models.wide(this.cell, "48em") };
-    const id = this.models.open(this.cell, name, state, ({ index, value }) => {
+    const state = { ...widgetStateOf(control), ...this.models.createWideLayout(this.cellId, "48em") };
+    const id = this.models.open(this.cellId, name, state, ({ index, value }) => {
       input.control = { ...input.control, value: input.control.options?.[Number(index)] ?? value };
       this.isStale = true;
     });
@@ -101,7 +101,7 @@ export class ControlPanel {
     // If the run failed before its first control, show all inputs, so that the reader can undo the change.
     const inputs = this.#visibleInputs.length > 0 ? this.#visibleInputs : this.#inputs;
     this.models.update(this.id, {
-      children: [this.#styleId, ...inputs.map(({ id }) => id), this.#outputAreaId].map(reference),
+      children: [this.#styleId, ...inputs.map(({ id }) => id), this.#outputAreaId].map(modelReference),
     });
     this.models.update(this.#outputAreaId, { outputs: this.#outputs });
   }

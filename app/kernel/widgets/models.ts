@@ -11,7 +11,7 @@ export const widgetTarget = "jupyter.widget";
 export const viewOf = (id: string): Fields => ({ [viewMime]: { model_id: id, version_major: 2, version_minor: 0 } });
 
 /** The string by which one model's state refers to another model. */
-export const reference = (id: string): string => `IPY_MODEL_${id}`;
+export const modelReference = (id: string): string => `IPY_MODEL_${id}`;
 
 export const displayOutput = (data: unknown, metadata: unknown = {}): Fields => ({
   output_type: "display_data",
@@ -41,7 +41,7 @@ interface Model {
   readonly onChange?: ((state: Fields) => void) | undefined;
 }
 
-export class Models {
+export class WidgetModels {
   readonly #models = new Map<string, Model>();
 
   constructor(private readonly publish: Publish) {}
@@ -60,10 +60,10 @@ export class Models {
   }
 
   /** The fields that give an input enough room for its label and its choices. */
-  wide(cellId: string, width: string): Fields {
+  createWideLayout(cellId: string, width: string): Fields {
     return {
-      layout: reference(this.open(cellId, "Layout", { width, max_width: "98%" })),
-      style: reference(this.open(cellId, "DescriptionStyle", { description_width: "initial" })),
+      layout: modelReference(this.open(cellId, "Layout", { width, max_width: "98%" })),
+      style: modelReference(this.open(cellId, "DescriptionStyle", { description_width: "initial" })),
     };
   }
 

@@ -2,24 +2,24 @@
  * A Jupyter widget for a prediction, the multiple-choice question that a chapter asks before a run. The answer is saved
  * with the learner's progress, as on the course's page, and not in the notebook.
  */
-import { percentsFor } from "../../course/calibration";
+import { confidencePercentsFor } from "../../course/calibration";
 import type { Prediction } from "../../course/contract";
-import { findPlaces } from "../../course/places";
+import { findCourseFolders } from "../../course/places";
 import type { Question } from "../../notebook/prediction";
 import { DiskStore } from "../../work/disk/disk-store";
-import { Records } from "../../work/records";
-import { displayOutput, reference, type Fields, type Models } from "./models";
+import { ProgressRecords } from "../../work/records";
+import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
 const markdown = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });
 
 /** @returns the widget's id */
-export function predictionWidget(models: Models, cellId: string, { id, question, choices }: Question): string {
+export function predictionWidget(models: WidgetModels, cellId: string, { id, question, choices }: Question): string {
   const heading = models.open(cellId, "Output", markdown(`**Predict.** ${question}`));
-  const box = models.open(cellId, "VBox", { children: [reference(heading)] });
-  const showChildren = (...ids: string[]): void => models.update(box, { children: [heading, ...ids].map(reference) });
+  const box = models.open(cellId, "VBox", { children: [modelReference(heading)] });
+  const showChildren = (...ids: string[]): void => models.update(box, { children: [heading, ...ids].map(modelReference) });
   const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdown(text)));
   let warning = "";
-  const records = new Records(new DiskStore(findPlaces()), () => (warning = " This answer could not be saved."));
+  const records = new ProgressRecords(new DiskStore(findCourseFolders()), () => (warning = " This answer could not be saved."));
   const showPrediction = ({ answer, confidence }: Prediction): void =>
     showMessage(`You predicted: **${answer}**, ${Math.round(confidence * 100)}% sure.${warning}`);
   const showError = (error: unknown): void =>
@@ -31,13 +31,13 @@ export function predictionWidget(models: Models, cellId: string, { id, question,
     onChoose: (index: number) => void,
   ): string => {
     const state = { description, _options_labels: labels, index: null, icons: [], tooltips: [], button_style: "" };
-    return models.open(cellId, name, { ...state, ...models.wide(cellId, "auto") }, ({ index }) => {
+    return models.open(cellId, name, { ...state, ...models.createWideLayout(cellId, "auto") }, ({ index }) => {
       if (typeof index === "number" && index in labels) onChoose(index);
     });
   };
 
   let answer = "";
-  const percents = percentsFor(choices.length);
+  const percents = confidencePercentsFor(choices.length);
   const labels = percents.map((percent, index) => (index === 0 ? `${percent}% (a guess)` : `${percent}%`));
   const confidenceInput = createInput("ToggleButtons", "How sure are you?", labels, (index) => {
     records.predict(id, { answer, confidence: percents[index]! / 100 }).then(showPrediction, showError);

@@ -8,7 +8,7 @@ import { readPrediction } from "../../notebook/prediction";
 import { createMessage, type Header, type Message } from "../messages";
 import { setImmediate } from "../timers";
 import { ControlPanel, type Control } from "./control-panel";
-import { Models, viewOf, widgetTarget, type Fields } from "./models";
+import { WidgetModels, viewOf, widgetTarget, type Fields } from "./models";
 import { predictionWidget } from "./prediction";
 import { savedWidgets } from "./saved";
 
@@ -18,7 +18,7 @@ const managerTarget = "jupyter.widget.control";
 /** Redirects the output messages of one run into widgets. */
 export interface WidgetOutputs {
   /** @returns false if no widget handles the message, so that the caller must publish it */
-  take(type: string, content: Fields): boolean;
+  intercept(type: string, content: Fields): boolean;
 }
 
 interface CellRun {
@@ -30,7 +30,7 @@ interface CellRun {
 export class Widgets {
   /** The header of the message being handled. As a parent header, it lets the browser recognise its own change. */
   #parent: Header | undefined;
-  readonly #models = new Models((...message) => this.publish(this.#parent, ...message));
+  readonly #models = new WidgetModels((...message) => this.publish(this.#parent, ...message));
   /** The clients that have a widget manager. */
   readonly #sessions = new Set<string>();
   readonly #runs = new Map<string, CellRun>();
@@ -76,7 +76,7 @@ export class Widgets {
       type: "execute_request",
       session: header.session,
       content: { code: content["code"], stop_on_error: false },
-      metadata: { cellId: metadata["cellId"], controls: run.panel.restart(), repeats: run.count },
+      metadata: { cellId: metadata["cellId"], controls: run.panel.beginRerun(), repeats: run.count },
     });
   }
 
@@ -112,7 +112,7 @@ export class Widgets {
         this.#publishWithView(request.header, type, content, isFirstControl ? panel.id : "");
       return true;
     };
-    return { take: intercept };
+    return { intercept };
   }
 
   /** Shows an unanswered prediction as a widget. @returns false for any other output */

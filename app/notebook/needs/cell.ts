@@ -1,17 +1,17 @@
 /** Parses a cell into analysed statements, in execution order, for the analysis of dependencies between cells. */
 import { parser } from "@lezer/javascript";
 import { fingerprintOf } from "./fingerprint";
-import { StatementReader } from "./reader";
-import { reads, type PlacedStatement } from "./statement";
+import { StatementAnalyser } from "./reader";
+import { readOnlyUse, type LocatedStatement } from "./statement";
 import { childrenOf } from "./tree";
 
 const typescriptParser = parser.configure({ dialect: "ts" });
 
 /** A cache of parsed cells by source, since typing changes only one cell at a time. */
-const cache = new Map<string, readonly PlacedStatement[]>();
+const cache = new Map<string, readonly LocatedStatement[]>();
 const maxCacheSize = 2000;
 
-export function statementsOf(code: string): readonly PlacedStatement[] {
+export function statementsOf(code: string): readonly LocatedStatement[] {
   let statements = cache.get(code);
   if (statements === undefined) {
     statements = parseCell(code);
@@ -21,7 +21,7 @@ export function statementsOf(code: string): readonly PlacedStatement[] {
   return statements;
 }
 
-function parseCell(code: string): readonly PlacedStatement[] {
+function parseCell(code: string): readonly LocatedStatement[] {
   // A cell marked `@module` is a file for other cells to import, and counts as one statement.
   const module = /^\s*\/\*\*[^]*?@module\s+([^\s*]+)[^]*?\*\//.exec(code)?.[1];
   if (module !== undefined) return [moduleStatement(module, code)];
@@ -42,7 +42,7 @@ function parseCell(code: string): readonly PlacedStatement[] {
   return orderedNodes.map((node) => {
     const { from, to } = node;
     return {
-      ...new StatementReader(code).read(node, fingerprintOf(stripComments(code, from, to, comments))),
+      ...new StatementAnalyser(code).analyse(node, fingerprintOf(stripComments(code, from, to, comments))),
       from,
       to,
     };
@@ -63,12 +63,12 @@ function stripComments(code: string, from: number, to: number, comments: readonl
   return result.includes("`") ? result : result.replaceAll(/\s*\n\s*/g, "\n");
 }
 
-function moduleStatement(name: string, code: string): PlacedStatement {
+function moduleStatement(name: string, code: string): LocatedStatement {
   const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;
   return {
     code: fingerprintOf(code),
     declares: new Map([[path, { importOf: null, isPlain: true }]]),
-    now: new Map([...new Set(code.match(/["']\.\/[^"']+["']/g))].map((text) => [text.slice(1, -1), reads])),
+    now: new Map([...new Set(code.match(/["']\.\/[^"']+["']/g))].map((text) => [text.slice(1, -1), readOnlyUse])),
     later: new Map(),
     holds: new Map(),
     changesArguments: false,

@@ -3,7 +3,7 @@
 const nameSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
 /** Methods that never mutate their receiver. */
-export const readingMethods = nameSet(`
+export const readOnlyMethods = nameSet(`
   at charAt charCodeAt codePointAt concat endsWith entries every filter find findIndex findLast findLastIndex flat
   flatMap forEach getTime has includes indexOf isWellFormed join keys lastIndexOf localeCompare map match matchAll
   normalize padEnd padStart reduce reduceRight repeat replace replaceAll search slice some split startsWith substring
@@ -12,27 +12,27 @@ export const readingMethods = nameSet(`
 `);
 
 /** Methods that return a primitive. */
-export const plainResults = nameSet(`
+export const primitiveResultMethods = nameSet(`
   charAt charCodeAt codePointAt endsWith every findIndex findLastIndex getTime has includes indexOf join lastIndexOf
   localeCompare normalize padEnd padStart repeat replace replaceAll search some startsWith substring toFixed toISOString
   toLocaleString toLowerCase toPrecision toString toUpperCase trim trimEnd trimStart
 `);
 
 /** Methods that return an element of the receiver, not a new object. */
-export const partResults = nameSet("at find findLast get pop shift");
+export const elementResultMethods = nameSet("at find findLast get pop shift");
 
 /** Methods that store their arguments without mutating them. */
-export const keepingMethods = nameSet("add fill push set splice unshift");
+export const storingMethods = nameSet("add fill push set splice unshift");
 
 /** Functions of `Object` and `Reflect` that change their first argument. */
-export const changingFunctions = nameSet(
+export const mutatingFunctions = nameSet(
   "assign defineProperties defineProperty deleteProperty freeze preventExtensions seal set setPrototypeOf",
 );
 
-/** Built-in objects whose functions do not mutate their arguments, except `changingFunctions`. */
-export const languageObjects = nameSet(
+/** Built-in objects whose functions do not mutate their arguments, except `mutatingFunctions`. */
+export const builtinObjects = nameSet(
   "Array ArrayBuffer Atomics BigInt Buffer Date Intl JSON Math Number Object Promise Reflect String console process",
 );
 
 /** Functions of the course's library that return an immutable object. */
-export const constantMakers = nameSet("capstone");
+export const immutableFactories = nameSet("capstone");

@@ -9,21 +9,21 @@
  *
  * Nothing is run here, and parsed cells are cached: it takes a few milliseconds for a whole chapter.
  */
-import { run } from "./values";
-import type { CellCode, Input, Memory, Snapshot, Values } from "./values";
+import { simulateCell } from "./values";
+import type { CellCode, Input, MutableKernelValues, Snapshot, KernelValues } from "./values";
 
-export { runFailed } from "./values";
+export { simulateFailedCell } from "./values";
 
-export { run, type CellCode, type Memory, type Snapshot, type Values };
+export { simulateCell, type CellCode, type MutableKernelValues, type Snapshot, type KernelValues };
 
 /** The variables of a kernel that has just started. */
-export const nothingRun: Values = new Map();
+export const emptyKernelValues: KernelValues = new Map();
 
 /** The snapshot that each cell would have in a run from the top, by cell id. */
 export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
   const result = new Map<string, Snapshot>();
-  const values: Memory = new Map();
-  for (const cell of cells) result.set(cell.id, run(values, cell));
+  const values: MutableKernelValues = new Map();
+  for (const cell of cells) result.set(cell.id, simulateCell(values, cell));
   return result;
 }
 
@@ -34,9 +34,9 @@ export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snaps
 export function dependents(cells: readonly CellCode[], id: string, names?: readonly string[]): readonly string[] {
   const baseline = snapshots(cells);
   const dependentIds: string[] = [];
-  const values: Memory = new Map();
+  const values: MutableKernelValues = new Map();
   for (const cell of cells) {
-    const { fingerprint } = run(values, cell);
+    const { fingerprint } = simulateCell(values, cell);
     if (cell.id !== id && fingerprint !== baseline.get(cell.id)!.fingerprint) dependentIds.push(cell.id);
     if (cell.id !== id) continue;
     for (const [name, value] of values) {
@@ -54,7 +54,7 @@ export interface Plan {
   /** Ids of cells, in page order. */
   readonly cells: readonly string[];
   /** Names to remove from the kernel first, because no cell above declares them any more. */
-  readonly gone: readonly string[];
+  readonly namesToForget: readonly string[];
 }
 
 /**
@@ -62,12 +62,12 @@ export interface Plan {
  * @param values the kernel's current variables
  * @param targetIds the ids of the cells to run
  */
-export function planOf(allCells: readonly CellCode[], values: Values, targetIds: readonly string[]): Plan {
+export function planOf(allCells: readonly CellCode[], values: KernelValues, targetIds: readonly string[]): Plan {
   // Cells below the last wanted one are not analysed.
   const cells = allCells.slice(0, allCells.findLastIndex(({ id }) => targetIds.includes(id)) + 1);
-  const declaredValues: Memory = new Map();
-  const expected = new Map(cells.map((cell) => [cell.id, run(declaredValues, cell)]));
-  const kernelValues: Memory = new Map(values);
+  const declaredValues: MutableKernelValues = new Map();
+  const expected = new Map(cells.map((cell) => [cell.id, simulateCell(declaredValues, cell)]));
+  const kernelValues: MutableKernelValues = new Map(values);
   const plannedIds = new Set(targetIds);
   const imports = new Set<string>();
   const namesToForget = new Set<string>();
@@ -85,7 +85,7 @@ export function planOf(allCells: readonly CellCode[], values: Values, targetIds:
     }
   }
   const order = cells.flatMap(({ id }) => (plannedIds.has(id) ? [id] : []));
-  return { imports: [...imports].join("\n"), cells: order, gone: [...namesToForget] };
+  return { imports: [...imports].join("\n"), cells: order, namesToForget: [...namesToForget] };
 }
 
 /**
@@ -94,15 +94,15 @@ export function planOf(allCells: readonly CellCode[], values: Values, targetIds:
  */
 function findStaleNames(
   cells: readonly CellCode[],
-  kernelValues: Values,
-  declaredValues: Values,
+  kernelValues: KernelValues,
+  declaredValues: KernelValues,
   plannedIds: ReadonlySet<string>,
 ): readonly string[] {
-  const values: Memory = new Map(kernelValues);
+  const values: MutableKernelValues = new Map(kernelValues);
   const usedNames = new Set<string>();
   for (const cell of cells) {
     if (!plannedIds.has(cell.id)) continue;
-    const { inputs, names } = run(values, cell);
+    const { inputs, names } = simulateCell(values, cell);
     for (const name of [...inputs.keys(), ...names.keys()]) usedNames.add(name);
   }
   const isStale = (name: string): boolean => kernelValues.has(name) && !declaredValues.has(name);
@@ -115,12 +115,12 @@ function findStaleNames(
 /** The missing or outdated inputs of the first chosen cell that has any. */
 function firstMissingInputs(
   cells: readonly CellCode[],
-  initialValues: Values,
+  initialValues: KernelValues,
   expected: ReadonlyMap<string, Snapshot>,
   { chosen: plannedIds, imports }: { readonly chosen: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
 ): Input[] {
-  const values: Memory = new Map(initialValues);
-  run(values, { id: "", source: [...imports].join("\n") });
+  const values: MutableKernelValues = new Map(initialValues);
+  simulateCell(values, { id: "", source: [...imports].join("\n") });
   for (const cell of cells) {
     if (!plannedIds.has(cell.id)) continue;
     const { inputs, names } = expected.get(cell.id)!;
@@ -132,13 +132,13 @@ function firstMissingInputs(
       .map(([name, input]) => (values.has(name) ? input : { ...input, cell: input.declaredIn ?? input.cell }))
       .filter((input) => !plannedIds.has(input.cell));
     if (missing.length > 0) return missing;
-    run(values, cell);
+    simulateCell(values, cell);
   }
   return [];
 }
 
 /** The fingerprints of a cell's last run, as plain data that can be stored. */
-export interface Seen {
+export interface RunFingerprints {
   readonly fingerprint: string;
   /** The fingerprint of the cell's code together with the values of its sliders and choices. */
   readonly code: string;
@@ -148,7 +148,7 @@ export interface Seen {
   readonly inputs: Readonly<Record<string, string>>;
 }
 
-export type Reason =
+export type OutdatedReason =
   /** The cell's code has changed. */
   | { readonly kind: "edited" }
   /** The code is the same, but one of the cell's sliders or choices has a different value. */
@@ -163,18 +163,18 @@ export type Reason =
   | { readonly kind: "stopped" };
 
 /** The part of a snapshot that is stored to detect an outdated result later. No dirty flag is needed. */
-export function seenBy(snapshot: Snapshot): Seen {
+export function fingerprintsOf(snapshot: Snapshot): RunFingerprints {
   const inputs = Object.fromEntries([...snapshot.inputs].map(([name, { fingerprint }]) => [name, fingerprint]));
   return { fingerprint: snapshot.fingerprint, code: snapshot.code, text: snapshot.text, inputs };
 }
 
 /** Marks a run as stopped, so that its fingerprint matches no complete run. */
-export function stopped(lastRun: Seen): Seen {
+export function markStopped(lastRun: RunFingerprints): RunFingerprints {
   return { ...lastRun, fingerprint: "stopped" };
 }
 
 /** Compares a cell's last run with a run from the top. Returns why its result is outdated, or null if it is not. */
-export function outdated(lastRun: Seen, expected: Snapshot): Reason | null {
+export function outdatedReasonOf(lastRun: RunFingerprints, expected: Snapshot): OutdatedReason | null {
   if (lastRun.fingerprint === expected.fingerprint) return null;
   if (lastRun.code !== expected.code) return { kind: lastRun.text === expected.text ? "moved" : "edited" };
   for (const [name, { fingerprint, cell }] of expected.inputs) {

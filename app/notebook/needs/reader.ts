@@ -5,26 +5,26 @@
  * to be read-only, and when it is passed to a function that mutates its arguments.
  */
 import type { SyntaxNode } from "@lezer/common";
-import { Expressions, joined, within } from "./expressions";
-import { changingFunctions, keepingMethods, languageObjects, readingMethods } from "./methods";
-import { Scope, type Holds, type Local, type Name } from "./scope";
-import { both, reads, type Declaration, type Depth, type Sources, type Statement, type Use } from "./statement";
-import { bindingsOf, childrenOf, namesIn } from "./tree";
+import { AliasAnalyser, mergeAliases, asContained } from "./expressions";
+import { mutatingFunctions, storingMethods, builtinObjects, readOnlyMethods } from "./methods";
+import { Scope, type Aliases, type LocalVariable, type ResolvedName } from "./scope";
+import { mergeUses, readOnlyUse, type Declaration, type Depth, type TopLevelAliases, type Statement, type Use } from "./statement";
+import { bindingsOf, childrenOf, boundNamesOf } from "./tree";
 
-const noAliases: Holds = new Map();
+const noAliases: Aliases = new Map();
 const functionNodePattern = /^(?:ArrowFunction|FunctionExpression|FunctionDeclaration|MethodDeclaration)$/;
 const namedDeclarationPattern = /^(?:Function|Class|Enum|Namespace|Interface|TypeAlias)Declaration$/;
 const scopeNodePattern =
   /^(?:Class\w+|InterfaceDeclaration|TypeAliasDeclaration|FunctionSignature|MethodType|Block|SwitchBody|ForStatement|CatchClause)$/;
 const primitiveTypePattern = /^:\s*(?:number|string|boolean|bigint)$/;
 
-export class StatementReader {
+export class StatementAnalyser {
   readonly #declares = new Map<string, Declaration>();
   readonly #immediateUses = new Map<string, Use>();
   readonly #deferredUses = new Map<string, Use>();
-  readonly #aliases = new Map<string, Sources>();
+  readonly #aliases = new Map<string, TopLevelAliases>();
   readonly #passesTo = new Set<string>();
-  readonly #aliasAnalyser: Expressions;
+  readonly #aliasAnalyser: AliasAnalyser;
   #changesArguments = false;
   #hasTopLevelAwait = false;
   #scope: Scope | null = null;
@@ -34,11 +34,11 @@ export class StatementReader {
   #isInCall = false;
 
   constructor(text: string) {
-    this.#aliasAnalyser = new Expressions(text, (node) => this.#resolve(node));
+    this.#aliasAnalyser = new AliasAnalyser(text, (node) => this.#resolve(node));
   }
 
   /** @param code a fingerprint of the statement's code */
-  read(node: SyntaxNode, code: string): Statement {
+  analyse(node: SyntaxNode, code: string): Statement {
     this.#hoist([node]);
     this.#visit(node);
     for (const name of this.#declares.keys()) this.#immediateUses.delete(name);
@@ -58,23 +58,23 @@ export class StatementReader {
     return this.#aliasAnalyser.textOf(node);
   }
 
-  #resolve(node: SyntaxNode): Name {
+  #resolve(node: SyntaxNode): ResolvedName {
     const name = this.#textOf(node);
-    return this.#scope?.find(name) ?? name;
+    return this.#scope?.resolve(name) ?? name;
   }
 
   // Recording uses
 
-  #recordUse(name: Name, use: Use, seen: ReadonlySet<Name> = new Set()): void {
+  #recordUse(name: ResolvedName, use: Use, seen: ReadonlySet<ResolvedName> = new Set()): void {
     if (typeof name === "string") {
-      for (const uses of this.#activeUseMaps) uses.set(name, both(uses.get(name), use));
+      for (const uses of this.#activeUseMaps) uses.set(name, mergeUses(uses.get(name), use));
     } else if (!seen.has(name) && (use.changed !== 0 || use.givenTo.size + use.givenToMethodsOf.size > 0)) {
       this.#recordLocalUse(name, use, new Set([...seen, name]));
     }
   }
 
   /** Applies a use of a local variable to the objects that it aliases. */
-  #recordLocalUse(local: Local, use: Use, seen: ReadonlySet<Name>): void {
+  #recordLocalUse(local: LocalVariable, use: Use, seen: ReadonlySet<ResolvedName>): void {
     if (local.isArgument) {
       if (use.changed !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
       for (const name of use.givenTo) this.#passesTo.add(name);
@@ -82,21 +82,21 @@ export class StatementReader {
     for (const [name, depth] of local.holds) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
   }
 
-  #recordAliasUses(aliases: Holds, use: Partial<Use>): void {
+  #recordAliasUses(aliases: Aliases, use: Partial<Use>): void {
     for (const [name, depth] of aliases) {
-      if (use.changed !== 1 || depth === 1) this.#recordUse(name, { ...reads, ...use });
+      if (use.changed !== 1 || depth === 1) this.#recordUse(name, { ...readOnlyUse, ...use });
     }
   }
 
   /** Records a mutation of the object that the expression evaluates to. */
   #recordMutation(object: SyntaxNode | null): void {
     const changed: Depth = object?.name === "MemberExpression" ? 2 : 1;
-    this.#recordAliasUses(this.#aliasAnalyser.holdsOf(object), { changed });
+    this.#recordAliasUses(this.#aliasAnalyser.aliasesOf(object), { changed });
   }
 
   /** Records that `name` may refer to these objects. */
-  #recordAliases(name: Name, aliases: Holds): void {
-    const merged = typeof name === "string" ? new Map<Name, Depth>(this.#aliases.get(name)) : name.holds;
+  #recordAliases(name: ResolvedName, aliases: Aliases): void {
+    const merged = typeof name === "string" ? new Map<ResolvedName, Depth>(this.#aliases.get(name)) : name.holds;
     const additions = typeof name === "string" ? this.#toTopLevelAliases(aliases) : aliases;
     for (const [alias, depth] of additions) {
       if (alias !== name) merged.set(alias, Math.min(depth, merged.get(alias) ?? 2) as Depth);
@@ -105,13 +105,13 @@ export class StatementReader {
   }
 
   /** Replaces local variables with the notebook's names that they may alias. */
-  #toTopLevelAliases(aliases: Holds, seen: ReadonlySet<Name> = new Set()): Holds {
-    return joined(
+  #toTopLevelAliases(aliases: Aliases, seen: ReadonlySet<ResolvedName> = new Set()): Aliases {
+    return mergeAliases(
       [...aliases].map(([name, depth]) => {
         if (typeof name === "string") return new Map([[name, depth]]);
         if (seen.has(name)) return noAliases;
         const resolved = this.#toTopLevelAliases(name.holds, new Set([...seen, name]));
-        return depth === 1 ? resolved : within(resolved);
+        return depth === 1 ? resolved : asContained(resolved);
       }),
     );
   }
@@ -138,11 +138,11 @@ export class StatementReader {
   }
 
   #hoistVariables(node: SyntaxNode): void {
-    const scope = node.firstChild?.name === "var" ? (this.#scope?.ofFunction ?? null) : this.#scope;
+    const scope = node.firstChild?.name === "var" ? (this.#scope?.functionScope ?? null) : this.#scope;
     for (const { target, type, value } of bindingsOf(node)) {
       const isPlain =
-        type === null ? this.#aliasAnalyser.isPlain(value) : primitiveTypePattern.test(this.#textOf(type));
-      for (const name of namesIn(target)) this.#declare(scope, this.#textOf(name), { importOf: null, isPlain });
+        type === null ? this.#aliasAnalyser.isImmutable(value) : primitiveTypePattern.test(this.#textOf(type));
+      for (const name of boundNamesOf(target)) this.#declare(scope, this.#textOf(name), { importOf: null, isPlain });
     }
   }
 
@@ -165,7 +165,7 @@ export class StatementReader {
       [original, keyword] = ["", type];
     }
     // A relative import may refer to a cell marked `@module`, so its path counts as a used name.
-    if (/^["']\./.test(from)) this.#recordUse(from.slice(1, -1), reads);
+    if (/^["']\./.test(from)) this.#recordUse(from.slice(1, -1), readOnlyUse);
   }
 
   // Tree traversal
@@ -177,7 +177,7 @@ export class StatementReader {
     switch (node.name) {
       case "VariableName":
       case "TypeName":
-        return this.#recordUse(this.#resolve(node), reads);
+        return this.#recordUse(this.#resolve(node), readOnlyUse);
       case "ImportDeclaration":
         return;
       case "VariableDeclaration":
@@ -196,10 +196,10 @@ export class StatementReader {
         this.#visitUnary(node);
         break;
       case "Property":
-        if (node.firstChild?.nextSibling === null) this.#recordUse(this.#resolve(node.firstChild), reads);
+        if (node.firstChild?.nextSibling === null) this.#recordUse(this.#resolve(node.firstChild), readOnlyUse);
         break;
       case "AwaitExpression":
-        if ((this.#scope?.ofFunction ?? null) === null) this.#hasTopLevelAwait = true;
+        if ((this.#scope?.functionScope ?? null) === null) this.#hasTopLevelAwait = true;
         break;
       case "PropertyDeclaration":
       case "StaticBlock":
@@ -228,7 +228,7 @@ export class StatementReader {
     if (node.name === "CatchClause") heads.push(node);
     for (const head of isFunction ? [] : heads) {
       for (const { target } of head === null ? [] : bindingsOf(head)) {
-        for (const name of namesIn(target)) this.#scope.declare(this.#textOf(name));
+        for (const name of boundNamesOf(target)) this.#scope.declare(this.#textOf(name));
       }
     }
     this.#hoist(childrenOf(node.getChild("ForSpec") ?? node));
@@ -238,19 +238,19 @@ export class StatementReader {
 
   /** Visits deferred code, such as a function body. In a call or a block, its uses also count as immediate. */
   #visitDeferred(visit: () => void): void {
-    const outer = { sinks: this.#activeUseMaps, isHandedOn: this.#isInCall };
+    const outer = { useMaps: this.#activeUseMaps, isInCall: this.#isInCall };
     const isOutermost = this.#activeUseMaps.length === 1 && this.#activeUseMaps[0] === this.#immediateUses;
     if (isOutermost)
       this.#activeUseMaps =
         this.#isInCall || this.#scope !== null ? [this.#immediateUses, this.#deferredUses] : [this.#deferredUses];
     visit();
-    this.#activeUseMaps = outer.sinks;
-    this.#isInCall = outer.isHandedOn;
+    this.#activeUseMaps = outer.useMaps;
+    this.#isInCall = outer.isInCall;
   }
 
   /** @param parameterAliases the objects that the parameters may refer to, if known */
-  #visitFunction(node: SyntaxNode, parameterAliases: Holds | null): void {
-    const isInFunction = (this.#scope?.ofFunction ?? null) !== null;
+  #visitFunction(node: SyntaxNode, parameterAliases: Aliases | null): void {
+    const isInFunction = (this.#scope?.functionScope ?? null) !== null;
     const isArgument = parameterAliases === null && !isInFunction && !this.#isInCall;
     const visitBody = (): void =>
       this.#inScope(
@@ -262,7 +262,7 @@ export class StatementReader {
           }
           const list = node.getChild("ParamList");
           for (const { target } of list === null ? [] : bindingsOf(list)) {
-            for (const name of namesIn(target)) {
+            for (const name of boundNamesOf(target)) {
               this.#recordAliases(this.#scope!.declare(this.#textOf(name), isArgument), parameterAliases ?? noAliases);
             }
           }
@@ -279,7 +279,7 @@ export class StatementReader {
       if (type !== null) this.#visit(type);
       this.#visitChildren(target);
       if (value !== null) this.#visit(value);
-      for (const name of namesIn(target)) this.#recordAliases(this.#resolve(name), this.#aliasAnalyser.holdsOf(value));
+      for (const name of boundNamesOf(target)) this.#recordAliases(this.#resolve(name), this.#aliasAnalyser.aliasesOf(value));
     }
     // `for (const key in object)`, and `for (name of names)` without a declaration.
     if (node.name === "ForInSpec" || bindingsOf(node).length === 0) this.#visitChildren(node);
@@ -288,19 +288,19 @@ export class StatementReader {
   #visitAssignment(node: SyntaxNode): void {
     const value = node.lastChild;
     this.#visitChildren(node);
-    this.#recordAssignment(node.firstChild!, this.#aliasAnalyser.holdsOf(value));
+    this.#recordAssignment(node.firstChild!, this.#aliasAnalyser.aliasesOf(value));
   }
 
-  #recordAssignment(target: SyntaxNode, aliases: Holds): void {
+  #recordAssignment(target: SyntaxNode, aliases: Aliases): void {
     if (target.name === "MemberExpression") {
       this.#recordMutation(target.firstChild);
-      for (const [name] of this.#aliasAnalyser.holdsOf(target)) this.#recordAliases(name, within(aliases));
+      for (const [name] of this.#aliasAnalyser.aliasesOf(target)) this.#recordAliases(name, asContained(aliases));
       return;
     }
-    const names = target.name === "VariableName" ? [target] : namesIn(target);
+    const names = target.name === "VariableName" ? [target] : boundNamesOf(target);
     for (const node of names) {
       const name = this.#resolve(node);
-      if (typeof name === "string") this.#recordUse(name, { ...reads, assigned: true });
+      if (typeof name === "string") this.#recordUse(name, { ...readOnlyUse, assigned: true });
       this.#recordAliases(name, aliases);
     }
   }
@@ -320,8 +320,8 @@ export class StatementReader {
     this.#isInCall = true;
     this.#visit(callee);
     for (const type of node.getChildren("TypeArgList")) this.#visit(type);
-    const receiver = method === null ? noAliases : this.#aliasAnalyser.holdsOf(callee.firstChild);
-    const isReadOnly = method !== null && readingMethods.has(method);
+    const receiver = method === null ? noAliases : this.#aliasAnalyser.aliasesOf(callee.firstChild);
+    const isReadOnly = method !== null && readOnlyMethods.has(method);
     for (const argument of list === null ? [] : childrenOf(list)) {
       if (isReadOnly && functionNodePattern.test(argument.name)) this.#visitFunction(argument, receiver);
       else this.#visit(argument);
@@ -331,8 +331,8 @@ export class StatementReader {
   }
 
   /** Records what a call may mutate: its receiver and its arguments. */
-  #recordCallEffects(callee: SyntaxNode, method: string | null, list: SyntaxNode | null, receiver: Holds): void {
-    const argumentAliases = this.#aliasAnalyser.holdsOf(list);
+  #recordCallEffects(callee: SyntaxNode, method: string | null, list: SyntaxNode | null, receiver: Aliases): void {
+    const argumentAliases = this.#aliasAnalyser.aliasesOf(list);
     if (method === null) {
       const name = callee.name === "VariableName" ? this.#resolve(callee) : null;
       if (typeof name === "string") this.#recordAliasUses(argumentAliases, { givenTo: new Set([name]) });
@@ -341,12 +341,12 @@ export class StatementReader {
       return;
     }
     const owner = callee.firstChild?.name === "VariableName" ? this.#resolve(callee.firstChild) : null;
-    if (typeof owner === "string" && languageObjects.has(owner)) {
-      if (changingFunctions.has(method)) this.#recordMutation(list?.firstChild?.nextSibling ?? null);
+    if (typeof owner === "string" && builtinObjects.has(owner)) {
+      if (mutatingFunctions.has(method)) this.#recordMutation(list?.firstChild?.nextSibling ?? null);
       return;
     }
     this.#recordMutation(callee.firstChild);
-    if (keepingMethods.has(method)) {
+    if (storingMethods.has(method)) {
       for (const [name] of receiver) this.#recordAliases(name, argumentAliases);
       return;
     }

@@ -2,38 +2,38 @@
 import type { Depth } from "./statement";
 
 /** A name that is declared inside a statement, so that no other cell sees it. */
-export interface Local {
+export interface LocalVariable {
   /** The names whose objects the variable may alias (depth 1) or contain (depth 2). */
-  readonly holds: Map<Name, Depth>;
+  readonly holds: Map<ResolvedName, Depth>;
   /** Whether the variable is a parameter of a function that other statements may call. */
   readonly isArgument: boolean;
 }
 
 /** A resolved identifier: a string for a global or a top-level name of the notebook, otherwise a local variable. */
-export type Name = string | Local;
+export type ResolvedName = string | LocalVariable;
 /** The variables whose objects a value may alias (depth 1) or contain (depth 2). */
-export type Holds = ReadonlyMap<Name, Depth>;
+export type Aliases = ReadonlyMap<ResolvedName, Depth>;
 
 export class Scope {
-  readonly #names = new Map<string, Local>();
+  readonly #names = new Map<string, LocalVariable>();
 
   constructor(
     readonly parent: Scope | null,
     readonly isFunction: boolean,
   ) {}
 
-  declare(name: string, isArgument = false): Local {
-    const local: Local = { holds: new Map(), isArgument };
+  declare(name: string, isArgument = false): LocalVariable {
+    const local: LocalVariable = { holds: new Map(), isArgument };
     this.#names.set(name, local);
     return local;
   }
 
-  find(name: string): Name {
-    return this.#names.get(name) ?? this.parent?.find(name) ?? name;
+  resolve(name: string): ResolvedName {
+    return this.#names.get(name) ?? this.parent?.resolve(name) ?? name;
   }
 
   /** The scope of the enclosing function; null outside functions. */
-  get ofFunction(): Scope | null {
-    return this.isFunction ? this : (this.parent?.ofFunction ?? null);
+  get functionScope(): Scope | null {
+    return this.isFunction ? this : (this.parent?.functionScope ?? null);
   }
 }

@@ -18,7 +18,7 @@ export interface Use {
 export type Uses = ReadonlyMap<string, Use>;
 
 /** The names whose objects a value may alias (1) or contain (2): `const w = v` and `const w = [v]`. */
-export type Sources = ReadonlyMap<string, Depth>;
+export type TopLevelAliases = ReadonlyMap<string, Depth>;
 
 export interface Declaration {
   /** For an imported name, a statement that imports only this name. Equal statements give the same value. */
@@ -36,7 +36,7 @@ export interface Statement {
   /** The names that functions defined in the statement use when they are called. */
   readonly later: Uses;
   /** For each name that the statement declares, assigns or stores into, the objects that it may then refer to. */
-  readonly holds: ReadonlyMap<string, Sources>;
+  readonly holds: ReadonlyMap<string, TopLevelAliases>;
   /** Whether functions defined in the statement mutate their arguments. */
   readonly changesArguments: boolean;
   /** The functions to which functions defined in the statement forward their arguments. */
@@ -46,17 +46,17 @@ export interface Statement {
 }
 
 /** A statement with its offsets in the cell's source. */
-export interface PlacedStatement extends Statement {
+export interface LocatedStatement extends Statement {
   readonly from: number;
   readonly to: number;
 }
 
-export const reads: Use = { assigned: false, changed: 0, givenTo: new Set(), givenToMethodsOf: new Set() };
+export const readOnlyUse: Use = { assigned: false, changed: 0, givenTo: new Set(), givenToMethodsOf: new Set() };
 
 /** Merges two uses of a name. */
-export function both(first: Use | undefined, second: Use): Use {
-  if (first === undefined || first === reads || first === second) return second;
-  if (second === reads) return first;
+export function mergeUses(first: Use | undefined, second: Use): Use {
+  if (first === undefined || first === readOnlyUse || first === second) return second;
+  if (second === readOnlyUse) return first;
   return {
     assigned: first.assigned || second.assigned,
     changed: Math.max(first.changed, second.changed) as 0 | Depth,

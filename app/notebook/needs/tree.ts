@@ -31,12 +31,12 @@ export function bindingsOf(node: SyntaxNode): Binding[] {
 }
 
 /** The identifiers that a name or a destructuring pattern binds. */
-export function namesIn(target: SyntaxNode): SyntaxNode[] {
+export function boundNamesOf(target: SyntaxNode): SyntaxNode[] {
   if (target.name === "VariableDefinition") return [target];
   const names: SyntaxNode[] = [];
   let isDefault = false;
   for (const child of childrenOf(target)) {
-    if (!isDefault) names.push(...namesIn(child));
+    if (!isDefault) names.push(...boundNamesOf(child));
     isDefault = child.name === "Equals";
   }
   return names;

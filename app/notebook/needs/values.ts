@@ -4,7 +4,7 @@
  */
 import { statementsOf } from "./cell";
 import { fingerprintOf } from "./fingerprint";
-import { both, reads, type Depth, type Statement, type Use, type Uses } from "./statement";
+import { mergeUses, readOnlyUse, type Depth, type Statement, type Use, type Uses } from "./statement";
 
 /** The parts of a code cell that the analysis needs. */
 export interface CellCode {
@@ -41,9 +41,9 @@ interface AbstractValue extends Input {
 }
 
 /** The abstract values of a kernel's variables, by name. */
-export type Values = ReadonlyMap<string, AbstractValue>;
-/** Mutable `Values`, which `run` updates. */
-export type Memory = Map<string, AbstractValue>;
+export type KernelValues = ReadonlyMap<string, AbstractValue>;
+/** Mutable `KernelValues`, which `simulateCell` updates. */
+export type MutableKernelValues = Map<string, AbstractValue>;
 
 /** The code and inputs of a cell's run, as fingerprints. */
 export interface Snapshot {
@@ -70,11 +70,11 @@ const controlImportPattern = /^import \{ (?:slider|choice)\b.* from ["']distlab[
 const cellKey = (id: string): string => `cell ${id}`;
 
 /** Simulates a run of a cell: updates the fingerprints in `values`, and returns the run's snapshot. */
-export function run(values: Memory, cell: CellCode): Snapshot {
+export function simulateCell(values: MutableKernelValues, cell: CellCode): Snapshot {
   const inputs = new Map<string, Input>();
   const written = new Set<string>();
   const statements = statementsOf(cell.source);
-  const needs = (cell.needs ?? []).map((id): [string, Use] => [cellKey(id), reads]);
+  const needs = (cell.needs ?? []).map((id): [string, Use] => [cellKey(id), readOnlyUse]);
   const statementFingerprints: string[] = [];
   const names = deferredInputsOf(values, statements);
   for (const statement of needs.length === 0 ? statements : [syntheticStatement(new Map(needs)), ...statements]) {
@@ -100,7 +100,7 @@ export function run(values: Memory, cell: CellCode): Snapshot {
   return { fingerprint, code, text: fingerprintOf(codeFingerprints.join(" ")), inputs, names };
 }
 
-function deferredInputsOf(values: Values, statements: readonly Statement[]): ReadonlyMap<string, Input> {
+function deferredInputsOf(values: KernelValues, statements: readonly Statement[]): ReadonlyMap<string, Input> {
   const declaredNames = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
   const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !declaredNames.has(name));
   return new Map(names.flatMap((name) => (values.has(name) ? [[name, values.get(name)!]] : [])));
@@ -110,9 +110,9 @@ function deferredInputsOf(values: Values, statements: readonly Statement[]): Rea
  * Simulates a run that failed or was interrupted. The kernel restores the names that the cell declares. Any other
  * variable that the cell may have changed gets a fingerprint that matches no complete run.
  */
-export function runFailed(values: Memory, cell: CellCode): Snapshot {
-  const after: Memory = new Map(values);
-  const snapshot = run(after, cell);
+export function simulateFailedCell(values: MutableKernelValues, cell: CellCode): Snapshot {
+  const after: MutableKernelValues = new Map(values);
+  const snapshot = simulateCell(after, cell);
   const declared = new Set(statementsOf(cell.source).flatMap(({ declares }) => [...declares.keys()]));
   for (const [name, old] of values) {
     const isSame = declared.has(name) || after.get(name)!.fingerprint === old.fingerprint;
@@ -134,14 +134,14 @@ const emptyDefaults = {
 const syntheticStatement = (now: Uses): Statement => ({ ...emptyDefaults, code: "", declares: new Map(), now });
 
 /** The names that code uses, directly or through functions. Built-in names are omitted. */
-function transitiveUses(values: Values, uses: Uses): ReadonlyMap<string, Use> {
+function transitiveUses(values: KernelValues, uses: Uses): ReadonlyMap<string, Use> {
   const allUses = new Map<string, Use>();
   const visit = (directUses: Uses): void => {
     for (const [name, use] of directUses) {
       const value = values.get(name);
       if (value === undefined) continue;
       const previousUse = allUses.get(name);
-      allUses.set(name, both(previousUse, use));
+      allUses.set(name, mergeUses(previousUse, use));
       if (previousUse === undefined) visit(value.later);
     }
   };
@@ -155,7 +155,7 @@ function isLibrary(value: AbstractValue | undefined): boolean {
 }
 
 /** Whether a function may mutate its arguments. */
-function mayMutateArguments(values: Values, name: string, seen: ReadonlySet<string> = new Set()): boolean {
+function mayMutateArguments(values: KernelValues, name: string, seen: ReadonlySet<string> = new Set()): boolean {
   const value = values.get(name);
   if (value === undefined || isLibrary(value) || seen.has(name)) return false;
   // A function from another module is assumed to mutate its arguments.
@@ -163,7 +163,7 @@ function mayMutateArguments(values: Values, name: string, seen: ReadonlySet<stri
   return [...value.passesTo].some((next) => mayMutateArguments(values, next, new Set([...seen, name])));
 }
 
-function mayBeMutated(values: Values, name: string, use: Use): boolean {
+function mayBeMutated(values: KernelValues, name: string, use: Use): boolean {
   if (values.get(name)!.isPlain) return false;
   if (use.changed !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
   return [...use.givenToMethodsOf].some((owner) => !isLibrary(values.get(owner)));
@@ -171,7 +171,7 @@ function mayBeMutated(values: Values, name: string, use: Use): boolean {
 
 /** Applies a statement's declarations, assignments and mutations to `values`. */
 function applyStatement(
-  values: Memory,
+  values: MutableKernelValues,
   statement: Statement,
   usedNames: ReadonlyMap<string, Use>,
   context: WriteContext,
@@ -224,7 +224,7 @@ function reachableObjects(value: AbstractValue | undefined, depth: Depth): [stri
 }
 
 /** Records a mutation for every name that aliases the object, contains it or is contained in it. */
-function recordMutation(values: Memory, name: string, use: Use, { fingerprint, cell, written }: WriteContext): void {
+function recordMutation(values: MutableKernelValues, name: string, use: Use, { fingerprint, cell, written }: WriteContext): void {
   const { object, holds } = values.get(name)!;
   const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
   const mutatedObjects = new Set([object]);

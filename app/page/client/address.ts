@@ -9,7 +9,7 @@ function findBaseUrl(): string {
   return url.origin === location.origin ? url.href : pageFolder.href;
 }
 
-export const base: string = findBaseUrl();
+export const serverBaseUrl: string = findBaseUrl();
 
 export interface RequestOptions {
   readonly method?: string;

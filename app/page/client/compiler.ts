@@ -3,7 +3,7 @@
  * the worker that runs the cells.
  */
 import type { TypedFile, TypeFault } from "../../../lib/grade/check-answer";
-import type { FromCompiler, Question } from "../../browser-kernel/messages";
+import type { FromCompiler, CompilerRequest } from "../../browser-kernel/messages";
 import type { Completions } from "./kernel";
 import { startWorker } from "./worker";
 import type { KernelFiles, RunningWorker } from "./worker";
@@ -23,7 +23,7 @@ export class TabCompiler {
     this.#files = files;
   }
 
-  get isThere(): boolean {
+  get isStarted(): boolean {
     return this.#worker !== null;
   }
 
@@ -72,7 +72,7 @@ export class TabCompiler {
     this.#worker = null;
   }
 
-  async ask(question: Question): Promise<unknown> {
+  async ask(question: CompilerRequest): Promise<unknown> {
     const worker = await this.start();
     this.#requestCount += 1;
     const number = this.#requestCount;
@@ -83,7 +83,7 @@ export class TabCompiler {
   }
 
   /** The type errors in an answer. They cost no points. */
-  async typeFaults(file: Omit<TypedFile, "root">): Promise<readonly TypeFault[]> {
+  async findTypeErrors(file: Omit<TypedFile, "root">): Promise<readonly TypeFault[]> {
     return (await this.ask({ kind: "types", ...file })) as readonly TypeFault[];
   }
 
@@ -104,7 +104,7 @@ export class TabCompiler {
   }
 
   /** Removes these names from the declarations of earlier cells. */
-  async without(names: readonly string[], declarations: string): Promise<string> {
+  async undeclare(names: readonly string[], declarations: string): Promise<string> {
     return (await this.ask({ kind: "forget", names, declarations })) as string;
   }
 

@@ -12,4 +12,4 @@ export const isConnected = (): Promise<boolean> =>
  * Whether a module could not be loaded: "Failed to fetch dynamically imported module", "error loading dynamically
  * imported module" or "Importing a module script failed".
  */
-export const isNotLoaded = (error: unknown): boolean => /\bimport(?:ed|ing)\b.*\bmodule\b/i.test(String(error));
+export const isModuleLoadError = (error: unknown): boolean => /\bimport(?:ed|ing)\b.*\bmodule\b/i.test(String(error));

@@ -16,7 +16,7 @@ export interface Version {
   readonly lastModified: string;
 }
 
-export interface Stored {
+export interface StoredNotebook {
   readonly notebook: Notebook;
   readonly version: Version;
   readonly writable: boolean;
@@ -24,14 +24,14 @@ export interface Stored {
 
 export type SaveResult =
   | { readonly kind: "saved"; readonly version: Version }
-  | { readonly kind: "newer"; readonly stored: Stored };
+  | { readonly kind: "newer"; readonly stored: StoredNotebook };
 
 const versionOf = ({ hash, last_modified: lastModified }: NotebookModel): Version => ({
   hash: hash ?? null,
   lastModified,
 });
 
-export async function load(path: string): Promise<Stored> {
+export async function load(path: string): Promise<StoredNotebook> {
   const model = await (await readersWork()).loadNotebook(path, true);
   if (!isObject(model)) throw new Error(`${path} is not a notebook`);
   return { notebook: readNotebook(model.content), version: versionOf(model), writable: model.writable !== false };
@@ -42,7 +42,7 @@ export async function currentVersion(path: string): Promise<Version> {
   return versionOf(await (await readersWork()).loadNotebook(path, false));
 }
 
-export function sameVersion(left: Version, right: Version): boolean {
+export function isSameVersion(left: Version, right: Version): boolean {
   return left.hash !== null && right.hash !== null
     ? left.hash === right.hash
     : left.lastModified === right.lastModified;
@@ -54,7 +54,7 @@ export async function save(
   base: Version,
   options: { keepalive?: boolean } = {},
 ): Promise<SaveResult> {
-  if (base.hash === null && !sameVersion(await currentVersion(path), base)) {
+  if (base.hash === null && !isSameVersion(await currentVersion(path), base)) {
     return { kind: "newer", stored: await load(path) };
   }
   const content = writeNotebook(notebook);

@@ -14,17 +14,17 @@ export type {
   ExerciseFile,
   ExerciseResult,
   ExerciseState,
-  Findable,
-  KeptText,
+  SearchIndexEntry,
+  AnswerBackup,
   LastCheck,
   Prediction,
   SettledPrediction,
-  ShownSolution,
-  TypeFault,
+  ReferenceSolution,
+  AnswerTypeError,
 } from "../../course/contract";
 
 /** "14-raft-election" → "14". Empty for a notebook without a number. */
-export function numberOf(id: string): string {
+export function chapterNumberOf(id: string): string {
   return /^\d+/.exec(id)?.[0] ?? "";
 }
 
@@ -36,7 +36,7 @@ const delegate = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name]
   }) as ReadersWork[Name];
 
 export const loadMap = delegate("loadMap");
-export const findables = delegate("findables");
+export const loadSearchEntries = delegate("findables");
 export const summaries = delegate("summaries");
 export const changeProgress = delegate("changeProgress");
 export const predictions = delegate("predictions");
@@ -47,14 +47,14 @@ export const loadExercise = delegate("loadExercise");
 export const saveExercise = delegate("saveExercise");
 export const resetExercise = delegate("resetExercise");
 /** Lists the backed-up earlier versions of an answer. */
-export const keptTexts = delegate("keptTexts");
+export const loadAnswerBackups = delegate("keptTexts");
 /** Backs up a text as an earlier version of an answer. */
-export const keepText = delegate("keepText");
+export const backUpAnswer = delegate("keepText");
 export const exerciseState = delegate("exerciseState");
 export const checkExercise = delegate("checkExercise");
 export const openHint = delegate("openHint");
 export const showSolution = delegate("showSolution");
-export const typeFaults = delegate("typeFaults");
+export const findAnswerTypeErrors = delegate("typeFaults");
 /** Backs up the reader's version of a chapter, and loads the course's version. */
 export const originalChapter = delegate("originalChapter");
 export const deleteNotebook = delegate("deleteNotebook");

@@ -4,7 +4,7 @@
  * worker that runs out of memory crashes only the iframe.
  */
 import { workerFrame } from "../../site/frame";
-import { faultIn, outOfMemory, startWorker, starter, type RunningWorker, type StartWorker } from "./worker";
+import { describeWorkerError, outOfMemoryReason, startWorker, bootstrapUrl, type RunningWorker, type StartWorker } from "./worker";
 
 /** A message from the iframe: see `workerFrame` in app/site/frame.ts. */
 type FrameMessage =
@@ -40,7 +40,7 @@ const createFrameStarter =
     const onAlive = (): void => {
       missedPings = 0;
       if (queuedMessages === null) return;
-      for (const message of [starter, program, ...queuedMessages]) post(message);
+      for (const message of [bootstrapUrl, program, ...queuedMessages]) post(message);
       queuedMessages = null;
     };
     const onFrameMessage = ({ data, source }: MessageEvent): void => {
@@ -48,13 +48,13 @@ const createFrameStarter =
       const frameMessage = data as FrameMessage;
       if (frameMessage.kind === "alive") onAlive();
       else if (frameMessage.kind === "message") onMessage(frameMessage.data);
-      else onError(faultIn(frameMessage.message));
+      else onError(describeWorkerError(frameMessage.message));
     };
     const ping = (): void => {
       missedPings += 1;
       if (missedPings <= (queuedMessages === null ? maxMissedPings.later : maxMissedPings.atFirst)) return post("ping");
       removeFrame();
-      if (queuedMessages === null) return onError(outOfMemory);
+      if (queuedMessages === null) return onError(outOfMemoryReason);
       if (fallback === undefined) return onError("the frame for its worker did not start");
       fallbackWorker = fallback(program, onMessage, onError);
       for (const message of queuedMessages) fallbackWorker.send(message);
@@ -79,7 +79,7 @@ const createFrameStarter =
   };
 
 /** @param address the URL of the iframe's document */
-export const inFrame = (address: string): StartWorker => createFrameStarter({ src: address });
+export const frameWorkerStarter = (address: string): StartWorker => createFrameStarter({ src: address });
 
 /** Starts a worker in its own iframe, for code that may run out of memory. */
-export const startApart: StartWorker = createFrameStarter({ srcdoc: workerFrame }, startWorker);
+export const startIsolatedWorker: StartWorker = createFrameStarter({ srcdoc: workerFrame }, startWorker);

@@ -10,11 +10,11 @@ import {
   type Task,
   type Watching,
 } from "../../../lib/grade/processes/messages";
-import type { FromCells, PublishedExercises, ToCells } from "../../browser-kernel/messages";
+import type { FromCellsWorker, PublishedExercises, ToCellsWorker } from "../../browser-kernel/messages";
 import { courseRoot as root } from "../../browser-kernel/scope";
 import type { ExerciseResult } from "../../course/contract";
 import type { TabCompiler } from "./compiler";
-import { outOfMemory, startWorker, type KernelFiles, type StartWorker } from "./worker";
+import { outOfMemoryReason, startWorker, type KernelFiles, type StartWorker } from "./worker";
 
 const loadExercises = async (files: KernelFiles): Promise<PublishedExercises> =>
   JSON.parse(await files.text("exercises.json")) as PublishedExercises;
@@ -32,11 +32,11 @@ export async function checkInTab(
   const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: exercise.checks };
   const path = `${root}/exercises/${id}.ts`;
   const answer = { root, path, source, exercise: exercise.outline, checks };
-  return checkAnswer(checkParts(files, compiler), answer, { lines: true, ...options });
+  return checkAnswer(createGraderSteps(files, compiler), answer, { lines: true, ...options });
 }
 
 /** The grader's compile, type-check and judge steps. They also serve cells that call `check`. */
-export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
+export const createGraderSteps = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
   async compile(answer) {
     const importsKey = String(answer.imports ?? []);
     const matchingExercise = Object.values(await loadExercises(files)).find(
@@ -44,7 +44,7 @@ export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckPart
     );
     return (await compiler.ask({ kind: "answer", answer, library: matchingExercise?.values ?? null })) as Bundled;
   },
-  typeFaults: (file) => compiler.typeFaults(file).catch(() => []),
+  typeFaults: (file) => compiler.findTypeErrors(file).catch(() => []),
   async judge(task, { timeMsMax }, _root, watchOptions = {}) {
     const program = await Promise.all(["library.js", "cells.js"].map((name) => files.text(name)));
     return judgeInWorker(program.join(""), task, timeMsMax, watchOptions, files.startJudge ?? files.start);
@@ -82,18 +82,18 @@ function judgeInWorker(
     const worker = start(
       program,
       (data) => {
-        const message = data as FromCells;
+        const message = data as FromCellsWorker;
         if (message.kind !== "told") return;
         if (message.told.kind === "done") finish();
         else note(findings, message.told, watchOptions);
       },
       (reason) => {
-        if (reason === outOfMemory) findings.unfinished.push(`the answer was stopped, because ${reason}`);
+        if (reason === outOfMemoryReason) findings.unfinished.push(`the answer was stopped, because ${reason}`);
         else findings.problems.push(`the answer could not be checked: ${reason}`);
         finish();
       },
     );
-    const message: ToCells = { kind: "judge", task };
+    const message: ToCellsWorker = { kind: "judge", task };
     if (watchOptions.signal?.aborted === true) onAbort();
     else worker.send(message);
   });

@@ -1,5 +1,5 @@
 /** Exposes the in-browser kernel as a global, for `distlab run --kernel browser`, which drives a headless browser. */
-import { startApart } from "./frame-worker";
+import { startIsolatedWorker } from "./frame-worker";
 import type { Message } from "./kernel";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
@@ -13,7 +13,7 @@ interface RunResult {
 const files: KernelFiles = {
   text: async (name) => (await fetch(name)).text(),
   bytes: async (name) => (await fetch(name)).arrayBuffer(),
-  startJudge: startApart,
+  startJudge: startIsolatedWorker,
 };
 const kernel = new TabKernel(files);
 const messagesByCell = new Map<string, Message[]>();

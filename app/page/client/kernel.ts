@@ -25,13 +25,13 @@ export interface Message {
 }
 
 /** A kernel message, with the id of its parent request. */
-export interface Said extends Message {
+export interface BroadcastMessage extends Message {
   readonly id: string;
   readonly request: string;
 }
 
 /** A run's inputs other than the code. */
-export interface Given {
+export interface RunInputs {
   /** The cell's controls, with the values that the reader has chosen. */
   readonly controls: readonly unknown[];
   /** The execution count of the run to repeat after a control changed; null for a new run. */
@@ -65,22 +65,22 @@ export interface ChapterKernel {
     code: string,
     cellId: string,
     onMessage: (message: Message) => void,
-    inputs: Given,
+    inputs: RunInputs,
   ): Promise<{ readonly outcome: RunOutcome; readonly executionCount: number | null }>;
   /** Runs code silently, outside any cell. Returns false on failure. */
-  prepare(code: string): Promise<boolean>;
+  executeSilently(code: string): Promise<boolean>;
   /**
    * Subscribes to all kernel messages, including those of runs that another page started. Resolves once no further
    * message can be missed.
    */
-  listen(onMessage: (message: Said) => void): Promise<void>;
+  listen(onMessage: (message: BroadcastMessage) => void): Promise<void>;
   /** Unsubscribes from late output of a cell's last run. */
   release(cellId: string): void;
   interrupt(): Promise<void>;
   /** Starts a fresh kernel, without variables. Also recovers from a dead kernel. */
   restart(): Promise<void>;
   /** Whether completion and hover requests can be sent. While a cell runs, the reply would come too late. */
-  readonly canAsk: boolean;
+  readonly canComplete: boolean;
   complete(code: string, position: number): Promise<Completions | null>;
   /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   inspect(code: string, position: number): Promise<string | null>;

@@ -1,15 +1,15 @@
 /** Exports a chapter as one standalone HTML file, built by the server or, on a static site, by the page. */
-import { oneFile, type OneFile } from "../../site/one-file";
+import { assembleSingleFile, type SingleFileOptions } from "../../site/one-file";
 import { request } from "./settings";
 import { isSite, siteFiles } from "./site/site";
 import { escapePath } from "./address";
 
 /** The export's options: the chapter, what the file opens with, and any text that replaces the course's. */
-type ExportOptions = Omit<OneFile, "source">;
+type ExportOptions = Omit<SingleFileOptions, "source">;
 
-export async function chapterFile({ chapter, ...options }: ExportOptions): Promise<Blob> {
+export async function exportChapterHtml({ chapter, ...options }: ExportOptions): Promise<Blob> {
   const text = isSite
-    ? await oneFile({ source: siteFiles, chapter, ...options })
+    ? await assembleSingleFile({ source: siteFiles, chapter, ...options })
     : String(await request(`course/chapters/${escapePath(chapter)}/one-file`, { method: "POST", body: options }));
   return new Blob([text], { type: "text/html" });
 }

@@ -1,21 +1,21 @@
 /** Opens a chapter's kernel: on the server or in this tab. */
-import { inFrame } from "./frame-worker";
+import { frameWorkerStarter } from "./frame-worker";
 import type { ChapterKernel } from "./kernel";
-import { theServer } from "./settings";
+import { getServerModule } from "./settings";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
 import { whenIdleAfterRun } from "../near";
-import { early } from "../state/early-events";
+import { earlyEvents } from "../state/early-events";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
-import { base } from "./address";
+import { serverBaseUrl } from "./address";
 
 /** The open chapter's kernel, if it runs in this tab. */
 let currentKernel: TabKernel | null = null;
 
 /** Preloads the compiler, which takes seconds, as soon as the reader clicks into code. */
 function preloadCompilerOnEdit({ target }: Event): void {
-  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) currentKernel?.expectEdits();
+  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) currentKernel?.preloadCompiler();
 }
 
 if (isSite) for (const type of ["mousedown", "focusin"]) addEventListener(type, preloadCompilerOnEdit, true);
@@ -27,7 +27,7 @@ function retryFailedStart(): void {
 
 if (isSite) addEventListener("online", retryFailedStart);
 
-/** The kernel that `startAhead` started. */
+/** The kernel that `prestartKernel` started. */
 let prestarted: { readonly path: string; readonly kernel: TabKernel } | null = null;
 
 function createTabKernel(path: string): TabKernel {
@@ -40,9 +40,9 @@ function createTabKernel(path: string): TabKernel {
     recordedCheck,
     compiler: chapterCompiler,
   });
-  for (const event of early) preloadCompilerOnEdit(event);
+  for (const event of earlyEvents) preloadCompilerOnEdit(event);
   // A reader who has run a cell may soon edit one. Preload the compiler, without delaying that run's downloads.
-  whenIdleAfterRun(() => currentKernel?.expectEdits());
+  whenIdleAfterRun(() => currentKernel?.preloadCompiler());
   return currentKernel;
 }
 
@@ -50,7 +50,7 @@ function createTabKernel(path: string): TabKernel {
  * Starts a static site's kernel on another core while the page's script is still being parsed.
  * @param path the chapter's notebook
  */
-export function startAhead(path: string): void {
+export function prestartKernel(path: string): void {
   if (!isSite) return;
   prestarted = { path, kernel: createTabKernel(path) };
   void prestarted.kernel.start();
@@ -58,7 +58,7 @@ export function startAhead(path: string): void {
 
 /** @param path the chapter's notebook */
 export function openKernel(path: string): ChapterKernel {
-  if (!isSite) return new (theServer().SocketKernel)(path, "tslab");
+  if (!isSite) return new (getServerModule().SocketKernel)(path, "tslab");
   const started = prestarted;
   prestarted = null;
   if (started?.path === path) return started.kernel;
@@ -67,7 +67,7 @@ export function openKernel(path: string): ChapterKernel {
 }
 
 async function fetchKernelFile(name: string): Promise<Response> {
-  const response = await fetch(`${base}course/tab-kernel/${name}`);
+  const response = await fetch(`${serverBaseUrl}course/tab-kernel/${name}`);
   if (!response.ok) throw new Error(`the server did not send ${name} (status ${response.status})`);
   return response;
 }
@@ -76,12 +76,12 @@ const serverFiles: KernelFiles = {
   // The server does not publish checks or solutions: code from links has no answers to check.
   text: async (name) => (/^(?:exercises|solutions)\.json$/.test(name) ? "{}" : (await fetchKernelFile(name)).text()),
   bytes: async (name) => (await fetchKernelFile(name)).arrayBuffer(),
-  start: inFrame(`${base}course/worker-frame`),
+  start: frameWorkerStarter(`${serverBaseUrl}course/worker-frame`),
 };
 
 /**
  * A sandboxed kernel for untrusted code. It runs in this tab with an opaque origin, without access to the reader's
  * files or the variables of the chapter's kernel.
  */
-export const openKernelApart = (path: string): ChapterKernel =>
+export const openSandboxedKernel = (path: string): ChapterKernel =>
   isSite ? new TabKernel(siteFiles, { published: compiledCells(path) }) : new TabKernel(serverFiles);

@@ -4,12 +4,12 @@
  */
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { RequestError } from "./request-error";
-import { base, type RequestOptions } from "./address";
+import { serverBaseUrl, type RequestOptions } from "./address";
 
 export const serverSettings: ServerConnection.ISettings = ServerConnection.makeSettings({
-  baseUrl: base,
-  appUrl: base,
-  wsUrl: base.replace(/^http/, "ws"),
+  baseUrl: serverBaseUrl,
+  appUrl: serverBaseUrl,
+  wsUrl: serverBaseUrl.replace(/^http/, "ws"),
   token: "",
   appendToken: false,
 });
@@ -30,7 +30,7 @@ export async function request(path: string, options: RequestOptions): Promise<un
   };
   let response: Response;
   try {
-    response = await ServerConnection.makeRequest(new URL(path, base).href, init, serverSettings);
+    response = await ServerConnection.makeRequest(new URL(path, serverBaseUrl).href, init, serverSettings);
   } catch {
     throw new RequestError(0, "the server does not answer");
   }

@@ -1,7 +1,7 @@
 /** Selects the page's backend: the server or, on a static site, the browser. */
 import type { ReadersWork } from "../../work/readers-work";
 import { isSite } from "./site/site";
-import { base } from "./address";
+import { serverBaseUrl } from "./address";
 import type { RequestOptions } from "./address";
 
 type ServerModule = typeof import("./server");
@@ -13,21 +13,21 @@ export async function loadServer(): Promise<void> {
   if (!isSite) serverModule ??= await import("./server");
 }
 
-export function theServer(): ServerModule {
+export function getServerModule(): ServerModule {
   if (serverModule === null) throw new Error("loadServer comes first");
   return serverModule;
 }
 
 /** JSON in, JSON out; anything but 2xx is a RequestError. Not available on a static site. */
 export async function request(path: string, options: RequestOptions = {}): Promise<unknown> {
-  return theServer().request(path, options);
+  return getServerModule().request(path, options);
 }
 
 /** The backend that stores the reader's work. */
 export const readersWork = async (): Promise<ReadersWork> =>
-  isSite ? (await import("./site/readers-work")).siteWork() : theServer().serverWork;
+  isSite ? (await import("./site/readers-work")).siteWork() : getServerModule().serverWork;
 
 /** The URL of an empty, sandboxed document, in which outputs with scripts are shown. */
 export const frameAddress: string =
   document.querySelector<HTMLMetaElement>('meta[name="distlab-frame"]')?.content ??
-  base + (isSite ? "frame.html" : "course/frame");
+  serverBaseUrl + (isSite ? "frame.html" : "course/frame");

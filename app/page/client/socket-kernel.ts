@@ -17,7 +17,7 @@ import type {
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { startSession } from "@jupyterlab/services/lib/session/restapi";
 import { signal, type ReadonlySignal } from "@preact/signals";
-import type { ChapterKernel, Completions, Given, KernelState, Message, RunOutcome, Said } from "./kernel";
+import type { ChapterKernel, Completions, RunInputs, KernelState, Message, RunOutcome, BroadcastMessage } from "./kernel";
 import { serverSettings } from "./server-request";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
@@ -151,7 +151,7 @@ export class SocketKernel implements ChapterKernel {
     code: string,
     cellId: string,
     onMessage: (message: Message) => void,
-    { controls, repeats }: Given,
+    { controls, repeats }: RunInputs,
   ): Promise<{ outcome: RunOutcome; executionCount: number | null }> {
     if (this.#connection === null) await this.start();
     const connection = this.#connection;
@@ -177,7 +177,7 @@ export class SocketKernel implements ChapterKernel {
   }
 
   /** Runs code silently, outside any cell. Returns false on failure. */
-  async prepare(code: string): Promise<boolean> {
+  async executeSilently(code: string): Promise<boolean> {
     if (this.#connection === null) await this.start();
     const connection = this.#connection;
     if (connection === null || connection.isDisposed) return false;
@@ -190,7 +190,7 @@ export class SocketKernel implements ChapterKernel {
   }
 
   /** Subscribes to all kernel messages, including other pages' runs. Resolves once the socket is connected. */
-  async listen(onMessage: (message: Said) => void): Promise<void> {
+  async listen(onMessage: (message: BroadcastMessage) => void): Promise<void> {
     const connection = this.#connection;
     if (connection === null) return;
     connection.iopubMessage.connect((_, { header, parent_header: parent, content }) => {
@@ -234,13 +234,13 @@ export class SocketKernel implements ChapterKernel {
   }
 
   /** False while a cell runs, because a completion or hover reply would come too late. */
-  get canAsk(): boolean {
+  get canComplete(): boolean {
     if (this.#connection === null || this.#connection.isDisposed || this.#activeRunCount > 0) return false;
     return this.#connection.connectionStatus === "connected";
   }
 
   async complete(code: string, position: number): Promise<Completions | null> {
-    if (this.#connection === null || !this.canAsk) return null;
+    if (this.#connection === null || !this.canComplete) return null;
     const reply = await this.#connection.requestComplete({ code, cursor_pos: position });
     if (reply.content.status !== "ok") return null;
     const { matches, cursor_start: from, cursor_end: to, metadata } = reply.content;
@@ -251,7 +251,7 @@ export class SocketKernel implements ChapterKernel {
 
   /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   async inspect(code: string, position: number): Promise<string | null> {
-    if (this.#connection === null || !this.canAsk) return null;
+    if (this.#connection === null || !this.canComplete) return null;
     const reply = await this.#connection.requestInspect({ code, cursor_pos: position, detail_level: 0 });
     if (reply.content.status !== "ok" || !reply.content.found) return null;
     const text = reply.content.data["text/plain"];

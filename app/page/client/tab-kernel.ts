@@ -5,14 +5,14 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/processes/messages";
-import type { FromCells, PageReply, PageRequest, PartName, RunMessage, ToCells } from "../../browser-kernel/messages";
+import type { FromCellsWorker, PageReply, PageRequest, PartName, RunMessage, ToCellsWorker } from "../../browser-kernel/messages";
 import { courseRoot } from "../../browser-kernel/scope";
-import { namesToForget, objectionsTarget, type Draft } from "../../kernel/asked";
+import { namesToForget, diagnosticsTarget, type CellDraft } from "../../kernel/asked";
 import type { PreparedCell } from "../../kernel/prepared";
-import type { PublishedCells, RecordedOutput } from "../../site/contents";
+import type { PrecompiledCells, RecordedOutput } from "../../site/contents";
 import { TabCompiler } from "./compiler";
-import type { ChapterKernel, Completions, Given, KernelState, Message, RunOutcome, Said } from "./kernel";
-import { checkParts } from "./grader";
+import type { ChapterKernel, Completions, RunInputs, KernelState, Message, RunOutcome, BroadcastMessage } from "./kernel";
+import { createGraderSteps } from "./grader";
 import { partsNamedIn, type LibraryParts } from "./library-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
 
@@ -36,7 +36,7 @@ interface FileContents {
 
 export interface TabKernelOptions {
   /** The chapter's precompiled cells, with which an unedited cell runs without the compiler. */
-  readonly published?: PublishedCells;
+  readonly published?: PrecompiledCells;
   /** The reader's answers to exercises, by their paths: cells can check them. */
   readonly answers?: () => Promise<FileContents>;
   /** Checks one of these answers and records its points. */
@@ -98,7 +98,7 @@ export class TabKernel implements ChapterKernel {
     return this.#workerCount === 0 ? null : `tab ${performance.timeOrigin} ${this.#workerCount}`;
   }
 
-  get canAsk(): boolean {
+  get canComplete(): boolean {
     return this.#worker !== null && this.#currentRun === null;
   }
 
@@ -116,7 +116,7 @@ export class TabKernel implements ChapterKernel {
       if (this.#closed) return;
       this.#worker = (this.#files.start ?? startWorker)(
         program,
-        (data) => this.#onWorkerMessage(data as FromCells),
+        (data) => this.#onWorkerMessage(data as FromCellsWorker),
         (reason) => this.#fail(reason),
       );
       // The previous worker failed, so its variables are lost.
@@ -128,7 +128,7 @@ export class TabKernel implements ChapterKernel {
     }
   }
 
-  #onWorkerMessage(message: FromCells): void {
+  #onWorkerMessage(message: FromCellsWorker): void {
     if (message.kind === "answered") {
       this.#pendingRequests.get(message.number)?.(message.answer);
       this.#pendingRequests.delete(message.number);
@@ -143,10 +143,10 @@ export class TabKernel implements ChapterKernel {
   }
 
   /** Serves a request that the worker cannot handle itself: compiling an answer, or judging it in another worker. */
-  async #serveRequest(request: Extract<FromCells, { readonly kind: "request" }>): Promise<void> {
+  async #serveRequest(request: Extract<FromCellsWorker, { readonly kind: "request" }>): Promise<void> {
     const worker = this.#worker;
     const { number } = request;
-    let message: ToCells;
+    let message: ToCellsWorker;
     try {
       message = { kind: "reply", number, reply: await this.#replyTo(request) };
     } catch (error) {
@@ -158,7 +158,7 @@ export class TabKernel implements ChapterKernel {
   async #replyTo(request: PageRequest): Promise<PageReply> {
     if ("recordedCheck" in request)
       return this.#options.recordedCheck?.(request.recordedCheck, request.isQuick) ?? null;
-    const grader = checkParts(this.#files, this.#compiler);
+    const grader = createGraderSteps(this.#files, this.#compiler);
     if ("compile" in request) return grader.compile(request.compile);
     if ("types" in request) return grader.typeFaults(request.types);
     return grader.judge(request.judge, request.limits, courseRoot);
@@ -188,7 +188,7 @@ export class TabKernel implements ChapterKernel {
     code: string,
     cellId: string,
     onMessage: (message: Message) => void,
-    inputs: Given,
+    inputs: RunInputs,
   ): Promise<{ outcome: RunOutcome; executionCount: number | null }> {
     if (inputs.repeats === null) this.#executionCount += 1;
     const executionCount = inputs.repeats ?? this.#executionCount;
@@ -198,11 +198,11 @@ export class TabKernel implements ChapterKernel {
   }
 
   /** Preloads the compiler when the reader starts editing. */
-  expectEdits(): void {
+  preloadCompiler(): void {
     if (!this.#closed) this.#compiler.start().catch(() => undefined);
   }
 
-  async prepare(code: string): Promise<boolean> {
+  async executeSilently(code: string): Promise<boolean> {
     const request = { code, executionCount: 0, silent: true, controls: [] };
     return (await this.#enqueueRun(request, () => undefined, false, null)) === "ok";
   }
@@ -263,7 +263,7 @@ export class TabKernel implements ChapterKernel {
       // An interrupt may have come meanwhile.
       if (this.#currentRun !== run) return;
       if (cell.kind === "code") run.declarations = cell.declarations;
-      const message: ToCells = { kind: "run", run: run.id, cell, ...request };
+      const message: ToCellsWorker = { kind: "run", run: run.id, cell, ...request };
       run.isSent = true;
       worker.send(message);
     } catch (error) {
@@ -328,12 +328,12 @@ export class TabKernel implements ChapterKernel {
       this.#files.text(name === "exercises" ? "exercises.json" : `${name}.js`),
       ...(name === "pglite" ? postgresFiles : []).map(load),
     ]);
-    const part: ToCells = { kind: "part", name, script, files: Object.fromEntries(loaded) };
+    const part: ToCellsWorker = { kind: "part", name, script, files: Object.fromEntries(loaded) };
     worker.send(part);
   }
 
   /** Does nothing, since no other page shares this kernel. */
-  async listen(_onMessage: (message: Said) => void): Promise<void> {}
+  async listen(_onMessage: (message: BroadcastMessage) => void): Promise<void> {}
 
   release(cellId: string): void {
     this.#runs.delete(cellId);
@@ -372,21 +372,21 @@ export class TabKernel implements ChapterKernel {
   }
 
   async complete(code: string, position: number): Promise<Completions | null> {
-    return this.canAsk ? this.#compiler.complete(code, position, this.#declarations) : null;
+    return this.canComplete ? this.#compiler.complete(code, position, this.#declarations) : null;
   }
 
   async inspect(code: string, position: number): Promise<string | null> {
-    return this.canAsk ? this.#compiler.inspect(code, position, this.#declarations) : null;
+    return this.canComplete ? this.#compiler.inspect(code, position, this.#declarations) : null;
   }
 
   async ask(target: string, question: object): Promise<unknown> {
-    if (target === objectionsTarget) {
-      const draft = question as Draft;
+    if (target === diagnosticsTarget) {
+      const draft = question as CellDraft;
       return { found: await this.#compiler.ask({ kind: "objections", draft, declarations: this.#declarations }) };
     }
     const undeclaredNames = namesToForget(target, question);
     if (undeclaredNames !== null) {
-      this.#declarations = await this.#compiler.without(undeclaredNames, this.#declarations);
+      this.#declarations = await this.#compiler.undeclare(undeclaredNames, this.#declarations);
       this.#hasUndeclared = true;
       return null;
     }
@@ -400,7 +400,7 @@ export class TabKernel implements ChapterKernel {
     const number = this.#requestCount;
     return new Promise((resolve) => {
       this.#pendingRequests.set(number, resolve);
-      worker.send({ kind: "ask", number, target, question } satisfies ToCells);
+      worker.send({ kind: "ask", number, target, question } satisfies ToCellsWorker);
     });
   }
 
@@ -412,5 +412,5 @@ export class TabKernel implements ChapterKernel {
 }
 
 function sendFiles(worker: RunningWorker, files: FileContents): void {
-  for (const [path, content] of Object.entries(files)) worker.send({ kind: "file", path, content } satisfies ToCells);
+  for (const [path, content] of Object.entries(files)) worker.send({ kind: "file", path, content } satisfies ToCellsWorker);
 }

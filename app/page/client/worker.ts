@@ -2,9 +2,9 @@
  * Starts all of the page's workers. A worker boots from a tiny `data:` URL and receives its script by message, which
  * works from a server, a file or an iframe. Its origin is opaque, so its code cannot reach the reader's storage.
  */
-import { neededBrowsers } from "../browsers";
+import { browserRequirements } from "../browsers";
 
-export const starter = `data:text/javascript,${encodeURIComponent("onmessage = ({ data }) => (0, eval)(data)")}`;
+export const bootstrapUrl = `data:text/javascript,${encodeURIComponent("onmessage = ({ data }) => (0, eval)(data)")}`;
 
 /** The part of the `Worker` interface that is used here. Tests supply a fake. */
 interface BrowserWorker {
@@ -26,11 +26,11 @@ export interface RunningWorker {
 }
 
 /** Describes a worker's error. A syntax error means that the browser is too old for the script. */
-export const faultIn = (message = "the browser gave no reason"): string =>
-  message.includes("SyntaxError") ? `this browser cannot read its program. ${neededBrowsers} (${message})` : message;
+export const describeWorkerError = (message = "the browser gave no reason"): string =>
+  message.includes("SyntaxError") ? `this browser cannot read its program. ${browserRequirements} (${message})` : message;
 
 /** The reason reported when the browser kills a worker together with its iframe. */
-export const outOfMemory = "it needed more memory than the browser gives";
+export const outOfMemoryReason = "it needed more memory than the browser gives";
 
 /** @param program a script; it sets its own `onmessage` */
 export function startWorker(
@@ -39,9 +39,9 @@ export function startWorker(
   onError: (reason: string) => void,
 ): RunningWorker {
   const { Worker } = globalThis as unknown as WorkerGlobals;
-  const worker = new Worker(starter);
+  const worker = new Worker(bootstrapUrl);
   worker.addEventListener("message", ({ data }) => onMessage(data));
-  worker.addEventListener("error", ({ message }) => onError(faultIn(message)));
+  worker.addEventListener("error", ({ message }) => onError(describeWorkerError(message)));
   worker.postMessage(program, []);
   return { send: (message) => worker.postMessage(message, []), end: () => worker.terminate() };
 }

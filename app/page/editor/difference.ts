@@ -3,7 +3,7 @@ import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import { look } from "./theme";
+import { editorTheme } from "./theme";
 import { wrapCode } from "./wrap";
 
 const addedBackground = "color-mix(in srgb, var(--good) 13%, transparent)";
@@ -26,7 +26,7 @@ const diffTheme = EditorView.theme({
 });
 
 /** Creates a read-only view of the changes from `before` to `after`. `label` is its accessible name. */
-export function showDifference(parent: HTMLElement, before: string, after: string, label: string): EditorView {
+export function createDiffView(parent: HTMLElement, before: string, after: string, label: string): EditorView {
   return new EditorView({
     parent,
     state: EditorState.create({
@@ -36,7 +36,7 @@ export function showDifference(parent: HTMLElement, before: string, after: strin
         diffTheme,
         wrapCode,
         typescriptLanguage,
-        look,
+        editorTheme,
         EditorState.readOnly.of(true),
         EditorView.editable.of(false),
         EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),

@@ -32,10 +32,10 @@ import {
   placeholder,
   type KeyBinding,
 } from "@codemirror/view";
-import type { Mark } from "../model/errors";
-import { canFoldTask, foldTask } from "./task-fold";
-import { kernelHelp, leaveAlone, type KernelHelp } from "./kernel-help";
-import { look } from "./theme";
+import type { ErrorMark } from "../model/errors";
+import { taskFolding, foldTask } from "./task-fold";
+import { kernelHelp, suppressCompletion, type KernelHelp } from "./kernel-help";
+import { editorTheme } from "./theme";
 import { visibleCaret } from "./visible-caret";
 import { wrapCode } from "./wrap";
 
@@ -59,9 +59,9 @@ export interface EditorOptions {
 }
 
 /** Makes a key handler that closes the completion list, runs the action and consumes the key. */
-export function perform(action: () => void): (view: EditorView) => boolean {
+export function editorCommand(action: () => void): (view: EditorView) => boolean {
   return (view) => {
-    leaveAlone(view);
+    suppressCompletion(view);
     action();
     return true;
   };
@@ -108,7 +108,7 @@ function languageOf(options: EditorOptions): Extension {
 const fileExtensions: Extension = [
   lineNumbers(),
   EditorView.domEventObservers({
-    focus: (_event, view) => void import("./find").then(({ addFind }) => addFind(view)).catch(() => undefined),
+    focus: (_event, view) => void import("./find").then(({ addSearchExtensions }) => addSearchExtensions(view)).catch(() => undefined),
   }),
 ];
 
@@ -124,11 +124,11 @@ function extensionsOf(options: EditorOptions): Extension {
     bracketMatching(),
     closeBrackets(),
     languageOf(options),
-    look,
+    editorTheme,
     visibleCaret,
     options.extensions ?? [],
     options.lineNumbers === true ? fileExtensions : [],
-    typeof options.task === "string" ? canFoldTask : [],
+    typeof options.task === "string" ? taskFolding : [],
     options.help === undefined ? [] : kernelHelp(options.help),
     options.hint === undefined ? [] : placeholder(options.hint),
     EditorView.contentAttributes.of({
@@ -184,7 +184,7 @@ export function replaceText(view: EditorView, text: string): void {
   });
 }
 
-function diagnosticsOf(view: EditorView, marks: readonly Mark[]): readonly Diagnostic[] {
+function diagnosticsOf(view: EditorView, marks: readonly ErrorMark[]): readonly Diagnostic[] {
   const { doc } = view.state;
   return marks.flatMap((mark): Diagnostic[] => {
     if (mark.line < 1 || mark.line > doc.lines) return [];
@@ -201,7 +201,7 @@ function diagnosticsOf(view: EditorView, marks: readonly Mark[]): readonly Diagn
 let lintModule: Promise<typeof import("@codemirror/lint") | null> | undefined;
 
 /** Underlines errors. An empty list clears the marks. */
-export function showMarks(view: EditorView, marks: readonly Mark[]): void {
+export function underlineErrors(view: EditorView, marks: readonly ErrorMark[]): void {
   if (marks.length > 0) lintModule ??= import("@codemirror/lint").catch(() => null);
   void lintModule?.then(
     (loaded) => loaded && view.dispatch(loaded.setDiagnostics(view.state, diagnosticsOf(view, marks))),

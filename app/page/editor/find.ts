@@ -12,7 +12,7 @@ const extensions = [
 ];
 const viewsWithSearch = new WeakSet<EditorView>();
 
-export function addFind(view: EditorView): void {
+export function addSearchExtensions(view: EditorView): void {
   if (!viewsWithSearch.has(view)) view.dispatch({ effects: StateEffect.appendConfig.of(extensions) });
   viewsWithSearch.add(view);
 }

@@ -21,7 +21,7 @@ export interface KernelHelp {
 const suppressedDocuments = new WeakMap<EditorView, Text>();
 
 /** Closes the completion list and suppresses it until the next edit. Used when a cell is run. */
-export function leaveAlone(view: EditorView): void {
+export function suppressCompletion(view: EditorView): void {
   suppressedDocuments.set(view, view.state.doc);
   closeCompletion(view);
 }

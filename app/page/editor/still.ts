@@ -4,9 +4,9 @@
  */
 import { taskOf } from "../../course/task";
 import type { EditorOptions } from "./editor";
-import { hangOf } from "./wrap";
+import { hangingIndentOf } from "./wrap";
 
-export function stillCode({
+export function createEditorPlaceholder({
   text,
   lineNumbers,
   task,
@@ -19,7 +19,7 @@ export function stillCode({
   placeholder.append(
     ...visibleText.split("\n").map((line) => {
       const element = document.createElement("div");
-      element.style.setProperty("--hang", `${hangOf(line)}ch`);
+      element.style.setProperty("--hang", `${hangingIndentOf(line)}ch`);
       element.textContent = line;
       return element;
     }),

@@ -6,7 +6,7 @@ import { codeFolding, foldEffect } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import { taskOf } from "../../course/task";
 
-export const canFoldTask = codeFolding({
+export const taskFolding = codeFolding({
   placeholderDOM: (view, unfold) => {
     const button = document.createElement("button");
     button.type = "button";

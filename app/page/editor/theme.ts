@@ -5,7 +5,7 @@ import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-export const codeColours = HighlightStyle.define([
+export const codeHighlightStyle = HighlightStyle.define([
   { tag: [tags.keyword, tags.controlKeyword, tags.operatorKeyword, tags.modifier, tags.self], class: "tok-keyword" },
   { tag: [tags.string, tags.special(tags.string), tags.regexp, tags.character], class: "tok-string" },
   { tag: [tags.number, tags.bool, tags.null, tags.atom], class: "tok-number" },
@@ -79,4 +79,4 @@ const baseTheme = EditorView.theme({
   ".cm-tooltip.cm-tooltip-lint": { maxWidth: "min(38rem, 90vw)" },
 });
 
-export const look = [baseTheme, syntaxHighlighting(codeColours)];
+export const editorTheme = [baseTheme, syntaxHighlighting(codeHighlightStyle)];

@@ -8,7 +8,7 @@ import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate
 const extraIndentColumns = 4;
 
 /** The hanging indent of a wrapped line, in columns. */
-export function hangOf(line: string): number {
+export function hangingIndentOf(line: string): number {
   return Math.min(/^ */.exec(line)![0].length, 40) + extraIndentColumns;
 }
 
@@ -28,7 +28,7 @@ function decorateVisibleLines({ state, visibleRanges }: EditorView): DecorationS
   for (const { from, to } of visibleRanges) {
     for (let offset = from; offset <= to;) {
       const line = state.doc.lineAt(offset);
-      builder.add(line.from, line.from, indentDecoration(hangOf(line.text)));
+      builder.add(line.from, line.from, indentDecoration(hangingIndentOf(line.text)));
       offset = line.to + 1;
     }
   }

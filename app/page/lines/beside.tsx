@@ -8,7 +8,7 @@ import type { WhatIfAnswer } from "../../../lib/what-if/messages";
 import type { PagePlayer } from "../player/page-player";
 import type { WhatIf } from "../state/what-if";
 import { LinesPanel } from "./panel";
-import { readProtocol } from "./reader";
+import { openProtocolDialog } from "./reader";
 
 /** The executed lines in the kernel's reply, or a message that says why there are none. */
 function linesFromReply(reply: WhatIfAnswer): RunLines | string {
@@ -22,7 +22,7 @@ function linesFromReply(reply: WhatIfAnswer): RunLines | string {
 
 /** The kernel's reply, and the run that it is for. */
 interface CachedLines {
-  readonly run: unknown;
+  readonly runKey: unknown;
   readonly lines: RunLines | string;
 }
 
@@ -32,37 +32,37 @@ interface CachedLines {
  */
 function useExecutedLines(whatIf: WhatIf | undefined, runKey: unknown, event: number): RunLines | string | null {
   const [cache, setCache] = useState<CachedLines | null>(null);
-  const lines = cache !== null && cache.run === runKey ? cache.lines : null;
+  const lines = cache !== null && cache.runKey === runKey ? cache.lines : null;
   const coveredRange = typeof lines === "string" ? undefined : lines?.part;
   const isMissing =
     lines === null || (coveredRange !== undefined && (event < coveredRange[0] || event > coveredRange[1]));
   useLayoutEffect(() => {
     if (!isMissing || !whatIf) return;
     let isCurrent = true;
-    void whatIf.lines(event).then((reply) => isCurrent && setCache({ run: runKey, lines: linesFromReply(reply) }));
+    void whatIf.fetchLines(event).then((reply) => isCurrent && setCache({ runKey, lines: linesFromReply(reply) }));
     return () => void (isCurrent = false);
   }, [runKey, isMissing, cache]);
   return isMissing ? null : lines;
 }
 
-export interface BesideProperties {
+export interface PlayerCodePanelProperties {
   readonly player: PagePlayer;
   /** The index in the trace of the event that the player shows. */
-  readonly shown: ReadonlySignal<number>;
+  readonly currentEvent: ReadonlySignal<number>;
   /** The run's "What if?" state, through which the lines are fetched unless `recordedLines` supplies them. */
   readonly whatIf: WhatIf | undefined;
-  readonly given: RunLines | undefined;
+  readonly recordedLines: RunLines | undefined;
   /** Whether the run has simulated time. Only such a run can be repeated with a guard (a named condition) off. */
   readonly isSimulated: boolean;
 }
 
-export function CodeBeside({
+export function PlayerCodePanel({
   player,
-  shown: currentEvent,
+  currentEvent,
   whatIf,
-  given: recordedLines,
+  recordedLines,
   isSimulated,
-}: BesideProperties): JSX.Element {
+}: PlayerCodePanelProperties): JSX.Element {
   const event = currentEvent.value;
   const changedRun = whatIf?.side.value === "after" ? whatIf.future.value : null;
   const fetchedLines = useExecutedLines(recordedLines ? undefined : whatIf, changedRun ?? player, event);
@@ -80,11 +80,11 @@ export function CodeBeside({
   }
   const disableGuard = (guard: string): void => {
     const isAlreadyDisabled = changedRun?.changes.some((change) => change.kind === "without" && change.guard === guard);
-    if (isAlreadyDisabled) whatIf!.refuse(`The guard “${guard}” is already switched off in this run.`);
+    if (isAlreadyDisabled) whatIf!.showProblem(`The guard “${guard}” is already switched off in this run.`);
     else void whatIf!.change({ kind: "without", guard }, whatIf!.momentAt());
   };
   // One step of the player can span several events, such as the start of all nodes.
-  const { last: lastEvent } = player.here();
+  const { last: lastEvent } = player.currentEvents();
   const simultaneousSteps = lines.steps.filter((step) => event <= step.event && step.event <= lastEvent);
   const step =
     simultaneousSteps.find((candidate) => candidate.event === selectedEvent) ??
@@ -98,11 +98,11 @@ export function CodeBeside({
       lines={lines}
       step={step}
       event={step?.event ?? event}
-      together={simultaneousSteps}
-      onGo={goToEvent}
+      simultaneousSteps={simultaneousSteps}
+      onGoToEvent={goToEvent}
       onMark={onMark}
       onGuard={whatIf && !recordedLines && isSimulated ? disableGuard : undefined}
-      onRead={(file, onLine) => readProtocol({ first: file ?? lines.files[0], lines, onLine })}
+      onOpenFile={(file, onLine) => openProtocolDialog({ initialFile: file ?? lines.files[0], lines, onLine })}
     />
   );
 }

@@ -9,7 +9,7 @@ import { signal, type ReadonlySignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { CodeFile, Hit } from "../../../lib/lines/model";
 import { linesOf, type Line } from "../../../lib/lines/reading";
-import { codeColours } from "../editor/theme";
+import { codeHighlightStyle } from "../editor/theme";
 import { whenIdle } from "../near";
 
 const tokenClassCache = new WeakMap<CodeFile, ReadonlySignal<readonly string[]>>();
@@ -22,7 +22,7 @@ function tokenClassesOf(file: CodeFile): readonly string[] {
   const parse = (): void => {
     const classByOffset = Array.from({ length: file.text.length }, () => "");
     const tree = typescriptLanguage.parser.parse(file.text);
-    highlightTree(tree, codeColours, (from, to, classes) => void classByOffset.fill(classes, from, to));
+    highlightTree(tree, codeHighlightStyle, (from, to, classes) => void classByOffset.fill(classes, from, to));
     tokenClasses.value = classByOffset;
   };
   tokenClassCache.set(file, tokenClasses);
@@ -31,11 +31,11 @@ function tokenClassesOf(file: CodeFile): readonly string[] {
 }
 
 /** The outcome of an instrumented statement or condition. `both`: it was true once and false another time. */
-export type Outcome = "ran" | "true" | "false" | "both";
+export type SiteOutcome = "ran" | "true" | "false" | "both";
 
 /** The outcomes in one file, by site index. */
-export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<number, Outcome> {
-  const outcomes = new Map<number, Outcome>();
+export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<number, SiteOutcome> {
+  const outcomes = new Map<number, SiteOutcome>();
   for (const [, site, conditionValue] of hits.filter(([fileIndex]) => fileIndex === file)) {
     const outcome = conditionValue === undefined ? "ran" : conditionValue === 1 ? "true" : "false";
     outcomes.set(site, (outcomes.get(site) ?? outcome) === outcome ? outcome : "both");
@@ -44,25 +44,25 @@ export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<numb
 }
 
 /** A file to display, with its coverage and click handlers. */
-export interface Reading {
+export interface CodeViewProperties {
   readonly file: CodeFile;
   /** The outcomes by site index. Undefined if no run is shown. */
-  readonly outcomes?: ReadonlyMap<number, Outcome> | undefined;
+  readonly outcomes?: ReadonlyMap<number, SiteOutcome> | undefined;
   /** The numbers of the lines that changed state, sent or saved something. */
-  readonly effects?: readonly number[] | undefined;
-  readonly chosen?: number | undefined;
+  readonly effectLines?: readonly number[] | undefined;
+  readonly selectedLine?: number | undefined;
   /** Counts the steps in which a line ran. Set only when the coverage of a whole run is shown. */
-  readonly timesOf?: ((line: number) => number) | undefined;
+  readonly runCountOf?: ((line: number) => number) | undefined;
   /** Called when the reader clicks an executable line. */
   readonly onLine?: ((line: number) => void) | undefined;
   /** Called when the reader clicks a guard (a named condition in a handler), to rerun with it switched off. */
   readonly onGuard?: ((name: string) => void) | undefined;
 }
 
-export const hasRun = ({ sites }: Line, outcomes: Reading["outcomes"]): boolean =>
+export const hasRun = ({ sites }: Line, outcomes: CodeViewProperties["outcomes"]): boolean =>
   sites.some((site) => outcomes?.has(site));
 
-export const inSteps = (steps: number): string => `ran in ${steps} ${steps === 1 ? "step" : "steps"}`;
+export const formatRunCount = (steps: number): string => `ran in ${steps} ${steps === 1 ? "step" : "steps"}`;
 
 const signs = { true: "✓", false: "✗", both: "✓✗" } as const;
 
@@ -91,7 +91,7 @@ function GuardButton({
   name,
   onGuard,
   children,
-}: { name: string; children: ComponentChildren } & Reading): JSX.Element {
+}: { name: string; children: ComponentChildren } & CodeViewProperties): JSX.Element {
   const activate = (event: Event): void => {
     event.preventDefault();
     event.stopPropagation();
@@ -115,8 +115,8 @@ function GuardButton({
 }
 
 /** Renders a line's highlighted tokens and outcome marks, without its indentation. */
-export function piecesOf(line: Line, view: Reading): JSX.Element[] {
-  const { file, outcomes, timesOf: runCountOf, onGuard } = view;
+export function renderTokens(line: Line, view: CodeViewProperties): JSX.Element[] {
+  const { file, outcomes, runCountOf, onGuard } = view;
   const tokenClasses = tokenClassesOf(file);
   const end = line.start + line.text.trimEnd().length;
   const hasLineRun = hasRun(line, outcomes);
@@ -159,13 +159,13 @@ export function piecesOf(line: Line, view: Reading): JSX.Element[] {
 }
 
 /** One line of code with its number. `outdent` leading spaces are removed, and `isFirst` makes it the tab stop. */
-export function CodeLine(properties: Reading & { line: Line; outdent?: number; isFirst: boolean }): JSX.Element {
-  const { line, outcomes, chosen: selectedLine, timesOf: runCountOf, onLine, outdent = 0, isFirst } = properties;
+export function CodeLine(properties: CodeViewProperties & { line: Line; outdent?: number; isFirst: boolean }): JSX.Element {
+  const { line, outcomes, selectedLine, runCountOf, onLine, outdent = 0, isFirst } = properties;
   const { number, sites, text } = line;
   const canRun = outcomes !== undefined && sites.length > 0;
   const ran = hasRun(line, outcomes);
   const runCount = canRun ? runCountOf?.(number) : undefined;
-  const label = runCount === undefined ? (ran ? "ran" : "did not run") : ran ? inSteps(runCount) : "never ran";
+  const label = runCount === undefined ? (ran ? "ran" : "did not run") : ran ? formatRunCount(runCount) : "never ran";
   const indent = Math.max(0, text.length - text.trimStart().length - outdent);
   // Selecting text to copy it does not choose a line.
   const choose = (event: MouseEvent): void =>
@@ -174,7 +174,7 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
     <div
       class={`code-line${canRun ? (ran ? " has-run" : " has-not-run") : ""}${selectedLine === number ? " is-chosen" : ""}`}
       data-line={number}
-      data-effect={properties.effects?.includes(number) || undefined}
+      data-effect={properties.effectLines?.includes(number) || undefined}
       onClick={canRun ? choose : undefined}
     >
       {canRun ? (
@@ -193,7 +193,7 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
           {number}
         </span>
       )}
-      <code style={{ "--indent": `${indent}ch` }}>{piecesOf(line, properties)}</code>
+      <code style={{ "--indent": `${indent}ch` }}>{renderTokens(line, properties)}</code>
       {runCount === undefined ? null : (
         <span class="code-times" aria-hidden="true">
           {ran ? `${runCount}×` : "never ran"}
@@ -204,7 +204,7 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
 }
 
 /** Renders all lines of a file. */
-export function CodeFileView(view: Reading): JSX.Element {
+export function CodeFileView(view: CodeViewProperties): JSX.Element {
   const lines = linesOf(view.file);
   const first = lines.find(({ sites }) => sites.length > 0);
   return (
@@ -217,7 +217,7 @@ export function CodeFileView(view: Reading): JSX.Element {
 }
 
 /** The key handler of the lines' container: up and down move the focus between line buttons. */
-export function moveAmongLines(event: KeyboardEvent): void {
+export function moveLineFocus(event: KeyboardEvent): void {
   const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const buttons = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>("button.code-number")];
   const index = buttons.indexOf(event.target as HTMLElement);

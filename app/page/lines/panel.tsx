@@ -7,10 +7,10 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
 import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
 import { linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
-import { CodeLine, hasRun, inSteps, moveAmongLines, outcomesOf, piecesOf, type Reading } from "./code";
+import { CodeLine, hasRun, formatRunCount, moveLineFocus, outcomesOf, renderTokens, type CodeViewProperties } from "./code";
 
 /** The line that the reader has selected, to see when it ran. */
-export interface ChosenLine {
+export interface SelectedLine {
   readonly file: CodeFile;
   readonly line: number;
 }
@@ -22,14 +22,14 @@ export interface LinesProperties {
   /** The index of the current event in the trace. Needed only if `step` is undefined. */
   readonly event?: number;
   /** The steps that the player shows at once, such as the start of all nodes. The reader can switch between them. */
-  readonly together?: readonly StepLines[];
-  readonly onGo: (event: number) => void;
+  readonly simultaneousSteps?: readonly StepLines[];
+  readonly onGoToEvent: (event: number) => void;
   /** Receives the steps in which the chosen line ran; an empty list if no line is chosen. */
   readonly onMark?: (steps: readonly StepLines[]) => void;
   /** Reruns with this guard (a named condition in a handler) switched off. Undefined if that is not possible. */
   readonly onGuard?: ((name: string) => void) | undefined;
   /** Opens a whole file in the "Read the protocol" dialog. Without this callback, the button is hidden. */
-  readonly onRead?: (file: CodeFile | undefined, choose: (selectedLine: ChosenLine) => void) => void;
+  readonly onOpenFile?: (file: CodeFile | undefined, choose: (selectedLine: SelectedLine) => void) => void;
 }
 
 /** If more consecutive lines than this did not run, they are folded. */
@@ -59,9 +59,9 @@ function groupFoldedLines(
   return groups;
 }
 
-function RuleView({ run, isFirst, ...view }: Reading & { run: RuleRun; isFirst: boolean }): JSX.Element {
+function RuleView({ run, isFirst, ...view }: CodeViewProperties & { run: RuleRun; isFirst: boolean }): JSX.Element {
   const [isExpanded, setExpanded] = useState(false);
-  const { file, outcomes, chosen: selectedLine } = view;
+  const { file, outcomes, selectedLine } = view;
   const { name, from, to, about: description } = file.rules[run.rule]!;
   const lines = linesOf(file).slice(from - 1, to);
   const outdent = lines[0]!.text.search(/\S/);
@@ -110,11 +110,11 @@ const maxVisibleLines = 14;
 function KeyLineSummary({
   files,
   step,
-  keys: keyLines,
+  keyLines,
 }: {
   files: RunLines["files"];
   step: StepLines;
-  keys: readonly KeyLine[];
+  keyLines: readonly KeyLine[];
 }): JSX.Element | null {
   const rules = rulesOf(files, step).map(({ file, rule }) => files[file]!.rules[rule]!);
   if (keyLines.length === 0 || rules.reduce((sum, { from, to }) => sum + to - from + 3, 0) <= maxVisibleLines)
@@ -132,7 +132,7 @@ function KeyLineSummary({
           >
             <span class="code-number">{line.number}</span>
             <code style={{ "--indent": `${indent}ch` }}>
-              {piecesOf(line, { file: files[file]!, outcomes: outcomesOf(step.hits, file) })}
+              {renderTokens(line, { file: files[file]!, outcomes: outcomesOf(step.hits, file) })}
             </code>
           </div>
         );
@@ -143,7 +143,7 @@ function KeyLineSummary({
 }
 
 /** The message shown for a step in which no code ran. */
-function NoCode({ lines, step, event, onGo: onGoToEvent }: LinesProperties & { event: number }): JSX.Element {
+function NoCode({ lines, step, event, onGoToEvent }: LinesProperties & { event: number }): JSX.Element {
   const next = lines.steps.find((otherStep) => otherStep.event > event && otherStep.hits.length > 0);
   return (
     <p class="code-silence">
@@ -199,8 +199,8 @@ function StepValues({ printed = [], locals = [] }: StepLines): JSX.Element | nul
 }
 
 interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
-  readonly chosen: ChosenLine;
-  readonly moments: readonly StepLines[];
+  readonly selectedLine: SelectedLine;
+  readonly executions: readonly StepLines[];
   readonly event: number;
   readonly onClose: () => void;
 }
@@ -208,10 +208,10 @@ interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGo
 /** Lists the steps in which the chosen line ran. If there are many, only those near the current step are listed. */
 function LineExecutions({
   lines: { part: coveredRange },
-  chosen: { file, line },
-  moments: executions,
+  selectedLine: { file, line },
+  executions,
   event,
-  onGo: onGoToEvent,
+  onGoToEvent,
   onClose,
 }: LineExecutionsProperties): JSX.Element {
   const [previous, next] = [
@@ -240,7 +240,7 @@ function LineExecutions({
           Line {line} of {file.name}{" "}
           {executions.length === 0
             ? `never ran in a step of ${runLabel}`
-            : `${inSteps(executions.length)} of ${runLabel}`}
+            : `${formatRunCount(executions.length)} of ${runLabel}`}
           .
         </b>{" "}
         <code>{linesOf(file)[line - 1]!.text.trim()}</code>
@@ -289,9 +289,9 @@ function scrollToKeyLine(codeElement: HTMLElement): void {
 }
 
 function NodePicker({
-  together: simultaneousSteps,
+  simultaneousSteps,
   step,
-  onGo: onGoToEvent,
+  onGoToEvent,
 }: Required<Pick<LinesProperties, "together" | "step" | "onGo">>): JSX.Element {
   return (
     <div class="code-together" role="group" aria-label="Whose code is shown">
@@ -311,7 +311,7 @@ function NodePicker({
 }
 
 /** Returns the steps in which the selected line ran, and reports them to `onMark` so that the player marks them. */
-function useLineExecutions({ lines, onMark }: LinesProperties, selectedLine: ChosenLine | null): readonly StepLines[] {
+function useLineExecutions({ lines, onMark }: LinesProperties, selectedLine: SelectedLine | null): readonly StepLines[] {
   const executions = useMemo(() => {
     // Compare by text, since each kernel reply has a new object for a cell's file.
     const file = lines.files.findIndex(({ text }) => text === selectedLine?.file.text);
@@ -329,13 +329,13 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
     lines,
     step,
     event = step?.event ?? 0,
-    together: simultaneousSteps = [],
-    onGo: onGoToEvent,
+    simultaneousSteps = [],
+    onGoToEvent,
     onGuard,
-    onRead: onOpenFile,
+    onOpenFile,
   } = properties;
   const { files } = lines;
-  const [selectedLine, setSelectedLine] = useState<ChosenLine | null>(null);
+  const [selectedLine, setSelectedLine] = useState<SelectedLine | null>(null);
   const codeElement = useRef<HTMLDivElement>(null);
   const executions = useLineExecutions(properties, selectedLine);
   // If the focused line disappears in the next step, focus its container, so that the keyboard still works.
@@ -348,7 +348,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
   const keyLines = step ? keyLinesOf(files, step) : [];
   const firstFile = rules[0] && files[rules[0].file]!;
   const onKeyDown = (keyEvent: KeyboardEvent): void => {
-    if (keyEvent.key !== "Escape" || selectedLine === null) return moveAmongLines(keyEvent);
+    if (keyEvent.key !== "Escape" || selectedLine === null) return moveLineFocus(keyEvent);
     keyEvent.stopPropagation();
     setSelectedLine(null);
   };
@@ -362,7 +362,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
           </button>
         ) : null}
         {simultaneousSteps.length > 1 ? (
-          <NodePicker {...{ together: simultaneousSteps, step, onGo: onGoToEvent }} />
+          <NodePicker {...{ simultaneousSteps, step, onGoToEvent }} />
         ) : null}
         {step ? <AppliedGuard files={files} step={step} /> : null}
         {step?.note ? <p class="bad">{step.note}</p> : null}
@@ -371,7 +371,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
         {rules.length === 0 ? (
           <NoCode {...properties} event={event} />
         ) : (
-          <KeyLineSummary {...{ files, keys: keyLines }} step={step!} />
+          <KeyLineSummary {...{ files, keyLines }} step={step!} />
         )}
         {rules.map((run, index) => {
           const file = files[run.file]!;
@@ -383,10 +383,10 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
               isFirst={index === 0}
               file={file}
               outcomes={outcomesOf(step!.hits, run.file)}
-              effects={keyLines
+              effectLines={keyLines
                 .filter((keyLine) => keyLine.isEffect && keyLine.file === run.file)
                 .map((keyLine) => keyLine.line.number)}
-              chosen={line}
+              selectedLine={line}
               onLine={(number) => setSelectedLine(number === line ? null : { file, line: number })}
               onGuard={onGuard}
             />
@@ -397,7 +397,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
       {step ? <StepValues {...step} /> : null}
       {selectedLine ? (
         <LineExecutions
-          {...{ lines, chosen: selectedLine, moments: executions, event, onGo: onGoToEvent }}
+          {...{ lines, selectedLine, executions, event, onGoToEvent }}
           onClose={() => setSelectedLine(null)}
         />
       ) : null}

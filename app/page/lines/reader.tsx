@@ -5,43 +5,43 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { CodeFile, RunLines } from "../../../lib/lines/model";
 import { filesUsedBy } from "../../../lib/lines/names";
 import { momentsOf } from "../../../lib/lines/reading";
-import { CodeFileView, moveAmongLines, outcomesOf, type Reading } from "./code";
-import type { ChosenLine } from "./panel";
+import { CodeFileView, moveLineFocus, outcomesOf, type CodeViewProperties } from "./code";
+import type { SelectedLine } from "./panel";
 
 const protocolFiles = Object.values(library);
 
 interface ProtocolDialogOptions {
-  readonly first: CodeFile | undefined;
+  readonly initialFile: CodeFile | undefined;
   /** The group of files that is listed first, with its title. */
-  readonly near?: readonly [title: string, files: readonly CodeFile[]];
+  readonly relatedGroup?: readonly [title: string, files: readonly CodeFile[]];
   /** The lines that a run executed, shown as coverage. */
   readonly lines?: RunLines;
   /** Called with the line that the reader clicks, after the dialog has closed. */
-  readonly onLine?: (selectedLine: ChosenLine) => void;
+  readonly onLine?: (selectedLine: SelectedLine) => void;
 }
 
 /** A file's coverage in a run. */
-function coverageOf(file: CodeFile, lines: RunLines | undefined): Pick<Reading, "outcomes" | "timesOf"> {
+function coverageOf(file: CodeFile, lines: RunLines | undefined): Pick<CodeViewProperties, "outcomes" | "timesOf"> {
   const fileIndex = lines?.files.indexOf(file) ?? -1;
   if (!lines || fileIndex < 0) return {};
   const hits = lines.steps.flatMap((step) => step.hits);
-  return { outcomes: outcomesOf(hits, fileIndex), timesOf: (line) => momentsOf(lines, fileIndex, line).length };
+  return { outcomes: outcomesOf(hits, fileIndex), runCountOf: (line) => momentsOf(lines, fileIndex, line).length };
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  moveAmongLines(event);
+  moveLineFocus(event);
   // Do not trigger the shortcuts of the chapter behind the dialog.
   event.stopPropagation();
 }
 
 function ProtocolDialog({
-  first: initialFile,
+  initialFile,
   lines,
   onLine,
   onClose,
   ...dialogOptions
 }: ProtocolDialogOptions & { onClose: () => void }): JSX.Element {
-  const [title, relatedFiles] = dialogOptions.near ?? ["In this run", lines?.files ?? []];
+  const [title, relatedFiles] = dialogOptions.relatedGroup ?? ["In this run", lines?.files ?? []];
   const listedFiles = [...relatedFiles, ...protocolFiles.filter((codeFile) => !relatedFiles.includes(codeFile))];
   const [file, setFile] = useState(initialFile ?? listedFiles[0]!);
   const dialog = useRef<HTMLDialogElement>(null);
@@ -78,7 +78,7 @@ function ProtocolDialog({
         <button type="button" class="small" onClick={() => dialog.current!.close()}>
           Close
         </button>
-        {coverage.timesOf ? (
+        {coverage.runCountOf ? (
           <p class="soft">
             Beside each line is the number of steps in which it ran{lines!.part ? " in this part of the run" : ""}.
             Choose a line to mark these steps in the diagram.
@@ -99,7 +99,7 @@ function ProtocolDialog({
   );
 }
 
-export function readProtocol(dialogOptions: ProtocolDialogOptions): void {
+export function openProtocolDialog(dialogOptions: ProtocolDialogOptions): void {
   const container = document.body.appendChild(document.createElement("div"));
   const onClose = (): void => {
     render(null, container);
@@ -109,12 +109,12 @@ export function readProtocol(dialogOptions: ProtocolDialogOptions): void {
 }
 
 /** Opens the dialog at a protocol. `name` is its file's name without `.ts`, as in `distlab read`. */
-export function readNamed(name: string): void {
-  readProtocol({ first: protocolFiles.find((file) => file.name === `${name}.ts`) });
+export function openProtocolByName(name: string): void {
+  openProtocolDialog({ initialFile: protocolFiles.find((file) => file.name === `${name}.ts`) });
 }
 
 /** Opens the dialog with the protocols that a chapter's code uses at the top of the list, and shows the first. */
-export function readOfChapter(code: string): void {
+export function openChapterProtocols(code: string): void {
   const usedFiles = filesUsedBy(code, protocolFiles);
-  readProtocol({ first: usedFiles[0], near: ["In this chapter", usedFiles] });
+  openProtocolDialog({ initialFile: usedFiles[0], relatedGroup: ["In this chapter", usedFiles] });
 }

@@ -12,17 +12,17 @@ function declaredDependenciesOf(cell: Cell): readonly string[] {
 }
 
 /** The values of a cell's controls that differ from their defaults, as JSON. Empty if none do. */
-export function givenOf(outputs: readonly Output[]): string {
+export function controlValuesOf(outputs: readonly Output[]): string {
   const values = controlsIn(outputs).map(({ initial, value }) => (value === initial ? null : value));
   return values.every((value) => value === null) ? "" : JSON.stringify(values);
 }
 
-export const codeOf = ({ cells }: Notebook): readonly CellCode[] =>
+export const codeCellsOf = ({ cells }: Notebook): readonly CellCode[] =>
   cells
     .filter(({ kind }) => kind === "code")
     .map((cell) => ({
       id: cell.id,
       source: cell.source,
       needs: declaredDependenciesOf(cell),
-      given: givenOf(cell.outputs),
+      given: controlValuesOf(cell.outputs),
     }));

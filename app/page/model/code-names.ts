@@ -113,7 +113,7 @@ export type StepValues = Pick<
 >;
 
 /** A local variable as the step left it, or a field of the node's state with its changes. Empty if neither is known. */
-export function valueOf(tree: Tree, code: string, name: SyntaxNode, step: StepValues): readonly string[] {
+export function describeValueInStep(tree: Tree, code: string, name: SyntaxNode, step: StepValues): readonly string[] {
   const [root, ...fields] = pathOf(code, name) ?? [];
   if (root === undefined) return [];
   const variable = fields.length === 0 ? name : nameAt(tree, name.parent!.from);

@@ -3,7 +3,7 @@
  * output itself, so it is saved with the notebook, survives a reload, and reaches other tabs.
  */
 import { controlMime } from "../../notebook/display";
-import type { Ancestor } from "../../notebook/merge";
+import type { AncestorCell } from "../../notebook/merge";
 import type { Cell, Output } from "../../notebook/notebook";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
@@ -62,13 +62,13 @@ export function controlsIn(outputs: readonly Output[]): readonly JsonObject[] {
 }
 
 /** Like `controlsIn`, but empty if every control has its default value. */
-export function movedControls(outputs: readonly Output[]): readonly JsonObject[] {
+export function changedControls(outputs: readonly Output[]): readonly JsonObject[] {
   const controls = controlsIn(outputs);
   return controls.some(({ initial, value }) => initial !== value) ? controls : [];
 }
 
 /** Wraps controls as the outputs of a cell that has not run yet, so that its first run receives their values. */
-export function asOutputs(controls: readonly JsonObject[]): readonly Output[] {
+export function controlsAsOutputs(controls: readonly JsonObject[]): readonly Output[] {
   return controls.map((json) => ({ kind: "display", data: { [controlMime]: json }, metadata: {} }));
 }
 
@@ -78,7 +78,7 @@ export function controlAt(outputs: readonly Output[], index: number): Control | 
 }
 
 /** The outputs with a new value for the control at `index`. */
-export function withValue(outputs: readonly Output[], index: number, value: Control["value"]): readonly Output[] {
+export function withControlValue(outputs: readonly Output[], index: number, value: Control["value"]): readonly Output[] {
   const output = outputs[index];
   const json = controlIn(output);
   if (json === null || output?.kind !== "display" || json["value"] === value) return outputs;
@@ -98,7 +98,7 @@ const isSameControl = (first: JsonObject | null, second: JsonObject | null): boo
  * and a control retains any value that the reader has set since.
  * @param initialOutputs the outputs when the run began, to detect a kernel that ignored the controls' values
  */
-export function redrawn(
+export function mergeRerunOutputs(
   current: readonly Output[],
   next: readonly Output[],
   initialOutputs = current,
@@ -113,7 +113,7 @@ export function redrawn(
 }
 
 /** The controls of a cell that have another value than they had in `before`. */
-function controlChangesIn({ outputs }: Cell, before: Ancestor | undefined): readonly JsonObject[] {
+function controlChangesIn({ outputs }: Cell, before: AncestorCell | undefined): readonly JsonObject[] {
   const oldControls = controlsIn(before?.outputs ?? []);
   return controlsIn(outputs).filter(
     (control, index) =>
@@ -125,7 +125,7 @@ function controlChangesIn({ outputs }: Cell, before: Ancestor | undefined): read
  * Merges both sides' changes to controls, which taking the outputs from one side would lose. If both sides changed the
  * same control, `chosen` wins.
  */
-export function withMovesOf(other: Cell, chosen: Cell, base: Ancestor | undefined): Cell {
+export function mergeControlChanges(other: Cell, chosen: Cell, base: AncestorCell | undefined): Cell {
   const [otherChanges, chosenChanges] = [controlChangesIn(other, base), controlChangesIn(chosen, base)];
   if (otherChanges.length === 0) return chosen;
   if (chosenChanges.length === 0 && other.source === chosen.source) {
@@ -139,7 +139,7 @@ export function withMovesOf(other: Cell, chosen: Cell, base: Ancestor | undefine
       control === null || chosenChanges.includes(control) ? undefined : otherControls[controls.indexOf(control)];
     if (otherControl === undefined || !otherChanges.includes(otherControl) || !isSameControl(otherControl, control))
       continue;
-    outputs = withValue(outputs, index, otherControl["value"] as Control["value"]);
+    outputs = withControlValue(outputs, index, otherControl["value"] as Control["value"]);
   }
   return outputs === chosen.outputs ? chosen : { ...chosen, outputs };
 }

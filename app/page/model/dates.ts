@@ -2,4 +2,4 @@
 const dateFormat = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
 
 /** @param timestamp ISO 8601 */
-export const when = (timestamp: string): string => dateFormat.format(new Date(timestamp));
+export const formatDateTime = (timestamp: string): string => dateFormat.format(new Date(timestamp));

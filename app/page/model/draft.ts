@@ -2,18 +2,18 @@
  * A chapter's unsaved text, stored in the browser until the server has saved it, so that a crashed server or tab loses
  * nothing. Outputs are left out, which makes a draft small enough to write on every keystroke.
  */
-import type { Ancestor } from "../../notebook/merge";
+import type { AncestorCell } from "../../notebook/merge";
 import type { Cell, Notebook } from "../../notebook/notebook";
 import { isObject } from "../../notebook/json";
 import type { JsonObject } from "../../notebook/json";
 
 export interface Draft {
   /** The cells' texts at the last save: the merge base of `cells`. */
-  readonly base: readonly Ancestor[];
-  readonly cells: readonly (Ancestor & { readonly metadata: JsonObject })[];
+  readonly base: readonly AncestorCell[];
+  readonly cells: readonly (AncestorCell & { readonly metadata: JsonObject })[];
 }
 
-export function draftOf(base: readonly Ancestor[], notebook: Notebook): Draft {
+export function draftOf(base: readonly AncestorCell[], notebook: Notebook): Draft {
   return {
     base: base.map(({ id, kind, source }) => ({ id, kind, source })),
     cells: notebook.cells.map(({ id, kind, source, metadata }) => ({ id, kind, source, metadata })),
@@ -35,17 +35,17 @@ export function applyDraft(draft: Draft, saved: Notebook): Notebook {
   };
 }
 
-function serializeSources(cells: readonly Ancestor[]): string {
+function serializeSources(cells: readonly AncestorCell[]): string {
   return JSON.stringify(cells.map(({ id, kind, source }) => [id, kind, source]));
 }
 
 /** True when the draft holds nothing that the saved notebook lacks. */
-export function isSpent(draft: Draft, saved: Notebook): boolean {
+export function isDraftRedundant(draft: Draft, saved: Notebook): boolean {
   const draftSources = serializeSources(draft.cells);
   return draftSources === serializeSources(draft.base) || draftSources === serializeSources(saved.cells);
 }
 
-function isDraftCell(value: unknown): value is Ancestor {
+function isDraftCell(value: unknown): value is AncestorCell {
   return isObject(value) && typeof value["id"] === "string" && typeof value["source"] === "string";
 }
 

@@ -7,7 +7,7 @@ import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { outline } from "../../notebook/outline";
 import form3 from "./earlier-chapters-3.json";
 import form2 from "./earlier-chapters.json";
-import type { EarlierForm } from "./link";
+import type { LegacyLinkVersion } from "./link";
 
 interface LegacyChapter {
   /** The chapter's anchors in page order, separated by spaces: "cell-title section-two-generals …". */
@@ -22,7 +22,7 @@ const legacyChapters = {
 };
 
 /** A chapter's code cells in the release that made links of this format version; null if there were none. */
-export function earlierCode(chapter: string, version: EarlierForm): Notebook | null {
+export function legacyCodeOf(chapter: string, version: LegacyLinkVersion): Notebook | null {
   const cells = legacyChapters[version]
     .get(chapter)
     ?.code.map(({ id, source, distlab = {} }) => ({ cell_type: "code", id, source, metadata: { distlab } }));
@@ -35,7 +35,7 @@ export function earlierCode(chapter: string, version: EarlierForm): Notebook | n
  * @param anchor an anchor: "cell-two-bobs", "section-retries"
  * @returns null for an anchor that the chapter never had
  */
-export function cellInPlaceOf(chapter: string, anchor: string, currentChapter: Notebook): string | null {
+export function resolveLegacyAnchor(chapter: string, anchor: string, currentChapter: Notebook): string | null {
   const cellIdsByAnchor = new Map<string, string>([
     ...currentChapter.cells.flatMap(({ id, metadata: { distlab } }) =>
       (isObject(distlab) ? [distlab["replaces"] ?? []].flat() : []).map(

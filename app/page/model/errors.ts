@@ -2,7 +2,7 @@
 import { stripAnsi } from "../../notebook/ansi";
 import type { Output } from "../../notebook/notebook";
 
-export interface Mark {
+export interface ErrorMark {
   /** The line number, counted from 1. */
   readonly line: number;
   /** The column, counted from 1; null if the error names none. */
@@ -21,7 +21,7 @@ const diagnosticPattern = /^(\d+):(\d+) - (.+)$/;
 const stackFramePattern = /(?:cell \[(\d+)\]|evalmachine\.<anonymous>):(\d+):(\d+)/g;
 
 /** The compiler's messages, one mark each. */
-export function compilerMarks(text: string): Mark[] {
+export function compilerMarks(text: string): ErrorMark[] {
   return stripAnsi(text)
     .split("\n")
     .flatMap((line) => {
@@ -31,7 +31,7 @@ export function compilerMarks(text: string): Mark[] {
 }
 
 /** Marks the innermost stack frame in this cell, skipping frames of functions that other cells defined. */
-function stackMark(error: ErrorValue, executionCount: number | null): Mark[] {
+function stackMark(error: ErrorValue, executionCount: number | null): ErrorMark[] {
   const trace = stripAnsi(error.traceback.join("\n"));
   for (const [, cell, line, column] of trace.matchAll(stackFramePattern)) {
     if (cell !== undefined && executionCount !== null && Number(cell) !== executionCount) continue;
@@ -42,7 +42,7 @@ function stackMark(error: ErrorValue, executionCount: number | null): Mark[] {
 }
 
 /** @param executionCount the number in brackets of the cell's run, as the error's frames name it */
-export function marksOf(error: ErrorValue, executionCount: number | null): Mark[] {
+export function errorMarksOf(error: ErrorValue, executionCount: number | null): ErrorMark[] {
   const fromCompiler = compilerMarks(error.message);
   return fromCompiler.length > 0 ? fromCompiler : stackMark(error, executionCount);
 }

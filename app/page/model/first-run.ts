@@ -10,25 +10,25 @@ const latencyMs = 25;
 const protocol = raftElection({ members: servers, firstLeader: "A" });
 
 /** A message in flight. `from` and `to` are indexes into `servers`. */
-export interface Flight {
+export interface DemoMessage {
   readonly from: number;
   readonly to: number;
   /** The fraction of the distance travelled, from 0 to 1. */
-  readonly share: number;
+  readonly progress: number;
 }
 
-export interface FirstRun {
+export interface DemoRun {
   readonly faults: readonly Fault[];
   readonly untilMs: number;
   /** For each server "leader", "candidate", "follower" or "down". */
   rolesAt(atMs: number): readonly string[];
-  flightsAt(atMs: number): readonly Flight[];
+  messagesAt(atMs: number): readonly DemoMessage[];
 }
 
 const serverIndexOf = (node: string): number => (servers as readonly string[]).indexOf(node);
 
 /** Simulates the demo. The seed is fixed, so adding a fault changes nothing before that fault. */
-export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
+export function simulateDemo(faults: readonly Fault[], untilMs: number): DemoRun {
   const run = simulate({ protocol, faults, untilMs, network: { latencyMs }, seed: 1 });
   const { events } = run.trace;
   const states = snapshots(run);
@@ -41,7 +41,7 @@ export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
         const lastSnapshot = states.findLast(({ node, event }) => node === server && events[event]!.at <= atMs);
         return viewOf(run.protocols[server], lastSnapshot?.state ?? null).role ?? "down";
       }),
-    flightsAt: (atMs) =>
+    messagesAt: (atMs) =>
       sendEvents
         .filter(({ at }) => at <= atMs && atMs < at + latencyMs)
         .map(({ node, to, at }) => ({
@@ -53,7 +53,7 @@ export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
 }
 
 /** Describes the servers' state in a sentence for a beginner. */
-export function sentenceFor(roles: readonly string[]): string {
+export function describeRoles(roles: readonly string[]): string {
   const withRole = (role: string): readonly string[] => servers.filter((_, index) => roles[index] === role);
   const [[leader], candidates, { length: downCount }] = [withRole("leader"), withRole("candidate"), withRole("down")];
   if (downCount > servers.length / 2)

@@ -19,11 +19,11 @@ export interface LinkAddress {
  * @param hash the URL fragment
  * @returns null if it is not a link to code or a run
  */
-export function linkIn(hash: string): LinkAddress | null {
+export function parseLinkAddress(hash: string): LinkAddress | null {
   const [, kind, version = "", cell = "", payload = ""] = linkPattern.exec(hash) ?? [];
   return kind === "code" || kind === "run" ? { kind, version, cell, letters: payload } : null;
 }
 
-/** Formats a fragment: the inverse of `linkIn`. */
-export const linkAddress = ({ kind, version, cell, letters: payload }: LinkAddress): string =>
+/** Formats a fragment: the inverse of `parseLinkAddress`. */
+export const formatLinkAddress = ({ kind, version, cell, letters: payload }: LinkAddress): string =>
   `${kind}-${version}-${cell}_${payload}`;

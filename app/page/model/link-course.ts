@@ -1,12 +1,12 @@
 /** Reads a link against the version of its chapter that the sender had. */
 import type { Notebook } from "../../notebook/notebook";
-import { linkForm, readLink, type Linked, type SentCell } from "./link";
+import { linkFormatVersion, decodeLink, type DecodedLink, type SharedCell } from "./link";
 import type { LinkAddress } from "./link-address";
-import { fingerprintIn, textsOf } from "./sent-cells";
+import { linkFingerprintIn, sourceVersionsOf } from "./sent-cells";
 
 /** A decoded link, and the version of the chapter that it refers to. */
-export interface LinkedIn {
-  readonly linked: Linked;
+export interface ResolvedLink {
+  readonly link: DecodedLink;
   readonly course: Notebook | null;
 }
 
@@ -14,25 +14,25 @@ export interface LinkedIn {
  * @param currentChapter the course's current version of the chapter; null if `chapter` is null
  * @throws Error that says why the link cannot be read
  */
-export async function readLinkTo(
+export async function resolveSharedLink(
   chapter: string | null,
   currentChapter: Notebook | null,
   address: LinkAddress,
-): Promise<LinkedIn> {
-  const link = await readLink(address, (id) => textsOf(currentChapter, id));
-  if (chapter === null || address.version === linkForm) return { linked: link, course: currentChapter };
+): Promise<ResolvedLink> {
+  const link = await decodeLink(address, (id) => sourceVersionsOf(currentChapter, id));
+  if (chapter === null || address.version === linkFormatVersion) return { link, course: currentChapter };
   const legacyVersion = address.version === "3" ? "3" : "2";
-  const legacyChapter = (await import("./earlier-chapters")).earlierCode(chapter, legacyVersion);
-  const legacyLink = await readLink(address, (id) => textsOf(legacyChapter, id));
-  const hasCode = ({ original, source }: SentCell): boolean => original !== "" || source !== "";
+  const legacyChapter = (await import("./earlier-chapters")).legacyCodeOf(chapter, legacyVersion);
+  const legacyLink = await decodeLink(address, (id) => sourceVersionsOf(legacyChapter, id));
+  const hasCode = ({ original, source }: SharedCell): boolean => original !== "" || source !== "";
   // If none of the code has changed, prefer the current chapter, which has saved outputs.
   if (
     legacyVersion === "3" &&
-    link.isWhole &&
-    fingerprintIn(currentChapter, link) === fingerprintIn(legacyChapter, legacyLink)
+    link.appliesCleanly &&
+    linkFingerprintIn(currentChapter, link) === linkFingerprintIn(legacyChapter, legacyLink)
   )
-    return { linked: link, course: currentChapter };
-  return legacyChapter !== null && legacyLink.isWhole && legacyLink.cells.every(hasCode)
-    ? { linked: { ...legacyLink, earlierForm: legacyVersion }, course: legacyChapter }
-    : { linked: link, course: currentChapter };
+    return { link, course: currentChapter };
+  return legacyChapter !== null && legacyLink.appliesCleanly && legacyLink.cells.every(hasCode)
+    ? { link: { ...legacyLink, legacyVersion }, course: legacyChapter }
+    : { link, course: currentChapter };
 }

@@ -6,20 +6,20 @@
 import type { RunChange } from "../../../lib/what-if/intervention";
 import type { ChangedRun } from "../../../lib/what-if/messages";
 import { fingerprintOf } from "../../notebook/needs/fingerprint";
-import { linkAddress, type LinkAddress } from "./link-address";
+import { formatLinkAddress, type LinkAddress } from "./link-address";
 import { isObject, type JsonObject } from "../../notebook/json";
 
 /** The link format version. 2 to 4 share an encoding; older links refer to the chapters in ./earlier-chapters.ts. */
-export const linkForm = "4";
+export const linkFormatVersion = "4";
 /** The link format versions of earlier releases. Version 1 refers to the same chapters as version 2. */
-export type EarlierForm = "2" | "3";
+export type LegacyLinkVersion = "2" | "3";
 
 /** Long enough for any notebook's code; a damaged or hostile link must not fill the memory. */
 const maxPayloadLength = 200_000;
 const hashLength = 5;
 
 /** A cell in a link. */
-export interface SentCell {
+export interface SharedCell {
   /** The id of the course's cell. For a cell that the reader added, the id of the course's cell above it. */
   readonly cell: string;
   /** The course's code; empty for a cell that the course does not have. */
@@ -30,7 +30,7 @@ export interface SentCell {
 }
 
 /** The sender's changes to a run, as plain data. */
-export interface SentRun {
+export interface SharedRun {
   /** The index of the cell's output that shows the run. */
   readonly output: number;
   /** The run's index within that output, if the output is a table of verdicts. Default 0. */
@@ -47,16 +47,16 @@ export const checksumOf = ({ code, turningPoints }: Pick<ChangedRun, "code" | "t
   fingerprintOf(JSON.stringify([code.match(/\d[\d.]*/g), turningPoints])).slice(0, hashLength);
 
 /** A link's payload. */
-export interface Sent {
+export interface LinkPayload {
   /** The cells in page order. The last is shown, and the others are its dependencies. */
-  readonly cells: readonly SentCell[];
+  readonly cells: readonly SharedCell[];
   /** Whether the cells are self-contained. Otherwise they are merged into the course's chapter. */
   readonly isAlone?: boolean | undefined;
   /** The title, for a notebook that is not part of the course. */
   readonly title?: string | undefined;
-  readonly run?: SentRun | undefined;
+  readonly run?: SharedRun | undefined;
   /** Set if the cells refer to an earlier version of the chapter. */
-  readonly earlierForm?: EarlierForm | undefined;
+  readonly legacyVersion?: LegacyLinkVersion | undefined;
 }
 
 /** A diff hunk: `lines` replaces the original's lines from `from` up to, but not including, `to`. */
@@ -108,7 +108,7 @@ function diffLines(original: readonly string[], source: readonly string[]): read
 
 const linesOf = (text: string): readonly string[] => (text === "" ? [] : text.split("\n"));
 
-function encodeCell({ cell, original, source, controls }: SentCell): EncodedCell {
+function encodeCell({ cell, original, source, controls }: SharedCell): EncodedCell {
   const changes = diffLines(linesOf(original), linesOf(source));
   const hash = original !== "" && changes.length === 0 ? null : shortHashOf(original);
   const encodedControls = controls.map(({ control, label, initial, value }) => [
@@ -126,7 +126,7 @@ function encodeCell({ cell, original, source, controls }: SentCell): EncodedCell
  * @returns the URL fragment, without "#"
  * @throws Error if the payload exceeds the receiver's limit
  */
-export async function linkTo({ cells, earlierForm: legacyVersion, ...others }: Sent): Promise<string> {
+export async function encodeLink({ cells, legacyVersion, ...others }: LinkPayload): Promise<string> {
   const text = JSON.stringify({ cells: cells.map((cell) => encodeCell(cell)), ...others });
   if (text.length > maxPayloadLength) {
     const [actual, limit] = [text.length, maxPayloadLength].map((count) => count.toLocaleString("en"));
@@ -135,16 +135,16 @@ export async function linkTo({ cells, earlierForm: legacyVersion, ...others }: S
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
   // Cell ids may contain characters that the fragment's syntax does not allow.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
-  return linkAddress({ kind, version: legacyVersion ?? linkForm, cell, letters: await compress(text) });
+  return formatLinkAddress({ kind, version: legacyVersion ?? linkFormatVersion, cell, letters: await compress(text) });
 }
 
 /** A decoded link. */
-export interface Linked extends Sent {
+export interface DecodedLink extends LinkPayload {
   /**
    * False if a cell's diff no longer applies, because the course's code has changed. That cell's `source` then holds
    * only the sender's changed lines.
    */
-  readonly isWhole: boolean;
+  readonly appliesCleanly: boolean;
 }
 
 const isDiffHunk = (value: unknown): value is DiffHunk =>
@@ -162,7 +162,7 @@ function isEncodedCell(value: unknown): value is EncodedCell {
 }
 
 /** Checks only the shape. The kernel validates the changes when it applies them. */
-function isSharedRun(value: unknown): value is SentRun {
+function isSharedRun(value: unknown): value is SharedRun {
   const { output, place = 0, changes, at = 0, checksum } = isObject(value) ? value : {};
   const hasChanges = Array.isArray(changes) && changes.every(isObject);
   return (
@@ -170,8 +170,8 @@ function isSharedRun(value: unknown): value is SentRun {
   );
 }
 
-async function decodePayload(address: LinkAddress): Promise<Omit<Sent, "cells"> & { readonly cells: EncodedCell[] }> {
-  if (!["1", "2", "3", linkForm].includes(address.version))
+async function decodePayload(address: LinkAddress): Promise<Omit<LinkPayload, "cells"> & { readonly cells: EncodedCell[] }> {
+  if (!["1", "2", "3", linkFormatVersion].includes(address.version))
     throw new Error("it was made by a newer version of the course");
   const damagedError = new Error("part of it is missing or damaged");
   const json: unknown = await decompress(address.letters)
@@ -193,7 +193,7 @@ async function decodePayload(address: LinkAddress): Promise<Omit<Sent, "cells"> 
 function decodeCell(
   [cell, hash, changes, encodedControls = []]: EncodedCell,
   sources: readonly string[],
-): [SentCell, boolean] {
+): [SharedCell, boolean] {
   const base = hash === "" ? "" : sources.find((text) => hash === null || shortHashOf(text) === hash);
   const original = hash === "" ? "" : (sources[0] ?? "");
   if (base === undefined) {
@@ -214,12 +214,12 @@ function decodeCell(
  * @param sourcesOf the current and earlier sources of a course's cell, current first; empty for an unknown cell
  * @throws Error that says why the link cannot be read
  */
-export async function readLink(address: LinkAddress, sourcesOf: (cell: string) => readonly string[]): Promise<Linked> {
+export async function decodeLink(address: LinkAddress, sourcesOf: (cell: string) => readonly string[]): Promise<DecodedLink> {
   const { cells, ...others } = await decodePayload(address);
   const decodedCells = cells.map((cell) => decodeCell(cell, sourcesOf(cell[0])));
   return {
     ...others,
     cells: decodedCells.map(([cell]) => cell),
-    isWhole: decodedCells.every(([, applies]) => applies),
+    appliesCleanly: decodedCells.every(([, applies]) => applies),
   };
 }

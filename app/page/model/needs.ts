@@ -6,7 +6,7 @@ interface ChapterNode {
 }
 
 /** All direct and indirect prerequisites of `id`, excluding itself. An unknown chapter has none. */
-export function allNeeds(id: string, chapters: readonly ChapterNode[]): ReadonlySet<string> {
+export function allPrerequisites(id: string, chapters: readonly ChapterNode[]): ReadonlySet<string> {
   const visited = new Set<string>();
   const visit = (chapterId: string): void => {
     for (const prerequisite of chapters.find((chapter) => chapter.id === chapterId)?.prerequisites ?? []) {
@@ -21,7 +21,7 @@ export function allNeeds(id: string, chapters: readonly ChapterNode[]): Readonly
 }
 
 /** The prerequisites of `chapter` that none of its other prerequisites needs, in their order. */
-export function nearestNeeds(chapter: ChapterNode, chapters: readonly ChapterNode[]): readonly string[] {
-  const implied = new Set(chapter.prerequisites.flatMap((prerequisite) => [...allNeeds(prerequisite, chapters)]));
+export function nearestPrerequisites(chapter: ChapterNode, chapters: readonly ChapterNode[]): readonly string[] {
+  const implied = new Set(chapter.prerequisites.flatMap((prerequisite) => [...allPrerequisites(prerequisite, chapters)]));
   return chapter.prerequisites.filter((prerequisite) => !implied.has(prerequisite));
 }

@@ -3,7 +3,7 @@
  * and their kinds. It preserves text typed since, because the editor has its own undo.
  */
 import type { Cell, CellKind, Notebook, Output } from "../../notebook/notebook";
-import { unused } from "../../notebook/notebook";
+import { uniqueCellId } from "../../notebook/notebook";
 
 export function indexOf(notebook: Notebook, id: string): number {
   return notebook.cells.findIndex((cell) => cell.id === id);
@@ -14,7 +14,7 @@ export function cellOf(notebook: Notebook, id: string): Cell | undefined {
 }
 
 /** The notebook with one cell changed; the same object when the cell is gone or nothing changed. */
-export function change(notebook: Notebook, id: string, patch: Partial<Omit<Cell, "id">>): Notebook {
+export function updateCell(notebook: Notebook, id: string, patch: Partial<Omit<Cell, "id">>): Notebook {
   const index = indexOf(notebook, id);
   const oldCell = notebook.cells[index];
   if (oldCell === undefined) return notebook;
@@ -24,11 +24,11 @@ export function change(notebook: Notebook, id: string, patch: Partial<Omit<Cell,
 }
 
 export function setSource(notebook: Notebook, id: string, source: string): Notebook {
-  return change(notebook, id, { source });
+  return updateCell(notebook, id, { source });
 }
 
 export function setOutputs(notebook: Notebook, id: string, outputs: readonly Output[]): Notebook {
-  return change(notebook, id, { outputs });
+  return updateCell(notebook, id, { outputs });
 }
 
 export function clearOutputs(notebook: Notebook): Notebook {
@@ -46,7 +46,7 @@ export function clearOutputs(notebook: Notebook): Notebook {
 export function insertAt(notebook: Notebook, position: number, cells: readonly Cell[]): Notebook {
   const usedIds = new Set(notebook.cells.map((cell) => cell.id));
   const newCells = cells.map((cell) => {
-    const id = unused(cell.id, usedIds);
+    const id = uniqueCellId(cell.id, usedIds);
     usedIds.add(id);
     return id === cell.id ? cell : { ...cell, id };
   });
@@ -70,7 +70,7 @@ export function moveBy(notebook: Notebook, id: string, step: -1 | 1): Notebook {
 export function changeKind(notebook: Notebook, id: string, kind: CellKind): Notebook {
   const cell = cellOf(notebook, id);
   if (cell === undefined || cell.kind === kind) return notebook;
-  return change(notebook, id, { kind, outputs: [], executionCount: null });
+  return updateCell(notebook, id, { kind, outputs: [], executionCount: null });
 }
 
 /** Cuts a cell's text at an offset: the second part becomes a cell of its own below. */
@@ -83,15 +83,15 @@ export function splitAt(notebook: Notebook, id: string, offset: number): Noteboo
     outputs: [],
     executionCount: null,
   };
-  const above = change(notebook, id, { source: cell.source.slice(0, offset).replace(/\n$/, "") });
+  const above = updateCell(notebook, id, { source: cell.source.slice(0, offset).replace(/\n$/, "") });
   return insertAt(above, indexOf(notebook, id) + 1, [below]);
 }
 
 /** A snapshot for undo: the cells, their order and their kinds. */
-export type Shape = readonly Cell[];
+export type CellsSnapshot = readonly Cell[];
 
 /** Restores a snapshot's cells and order. Cells that still exist keep their current text and outputs. */
-export function restore(notebook: Notebook, snapshot: Shape): Notebook {
+export function restore(notebook: Notebook, snapshot: CellsSnapshot): Notebook {
   const currentCells = new Map(notebook.cells.map((cell) => [cell.id, cell]));
   return {
     ...notebook,

@@ -22,7 +22,7 @@ const endsWithQuestion = (cell: Cell, next: Cell | undefined): boolean =>
  * @param isUnanswered whether a question is still unanswered
  * @param pausesAfter whether a text that ends with a question also hides what follows, as in presentation mode
  */
-export function heldBack(
+export function findHiddenCells(
   cells: readonly Cell[],
   isUnanswered: (question: Question) => boolean,
   pausesAfter: (text: Cell) => boolean = () => false,

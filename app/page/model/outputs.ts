@@ -3,7 +3,7 @@
  * updated later from any cell, and a clearing may wait for the next output so that an animation does not flicker.
  */
 import type { Notebook, Output } from "../../notebook/notebook";
-import { joined, readBundle } from "../../notebook/notebook";
+import { joinMultiline, readBundle } from "../../notebook/notebook";
 import { isObject } from "../../notebook/json";
 import type { JsonObject } from "../../notebook/json";
 
@@ -31,7 +31,7 @@ function toOutput(type: string, content: JsonObject): Output | null {
   const metadata = isObject(content["metadata"]) ? content["metadata"] : {};
   switch (type) {
     case "stream":
-      return { kind: "stream", name: joined(content["name"]) || "stdout", text: joined(content["text"]) };
+      return { kind: "stream", name: joinMultiline(content["name"]) || "stdout", text: joinMultiline(content["text"]) };
     case "display_data": {
       const displayId = displayIdOf(content);
       return {
@@ -53,9 +53,9 @@ function toOutput(type: string, content: JsonObject): Output | null {
     case "error":
       return {
         kind: "error",
-        name: joined(content["ename"]),
-        message: joined(content["evalue"]),
-        traceback: Array.isArray(content["traceback"]) ? content["traceback"].map((line: unknown) => joined(line)) : [],
+        name: joinMultiline(content["ename"]),
+        message: joinMultiline(content["evalue"]),
+        traceback: Array.isArray(content["traceback"]) ? content["traceback"].map((line: unknown) => joinMultiline(line)) : [],
       };
     default:
       return null;
@@ -71,7 +71,7 @@ function append(outputs: readonly Output[], next: Output): readonly Output[] {
 }
 
 /** The outputs after one more message of the cell's run; messages that are no output change nothing. */
-export function receive(state: OutputState, message: OutputMessage): OutputState {
+export function applyOutputMessage(state: OutputState, message: OutputMessage): OutputState {
   const content = isObject(message.content) ? message.content : {};
   if (message.type === "clear_output") {
     return content["wait"] === true ? { ...state, clearBeforeNext: true } : noOutputs;

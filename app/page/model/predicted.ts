@@ -1,6 +1,6 @@
 /** Reads and writes the answer to a prediction exercise: three constants in its file. */
 
-export interface Predicted {
+export interface PredictionAnswer {
   readonly prediction: string;
   /** In per cent. */
   readonly confidence: number;
@@ -9,28 +9,28 @@ export interface Predicted {
 }
 
 const stringLiteralPattern = String.raw`"(?:[^"\\\n]|\\.)*"`;
-const constantPattern = (name: keyof Predicted): RegExp =>
+const constantPattern = (name: keyof PredictionAnswer): RegExp =>
   new RegExp(
     String.raw`^(export const ${name}\b[^=\n]*=\s*)(${name === "confidence" ? "[\\d.]+" : stringLiteralPattern})(?=;?\s*$)`,
     "m",
   );
 
 /** Parses the three constants. Returns null if one is not a plain literal: such a file needs the editor. */
-export function predictedIn(source: string): Predicted | null {
-  const valueOf = (name: keyof Predicted): unknown => JSON.parse(constantPattern(name).exec(source)?.[2] ?? "");
+export function parsePredictionAnswer(source: string): PredictionAnswer | null {
+  const valueOf = (name: keyof PredictionAnswer): unknown => JSON.parse(constantPattern(name).exec(source)?.[2] ?? "");
   try {
     return {
       prediction: valueOf("prediction"),
       confidence: valueOf("confidence"),
       because: valueOf("because"),
-    } as Predicted;
+    } as PredictionAnswer;
   } catch {
     return null;
   }
 }
 
 /** The file with one value replaced. All else in it stays. */
-export const withPredicted = (source: string, name: keyof Predicted, value: string | number): string =>
+export const withPredictionField = (source: string, name: keyof PredictionAnswer, value: string | number): string =>
   source.replace(constantPattern(name), (_all, head: string) => head + JSON.stringify(value));
 
 /** The task's text for a page that shows the choices as buttons: without their list and the editing instructions. */

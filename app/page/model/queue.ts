@@ -1,21 +1,21 @@
 /** The queue of cell runs, and its reducer. */
 
 /** The preamble that is sent to the kernel before the first cell of a batch. */
-export interface Beforehand {
+export interface Preamble {
   /** The imports that the batch needs from cells that do not run. */
   readonly imports: string;
   /** The names that the kernel must undeclare. */
   readonly gone: readonly string[];
 }
 
-export const nothing: Beforehand = { imports: "", gone: [] };
+export const emptyPreamble: Preamble = { imports: "", gone: [] };
 
 /** One run of one cell, from the queue to its end. */
 export interface Job {
   readonly id: string;
   /** Whether a changed control triggered the run, rather than a Run command. */
   readonly isRedraw: boolean;
-  readonly beforehand: Beforehand;
+  readonly preamble: Preamble;
 }
 
 export interface Queue {
@@ -38,18 +38,18 @@ export type QueueEvent =
   | { readonly kind: "cancel" };
 
 function addJobs(waiting: readonly Job[], event: Extract<QueueEvent, { kind: "add" }>): readonly Job[] {
-  const { ids, isRedraw, beforehand: preamble } = event;
+  const { ids, isRedraw, preamble } = event;
   const jobs = [...waiting];
   for (const id of ids) {
     const isFirst = jobs.length === waiting.length;
     const isQueued = jobs.some((job) => job.id === id && job.isRedraw === isRedraw);
     // A cell that is already queued is skipped, except in a redraw, where it must run again after the control's cell.
-    if (!isQueued || (isRedraw && !isFirst)) jobs.push({ id, isRedraw, beforehand: isFirst ? preamble : nothing });
+    if (!isQueued || (isRedraw && !isFirst)) jobs.push({ id, isRedraw, preamble: isFirst ? preamble : emptyPreamble });
   }
   return jobs;
 }
 
-export function queueAfter(queue: Queue, event: QueueEvent): Queue {
+export function reduceQueue(queue: Queue, event: QueueEvent): Queue {
   const { running, waiting, ended: finishedIds } = queue;
   if (event.kind === "add") return { ...queue, waiting: addJobs(waiting, event) };
   if (event.kind === "cancel") return { ...queue, waiting: [] };

@@ -3,7 +3,7 @@ import { stripAnsi } from "../../notebook/ansi";
 import { textOf } from "../../notebook/display";
 import type { Output } from "../../notebook/notebook";
 
-export interface Report {
+export interface ProblemReport {
   /** The reader's description of the problem. */
   readonly words: string;
   /** "Chapter", "Version" and the like, each with its value. */
@@ -30,7 +30,7 @@ function wrapInFence(text: string): string {
   return `${fence}\n${text.trimEnd()}\n${fence}`;
 }
 
-export function reportText({ words: description, facts, blocks }: Report): string {
+export function formatProblemReport({ words: description, facts, blocks }: ProblemReport): string {
   const factLines = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
   const blockTexts = Object.entries(blocks).flatMap(([title, text]) =>
     text === "" ? [] : [`${title}:\n${wrapInFence(text)}`],

@@ -1,7 +1,7 @@
 /** Computes the notebook in which a cell, a section or the whole chapter is reset to the course's version. */
 import type { Cell, Notebook } from "../../notebook/notebook";
 
-export type Extent = "cell" | "section" | "chapter";
+export type RestoreExtent = "cell" | "section" | "chapter";
 
 const beginsSection = (cell: Cell): boolean => cell.kind === "markdown" && /^\s*#{1,2}\s/.test(cell.source);
 
@@ -40,7 +40,7 @@ function restoreSection(current: readonly Cell[], original: readonly Cell[], id:
  * @param id the id of the cell, or of any cell in the section
  * @returns null if nothing differs from the course's version, or if the course has no such cell
  */
-export function restored(current: Notebook, original: Notebook, extent: Extent, id: string): Notebook | null {
+export function withOriginalRestored(current: Notebook, original: Notebook, extent: RestoreExtent, id: string): Notebook | null {
   if (extent === "chapter") return haveSameContent(current.cells, original.cells) ? null : original;
   if (extent === "section") {
     const cells = restoreSection(current.cells, original.cells, id);

@@ -5,7 +5,7 @@
 import MiniSearch from "minisearch";
 import { stemmer } from "stemmer";
 import { nearest } from "../../../lib/options/nearest";
-import type { Findable } from "../../course/contract";
+import type { SearchIndexEntry } from "../../course/contract";
 
 /** Splits text into lower-case words without accents. "Two-phase" is two words; "serialisable" is "serializable". */
 function tokenize(text: string): readonly string[] {
@@ -78,7 +78,7 @@ interface SearchIndex {
   readonly stems: ReadonlySet<string>;
 }
 
-function buildIndex(entries: readonly Findable[]): SearchIndex {
+function buildIndex(entries: readonly SearchIndexEntry[]): SearchIndex {
   const counts = new Map<string, number>();
   const indexText = (text: string): string => {
     const words = tokenize(text);
@@ -102,7 +102,7 @@ function buildIndex(entries: readonly Findable[]): SearchIndex {
   return { engine, documents, words, stems: new Set(words.map(stemOf)) };
 }
 
-const indexCache = new WeakMap<readonly Findable[], SearchIndex>();
+const indexCache = new WeakMap<readonly SearchIndexEntry[], SearchIndex>();
 
 /** The minimum word length for typo correction. Shorter words are too similar to each other. */
 const minTypoLength = 5;
@@ -119,7 +119,7 @@ function resolveWord(word: string, index: SearchIndex): string | undefined {
 }
 
 /** Score multipliers by kind of entry. Code ranks low, as does "Further reading": a query is seldom about either. */
-const weights: Record<Findable["kind"], number> = {
+const weights: Record<SearchIndexEntry["kind"], number> = {
   chapter: 1.2,
   question: 1.2,
   term: 1,
@@ -132,10 +132,10 @@ const weights: Record<Findable["kind"], number> = {
 
 /** The entries that match any word: exact name matches first, then by score. */
 function rankEntries(
-  entries: readonly Findable[],
+  entries: readonly SearchIndexEntry[],
   { engine, documents }: SearchIndex,
   phrase: string,
-): readonly Findable[] {
+): readonly SearchIndexEntry[] {
   const queryStems = phrase.trim().split(" ");
   const pairs = queryStems.slice(1).map((stem, position) => ` ${queryStems[position]} ${stem} `);
   const hits = engine.search([...new Set(queryStems)].join(" ")).flatMap(({ id, score, match }) => {
@@ -146,23 +146,23 @@ function rankEntries(
     const exactNameRank = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
     const weight = entry.name === "Further reading" ? weights.function : weights[entry.kind];
     return [
-      { entry, naming: exactNameRank, score: score * weight * (1 + adjacentPairCount / Math.max(1, pairs.length)) },
+      { entry, exactNameRank, score: score * weight * (1 + adjacentPairCount / Math.max(1, pairs.length)) },
     ];
   });
-  return hits.toSorted((a, b) => b.naming - a.naming || b.score - a.score).map(({ entry }) => entry);
+  return hits.toSorted((a, b) => b.exactNameRank - a.exactNameRank || b.score - a.score).map(({ entry }) => entry);
 }
 
-export interface Found {
-  readonly entries: readonly Findable[];
+export interface SearchOutcome {
+  readonly entries: readonly SearchIndexEntry[];
   /** The words that were looked for. */
   readonly words: readonly string[];
   /** The words that are corrections of typos. */
-  readonly meant: readonly string[];
+  readonly corrections: readonly string[];
   /** Typed words that the course does not have. */
   readonly missing: readonly string[];
 }
 
-export function search(entries: readonly Findable[], query: string, maxResults = 30): Found {
+export function search(entries: readonly SearchIndexEntry[], query: string, maxResults = 30): SearchOutcome {
   // Build the index even for an empty query, so that it is ready for the first keystroke.
   const index = indexCache.get(entries) ?? buildIndex(entries);
   indexCache.set(entries, index);
@@ -171,20 +171,20 @@ export function search(entries: readonly Findable[], query: string, maxResults =
     maxQueryWords,
   );
   if (queryWords.length === 0) {
-    return { entries: entries.filter(({ kind }) => kind === "chapter"), words: [], meant: [], missing: [] };
+    return { entries: entries.filter(({ kind }) => kind === "chapter"), words: [], corrections: [], missing: [] };
   }
   const resolvedWords = queryWords.map((word) => resolveWord(word, index));
   const words = resolvedWords.filter((word) => word !== undefined);
   return {
     entries: dropDuplicateParagraphs(rankEntries(entries, index, phraseOf(words))).slice(0, maxResults),
     words,
-    meant: words.filter((word) => !queryWords.some((prefix) => word.startsWith(prefix))),
+    corrections: words.filter((word) => !queryWords.some((prefix) => word.startsWith(prefix))),
     missing: queryWords.filter((_, position) => resolvedWords[position] === undefined),
   };
 }
 
 /** A note about the results: which words were corrected, and which were ignored. */
-export function noteOf({ entries, meant: corrections, missing }: Found): string {
+export function formatSearchNote({ entries, corrections, missing }: SearchOutcome): string {
   const quoteAll = (words: readonly string[], separator: string): string =>
     words.map((word) => `“${word}”`).join(separator);
   const rest = entries.length > 0 ? " These results are for the other words." : "";
@@ -195,7 +195,7 @@ export function noteOf({ entries, meant: corrections, missing }: Found): string 
 }
 
 /** Drops paragraphs whose heading or cell already has a better result. */
-function dropDuplicateParagraphs(entries: readonly Findable[]): readonly Findable[] {
+function dropDuplicateParagraphs(entries: readonly SearchIndexEntry[]): readonly SearchIndexEntry[] {
   const seen = new Set<string>();
   return entries.filter(({ kind, chapter, name, cell }) => {
     const keys = [`${chapter} heading ${name.replace(/ · \d+ points?$/, "")}`, `${chapter} cell ${cell}`];
@@ -205,16 +205,16 @@ function dropDuplicateParagraphs(entries: readonly Findable[]): readonly Findabl
   });
 }
 
-export interface Piece {
+export interface SnippetWord {
   readonly text: string;
-  readonly isFound: boolean;
+  readonly isMatch: boolean;
 }
 
 /** A snippet's length in words: before the first match, and in total. */
 const snippetWords = { before: 7, all: 28 };
 
 /** The excerpt of a paragraph that contains the most search words, split into words for highlighting. */
-export function snippetOf(paragraph: string, searchWords: Found["words"]): readonly Piece[] {
+export function snippetOf(paragraph: string, searchWords: SearchOutcome["words"]): readonly SnippetWord[] {
   const queryStems = new Set(searchWords.map(stemOf));
   const texts = paragraph.split(" ");
   const matchedStems = texts.map((text) =>

@@ -2,14 +2,14 @@
 import type { Notebook } from "../../notebook/notebook";
 import { outline } from "../../notebook/outline";
 
-export interface Step {
+export interface PresentationStep {
   readonly title: string;
   /** The section's slug in the URL; empty for the chapter's beginning. */
   readonly slug: string;
   readonly cells: readonly string[];
 }
 
-export function stepsOf(notebook: Notebook): readonly Step[] {
+export function presentationStepsOf(notebook: Notebook): readonly PresentationStep[] {
   const headings = new Map(
     outline(notebook).flatMap((heading) => (heading.level < 3 ? [[heading.cellId, heading]] : [])),
   );

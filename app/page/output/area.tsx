@@ -5,7 +5,7 @@ import {
   figureMime,
   playerMime,
   predictMime,
-  preferred,
+  preferredMime,
   runMime,
   runNamesIn,
   tableMime,
@@ -13,22 +13,22 @@ import {
   vegaLiteMime,
   vegaMime,
 } from "../../notebook/display";
-import type { Mark } from "../model/errors";
-import { joined, type MimeBundle, type Output } from "../../notebook/notebook";
-import type { Settlement } from "../../notebook/prediction";
-import { surroundings } from "../surroundings";
+import type { ErrorMark } from "../model/errors";
+import { joinMultiline, type MimeBundle, type Output } from "../../notebook/notebook";
+import type { PredictionSolution } from "../../notebook/prediction";
+import { pageEnvironment } from "../surroundings";
 import type { WhatIf } from "../state/what-if";
 import { Prose } from "../views/prose";
 import { Chart } from "./chart";
 import { ErrorOutput } from "./error";
-import { ControlOutput, type OnMove } from "./control";
+import { ControlOutput, type ControlChangeHandler } from "./control";
 import { FigureOutput } from "./figure";
 import { HtmlOutput } from "./html";
 import { PlayerOutput } from "../player/output";
-import { StillRun } from "../player/still";
+import { StaticRun } from "../player/still";
 import { VerdictTable } from "../player/verdicts";
 import { PredictOutput } from "./predict";
-import { ShadowContent, sizeOf } from "./shadow";
+import { ShadowContent, svgSizeOf } from "./shadow";
 import { TextOutput } from "./text";
 import { isObject, type Json } from "../../notebook/json";
 
@@ -37,11 +37,11 @@ export interface OutputContext {
   readonly folder: string;
   readonly executionCount: number | null;
   /** The correct answer to the cell's prediction question, from its metadata. */
-  readonly settlement: Settlement | null;
+  readonly settlement: PredictionSolution | null;
   /** Puts the caret at an error's line. */
-  readonly onGo: (mark: Mark) => void;
+  readonly onGoToError: (mark: ErrorMark) => void;
   /** Called when the slider or choice in an output changes. Without this callback, controls are shown as text. */
-  readonly onMove?: (outputIndex: number, ...change: Parameters<OnMove>) => void;
+  readonly onMove?: (outputIndex: number, ...change: Parameters<ControlChangeHandler>) => void;
   /**
    * Returns the "What if?" state, with which the reader changes an output's run. If absent, runs can only be played.
    */
@@ -67,11 +67,11 @@ function editableRunOf(
 }
 
 function Svg({ source, label }: { source: string; label: string }): JSX.Element {
-  return <ShadowContent content={source} make={surroundings.safeSvg} label={label} size={sizeOf(source)} />;
+  return <ShadowContent content={source} render={pageEnvironment.sanitizeSvg} label={label} size={svgSizeOf(source)} />;
 }
 
 function Picture({ mime, data, label }: { mime: string; data: Json; label: string }): JSX.Element {
-  return <img class="picture" src={`data:${mime};base64,${joined(data).replace(/\s/g, "")}`} alt={label} />;
+  return <img class="picture" src={`data:${mime};base64,${joinMultiline(data).replace(/\s/g, "")}`} alt={label} />;
 }
 
 function UnsupportedOutput({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
@@ -82,16 +82,16 @@ interface BundleProperties {
   readonly data: MimeBundle;
   readonly context: OutputContext;
   /** The index among the cell's outputs. */
-  readonly at?: number;
+  readonly outputIndex?: number;
 }
 
-export function Bundle({ data, context, at: outputIndex = 0 }: BundleProperties): JSX.Element | null {
-  const mime = preferred(data);
+export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundleProperties): JSX.Element | null {
+  const mime = preferredMime(data);
   if (mime === null) return <UnsupportedOutput kinds={Object.keys(data)} />;
   const value = data[mime] ?? null;
   const label = (textOf(data) ?? "").split("\n", 1)[0]!.slice(0, 200);
   const renderWithout = (...mimes: string[]): JSX.Element => (
-    <Bundle data={omitMimeTypes(data, ...mimes)} context={context} at={outputIndex} />
+    <MimeBundleOutput data={omitMimeTypes(data, ...mimes)} context={context} outputIndex={outputIndex} />
   );
   switch (mime) {
     case playerMime:
@@ -103,7 +103,7 @@ export function Bundle({ data, context, at: outputIndex = 0 }: BundleProperties)
     case figureMime:
       return <FigureOutput value={value}>{renderWithout(figureMime)}</FigureOutput>;
     case tableMime:
-      return <VerdictTable value={value} whatIf={context.whatIf?.(outputIndex)} still={renderWithout(tableMime)} />;
+      return <VerdictTable value={value} whatIf={context.whatIf?.(outputIndex)} fallback={renderWithout(tableMime)} />;
     case predictMime:
       return (
         <PredictOutput value={value} settlement={context.settlement}>
@@ -128,21 +128,21 @@ export function Bundle({ data, context, at: outputIndex = 0 }: BundleProperties)
         </Chart>
       );
     case "text/html":
-      return <HtmlOutput html={joined(value)} />;
+      return <HtmlOutput html={joinMultiline(value)} />;
     case "text/markdown":
     case "text/latex":
-      return <Prose source={joined(value)} cellId={context.cellId} folder={context.folder} />;
+      return <Prose source={joinMultiline(value)} cellId={context.cellId} folder={context.folder} />;
     case "image/svg+xml": {
-      const [source, name] = [joined(value), label || "Drawing"];
+      const [source, name] = [joinMultiline(value), label || "Drawing"];
       if (data[runMime] === undefined) return <Svg source={source} label={name} />;
       return (
-        <StillRun source={source} label={name} size={sizeOf(source)} run={editableRunOf(data, context, outputIndex)} />
+        <StaticRun source={source} label={name} size={svgSizeOf(source)} run={editableRunOf(data, context, outputIndex)} />
       );
     }
     case "application/json":
       return <TextOutput text={JSON.stringify(value, null, 2)} />;
     case "text/plain":
-      return <TextOutput text={joined(value)} />;
+      return <TextOutput text={joinMultiline(value)} />;
     default:
       return <Picture mime={mime} data={value} label={label === "" ? "Picture" : label} />;
   }
@@ -161,9 +161,9 @@ function OutputItem({
     case "stream":
       return <TextOutput text={output.text} tone={output.name === "stderr" ? "warning" : "plain"} />;
     case "error":
-      return <ErrorOutput error={output} executionCount={context.executionCount} onGo={context.onGo} />;
+      return <ErrorOutput error={output} executionCount={context.executionCount} onGoToError={context.onGoToError} />;
     default:
-      return <>{Bundle({ data: output.data, context, at: outputIndex })}</>;
+      return <>{MimeBundleOutput({ data: output.data, context, outputIndex })}</>;
   }
 }
 

@@ -1,12 +1,12 @@
 /** A Vega or Vega-Lite chart. Vega is loaded on demand; until then the output's image or text is shown. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { isNotLoaded } from "../client/connected";
+import { isModuleLoadError } from "../client/connected";
 import { presenting } from "../state/presenting";
 import { theme } from "../theme";
 import { loadCharts } from "./load-vega";
-import { useNear } from "./use-near";
-import type { Room } from "./vega";
+import { useNearViewport } from "./use-near";
+import type { ChartSpace } from "./vega";
 import type { JsonObject } from "../../notebook/json";
 
 type DrawStatus = "waiting" | "drawn" | { readonly failed: string };
@@ -15,7 +15,7 @@ type DrawStatus = "waiting" | "drawn" | { readonly failed: string };
 const reservedHeight = 250;
 
 /** The space for a chart, less padding. In presentation mode, the chart and its slider must fit the screen. */
-function availableSpaceIn(figure: HTMLElement): Room {
+function availableSpaceIn(figure: HTMLElement): ChartSpace {
   const { clientWidth } = figure;
   const zoom = figure.getBoundingClientRect().width / clientWidth;
   return {
@@ -38,7 +38,7 @@ export function Chart({
 }): JSX.Element {
   const figure = useRef<HTMLElement>(null);
   const container = useRef<HTMLDivElement>(null);
-  const isNearViewport = useNear(figure);
+  const isNearViewport = useNearViewport(figure);
   const [status, setStatus] = useState<DrawStatus>("waiting");
   const currentTheme = theme.value;
   useEffect(() => {
@@ -55,7 +55,7 @@ export function Chart({
     draw().catch((error: unknown) => {
       if (!cancelled) setStatus({ failed: error instanceof Error ? error.message : String(error) });
       // Rethrow a failure to load Vega, so that the page's global handler shows its banner for missing scripts.
-      if (isNotLoaded(error)) throw error;
+      if (isModuleLoadError(error)) throw error;
     });
     return () => {
       cancelled = true;

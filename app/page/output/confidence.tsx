@@ -1,23 +1,23 @@
 /** The buttons with which a reader says how sure they are of a prediction, in a chapter's question or an exercise. */
 import type { JSX } from "preact";
-import { percentsFor } from "../../course/calibration";
+import { confidencePercentsFor } from "../../course/calibration";
 
 interface Properties {
   readonly label: string;
   /** The number of possible answers, which determines the lowest confidence: that of a guess. */
-  readonly choices: number;
+  readonly choiceCount: number;
   /** The chosen confidence in per cent, or 0 for none. Omitted if choosing submits the answer. */
-  readonly chosen?: number;
+  readonly selectedPercent?: number;
   readonly onChoose: (percent: number) => void;
 }
 
-export function Confidence({
+export function ConfidencePicker({
   label,
-  choices: choiceCount,
-  chosen: selectedPercent,
+  choiceCount,
+  selectedPercent,
   onChoose,
 }: Properties): JSX.Element {
-  const scale = percentsFor(choiceCount);
+  const scale = confidencePercentsFor(choiceCount);
   // An exercise's file may hold a value that is not on the scale.
   const percents = [...new Set(selectedPercent ? [...scale, selectedPercent] : scale)].toSorted((a, b) => a - b);
   return (

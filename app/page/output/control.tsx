@@ -7,7 +7,7 @@ import type { Json } from "../../notebook/json";
 import { replayInputs, unhandledInputs } from "../state/early-events";
 
 /** Called when a control changes. `isDragging` is true while the reader is still dragging. */
-export type OnMove = (value: Control["value"], isDragging: boolean) => void;
+export type ControlChangeHandler = (value: Control["value"], isDragging: boolean) => void;
 
 const markHandled = ({ target }: Event): void => void unhandledInputs.delete(target);
 
@@ -17,7 +17,7 @@ function formatValue(value: Control["value"], unit?: string): string {
 }
 
 /** A button that restores the control's default, which the surrounding text assumes. */
-function ResetButton({ control, onMove }: { control: Control; onMove: OnMove }): JSX.Element | null {
+function ResetButton({ control, onMove }: { control: Control; onMove: ControlChangeHandler }): JSX.Element | null {
   if (control.value === control.initial) return null;
   const value = formatValue(control.initial, control.kind === "slider" ? control.unit : undefined);
   return (
@@ -27,7 +27,7 @@ function ResetButton({ control, onMove }: { control: Control; onMove: OnMove }):
   );
 }
 
-function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove }): JSX.Element {
+function SliderControl({ control, onMove }: { control: Slider; onMove: ControlChangeHandler }): JSX.Element {
   const id = useId();
   // The value during a drag. The notebook's state lags, and the handle must not jump back.
   const [dragValue, setDragValue] = useState<number | null>(null);
@@ -59,7 +59,7 @@ function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove })
   );
 }
 
-function ChoiceControl({ control, onMove }: { control: Choice; onMove: OnMove }): JSX.Element {
+function ChoiceControl({ control, onMove }: { control: Choice; onMove: ControlChangeHandler }): JSX.Element {
   const name = useId();
   return (
     <fieldset class="control" onInput={markHandled}>
@@ -79,7 +79,7 @@ function ChoiceControl({ control, onMove }: { control: Choice; onMove: OnMove })
 
 interface Properties {
   readonly value: Json;
-  readonly onMove: OnMove;
+  readonly onMove: ControlChangeHandler;
   /** The fallback if the data is not a valid control. */
   readonly children: ComponentChildren;
 }

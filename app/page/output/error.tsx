@@ -1,16 +1,16 @@
 /** An error output: the message, its line, and a collapsed stack trace. */
 import type { JSX } from "preact";
 import { stripAnsi } from "../../notebook/ansi";
-import { compilerMarks, marksOf, type ErrorValue, type Mark } from "../model/errors";
+import { compilerMarks, errorMarksOf, type ErrorValue, type ErrorMark } from "../model/errors";
 import { Ansi } from "./text";
 
 interface Properties {
   readonly error: ErrorValue;
   readonly executionCount: number | null;
-  readonly onGo: (mark: Mark) => void;
+  readonly onGoToError: (mark: ErrorMark) => void;
 }
 
-function LineButton({ mark, onGo: onGoToError }: { mark: Mark; onGo: Properties["onGo"] }): JSX.Element {
+function LineButton({ mark, onGoToError }: { mark: ErrorMark; onGoToError: Properties["onGoToError"] }): JSX.Element {
   return (
     <button type="button" class="link" onClick={() => onGoToError(mark)}>
       Line {mark.line}
@@ -21,16 +21,16 @@ function LineButton({ mark, onGo: onGoToError }: { mark: Mark; onGo: Properties[
 /** The compiler's errors, each with a button that jumps to its line. */
 function CompilerErrors({
   marks,
-  onGo: onGoToError,
+  onGoToError,
 }: {
-  marks: readonly Mark[];
-  onGo: Properties["onGo"];
+  marks: readonly ErrorMark[];
+  onGoToError: Properties["onGoToError"];
 }): JSX.Element {
   return (
     <ul class="error-faults">
       {marks.map((mark, index) => (
         <li key={index}>
-          <LineButton mark={mark} onGo={onGoToError} />
+          <LineButton mark={mark} onGoToError={onGoToError} />
           <span class="error-message">{mark.message}</span>
         </li>
       ))}
@@ -38,20 +38,20 @@ function CompilerErrors({
   );
 }
 
-function RuntimeError({ error, executionCount, onGo: onGoToError }: Properties): JSX.Element | null {
+function RuntimeError({ error, executionCount, onGoToError }: Properties): JSX.Element | null {
   const message = stripAnsi(error.message);
-  const [mark] = marksOf(error, executionCount);
+  const [mark] = errorMarksOf(error, executionCount);
   return (
     <div class="error-thrown">
       {message === "" ? null : <pre class="error-message">{message}</pre>}
-      {mark === undefined ? null : <LineButton mark={mark} onGo={onGoToError} />}
+      {mark === undefined ? null : <LineButton mark={mark} onGoToError={onGoToError} />}
     </div>
   );
 }
 
 const titleByErrorName: Readonly<Record<string, string>> = { "": "Error", TypeScriptError: "Type errors" };
 
-export function ErrorOutput({ error, executionCount, onGo: onGoToError }: Properties): JSX.Element {
+export function ErrorOutput({ error, executionCount, onGoToError }: Properties): JSX.Element {
   const compilerErrors = compilerMarks(error.message);
   const stackTrace = error.traceback.join("\n").trim();
   const hasStackTrace = stackTrace !== "" && stripAnsi(stackTrace) !== stripAnsi(error.message).trim();
@@ -59,9 +59,9 @@ export function ErrorOutput({ error, executionCount, onGo: onGoToError }: Proper
     <div class="error-output">
       <p class="error-name">{titleByErrorName[error.name] ?? error.name}</p>
       {compilerErrors.length > 0 ? (
-        <CompilerErrors marks={compilerErrors} onGo={onGoToError} />
+        <CompilerErrors marks={compilerErrors} onGoToError={onGoToError} />
       ) : (
-        <RuntimeError error={error} executionCount={executionCount} onGo={onGoToError} />
+        <RuntimeError error={error} executionCount={executionCount} onGoToError={onGoToError} />
       )}
       {hasStackTrace ? (
         <details class="error-trace">

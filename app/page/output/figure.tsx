@@ -1,14 +1,14 @@
 /** A figure with its caption. It has a wide and a narrow layout, and style/figure.css shows the one that fits. */
 import type { ComponentChildren, JSX } from "preact";
 import { isObject } from "../../notebook/json";
-import { surroundings } from "../surroundings";
-import { ShadowContent, sizeOf } from "./shadow";
-import { Words } from "./words";
+import { pageEnvironment } from "../surroundings";
+import { ShadowContent, svgSizeOf } from "./shadow";
+import { InlineMarkdown } from "./words";
 
-function FigureLayout({ svg, only: variant }: { svg: string; only: "wide" | "narrow" | undefined }): JSX.Element {
+function FigureLayout({ svg, variant }: { svg: string; variant: "wide" | "narrow" | undefined }): JSX.Element {
   return (
-    <div class="figure-layout" data-only={variant} style={`--own-width:${sizeOf(svg)?.width ?? 600}px`}>
-      <ShadowContent content={svg} make={surroundings.safeSvg} label="Figure" />
+    <div class="figure-layout" data-only={variant} style={`--own-width:${svgSizeOf(svg)?.width ?? 600}px`}>
+      <ShadowContent content={svg} render={pageEnvironment.sanitizeSvg} label="Figure" />
     </div>
   );
 }
@@ -20,11 +20,11 @@ export function FigureOutput({ value, children }: { value: unknown; children?: C
   const hasNarrow = typeof narrow === "string";
   return (
     <figure class="figure">
-      <FigureLayout svg={wide} only={hasNarrow ? "wide" : undefined} />
-      {hasNarrow ? <FigureLayout svg={narrow} only="narrow" /> : null}
+      <FigureLayout svg={wide} variant={hasNarrow ? "wide" : undefined} />
+      {hasNarrow ? <FigureLayout svg={narrow} variant="narrow" /> : null}
       {typeof caption === "string" ? (
         <figcaption>
-          <Words text={caption} />
+          <InlineMarkdown text={caption} />
         </figcaption>
       ) : null}
     </figure>

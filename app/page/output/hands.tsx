@@ -1,10 +1,10 @@
 /** A prediction in presentation mode: counts a show of hands for each choice, then reveals the result. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Question, Settlement } from "../../notebook/prediction";
-import { ownKey } from "../state/own-key";
-import { isOpen, passOver } from "../state/predictions";
-import { Words } from "./words";
+import type { Question, PredictionSolution } from "../../notebook/prediction";
+import { namespacedKey } from "../state/own-key";
+import { awaitsPrediction, skipQuestion } from "../state/predictions";
+import { InlineMarkdown } from "./words";
 
 /**
  * Returns the votes for each choice, and a setter. They are in session storage, so that they survive a reload but not
@@ -14,7 +14,7 @@ function useVoteCounts({
   id,
   choices,
 }: Question): readonly [readonly number[], (index: number, votes: number) => void] {
-  const storageKey = ownKey(`hands:${id}`);
+  const storageKey = namespacedKey(`hands:${id}`);
   const loadVotes = (): readonly number[] => {
     const storedCounts = (sessionStorage.getItem(storageKey) ?? "").split(",");
     return choices.map((_, index) => Number(storedCounts[index]) || 0);
@@ -34,14 +34,14 @@ function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarge
 }
 
 /** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */
-export function Hands({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
+export function ShowOfHands({ question, settlement }: { question: Question; settlement: PredictionSolution | null }): JSX.Element {
   const [votes, setVoteCount] = useVoteCounts(question);
-  const isResultHidden = isOpen(question);
+  const isResultHidden = awaitsPrediction(question);
   const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);
   return (
     <section class="predict" aria-label="Prediction">
       <p class="predict-question">
-        <Words text={question.question} />
+        <InlineMarkdown text={question.question} />
       </p>
       <ul class="hands">
         {question.choices.map((choice, index) => (
@@ -51,7 +51,7 @@ export function Hands({ question, settlement }: { question: Question; settlement
               onClick={() => setVoteCount(index, votes[index]! + 1)}
               aria-label={`Add a hand to: ${choice}`}
             >
-              <b>{index + 1}.</b> <Words text={choice} />
+              <b>{index + 1}.</b> <InlineMarkdown text={choice} />
             </button>
             <input
               type="text"
@@ -69,15 +69,15 @@ export function Hands({ question, settlement }: { question: Question; settlement
         ))}
       </ul>
       {isResultHidden ? (
-        <button type="button" class="primary" onClick={() => passOver(question.id)}>
+        <button type="button" class="primary" onClick={() => skipQuestion(question.id)}>
           Show the result
         </button>
       ) : settlement === null ? null : (
         <p class="predict-answered">
           <strong>
-            <Words text={settlement.right} />.
+            <InlineMarkdown text={settlement.right} />.
           </strong>{" "}
-          <Words text={settlement.why} />
+          <InlineMarkdown text={settlement.why} />
         </p>
       )}
     </section>

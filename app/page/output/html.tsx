@@ -5,8 +5,8 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { surroundings } from "../surroundings";
-import { theCourse } from "../state/course";
+import { pageEnvironment } from "../surroundings";
+import { currentCourse } from "../state/course";
 import { theme } from "../theme";
 import { ShadowContent } from "./shadow";
 
@@ -63,7 +63,7 @@ function ScriptFrame({ html }: { html: string }): JSX.Element {
       class="html-frame"
       title="HTML output"
       sandbox="allow-scripts"
-      src={surroundings.frameAddress}
+      src={pageEnvironment.frameAddress}
       style={{ height: `${height || initialHeight}px` }}
       onLoad={sendContent}
     />
@@ -85,8 +85,8 @@ function StaticFrame({ html }: { html: string }): JSX.Element {
 }
 
 export function HtmlOutput({ html }: { html: string }): JSX.Element {
-  const isSafeInline = useMemo(() => surroundings.harmlessHtml(html) !== null, [html]);
+  const isSafeInline = useMemo(() => pageEnvironment.sanitizeHtmlOutput(html) !== null, [html]);
   if (!isSafeInline)
-    return theCourse.value?.isCourse === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
-  return <ShadowContent content={html} make={(source) => surroundings.harmlessHtml(source)} />;
+    return currentCourse.value?.isCourse === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
+  return <ShadowContent content={html} render={(source) => pageEnvironment.sanitizeHtmlOutput(source)} />;
 }

@@ -7,13 +7,13 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { announce } from "../announcer";
 import * as course from "../client/course";
-import { readPrediction, todaysWords } from "../../notebook/prediction";
-import type { Question, Settlement } from "../../notebook/prediction";
-import { notePrediction, predictionsMade } from "../state/predictions";
+import { readPrediction, currentChoiceText } from "../../notebook/prediction";
+import type { Question, PredictionSolution } from "../../notebook/prediction";
+import { recordPrediction, predictionsMade } from "../state/predictions";
 import { presenting } from "../state/presenting";
-import { Confidence } from "./confidence";
-import { Hands } from "./hands";
-import { Words } from "./words";
+import { ConfidencePicker } from "./confidence";
+import { ShowOfHands } from "./hands";
+import { InlineMarkdown } from "./words";
 import type { Json } from "../../notebook/json";
 
 interface ReaderAnswer {
@@ -31,20 +31,20 @@ function readerAnswerTo(question: Question, storedPrediction: course.Prediction 
 
 /** Shows the reader's answer, whether it was right, and why. */
 function Verdict({
-  given: readerAnswer,
+  readerAnswer,
   settlement,
 }: {
-  given: ReaderAnswer;
-  settlement: Settlement | null;
+  readerAnswer: ReaderAnswer;
+  settlement: PredictionSolution | null;
 }): JSX.Element {
-  const answerText = todaysWords(readerAnswer.answer, settlement);
+  const answerText = currentChoiceText(readerAnswer.answer, settlement);
   const verdictClass = settlement === null ? "" : answerText === settlement.right ? " is-right" : " is-wrong";
   return (
     <div class={`predict-answered${verdictClass}`} role="group" aria-label="Your prediction">
       <p>
         You said{" "}
         <strong>
-          <Words text={answerText} />
+          <InlineMarkdown text={answerText} />
         </strong>
         {readerAnswer.confidence === null ? "" : `, ${Math.round(readerAnswer.confidence * 100)}% sure`}.{" "}
         {settlement === null ? (
@@ -55,7 +55,7 @@ function Verdict({
           <>
             <b>The answer is:</b>{" "}
             <strong>
-              <Words text={settlement.right} />
+              <InlineMarkdown text={settlement.right} />
             </strong>
             .
           </>
@@ -63,7 +63,7 @@ function Verdict({
       </p>
       {settlement === null ? null : (
         <p>
-          <Words text={settlement.why} />
+          <InlineMarkdown text={settlement.why} />
         </p>
       )}
     </div>
@@ -71,16 +71,16 @@ function Verdict({
 }
 
 /** The verdict for screen readers. `settlement` holds the correct answer and its explanation, if they are known. */
-function formatAnnouncement(answer: string, settlement: Settlement | null): string {
+function formatAnnouncement(answer: string, settlement: PredictionSolution | null): string {
   if (settlement === null) return "Your prediction is saved. The result is below.";
-  const isRight = todaysWords(answer, settlement) === settlement.right;
+  const isRight = currentChoiceText(answer, settlement) === settlement.right;
   return `${isRight ? "That is right." : `The answer is: ${settlement.right}.`} ${settlement.why}`;
 }
 
 /** Answers that still await a confidence, by question. Module state, since rerunning a cell recreates its output. */
 const pendingAnswers = signal<ReadonlyMap<string, string>>(new Map());
 
-function QuestionForm({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
+function QuestionForm({ question, settlement }: { question: Question; settlement: PredictionSolution | null }): JSX.Element {
   const answer = question.choices.find((choice) => choice === pendingAnswers.value.get(question.id)) ?? null;
   const [errorMessage, setErrorMessage] = useState("");
   const storedPrediction = predictionsMade.value.get(question.id);
@@ -88,7 +88,7 @@ function QuestionForm({ question, settlement }: { question: Question; settlement
     if (answer === null) return;
     try {
       const savedPrediction = await course.predict(question.id, { answer, confidence });
-      notePrediction(savedPrediction);
+      recordPrediction(savedPrediction);
       announce(formatAnnouncement(String(savedPrediction.answer), settlement));
     } catch (error) {
       setErrorMessage(error instanceof Error ? error.message : String(error));
@@ -98,7 +98,7 @@ function QuestionForm({ question, settlement }: { question: Question; settlement
   return (
     <section class="predict" aria-label="Prediction">
       <p class="predict-question">
-        <b>Predict.</b> <Words text={question.question} />
+        <b>Predict.</b> <InlineMarkdown text={question.question} />
       </p>
       {readerAnswer === null ? (
         <>
@@ -111,21 +111,21 @@ function QuestionForm({ question, settlement }: { question: Question; settlement
                 aria-pressed={choice === answer}
                 onClick={() => (pendingAnswers.value = new Map(pendingAnswers.peek()).set(question.id, choice))}
               >
-                <Words text={choice} />
+                <InlineMarkdown text={choice} />
               </button>
             ))}
           </div>
           {answer === null ? null : (
-            <Confidence
+            <ConfidencePicker
               label="To see the result, say how sure you are:"
-              choices={question.choices.length}
+              choiceCount={question.choices.length}
               onChoose={(percent) => void submit(percent / 100)}
             />
           )}
           {errorMessage === "" ? null : <p class="bad">Your answer could not be kept: {errorMessage}</p>}
         </>
       ) : (
-        <Verdict given={readerAnswer} settlement={settlement} />
+        <Verdict readerAnswer={readerAnswer} settlement={settlement} />
       )}
     </section>
   );
@@ -133,13 +133,13 @@ function QuestionForm({ question, settlement }: { question: Question; settlement
 
 interface Properties {
   readonly value: Json;
-  readonly settlement: Settlement | null;
+  readonly settlement: PredictionSolution | null;
   readonly children: ComponentChildren;
 }
 
 export function PredictOutput({ value, settlement, children }: Properties): JSX.Element {
   const question = readPrediction(value);
   if (question === null) return <>{children}</>;
-  const Form = presenting.value ? Hands : QuestionForm;
+  const Form = presenting.value ? ShowOfHands : QuestionForm;
   return <Form question={question} settlement={settlement} />;
 }

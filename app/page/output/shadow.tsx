@@ -4,7 +4,7 @@
  */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { useNear } from "./use-near";
+import { useNearViewport } from "./use-near";
 
 const shadowCss = `
   :host { display: block; }
@@ -43,7 +43,7 @@ export interface Size {
 }
 
 /** The size in an SVG's `width` and `height` attributes. */
-export function sizeOf(svg: string): Size | null {
+export function svgSizeOf(svg: string): Size | null {
   const root = /<svg[^>]*>/.exec(svg)?.[0] ?? "";
   const [width, height] = ["width", "height"].map((name) => new RegExp(` ${name}="([\\d.]+)"`).exec(root)?.[1]);
   return width === undefined || height === undefined ? null : { width: Number(width), height: Number(height) };
@@ -51,18 +51,18 @@ export function sizeOf(svg: string): Size | null {
 
 export function ShadowContent({
   content,
-  make: render,
+  render,
   label,
   size,
 }: {
   content: string;
-  make: (content: string) => Node | null;
+  render: (content: string) => Node | null;
   label?: string;
   /** A picture's size. Content with a size is rendered lazily, other content at once. */
   size?: Size | null;
 }): JSX.Element {
   const host = useRef<HTMLDivElement>(null);
-  const isNearViewport = useNear(host);
+  const isNearViewport = useNearViewport(host);
   useLayoutEffect(() => {
     const element = host.current;
     if (element === null) return;

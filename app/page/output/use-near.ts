@@ -3,15 +3,15 @@
  */
 import { createContext, type RefObject } from "preact";
 import { useContext, useLayoutEffect, useState } from "preact/hooks";
-import { whenNear } from "../near";
+import { whenNearViewport } from "../near";
 
 /** Disables lazy rendering, for example in a cell that replaces a prerendered one whose drawings are visible. */
-export const MadeAtOnce = createContext(false);
+export const EagerRenderContext = createContext(false);
 
-export function useNear(element: RefObject<Element | null>): boolean {
-  const [isNear, setNear] = useState(useContext(MadeAtOnce));
+export function useNearViewport(element: RefObject<Element | null>): boolean {
+  const [isNear, setNear] = useState(useContext(EagerRenderContext));
   useLayoutEffect(
-    () => (isNear || element.current === null ? undefined : whenNear(element.current, () => setNear(true))),
+    () => (isNear || element.current === null ? undefined : whenNearViewport(element.current, () => setNear(true))),
     [],
   );
   return isNear;

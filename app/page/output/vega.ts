@@ -9,10 +9,10 @@ import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
 /** A Vega loader that refuses to load, and records the attempt. Links must be HTTP(S), and open in a new tab. */
 class BlockingLoader {
-  asked = false;
+  wasLoadAttempted = false;
 
   load = (): Promise<never> => {
-    this.asked = true;
+    this.wasLoadAttempted = true;
     return Promise.reject(new Error("charts may not load files"));
   };
 
@@ -72,7 +72,7 @@ function pageConfig(): JsonObject {
   };
 }
 
-export interface Room {
+export interface ChartSpace {
   readonly width: number;
   /** The plot's maximum height, without axes and caption. */
   readonly plotHeight: number;
@@ -82,7 +82,7 @@ export interface Room {
  * Fits a chart made by the course's library to the available space, so that its text is not scaled down on a phone and
  * its titles wrap.
  */
-function fitToSpace(spec: JsonObject, { width: availableWidth, plotHeight }: Room): JsonObject {
+function fitToSpace(spec: JsonObject, { width: availableWidth, plotHeight }: ChartSpace): JsonObject {
   const { width, height, layer, autosize, title } = spec;
   if (typeof width !== "number" || layer === undefined || autosize !== undefined || availableWidth <= 0) return spec;
   const wrapTitle = (text: Json | undefined, fontSize: number): readonly string[] =>
@@ -112,7 +112,7 @@ export async function drawChart(
   spec: JsonObject,
   mode: "vega-lite" | "vega",
   description: string,
-  space: Room,
+  space: ChartSpace,
 ): Promise<() => void> {
   const { usermeta: _, ...chart } = mode === "vega-lite" ? fitToSpace(spec, space) : spec;
   const loader = new BlockingLoader();
@@ -129,7 +129,7 @@ export async function drawChart(
     loader: loader as never,
     defaultStyle: false,
   });
-  if (loader.asked) {
+  if (loader.wasLoadAttempted) {
     finalize();
     container.replaceChildren();
     throw new Error("its data comes from an address, and charts in notebooks may not load anything");

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 
 const emphasisPattern = /(?<![\w*])\*(\S(?:[^*]*\S)?)\*(?![\w*])/;
 
-export function Words({ text }: { readonly text: string }): JSX.Element {
+export function InlineMarkdown({ text }: { readonly text: string }): JSX.Element {
   const parts = text.split("`").map((part, partIndex) => {
     if (partIndex % 2 === 1) return <code key={partIndex}>{part}</code>;
     return part

@@ -17,7 +17,7 @@ export const withMoves = (text: string, code: string): string =>
 export type Move = Extract<RunChange, { kind: "play" }>["move"];
 
 /** Parses an answer's moves without executing the file. Returns null unless they are written as plain literals. */
-export function movesIn(text: string): readonly Move[] | null {
+export function parseAnswerMoves(text: string): readonly Move[] | null {
   const [declaration = "", prefix = ""] = schedulePattern.exec(text) ?? [];
   const json = declaration
     .slice(prefix.length)

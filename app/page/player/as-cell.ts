@@ -4,7 +4,7 @@
  */
 
 /** The parts of a changed run that are needed to generate its cell. */
-export interface Changed {
+export interface RunChanges {
   /** A description of each change, such as "A crashes at 161 ms". */
   readonly story: readonly string[];
   /** `faults: […]` of a simulation, or `moves: […]` of a run that the reader has played by hand. */
@@ -81,7 +81,7 @@ function systemExpressionOf(original: string): string {
  * @param begin the moment that the player shows first, in milliseconds or steps
  * @returns null if the cell does not call `player(run)`, or the change cannot be written as code
  */
-export function cellWith(source: string, { story, code }: Changed, begin: number): string | null {
+export function generateChangedCell(source: string, { story, code }: RunChanges, begin: number): string | null {
   const call = [...source.matchAll(/(?<![\w.])player\(/g)].at(-1);
   const from = call && call.index + call[0].length;
   const [run, options] = (from !== undefined && argumentRangesAt(source, from)) || [];

@@ -15,10 +15,10 @@ import {
 } from "../../../lib/what-if/choices";
 import type { Intervention } from "../../../lib/what-if/intervention";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
-import { kindOfArrow, type Thing, type ThingAt } from "./things";
+import { kindOfArrow, type ClickTarget, type TargetHit } from "./things";
 
 /** The title of the clicked item's menu. */
-export function nameOf({ layout: { lanes } }: PlayerModel, target: Thing): string {
+export function menuTitleOf({ layout: { lanes } }: PlayerModel, target: ClickTarget): string {
   if (target.kind === "node") return lanes[target.lane]!.name;
   if (target.kind === "message") {
     const { arrow } = target;
@@ -53,13 +53,13 @@ function repairChoicesAt(
   });
 }
 
-function choicesOfLink({ ends, cut }: Extract<Thing, { kind: "link" }>, names: readonly string[]): readonly Choice[] {
+function choicesOfLink({ ends, cut }: Extract<ClickTarget, { kind: "link" }>, names: readonly string[]): readonly Choice[] {
   if (cut !== undefined) return [{ verb: "is repaired", change: { kind: "heal", cut } }];
   return [{ verb: "is cut", change: cutOf([names[ends[0]]!], [names[ends[1]]!], true) }];
 }
 
 /** The menu's entries, derived from the diagram's node states and partitions without asking the kernel. */
-export function verbsOf(model: PlayerModel, { thing: target, index }: ThingAt): readonly string[] {
+export function menuLabelsOf(model: PlayerModel, { target, index }: TargetHit): readonly string[] {
   const labelsOf = (choices: readonly Choice[]): readonly string[] => choices.map(({ verb }) => verb);
   if (target.kind === "message") return target.arrow.end === "lost" ? [] : labelsOf(choicesOfMessage(0));
   if (target.kind === "links")
@@ -70,16 +70,16 @@ export function verbsOf(model: PlayerModel, { thing: target, index }: ThingAt): 
 }
 
 /** The link nearest to a click, as two indexes into the run's nodes. A lane's `colour` is its node's index. */
-export function linkOf({ layout: { lanes } }: PlayerModel, target: Thing): readonly [number, number] {
+export function nearestLinkOf({ layout: { lanes } }: PlayerModel, target: ClickTarget): readonly [number, number] {
   if (target.kind === "link") return [lanes[target.ends[0]]!.colour, lanes[target.ends[1]]!.colour];
   const [from, to] = target.kind === "message" ? [target.arrow.from, target.arrow.to] : [target.lane, target.lane + 1];
   return [lanes[from]!.colour, (lanes[to] ?? lanes[0]!).colour];
 }
 
 /** The intervention for a menu entry; undefined if it is not possible in the run. */
-export function changeFor(
+export function interventionFor(
   model: PlayerModel,
-  { thing: target, index }: ThingAt,
+  { target, index }: TargetHit,
   verb: string,
   possibilities: Possibilities,
 ): Intervention | undefined {
@@ -120,7 +120,7 @@ function messageOf(
 type Moves = NextStep["moves"];
 
 /** The next moves of a step-based run that involve the clicked item. */
-export function movesOf({ layout: { lanes } }: PlayerModel, { thing: target }: ThingAt, moves: Moves): Moves {
+export function movesInvolving({ layout: { lanes } }: PlayerModel, { target }: TargetHit, moves: Moves): Moves {
   const laneOf = (node: string): number => lanes.findIndex(({ name }) => name === node);
   return moves.filter(({ move }) => {
     const [from, to] = "node" in move ? [laneOf(move.node), laneOf(move.node)] : [laneOf(move.from), laneOf(move.to)];

@@ -6,7 +6,7 @@ import { textWidth } from "../../../lib/draw/measure";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { placeLabels } from "../../../lib/draw/space/labels";
 import { headHeight, type Arrow, type Label, type Layout } from "../../../lib/draw/space/layout";
-import { arrowOfLabel, boxOf, kindOfArrow } from "./things";
+import { arrowOfLabel, labelBoxOf, kindOfArrow } from "./things";
 
 /** The minimum gap between lanes. Below it, the whole drawing is scaled down instead. */
 const minLaneGap = 30;
@@ -14,7 +14,7 @@ const minLaneGap = 30;
 const laneMargin = 13;
 
 /** The same drawing with its lanes spread over another width. A label for which there is no room is left out. */
-export function withWidth(model: PlayerModel, availableWidth: number): PlayerModel {
+export function fitModelToWidth(model: PlayerModel, availableWidth: number): PlayerModel {
   const { layout } = model;
   const { left, lanes } = layout;
   const width = Math.max(Math.round(availableWidth), left + 12 + lanes.length * minLaneGap);
@@ -32,7 +32,7 @@ export function withWidth(model: PlayerModel, availableWidth: number): PlayerMod
   const mapItems = <Item extends { readonly x: number }>(items: readonly Item[]): readonly Item[] =>
     items.map((item) => ({ ...item, x: mapX(item.x) }));
   const labels = layout.labels.map((label) => {
-    const labelWidth = boxOf(label).width;
+    const labelWidth = labelBoxOf(label).width;
     const lane = arrowOfLabel(layout, label) ? undefined : lanes[label.lane];
     // A label moves with its lane or its arrow, or stays at the drawing's edge.
     const shift = lane
@@ -66,7 +66,7 @@ const labelOffsets = [0, -0.55, 0.55, -1.1, 1.1, -1.6].flatMap((down) =>
 /** Repositions labels so that they overlap neither each other nor marks, and few arrows. */
 function separateLabels({ labels, arrows, marks, left, width, bottom }: Layout): readonly Label[] {
   const requests = labels.map((label) => {
-    const box = boxOf(label);
+    const box = labelBoxOf(label);
     const candidates = labelOffsets.map(({ down, across }) => ({
       ...box,
       x: Math.max(left - 6, Math.min(box.x + across * box.width, width - box.width - 2)),
@@ -81,24 +81,24 @@ function separateLabels({ labels, arrows, marks, left, width, bottom }: Layout):
   });
   return labels.flatMap((label, index) => {
     const position = requests[index]!.places[chosenIndices[index]!];
-    return position ? { ...label, x: position.x, y: label.y + position.y - boxOf(label).y } : [];
+    return position ? { ...label, x: position.x, y: label.y + position.y - labelBoxOf(label).y } : [];
   });
 }
 
 /** The font size at which the nodes' names do not overlap. */
-export function nameSize({ lanes, width, left }: Layout): number {
+export function nodeNameFontSize({ lanes, width, left }: Layout): number {
   const widths = lanes.map(({ name }) => textWidth(name, 0.88, true));
   const widest = Math.max(...widths.map((nameWidth, lane) => (nameWidth + (widths[lane + 1] ?? nameWidth)) / 2));
   return Math.max(8, Math.min(14, ((width - left - 12) / lanes.length - 4) / widest));
 }
 
 /** The reader's filters: the message kinds and lanes to hide. */
-export interface Hidden {
+export interface DiagramFilters {
   readonly kinds: ReadonlySet<string>;
   readonly lanes: ReadonlySet<number>;
 }
 
-export function without(model: PlayerModel, { kinds, lanes }: Hidden): PlayerModel {
+export function applyFilters(model: PlayerModel, { kinds, lanes }: DiagramFilters): PlayerModel {
   if (kinds.size === 0 && lanes.size === 0) return model;
   const { layout } = model;
   const isArrowVisible = (arrow: Arrow | undefined): boolean =>

@@ -24,16 +24,16 @@ export interface Band {
   readonly y2: number;
 }
 
-export interface Folded {
+export interface FoldedRun {
   readonly model: PlayerModel;
   readonly bands: readonly Band[];
   /** The folded model of the run that is compared with this one, if any. */
   readonly other?: PlayerModel;
 }
 
-export interface Folding {
+export interface FoldOptions {
   /** A time within each band that the reader has expanded. */
-  readonly opened?: ReadonlySet<number>;
+  readonly expandedTimes?: ReadonlySet<number>;
   /** A time whose steps are never folded. */
   readonly kept?: number | undefined;
   /** A run shown on the same time scale. Only periods that are repetitive in both runs are folded. */
@@ -49,7 +49,7 @@ const routineStepPattern = /^(?:timer |\S.* · .* → [^ ]+$|.* sends )/;
 
 function findFolds(
   { steps, layout }: PlayerModel,
-  { opened: expandedTimes = new Set(), kept: pinnedTime }: Folding,
+  { expandedTimes = new Set(), kept: pinnedTime }: FoldOptions,
 ): readonly Fold[] {
   const markedSteps = new Set(
     layout.marks.flatMap(({ kind, event }) => (kind === "timer" || kind === "more" ? [] : [event])),
@@ -96,7 +96,7 @@ function bandLabelOf({ steps, time, layout }: PlayerModel, { first, last }: Fold
   return `${messages} ${messages === 1 ? "message" : "messages"} as before, ${period}`;
 }
 
-export function folded(model: PlayerModel, options: Folding = {}): Folded {
+export function foldRepetitions(model: PlayerModel, options: FoldOptions = {}): FoldedRun {
   const { other } = options;
   const folds = findFolds(model, options);
   if (!other) return withFolds(model, folds.filter(isWorthFolding));
@@ -113,7 +113,7 @@ export function folded(model: PlayerModel, options: Folding = {}): Folded {
   return { ...withFolds(model, ours), other: withFolds(other, theirs).model };
 }
 
-function withFolds(model: PlayerModel, folds: readonly Fold[]): Folded {
+function withFolds(model: PlayerModel, folds: readonly Fold[]): FoldedRun {
   let foldedModel = model;
   const bands: Band[] = [];
   let [removedSteps, removedHeight] = [0, 0];

@@ -5,14 +5,14 @@
 import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 
 /** A changed run's title. A run played by hand usually gets a count of its choices instead of a question. */
-export function titleOf({ story, next, before }: ChangedRun): string {
+export function changedRunTitle({ story, next, before }: ChangedRun): string {
   if (next && (story.length !== 1 || !before))
     return `Your run, ${story.length} ${story.length === 1 ? "choice" : "choices"}`;
   return `What if ${story.join(", then ")}?`;
 }
 
 /** The first difference from the original run, or a sentence that says that there is none. */
-export function firstOf({ differences: [first], changes, next, before }: ChangedRun): string {
+export function describeFirstDifference({ differences: [first], changes, next, before }: ChangedRun): string {
   if (first) return first.text;
   if (next && !before) return "So far, no property fails, and there is no new answer, leader or decision.";
   if (next) return "If the other steps stay the same, the result is the same as before.";
@@ -23,7 +23,7 @@ export function firstOf({ differences: [first], changes, next, before }: Changed
 }
 
 /** The result as described by the `outcome` option of the cell's `player` call; undefined without that option. */
-export function outcomeWords({
+export function formatRunOutcome({
   outcome,
   next,
 }: ChangedRun): { readonly now: string; readonly before: string } | undefined {
@@ -42,17 +42,17 @@ export function leadingDifference({ outcome, differences: [first] }: ChangedRun)
 }
 
 /** The screen reader announcement for a changed run. */
-export function spokenOf(changedRun: ChangedRun): string {
+export function announcementOf(changedRun: ChangedRun): string {
   const { verdict, next, story } = changedRun;
   const violations = next?.standings
     .filter(({ state }) => state === "broken")
     .map(({ property }) => `${property}: broken.`);
-  const outcome = outcomeWords(changedRun);
+  const outcome = formatRunOutcome(changedRun);
   const result = outcome
     ? [`${outcome.now} ${outcome.before}`.trim(), leadingDifference(changedRun)?.text]
-    : [firstOf(changedRun)];
+    : [describeFirstDifference(changedRun)];
   const sentences = next
     ? [story.at(-1), verdict?.text, ...violations!]
-    : [titleOf(changedRun), verdict?.text, ...result];
+    : [changedRunTitle(changedRun), verdict?.text, ...result];
   return sentences.flatMap((sentence) => sentence?.replace(/(?<![.?])$/, ".") ?? []).join(" ");
 }

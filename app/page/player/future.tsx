@@ -6,8 +6,8 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Difference } from "../../../lib/what-if/messages";
 import type { Future, WhatIf } from "../state/what-if";
-import { cellWith } from "./as-cell";
-import { firstOf, leadingDifference, outcomeWords, titleOf } from "./future-words";
+import { generateChangedCell } from "./as-cell";
+import { describeFirstDifference, leadingDifference, formatRunOutcome, changedRunTitle } from "./future-words";
 import type { PagePlayer } from "./page-player";
 
 function describeDivergence({ partsAt, model }: Future): string {
@@ -15,21 +15,21 @@ function describeDivergence({ partsAt, model }: Future): string {
 }
 
 /** Buttons that export the changed run, at the current time, as a link or a new cell. */
-function ExportButtons({ future: changedRun, whatIf }: { future: Future; whatIf: WhatIf }): JSX.Element | null {
-  const { home } = whatIf;
+function ExportButtons({ changedRun, whatIf }: { changedRun: Future; whatIf: WhatIf }): JSX.Element | null {
+  const { host: home } = whatIf;
   if (home === undefined) return null;
-  const cellSource = (): string | null => cellWith(home.source?.() ?? "", changedRun, whatIf.at);
+  const cellSource = (): string | null => generateChangedCell(home.source?.() ?? "", changedRun, whatIf.at);
   const addCell = (): void => {
     // The reader may have removed the `player` call from the cell since this button was rendered.
     const source = cellSource();
-    if (source !== null) home.add?.(source);
+    if (source !== null) home.addCell?.(source);
   };
   return (
     <>
       <button type="button" class="small" onClick={() => home.copyLink(whatIf)}>
         Copy link
       </button>
-      {home.add && cellSource() !== null ? (
+      {home.addCell && cellSource() !== null ? (
         <button type="button" class="small" onClick={addCell}>
           Add as a cell
         </button>
@@ -42,7 +42,7 @@ function ExportButtons({ future: changedRun, whatIf }: { future: Future; whatIf:
 function DifferenceLink({ difference, player }: { difference: Difference; player: PagePlayer }): JSX.Element {
   const goToDifference = (event: Event): void => {
     event.preventDefault();
-    player.go(difference.where);
+    player.navigateTo(difference.where);
   };
   return (
     <span
@@ -67,7 +67,7 @@ function BeforeAfterToggle({ whatIf, player }: { whatIf: WhatIf; player: PagePla
           class="small"
           key={side}
           aria-pressed={whatIf.side.value === side}
-          onClick={() => player.turnTo(side)}
+          onClick={() => player.switchSide(side)}
         >
           {side === "before" ? "Before" : "After"}
         </button>
@@ -77,7 +77,7 @@ function BeforeAfterToggle({ whatIf, player }: { whatIf: WhatIf; player: PagePla
 }
 
 interface Properties {
-  readonly future: Future;
+  readonly changedRun: Future;
   readonly whatIf: WhatIf;
   readonly player: PagePlayer;
   /** Additional action buttons. */
@@ -87,8 +87,8 @@ interface Properties {
 const hasComparison = ({ before, next }: Future): boolean => before !== undefined || !next;
 
 /** Shows the result from the cell's `outcome` option, or else the most important difference from the original run. */
-function ResultSummary({ future: changedRun, player }: Omit<Properties, "whatIf">): JSX.Element {
-  const [outcome, difference] = [outcomeWords(changedRun), leadingDifference(changedRun)];
+function ResultSummary({ changedRun, player }: Omit<Properties, "whatIf">): JSX.Element {
+  const [outcome, difference] = [formatRunOutcome(changedRun), leadingDifference(changedRun)];
   return (
     <p class="future-first">
       {outcome ? (
@@ -99,25 +99,25 @@ function ResultSummary({ future: changedRun, player }: Omit<Properties, "whatIf"
       {difference ? (
         <DifferenceLink difference={difference} player={player} />
       ) : outcome ? null : (
-        <b>{firstOf(changedRun)}</b>
+        <b>{describeFirstDifference(changedRun)}</b>
       )}
     </p>
   );
 }
 
-export function FutureHead({ future: changedRun, whatIf, player, children }: Properties): JSX.Element {
+export function ChangedRunHeader({ changedRun, whatIf, player, children }: Properties): JSX.Element {
   const { verdict } = changedRun;
-  const canUndo = whatIf.undoable > 0;
+  const canUndo = whatIf.undoDepth > 0;
   return (
     <section
       class="future-head"
       aria-label="What came of the change"
       onKeyDown={(event) => event.key !== "Enter" && event.key !== " " && player.onKey(event)}
     >
-      <h3 tabIndex={-1}>{titleOf(changedRun)}</h3>
+      <h3 tabIndex={-1}>{changedRunTitle(changedRun)}</h3>
       {verdict ? <p class={verdict.good ? "future-verdict is-good" : "future-verdict"}>{verdict.text}</p> : null}
       {hasComparison(changedRun) || changedRun.changes.length > 0 ? (
-        <ResultSummary future={changedRun} player={player} />
+        <ResultSummary changedRun={changedRun} player={player} />
       ) : null}
       <div class="future-actions">
         {hasComparison(changedRun) ? <BeforeAfterToggle whatIf={whatIf} player={player} /> : null}
@@ -131,7 +131,7 @@ export function FutureHead({ future: changedRun, whatIf, player, children }: Pro
 }
 
 /** The changed run's section of the player's menu: export buttons, its code, and the remaining differences. */
-export function FutureMenu({ future: changedRun, whatIf, player }: Properties): JSX.Element {
+export function ChangedRunMenu({ changedRun, whatIf, player }: Properties): JSX.Element {
   const [showsCode, setShowsCode] = useState(false);
   const otherDifferences = changedRun.differences.filter((difference) => difference !== leadingDifference(changedRun));
   return (
@@ -141,11 +141,11 @@ export function FutureMenu({ future: changedRun, whatIf, player }: Properties): 
       onKeyDown={(event) => (event.key === "Enter" || event.key === " ") && event.stopPropagation()}
     >
       <div class="take-along">
-        <ExportButtons future={changedRun} whatIf={whatIf} />
+        <ExportButtons changedRun={changedRun} whatIf={whatIf} />
         <button type="button" class="small" aria-expanded={showsCode} onClick={() => setShowsCode(!showsCode)}>
           Code
         </button>
-        {whatIf.undoable > 1 ? (
+        {whatIf.undoDepth > 1 ? (
           <button type="button" class="small" onClick={() => whatIf.reset()}>
             Reset
           </button>

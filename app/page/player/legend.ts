@@ -121,7 +121,7 @@ export class Legend {
 
   /** @param onSave saves the diagram as a file */
   constructor(
-    private readonly layoutNow: () => Layout,
+    private readonly currentLayout: () => Layout,
     onSave: (type: "svg" | "png") => void,
   ) {
     const buttons = (["svg", "png"] as const).map((type) => {
@@ -136,7 +136,7 @@ export class Legend {
   /** Renders the legend again, since another part of the run may have other symbols. */
   refresh(): void {
     if (!this.element.open) return;
-    const items = legendEntries(this.layoutNow()).map(([sample, description]) =>
+    const items = legendEntries(this.currentLayout()).map(([sample, description]) =>
       html("li", {}, drawIcon(sample), html("span", {}, description)),
     );
     this.content.replaceChildren(html("ul", {}, ...items));

@@ -18,13 +18,13 @@ import { between, placesOf, type Places, type Spot } from "../../../lib/draw/mac
 import { html, svgElement } from "../../../lib/draw/player/view/dom";
 import type { Arrow } from "../../../lib/draw/space/layout";
 import { machinesStyle } from "./machines-style";
-import { Sliders, type OnScale } from "./sliders";
-import type { Thing, ThingAt } from "./things";
+import { ScaleSliders, type OnScale } from "./sliders";
+import type { ClickTarget, TargetHit } from "./things";
 
 /** The view's callbacks to its player. The optional ones change the run, and are absent without a kernel. */
 export interface MachinesActions {
   pause(): void;
-  readonly onThing?: ((hit: ThingAt, point: { clientX: number; clientY: number }) => void) | undefined;
+  readonly onTargetClick?: ((hit: TargetHit, point: { clientX: number; clientY: number }) => void) | undefined;
   readonly onScale?: OnScale | undefined;
 }
 
@@ -45,9 +45,9 @@ const linkHitTolerance = 14;
 
 const formatPercent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
 
-export class Machines {
+export class MachinesView {
   readonly element: HTMLElement;
-  readonly sliders: Sliders;
+  readonly sliders: ScaleSliders;
   readonly #machineLayer = svgElement(element("g"));
   readonly #messageLayer = svgElement(element("g"));
   readonly #drawing = svgElement(element("svg", { ...letters.label, "aria-hidden": "true" }));
@@ -73,7 +73,7 @@ export class Machines {
     private readonly actions: MachinesActions,
   ) {
     this.#typicalLatency = usualLatency(original);
-    this.sliders = new Sliders(actions.onScale);
+    this.sliders = new ScaleSliders(actions.onScale);
     this.#drawing.append(this.#machineLayer, this.#messageLayer);
     this.#drawing.addEventListener("click", (event) => this.#handleLinkClick(event));
     this.#stage.append(this.#boxes, this.#messages, this.#cuts);
@@ -81,7 +81,7 @@ export class Machines {
       "p",
       { class: "dlm-key" },
       "Each box is a machine, and each dot is a message.",
-      actions.onThing ? " Click a box, a dot or a line to change what happens." : "",
+      actions.onTargetClick ? " Click a box, a dot or a line to change what happens." : "",
     );
     this.element = html(
       "div",
@@ -99,12 +99,12 @@ export class Machines {
   }
 
   /** Whether the layout has switched between compact and normal since the last draw. */
-  get isOutgrown(): boolean {
+  get needsRedraw(): boolean {
     return this.#isCompact !== this.#wasCompact;
   }
 
   /** The simulated time that the view shows. */
-  get at(): number {
+  get currentTime(): number {
     return this.#position.at;
   }
 
@@ -165,11 +165,11 @@ export class Machines {
       this.#typicalLatency / playbackSeconds.message,
       (next.at - step.at) / playbackSeconds[isQuiet ? "quiet" : "busy"],
     );
-    return this.standingAt(Math.min(next.at, position.at + elapsedSeconds * pace));
+    return this.seek(Math.min(next.at, position.at + elapsedSeconds * pace));
   }
 
   /** The playback position at a time, which may be between two steps. */
-  standingAt(time: number): PlaybackPosition {
+  seek(time: number): PlaybackPosition {
     const { steps } = this.#model;
     const index = Math.max(
       0,
@@ -216,9 +216,9 @@ export class Machines {
   }
 
   /** An overlay on a machine or message, for the pointer, the keyboard and screen readers. */
-  #createOverlay(target: Thing): HTMLElement {
+  #createOverlay(target: ClickTarget): HTMLElement {
     const label = html("span", { class: "dlm-words" });
-    if (!this.actions.onThing) return html("li", {}, label);
+    if (!this.actions.onTargetClick) return html("li", {}, label);
     const button = html("button", { type: "button", "aria-haspopup": "menu" }, label);
     // Pause on pointerdown, or a message would move away before the click completes.
     button.addEventListener("pointerdown", () => this.actions.pause());
@@ -229,7 +229,7 @@ export class Machines {
     return html("li", {}, button);
   }
 
-  #handleClick(target: Thing, point: { clientX: number; clientY: number }): void {
+  #handleClick(target: ClickTarget, point: { clientX: number; clientY: number }): void {
     const { steps } = this.#model;
     let { index } = this.#position;
     if (target.kind === "message" && target.arrow.end !== "open") {
@@ -244,7 +244,7 @@ export class Machines {
         ),
       );
     }
-    this.actions.onThing?.({ thing: target, index }, point);
+    this.actions.onTargetClick?.({ target, index }, point);
   }
 
   #handleLinkClick(event: MouseEvent): void {

@@ -55,7 +55,7 @@ export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
           </button>
         ) : null}
         {next.standings.some(({ state }) => state === "holds") ? (
-          <button type="button" class="small" onClick={() => void whatIf.look()}>
+          <button type="button" class="small" onClick={() => void whatIf.fetchOutlook()}>
             Can a property still fail?
           </button>
         ) : null}

@@ -10,24 +10,24 @@ import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { RunLines } from "../../../lib/lines/model";
 import { announce } from "../announcer";
 import { whenIdleAfterRun } from "../near";
-import { useNear } from "../output/use-near";
-import { isNotLoaded } from "../client/connected";
+import { useNearViewport } from "../output/use-near";
+import { isModuleLoadError } from "../client/connected";
 import { isPrerendering } from "../state/address";
-import { holdTextBelow } from "../state/place";
-import type { Errand, Future, Place, WhatIf } from "../state/what-if";
-import { later } from "../views/later";
-import { FutureHead, FutureMenu } from "./future";
-import { spokenOf } from "./future-words";
+import { anchorScrollBelow } from "../state/place";
+import type { PlayerCommand, Future, SavedPlayerState, WhatIf } from "../state/what-if";
+import { lazyComponent } from "../views/later";
+import { ChangedRunHeader, ChangedRunMenu } from "./future";
+import { announcementOf } from "./future-words";
 import type { PagePlayer } from "./page-player";
-import type { LongRuns, PageAdditions, Runs } from "./runs";
-import { ThingMenu, type Clicked } from "./thing-menu";
-import { WhatIfOffer } from "./what-if";
+import type { LongRunSource, PlayerHooks, PlayerRuns } from "./runs";
+import { PlayerContextMenu, type TargetClick } from "./thing-menu";
+import { WhatIfPanel } from "./what-if";
 import { isObject } from "../../notebook/json";
 
 const loadCodePanel = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
 /** Preloads the code panel. A failure is reported only when the reader opens it. */
 const preloadCodePanel = (): void => void loadCodePanel().catch(() => undefined);
-const CodeBeside = later(async () => (await loadCodePanel()).CodeBeside);
+const CodeBeside = lazyComponent(async () => (await loadCodePanel()).PlayerCodePanel);
 
 const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
 
@@ -38,7 +38,7 @@ function diagramHeightOf(model: unknown): number {
 }
 
 /** A run that the reader can change: its name in the kernel (`player`), and the state of the reader's changes. */
-export interface Changeable {
+export interface ChangeableRun {
   readonly player: string;
   readonly whatIf: WhatIf;
 }
@@ -47,7 +47,7 @@ interface Properties {
   /** The output's data: a `PlayerModel` that is not validated yet. */
   readonly value: unknown;
   /** The run to change. Undefined if no kernel has it. */
-  readonly run?: Changeable | undefined;
+  readonly run?: ChangeableRun | undefined;
   /** The lines of code that ran in each step, if precomputed. The player then opens with the code panel. */
   readonly lines?: RunLines | undefined;
   /** Called with the index of each trace event that the player shows. */
@@ -59,27 +59,27 @@ interface Properties {
 }
 
 /** The "What if …" or "What next …" button, and the player's callbacks to the what-if state. */
-function whatIfHooks({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
+function whatIfHooks({ time }: PlayerModel, whatIf: WhatIf): PlayerHooks {
   const whatIfButton = document.createElement("button");
   whatIfButton.type = "button";
   whatIfButton.className = "dlp-own";
   whatIfButton.textContent = time === "ms" ? "What if …" : "What next …";
   whatIfButton.title = "Change what happens from this moment on (Enter)";
-  whatIfButton.addEventListener("click", () => void whatIf.offerNow());
+  whatIfButton.addEventListener("click", () => void whatIf.offerChoices());
   return {
     control: whatIfButton,
     onScale: (scaling) => whatIf.scale(scaling),
-    onSide: (side) => (whatIf.side.value = side),
+    onSideChange: (side) => (whatIf.side.value = side),
   };
 }
 
-function createLongRunSource(whatIf: WhatIf, events: LongRuns["events"]): LongRuns {
-  return { events, part: (side, event) => whatIf.part(side, event), find: (side, query) => whatIf.find(side, query) };
+function createLongRunSource(whatIf: WhatIf, events: LongRunSource["eventCounts"]): LongRunSource {
+  return { eventCounts: events, loadPart: (side, event) => whatIf.fetchPart(side, event), find: (side, query) => whatIf.find(side, query) };
 }
 
-function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): Runs {
-  const comparison = { partsAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
-  return { models: { before, after: model }, compared: comparison, long: createLongRunSource(whatIf, events) };
+function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): PlayerRuns {
+  const comparison = { divergesAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
+  return { models: { before, after: model }, comparison, longRunSource: createLongRunSource(whatIf, events) };
 }
 
 /** In presentation mode, scrolls the player into view after a key press. */
@@ -92,24 +92,24 @@ function usePlayer(
   { value, run }: Properties,
   container: RefObject<HTMLDivElement | null>,
   host: RefObject<HTMLDivElement | null>,
-  onClick: (click: Clicked) => void,
-  codeHooks: PageAdditions,
+  onClick: (click: TargetClick) => void,
+  codeHooks: PlayerHooks,
 ): PagePlayer | "waiting" | "failed" {
-  const isNear = useNear(container);
+  const isNear = useNearViewport(container);
   const [playerOrStatus, setPlayerOrStatus] = useState<PagePlayer | "waiting" | "failed">("waiting");
   const restoreScroll = useRef<() => void>(undefined);
   useLayoutEffect(() => (playerOrStatus === "failed" ? undefined : restoreScroll.current?.()), [playerOrStatus]);
-  const localStates = useRef(new Map<string, Place>());
+  const localStates = useRef(new Map<string, SavedPlayerState>());
   const { player = "", whatIf } = run ?? {};
   useLayoutEffect(() => {
-    whatIf?.noteRun(player);
+    whatIf?.setRun(player);
     if (!isNear || isPrerendering) return;
-    const savedStates = whatIf?.places ?? localStates.current;
+    const savedStates = whatIf?.savedStates ?? localStates.current;
     let mounted: PagePlayer | null = null;
     let cancelled = false;
-    const onTargetClick: PageAdditions["onThing"] = (hit, model, { clientX, clientY }) => {
+    const onTargetClick: PlayerHooks["onTargetClick"] = (hit, model, { clientX, clientY }) => {
       const box = container.current!.getBoundingClientRect();
-      onClick({ at: hit, model, x: clientX - box.left, y: clientY - box.top });
+      onClick({ hit, model, x: clientX - box.left, y: clientY - box.top });
     };
     const mount = async (): Promise<void> => {
       const [playerModule, { readModel }] = await Promise.all([
@@ -117,11 +117,11 @@ function usePlayer(
         import("../../../lib/draw/player/model"),
       ]);
       const model = readModel(value);
-      if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachines();
+      if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachinesView();
       const element = host.current;
       if (cancelled || element === null) return;
       if (typeof model === "string") return setPlayerOrStatus("failed");
-      restoreScroll.current = holdTextBelow(container.current!);
+      restoreScroll.current = anchorScrollBelow(container.current!);
       const mountPoint = document.createElement("div");
       (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(mountPoint);
       // Unhide the host before mounting, because the player measures its own size.
@@ -129,12 +129,12 @@ function usePlayer(
       const onKeyHandled = (): void => revealIfPresenting(container.current!, mounted!);
       const hooks = {
         ...codeHooks,
-        onKeyed: onKeyHandled,
-        ...(whatIf ? { ...whatIfHooks(model, whatIf), onThing: onTargetClick } : {}),
+        onKeyHandled,
+        ...(whatIf ? { ...whatIfHooks(model, whatIf), onTargetClick } : {}),
       };
       // A what-if request may rerun the cell, which gives the same run another name. The key "" has the latest state.
       const hasWhatIfRequest =
-        whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
+        whatIf && (whatIf.isBusy || whatIf.commands.peek().length > 0 || whatIf.offer.peek() !== null);
       const savedState = savedStates.get(player) ?? (hasWhatIfRequest ? savedStates.get("") : undefined);
       mounted = new playerModule.PagePlayer(mountPoint, model, hooks, savedState);
       setPlayerOrStatus(mounted);
@@ -142,11 +142,11 @@ function usePlayer(
     mount().catch((error: unknown) => {
       if (!cancelled) setPlayerOrStatus("failed");
       // Rethrow a failed import, so that the page's global handler shows a banner about it.
-      if (isNotLoaded(error)) throw error;
+      if (isModuleLoadError(error)) throw error;
     });
     return () => {
       cancelled = true;
-      if (mounted !== null && !whatIf?.future.peek()) savedStates.set(player, mounted.left).set("", mounted.left);
+      if (mounted !== null && !whatIf?.future.peek()) savedStates.set(player, mounted.snapshot).set("", mounted.snapshot);
       mounted?.destroy();
     };
   }, [isNear, value, player, whatIf]);
@@ -166,12 +166,12 @@ function useRuns(player: PagePlayer | null, original: PlayerModel, whatIf: WhatI
     if (player === null || whatIf === undefined) return;
     let isCurrent = true;
     const enableWholeRun = async (onlyIfInKernel: boolean): Promise<void> => {
-      const part = await whatIf.part("before", player.event, onlyIfInKernel);
+      const part = await whatIf.fetchPart("before", player.event, onlyIfInKernel);
       if (!isCurrent) return;
       setLoadWholeRun(() => (part === null ? () => void enableWholeRun(false) : null));
-      if (part !== null) player.lengthen(createLongRunSource(whatIf, { before: part.events }));
+      if (part !== null) player.enableLongRun(createLongRunSource(whatIf, { before: part.events }));
     };
-    player.showOffer(whatIf.offer.peek() !== null, changedRun === null && comparingPlayer.current !== player);
+    player.showWhatIfPanel(whatIf.offer.peek() !== null, changedRun === null && comparingPlayer.current !== player);
     if (changedRun !== null) {
       whatIf.side.value = "after";
       player.showRuns(runsOf(changedRun, whatIf), "after");
@@ -197,14 +197,14 @@ function scrollPlayerIntoView(container: HTMLElement, player: PagePlayer, prefer
 }
 
 /** Executes a command that the what-if state has queued for the player: a jump, a click, or a move of the focus. */
-function executeCommand(command: Errand, container: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
-  if (command.kind === "go") return player.go(command.to);
+function executeCommand(command: PlayerCommand, container: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
+  if (command.kind === "go") return player.navigateTo(command.to);
   if (command.kind === "scaled") {
-    player.goOn(command);
-    return announce(spokenOf(whatIf.future.peek()!));
+    player.resumeAfterScaling(command);
+    return announce(announcementOf(whatIf.future.peek()!));
   }
   if (command.kind === "touch")
-    return player.touchPicture(command.x, command.y, command.byFinger, () =>
+    return player.replayPictureClick(command.x, command.y, command.byFinger, () =>
       scrollPlayerIntoView(container, player, "bottom"),
     );
   scrollPlayerIntoView(container, player, command.kind === "answer" ? "top" : "bottom");
@@ -218,17 +218,17 @@ function executeCommand(command: Errand, container: HTMLElement, player: PagePla
   if (target) target.focus({ preventScroll: true });
   else player.focus();
   const changedRun = whatIf.future.peek();
-  if (changedRun !== null) announce(spokenOf(changedRun));
-  if (command.kind === "answer" && command.playsOn) player.playOn();
+  if (changedRun !== null) announce(announcementOf(changedRun));
+  if (command.kind === "answer" && command.playsOn) player.resumePlayback();
 }
 
 /** The panel beside a player that shows the lines of code that ran in the current step. */
 interface CodePanelState {
   readonly isShown: boolean;
   /** The callbacks through which the player updates the code panel. */
-  readonly told: PageAdditions;
-  readonly makeRoom: (player: PagePlayer | null) => void;
-  readonly beside: (player: PagePlayer | null) => JSX.Element | null;
+  readonly hooks: PlayerHooks;
+  readonly updateSlot: (player: PagePlayer | null) => void;
+  readonly render: (player: PagePlayer | null) => JSX.Element | null;
 }
 
 function useCodePanel(
@@ -242,7 +242,7 @@ function useCodePanel(
   const wasJustOpened = useRef(false);
   useLayoutEffect(() => whatIf && whenIdleAfterRun(preloadCodePanel), [whatIf]);
   const onEvent = (event: number, at: number): void => {
-    whatIf?.noteMoment(event, at);
+    whatIf?.setPosition(event, at);
     currentEvent.value = event;
     notifyParent?.(event);
   };
@@ -254,18 +254,18 @@ function useCodePanel(
   };
   return {
     isShown,
-    told: { onEvent, ...(showsCode ? { onCode: onToggleCode } : {}) },
-    makeRoom(player) {
+    hooks: { onEvent, ...(showsCode ? { onToggleCode } : {}) },
+    updateSlot(player) {
       player?.showCode(isShown);
       if (player && wasJustOpened.current) scrollPlayerIntoView(container.current!, player, "bottom");
       wasJustOpened.current = false;
     },
-    beside: (player) =>
+    render: (player) =>
       isShown && player ? (
         <div slot="code" class="code-slot">
           <CodeBeside
-            {...{ player, whatIf, shown: currentEvent }}
-            given={lines}
+            {...{ player, whatIf, currentEvent }}
+            recordedLines={lines}
             isSimulated={(value as PlayerModel).time === "ms"}
           />
         </div>
@@ -300,18 +300,18 @@ function WholeRunButton({ onClick }: { onClick: () => void }): JSX.Element {
 export function PlayerOutput({ value, run, lines, onEvent, actions, children }: Properties): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const host = useRef<HTMLDivElement>(null);
-  const [click, setClick] = useState<Clicked | null>(null);
+  const [click, setClick] = useState<TargetClick | null>(null);
   const whatIf = run?.whatIf;
   const code = useCodePanel({ value, run, lines, onEvent }, container);
-  const playerOrStatus = usePlayer({ value, run }, container, host, setClick, code.told);
+  const playerOrStatus = usePlayer({ value, run }, container, host, setClick, code.hooks);
   const player = typeof playerOrStatus === "string" ? null : playerOrStatus;
-  useLayoutEffect(() => code.makeRoom(player), [player, code.isShown]);
+  useLayoutEffect(() => code.updateSlot(player), [player, code.isShown]);
   const loadWholeRun = useRuns(player, value as PlayerModel, whatIf);
-  const [changedRun, offer, commands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.errands.value];
-  useLayoutEffect(() => player?.showOffer(Boolean(offer)), [player, Boolean(offer)]);
+  const [changedRun, offer, commands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.commands.value];
+  useLayoutEffect(() => player?.showWhatIfPanel(Boolean(offer)), [player, Boolean(offer)]);
   useLayoutEffect(() => {
-    if (!player?.isInPage || !whatIf || !commands?.length) return;
-    whatIf.errands.value = [];
+    if (!player?.isConnected || !whatIf || !commands?.length) return;
+    whatIf.commands.value = [];
     for (const command of commands) executeCommand(command, container.current!, player, whatIf);
   }, [player, commands]);
   const closeMenu = (): void => {
@@ -321,24 +321,24 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
   return (
     <div class="player-output" ref={container}>
       {changedRun && whatIf && player ? (
-        <FutureHead future={changedRun} whatIf={whatIf} player={player}>
+        <ChangedRunHeader changedRun={changedRun} whatIf={whatIf} player={player}>
           {actions}
-        </FutureHead>
+        </ChangedRunHeader>
       ) : null}
-      {whatIf ? <Progress whatIf={whatIf} /> : null}
+      {whatIf ? <WhatIfStatus whatIf={whatIf} /> : null}
       <div ref={host} class={player ? "player-host" : "player-host unseen"}>
         {offer && whatIf && player ? (
-          <WhatIfOffer offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
+          <WhatIfPanel offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
-        {changedRun && whatIf && player ? <FutureMenu future={changedRun} whatIf={whatIf} player={player} /> : null}
-        {code.beside(player)}
+        {changedRun && whatIf && player ? <ChangedRunMenu changedRun={changedRun} whatIf={whatIf} player={player} /> : null}
+        {code.render(player)}
       </div>
       {playerOrStatus === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}
       {playerOrStatus === "failed" ? children : null}
       {whatIf && click && player ? (
-        <ThingMenu
+        <PlayerContextMenu
           key={`${click.x} ${click.y}`}
-          clicked={click}
+          click={click}
           whatIf={whatIf}
           onClose={closeMenu}
           onKey={(event) => player.onKey(event)}
@@ -350,7 +350,7 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
 }
 
 /** An overlay on the drawing that says that the kernel is busy, or why the kernel refused a change. */
-export function Progress({ whatIf }: { whatIf: WhatIf }): JSX.Element | null {
+export function WhatIfStatus({ whatIf }: { whatIf: WhatIf }): JSX.Element | null {
   const problem = whatIf.problem.value;
   if (problem === null && !whatIf.isBusy) return null;
   return (

@@ -10,12 +10,12 @@ import { kindOfArrow } from "./things";
 
 export interface PageActions extends Actions {
   /** The range of trace events in the player's current step. */
-  here(): { readonly first: number; readonly last: number };
+  currentEvents(): { readonly first: number; readonly last: number };
   goToEvent(event: number): void;
-  goToOpening(): void;
+  goToInitialStep(): void;
   find(query: string): Promise<Finds>;
   /** Called when the reader hides or shows a node or a kind of message. */
-  hide(): void;
+  onFiltersChange(): void;
 }
 
 const landmarkNames = {
@@ -40,28 +40,28 @@ export class PageControls extends Controls {
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
   /** The controls other than play and step. A click does not close the menu, since its buttons are used repeatedly. */
   readonly menu = html("div", { class: "dlp-menu", role: "group", "aria-label": "More controls" });
-  readonly menuButton = createButton("More", () => this.openMenu(this.menu.hidden === true));
-  private readonly marks = html("div", { class: "dlp-marks", "aria-hidden": "true" });
-  private readonly moments = html("div", { class: "dlp-moments", "aria-hidden": "true" });
-  private readonly opening = createButton("", () => this.actions.goToOpening());
-  private readonly previous = createButton("‹", () => this.jump(-1));
-  private readonly next = createButton("›", () => this.jump(1));
-  private readonly opener = createButton(
+  readonly menuButton = createButton("More", () => this.setMenuOpen(this.menu.hidden === true));
+  private readonly landmarkLayer = html("div", { class: "dlp-marks", "aria-hidden": "true" });
+  private readonly lineMarkLayer = html("div", { class: "dlp-moments", "aria-hidden": "true" });
+  private readonly backToInitialButton = createButton("", () => this.actions.goToInitialStep());
+  private readonly previousButton = createButton("‹", () => this.jump(-1));
+  private readonly nextButton = createButton("›", () => this.jump(1));
+  private readonly findButton = createButton(
     "Find",
-    () => this.openFinder(this.finder.hidden === true),
+    () => this.setSearchOpen(this.searchPanel.hidden === true),
     "Find and hide (/)",
   );
-  private readonly query = html("input", {
+  private readonly queryInput = html("input", {
     type: "search",
     "aria-label": "Find in the run",
     placeholder: "B, term=3 or 120–200 ms",
   });
-  private readonly kind = html("select", { "aria-label": "Kind of landmark" });
+  private readonly kindSelect = html("select", { "aria-label": "Kind of landmark" });
   private readonly status = html("span", { role: "status", class: "dlp-status" });
   private readonly filters = html("div", { class: "dlp-filters", role: "group", "aria-label": "Show in the diagram" });
-  private readonly finder = html("div", { class: "dlp-finder", hidden: "" }, this.query, this.kind, this.filters);
+  private readonly searchPanel = html("div", { class: "dlp-finder", hidden: "" }, this.queryInput, this.kindSelect, this.filters);
   private landmarks: readonly Landmark[] = [];
-  private finds: Finds | undefined;
+  private matches: Finds | undefined;
 
   constructor(
     private readonly actions: PageActions,
@@ -72,38 +72,38 @@ export class PageControls extends Controls {
     this.element.prepend(this.element.querySelector(".dlp-play")!);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
-    track.append(this.marks, this.scrub, this.moments);
-    const navigation = html("div", { class: "dlp-ways" }, this.status, this.opening, this.menuButton);
+    track.append(this.landmarkLayer, this.scrub, this.lineMarkLayer);
+    const navigation = html("div", { class: "dlp-ways" }, this.status, this.backToInitialButton, this.menuButton);
     const secondaryControls = this.element.querySelectorAll('select, [aria-label^="To the "]');
-    this.menu.append(...secondaryControls, this.previous, this.next, this.opener);
-    this.element.append(html("div", { class: "dlp-row" }, this.now, navigation), this.menu, this.finder);
-    this.opener.setAttribute("aria-expanded", "false");
-    this.query.addEventListener("input", () => void this.search());
-    this.query.addEventListener("keydown", (event) => {
+    this.menu.append(...secondaryControls, this.previousButton, this.nextButton, this.findButton);
+    this.element.append(html("div", { class: "dlp-row" }, this.now, navigation), this.menu, this.searchPanel);
+    this.findButton.setAttribute("aria-expanded", "false");
+    this.queryInput.addEventListener("input", () => void this.search());
+    this.queryInput.addEventListener("keydown", (event) => {
       if (event.key === "Enter") this.jump(event.shiftKey ? -1 : 1);
       if (event.key !== "Escape") return;
       event.stopPropagation();
-      this.openFinder(false);
+      this.setSearchOpen(false);
     });
-    this.kind.addEventListener("change", () => this.nameWays());
+    this.kindSelect.addEventListener("change", () => this.updateJumpButtons());
   }
 
-  openMenu(isOpen: boolean): void {
-    if (!isOpen && !this.finder.hidden) {
-      this.openFinder(false);
+  setMenuOpen(isOpen: boolean): void {
+    if (!isOpen && !this.searchPanel.hidden) {
+      this.setSearchOpen(false);
       this.menuButton.focus({ preventScroll: true });
     }
     this.menu.hidden = !isOpen;
     this.menuButton.setAttribute("aria-expanded", String(isOpen));
   }
 
-  openFinder(isOpen: boolean): void {
-    if (isOpen) this.openMenu(true);
-    this.finder.hidden = !isOpen;
-    this.opener.setAttribute("aria-expanded", String(isOpen));
-    (isOpen ? this.query : this.opener).focus({ preventScroll: true });
+  setSearchOpen(isOpen: boolean): void {
+    if (isOpen) this.setMenuOpen(true);
+    this.searchPanel.hidden = !isOpen;
+    this.findButton.setAttribute("aria-expanded", String(isOpen));
+    (isOpen ? this.queryInput : this.findButton).focus({ preventScroll: true });
     if (isOpen) return;
-    [this.query.value, this.kind.value] = ["", ""];
+    [this.queryInput.value, this.kindSelect.value] = ["", ""];
     void this.search();
   }
 
@@ -111,38 +111,38 @@ export class PageControls extends Controls {
   showRun({ landmarks = [], layout }: PlayerModel, length: number): void {
     this.steps = length;
     this.scrub.max = String(length - 1);
-    const selectedKind = this.kind.value;
+    const selectedKind = this.kindSelect.value;
     const availableKinds = landmarkPriority.filter((kind) => landmarks.some((landmark) => landmark.kind === kind));
     const options = availableKinds.map((kind) =>
       html("option", { value: kind }, `Jump to each ${landmarkNames[kind]}`),
     );
-    this.kind.replaceChildren(html("option", { value: "" }, "Jump to every landmark"), ...options);
-    this.kind.value = availableKinds.some((kind) => kind === selectedKind) ? selectedKind : "";
+    this.kindSelect.replaceChildren(html("option", { value: "" }, "Jump to every landmark"), ...options);
+    this.kindSelect.value = availableKinds.some((kind) => kind === selectedKind) ? selectedKind : "";
     this.landmarks = landmarks;
     const messages = new Set([...layout.arrows.map(kindOfArrow), ...this.hidden.kinds]);
     const filters = [
-      ...layout.lanes.map(({ name }, lane) => this.filter(name, this.hidden.lanes, lane)),
-      ...[...messages].toSorted().map((kind) => this.filter(kind, this.hidden.kinds, kind)),
+      ...layout.lanes.map(({ name }, lane) => this.createFilterCheckbox(name, this.hidden.lanes, lane)),
+      ...[...messages].toSorted().map((kind) => this.createFilterCheckbox(kind, this.hidden.kinds, kind)),
     ];
     // Replace the checkboxes only if their names have changed, so that a checkbox that was just ticked keeps the focus.
     const names = filters.map(({ textContent }) => textContent).join("");
     if (`Show${names}` !== this.filters.textContent) this.filters.replaceChildren("Show", ...filters);
-    this.nameWays();
+    this.updateJumpButtons();
   }
 
-  private filter<Item>(name: string, hidden: Set<Item>, item: Item): HTMLElement {
+  private createFilterCheckbox<Item>(name: string, hidden: Set<Item>, item: Item): HTMLElement {
     const checkbox = html("input", { type: "checkbox" });
     checkbox.checked = !hidden.has(item);
     checkbox.addEventListener("change", () => {
       if (!hidden.delete(item)) hidden.add(item);
-      this.actions.hide();
+      this.actions.onFiltersChange();
     });
     return html("label", {}, checkbox, name);
   }
 
   /** @param fractionOf returns an event's slider position, from 0 to 1, or undefined to hide its landmark */
   showLandmarks(fractionOf: (event: number) => number | undefined, characterWidth: number): void {
-    const width = this.marks.clientWidth;
+    const width = this.landmarkLayer.clientWidth;
     const occupiedRanges: (readonly [number, number])[] = [];
     const byPriority = this.landmarks.toSorted(
       (left, right) => landmarkPriority.indexOf(left.kind) - landmarkPriority.indexOf(right.kind),
@@ -163,66 +163,66 @@ export class PageControls extends Controls {
       }
       return mark;
     });
-    this.marks.replaceChildren(...markers);
+    this.landmarkLayer.replaceChildren(...markers);
   }
 
   /** Marks the slider positions, from 0 to 1, at which the line selected in the code panel ran. */
-  showMarked(fractions: readonly number[]): void {
+  showLineMarks(fractions: readonly number[]): void {
     const percents = new Set(fractions.map((fraction) => (fraction * 100).toFixed(1)));
-    this.moments.replaceChildren(...[...percents].map((percent) => html("span", { style: `left:${percent}%` })));
+    this.lineMarkLayer.replaceChildren(...[...percents].map((percent) => html("span", { style: `left:${percent}%` })));
   }
 
   /** @param time the player's initial time, for the "Back to" button; undefined hides the button */
-  showOpening(time: string | undefined): void {
-    if (time === undefined && this.opening.matches(":focus")) this.scrub.focus({ preventScroll: true });
-    this.opening.hidden = time === undefined;
-    this.opening.textContent = `Back to ${time}`;
-    this.status.textContent = this.finds ? this.place() : "";
+  showBackButton(time: string | undefined): void {
+    if (time === undefined && this.backToInitialButton.matches(":focus")) this.scrub.focus({ preventScroll: true });
+    this.backToInitialButton.hidden = time === undefined;
+    this.backToInitialButton.textContent = `Back to ${time}`;
+    this.status.textContent = this.matches ? this.matchStatus() : "";
   }
 
   /** Jumps to the next or previous search match or, without a query, landmark of the selected kind. */
   jump(direction: 1 | -1): void {
-    const { first, last } = this.actions.here();
-    const events = this.finds?.events ?? this.chosen().map(({ event }) => event);
+    const { first, last } = this.actions.currentEvents();
+    const events = this.matches?.events ?? this.selectedLandmarks().map(({ event }) => event);
     const target = direction > 0 ? events.find((event) => event > last) : events.findLast((event) => event < first);
     if (target !== undefined) this.actions.goToEvent(target);
-    else this.status.textContent = `No ${direction > 0 ? "later" : "earlier"} ${this.sought()}`;
+    else this.status.textContent = `No ${direction > 0 ? "later" : "earlier"} ${this.jumpTargetName()}`;
   }
 
   /** Runs the search, after the query or the run has changed. */
   async search(jumpsToFirstMatch = true): Promise<void> {
-    const query = this.query.value.trim();
+    const query = this.queryInput.value.trim();
     const matches = query === "" ? undefined : await this.actions.find(query);
-    if (query !== this.query.value.trim()) return;
-    this.finds = matches;
-    this.nameWays();
+    if (query !== this.queryInput.value.trim()) return;
+    this.matches = matches;
+    this.updateJumpButtons();
     if (jumpsToFirstMatch && matches?.events[0] !== undefined) this.actions.goToEvent(matches.events[0]);
-    this.status.textContent = matches ? this.place() : "";
+    this.status.textContent = matches ? this.matchStatus() : "";
   }
 
-  private place(): string {
-    const { events, count } = this.finds!;
-    const index = events.indexOf(this.actions.here().first);
+  private matchStatus(): string {
+    const { events, count } = this.matches!;
+    const index = events.indexOf(this.actions.currentEvents().first);
     if (count === 0) return "No match";
     return index >= 0 ? `Match ${index + 1} of ${count}` : `${count} ${count === 1 ? "match" : "matches"}`;
   }
 
-  private chosen(): readonly Landmark[] {
-    return this.landmarks.filter(({ kind }) => this.kind.value === "" || kind === this.kind.value);
+  private selectedLandmarks(): readonly Landmark[] {
+    return this.landmarks.filter(({ kind }) => this.kindSelect.value === "" || kind === this.kindSelect.value);
   }
 
-  private sought(): string {
-    return this.finds ? "match" : (landmarkNames[this.kind.value as Landmark["kind"]] ?? "landmark");
+  private jumpTargetName(): string {
+    return this.matches ? "match" : (landmarkNames[this.kindSelect.value as Landmark["kind"]] ?? "landmark");
   }
 
-  private nameWays(): void {
+  private updateJumpButtons(): void {
     for (const [jumpButton, word, key] of [
-      [this.previous, "Previous", "P"],
-      [this.next, "Next", "N"],
+      [this.previousButton, "Previous", "P"],
+      [this.nextButton, "Next", "N"],
     ] as const) {
-      jumpButton.setAttribute("aria-label", `${word} ${this.sought()}`);
-      jumpButton.title = `${word} ${this.sought()} (${key})`;
-      jumpButton.hidden = this.finds === undefined && this.landmarks.length === 0;
+      jumpButton.setAttribute("aria-label", `${word} ${this.jumpTargetName()}`);
+      jumpButton.title = `${word} ${this.jumpTargetName()} (${key})`;
+      jumpButton.hidden = this.matches === undefined && this.landmarks.length === 0;
     }
   }
 }

@@ -8,45 +8,45 @@ import { Diagram, type Moment } from "../../../lib/draw/player/view/diagram";
 import { svgElement } from "../../../lib/draw/player/view/dom";
 import { headHeight } from "../../../lib/draw/space/layout";
 import { filled, stroked } from "../../../lib/draw/theme";
-import { nameSize } from "./fit";
-import { arrowOfLabel, boxOf } from "./things";
+import { nodeNameFontSize } from "./fit";
+import { arrowOfLabel, labelBoxOf } from "./things";
 
 /** The y coordinates at which two runs diverge and differ. */
 export interface Comparison {
-  readonly parting: number | undefined;
+  readonly divergence: number | undefined;
   readonly differences: readonly number[];
 }
 
 export class PageDiagram extends Diagram {
-  private readonly words: readonly SVGElement[];
+  private readonly labelElements: readonly SVGElement[];
   /** Each arrow, mark and label, with the index of its step. */
-  private readonly parts: readonly (readonly [Element, number])[];
+  private readonly stepElements: readonly (readonly [Element, number])[];
   /** The labels of messages in flight, drawn on top of the veil. */
-  private readonly ahead = svgElement(element("g", { class: "halo dlp-line" }));
-  private readonly moments = svgElement(element("g", { class: "dlp-line dlp-ran" }));
+  private readonly inFlightLabelLayer = svgElement(element("g", { class: "halo dlp-line" }));
+  private readonly stepMarkLayer = svgElement(element("g", { class: "dlp-line dlp-ran" }));
 
   constructor(
-    readonly drawn: PlayerModel,
+    readonly drawnModel: PlayerModel,
     comparison?: Comparison,
   ) {
-    super(drawn);
-    this.words = [...this.main.querySelectorAll<SVGElement>(".halo text")];
-    const { arrows, marks, labels } = drawn.layout;
+    super(drawnModel);
+    this.labelElements = [...this.main.querySelectorAll<SVGElement>(".halo text")];
+    const { arrows, marks, labels } = drawnModel.layout;
     const children = [...this.main.children];
     const lineIndex = children.findIndex((shape) => shape.matches("path.dlp-line"));
-    this.parts = [
+    this.stepElements = [
       ...arrows.map(({ sent }, position) => [children[lineIndex - 1]!.children[position]!, sent] as const),
       ...marks.map(({ event }, position) => [children[lineIndex + 1 + position]!, event] as const),
-      ...labels.map(({ event }, position) => [this.words[position]!, event] as const),
+      ...labels.map(({ event }, position) => [this.labelElements[position]!, event] as const),
     ];
-    this.main.append(this.ahead, this.moments);
-    const size = String(nameSize(drawn.layout));
+    this.main.append(this.inFlightLabelLayer, this.stepMarkLayer);
+    const size = String(nodeNameFontSize(drawnModel.layout));
     for (const name of this.element.querySelectorAll(".dlp-head [font-weight]")) name.setAttribute("font-size", size);
-    if (comparison) this.mark(comparison);
+    if (comparison) this.drawComparison(comparison);
   }
 
-  private mark({ parting: divergence, differences }: Comparison): void {
-    const { width, left } = this.drawn.layout;
+  private drawComparison({ divergence, differences }: Comparison): void {
+    const { width, left } = this.drawnModel.layout;
     const signStyle = { ...filled("accent"), "font-weight": 700, "text-anchor": "end", x: width - 3 };
     const signs = differences.map((y) => element("text", { ...signStyle, "font-size": 15, y: y + 5 }, "≠"));
     this.main.append(svgElement(element("g", { class: "halo dlp-line dlp-differs" }, ...signs)));
@@ -68,35 +68,35 @@ export class PageDiagram extends Diagram {
 
   /** Draws a diamond around each of these steps, even if the veil hides the step. */
   markSteps(markedSteps: readonly { readonly step: number; readonly node: string; readonly event: number }[]): void {
-    const { steps, layout } = this.drawn;
+    const { steps, layout } = this.drawnModel;
     const diamonds = markedSteps.flatMap(({ step, node, event }) => {
       const lane = layout.lanes.find(({ name }) => name === node);
       if (!lane) return [];
       return svgElement(element("path", { d: `M${lane.x} ${steps[step]!.y - 8}l8 8l-8 8l-8-8z`, "data-event": event }));
     });
-    this.moments.replaceChildren(...diamonds);
+    this.stepMarkLayer.replaceChildren(...diamonds);
   }
 
   override show(moment: Moment, follow: boolean): void {
     super.show(moment, follow);
     const { index, y, whole } = moment;
-    const { layout } = this.drawn;
-    const hidesLaterEvents = !whole && this.drawn.whole !== true;
+    const { layout } = this.drawnModel;
+    const hidesLaterEvents = !whole && this.drawnModel.whole !== true;
     // Hide the shapes of later steps that reach above the veil's edge.
-    for (const [shape, step] of this.parts) shape.classList.toggle("dlp-unseen", hidesLaterEvents && step > index);
+    for (const [shape, step] of this.stepElements) shape.classList.toggle("dlp-unseen", hidesLaterEvents && step > index);
     const veil = this.main.querySelector("rect.dlp-line")!;
     const veilTop = Number(veil.getAttribute("y"));
     const reachedLabels = layout.labels.flatMap((label, position) =>
-      label.event <= index ? [{ label, text: this.words[position]! }] : [],
+      label.event <= index ? [{ label, text: this.labelElements[position]! }] : [],
     );
     // Start the veil below the latest labels, so that it does not cut through them.
-    const boxes = reachedLabels.map(({ label }) => boxOf(label)).filter((box) => box.y < veilTop);
+    const boxes = reachedLabels.map(({ label }) => labelBoxOf(label)).filter((box) => box.y < veilTop);
     const newVeilTop = Math.max(veilTop, ...boxes.map((box) => box.y + box.height + 1));
     veil.setAttribute("y", String(newVeilTop));
     const inFlightLabels = hidesLaterEvents
       ? reachedLabels.filter(({ label }) => label.y > newVeilTop && arrowOfLabel(layout, label))
       : [];
-    this.ahead.replaceChildren(...inFlightLabels.map(({ text }) => text.cloneNode(true)));
+    this.inFlightLabelLayer.replaceChildren(...inFlightLabels.map(({ text }) => text.cloneNode(true)));
     // Hide an operation's result while it is pending.
     for (const { label, text } of reachedLabels) {
       const isPending = hidesLaterEvents && layout.bars.some((bar) => bar.event === label.event && bar.y2 > y + 0.5);
@@ -106,26 +106,26 @@ export class PageDiagram extends Diagram {
   }
 
   /** Clears the drawing but retains its size, to avoid laying out content that is about to be replaced. */
-  empty(): void {
+  clear(): void {
     this.main.replaceChildren();
   }
 
   /** Converts viewport coordinates to diagram coordinates. */
   pointAt(event: MouseEvent): { readonly x: number; readonly y: number } {
     const { left, width } = this.main.getBoundingClientRect();
-    return { x: ((event.clientX - left) / width) * this.drawn.layout.width, y: this.heightAt(event) };
+    return { x: ((event.clientX - left) / width) * this.drawnModel.layout.width, y: this.heightAt(event) };
   }
 
   /** Converts diagram coordinates to viewport coordinates. */
-  inWindow(x: number, y: number): { readonly clientX: number; readonly clientY: number } {
+  toViewport(x: number, y: number): { readonly clientX: number; readonly clientY: number } {
     const { left, top, width } = this.main.getBoundingClientRect();
-    const scale = width / this.drawn.layout.width;
+    const scale = width / this.drawnModel.layout.width;
     return { clientX: left + x * scale, clientY: top + (y - headHeight) * scale };
   }
 
   /** Scrolls `y` into the upper part of the view, since what follows it matters more. */
-  centre(y: number): void {
-    const scale = this.main.getBoundingClientRect().width / this.drawn.layout.width;
+  scrollToY(y: number): void {
+    const scale = this.main.getBoundingClientRect().width / this.drawnModel.layout.width;
     this.element.scrollTop = y * scale - Math.max(this.element.clientHeight * 0.33, (headHeight + 44) * scale);
   }
 }

@@ -10,108 +10,108 @@ import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
 import { notesOf, Player } from "../../../lib/draw/player/view/mount";
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { Destination, Place, Scaled, Side } from "../state/what-if";
+import type { SeekTarget, SavedPlayerState, ScaleChange, RunSide } from "../state/what-if";
 import type { Band } from "./folding";
 import { PageControls } from "./page-controls";
 import type { PageDiagram } from "./page-diagram";
 import { Panes } from "./panes";
-import { PartLoader, type Wanted } from "./part-loader";
-import { PictureSwitch } from "./picture-switch";
-import { otherThan, stepOf, type LongRuns, type PageAdditions, type Runs } from "./runs";
-import { Shell } from "./shell";
-import { placeMarks, shareOf, sliderValue, type Marked } from "./slider-places";
+import { PartLoader, type StepRequest } from "./part-loader";
+import { ViewSwitch } from "./picture-switch";
+import { oppositeSide, stepIndexOfEvent, type LongRunSource, type PlayerHooks, type PlayerRuns } from "./runs";
+import { PlayerShell } from "./shell";
+import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-places";
 import { StepFigure } from "./step-figure";
-import { thingAt, type ThingAt } from "./things";
+import { hitTest, type TargetHit } from "./things";
 
-export { loadMachines } from "./picture-switch";
+export { loadMachinesView } from "./picture-switch";
 
 export class PagePlayer extends Player {
   declare protected diagram: PageDiagram;
   declare protected controls: PageControls;
-  private runs: Runs;
-  private side: Side = "before";
+  private runs: PlayerRuns;
+  private side: RunSide = "before";
   /** The event to return to, if it lies beyond the first loaded part of a long run. */
-  private away: number | undefined;
+  private eventToRestore: number | undefined;
   /** The furthest event that the reader has seen, in a run whose outcome is to be predicted. */
-  private seen = 0;
+  private furthestSeenEvent = 0;
   /** The events at which the line selected in the code panel ran. */
-  private marked: readonly Marked[] = [];
+  private markedEvents: readonly MarkedEvent[] = [];
   private readonly panes: Panes;
-  private readonly shell: Shell;
+  private readonly shell: PlayerShell;
   private readonly figure = new StepFigure();
-  private readonly parts = new PartLoader({
-    long: () => this.runs.long,
+  private readonly partLoader = new PartLoader({
+    source: () => this.runs.longRunSource,
     showPart: (part, request) => this.showPart(part, request),
     showPlaying: (isPlaying) => this.controls.showPlaying(isPlaying),
     play: () => this.play(),
   });
-  private readonly pictures: PictureSwitch;
-  private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
+  private readonly viewSwitch: ViewSwitch;
+  private readonly resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.redrawIfResized()));
 
   /** @param savedState the state of a previous player of the same run, to restore */
   constructor(
     container: HTMLElement,
     private readonly original: PlayerModel,
-    private readonly page: PageAdditions,
-    savedState?: Place,
+    private readonly hooks: PlayerHooks,
+    savedState?: SavedPlayerState,
   ) {
     super(container, original);
     this.runs = { models: { before: original } };
     this.panes = new Panes(new Set(savedState?.opened), (side, ...click) => {
-      this.turnTo(side);
-      this.touch(...click);
+      this.switchSide(side);
+      this.handleDiagramClick(...click);
     });
     this.controls = new PageControls(
       {
         ...this.actions(),
-        goTo: (at) => (this.length === undefined ? this.goTo(at) : this.goToEvent(at, false)),
-        here: () => this.here(),
+        goTo: (at) => (this.eventCount === undefined ? this.goTo(at) : this.goToEvent(at, false)),
+        currentEvents: () => this.currentEvents(),
         goToEvent: (event) => this.goToEvent(event),
-        goToOpening: () => this.goToEvent(original.steps[original.first]!.event),
+        goToInitialStep: () => this.goToEvent(original.steps[original.first]!.event),
         find: async (query) =>
-          (this.length === undefined ? null : await this.runs.long!.find(this.side, query)) ??
-          find(searchedOf(this.unfolded), query),
-        hide: () => this.redraw(),
+          (this.eventCount === undefined ? null : await this.runs.longRunSource!.find(this.side, query)) ??
+          find(searchedOf(this.unfoldedModel), query),
+        onFiltersChange: () => this.redraw(),
       },
-      page.control,
+      hooks.control,
     );
-    this.pictures = new PictureSwitch(original, savedState?.showsMachines ?? original.picture === "machines", {
+    this.viewSwitch = new ViewSwitch(original, savedState?.showsMachines ?? original.picture === "machines", {
       pause: () => this.pause(),
       redraw: () => this.redraw(true),
-      onThing: page.onThing && ((hit, point) => this.touchMachines(hit, point)),
-      onScale: page.onScale && ((change, top) => this.scale(change, top)),
+      onTargetClick: hooks.onTargetClick && ((hit, point) => this.handleMachinesClick(hit, point)),
+      onScale: hooks.onScale && ((change, top) => this.applyScaling(change, top)),
     });
-    this.controls.menu.append(this.pictures.element);
-    this.controls.openMenu(savedState?.isMenuOpen === true);
-    this.shell = new Shell(this.root, this.body, this.panes.element, this.controls, {
-      drawn: () => this.model,
-      unfolded: () => this.unfolded,
+    this.controls.menu.append(this.viewSwitch.element);
+    this.controls.setMenuOpen(savedState?.isMenuOpen === true);
+    this.shell = new PlayerShell(this.root, this.body, this.panes.element, this.controls, {
+      drawnModel: () => this.model,
+      unfoldedModel: () => this.unfoldedModel,
       onSliderResize: () => this.showLandmarks(),
-      onCode: page.onCode,
+      onToggleCode: hooks.onToggleCode,
     });
-    if (savedState?.isQuiet !== false) this.shell.quieten();
-    page.control?.addEventListener("click", () => this.pause());
+    if (savedState?.isQuiet !== false) this.shell.collapseControls();
+    hooks.control?.addEventListener("click", () => this.pause());
     this.untouched = savedState?.untouched ?? this.untouched;
     this.draw();
-    this.arrive(stepOf(this.model, savedState?.event ?? original.steps[this.index]!.event), true);
-    if (savedState) this.resume(savedState);
-    this.sizes.observe(this.root);
+    this.moveToStep(stepIndexOfEvent(this.model, savedState?.event ?? original.steps[this.index]!.event), true);
+    if (savedState) this.restoreState(savedState);
+    this.resizeObserver.observe(this.root);
   }
 
   override destroy(): void {
-    this.sizes.disconnect();
-    this.parts.cancel();
+    this.resizeObserver.disconnect();
+    this.partLoader.cancel();
     super.destroy();
   }
 
   /** The model of the current run, or of its loaded part, with no steps folded. */
-  private get unfolded(): PlayerModel {
+  private get unfoldedModel(): PlayerModel {
     return this.runs.models[this.side]!;
   }
 
   /** The run's total number of events, if only a part is drawn. The slider then counts events instead of steps. */
-  private get length(): number | undefined {
-    return this.unfolded.beyond && this.runs.long?.events[this.side];
+  private get eventCount(): number | undefined {
+    return this.unfoldedModel.beyond && this.runs.longRunSource?.eventCounts[this.side];
   }
 
   /** The index of the first trace event of the current step. */
@@ -120,7 +120,7 @@ export class PagePlayer extends Player {
   }
 
   /** The range of trace events in the current step. */
-  here(): { readonly first: number; readonly last: number } {
+  currentEvents(): { readonly first: number; readonly last: number } {
     const isBand = this.panes.bandAt(this.index) !== undefined;
     const next = this.model.steps[this.index + 1]?.event;
     const { beyond } = this.model;
@@ -130,47 +130,47 @@ export class PagePlayer extends Player {
   }
 
   /** Replaces the player's runs, after a change or an undo, and shows the run on `side`. */
-  showRuns(runs: Runs, side: Side): void {
+  showRuns(runs: PlayerRuns, side: RunSide): void {
     // When the changes are undone, return to the point of the first change.
-    const divergesAt = this.runs.compared?.partsAt ?? 0;
+    const divergesAt = this.runs.comparison?.divergesAt ?? 0;
     const isCommon = ({ at }: Step): boolean => at < divergesAt || (at === divergesAt && this.model.time === "steps");
-    const lastCommonEvent = this.unfolded.steps.findLast(isCommon)?.event ?? 0;
+    const lastCommonEvent = this.unfoldedModel.steps.findLast(isCommon)?.event ?? 0;
     this.pause();
-    this.shell.wake();
-    this.parts.cancel();
+    this.shell.expandControls();
+    this.partLoader.cancel();
     [this.runs, this.side] = [runs, side];
-    const { steps, first } = this.unfolded;
-    const step = runs.compared ? steps[first]! : steps[stepOf(this.unfolded, lastCommonEvent)]!;
-    this.away = !runs.compared && lastCommonEvent > step.event ? lastCommonEvent : undefined;
-    this.panes.pinned = step.at;
-    this.untouched = this.unfolded.whole === true;
+    const { steps, first } = this.unfoldedModel;
+    const step = runs.comparison ? steps[first]! : steps[stepIndexOfEvent(this.unfoldedModel, lastCommonEvent)]!;
+    this.eventToRestore = !runs.comparison && lastCommonEvent > step.event ? lastCommonEvent : undefined;
+    this.panes.pinnedTime = step.at;
+    this.untouched = this.unfoldedModel.whole === true;
     this.draw();
-    this.arrive(stepOf(this.model, step.event), false);
-    this.diagram.centre(this.y);
+    this.moveToStep(stepIndexOfEvent(this.model, step.event), false);
+    this.diagram.scrollToY(this.y);
     void this.controls.search(false);
   }
 
   /** Enables navigation through the whole of a long run. */
-  lengthen(source: LongRuns): void {
-    if (this.runs.compared) return;
-    this.runs = { ...this.runs, long: source };
+  enableLongRun(source: LongRunSource): void {
+    if (this.runs.comparison) return;
+    this.runs = { ...this.runs, longRunSource: source };
     this.redraw();
-    if (this.away !== undefined && this.index === this.model.steps.length - 1) this.goToEvent(this.away);
+    if (this.eventToRestore !== undefined && this.index === this.model.steps.length - 1) this.goToEvent(this.eventToRestore);
   }
 
   /** Switches between the original and the changed run, staying at the same time. */
-  turnTo(side: Side): void {
+  switchSide(side: RunSide): void {
     if (side === this.side) return;
     // Cancel any pending load: when a part of the current run arrived, it would switch the player back.
-    this.parts.cancel();
+    this.partLoader.cancel();
     this.pause();
-    const { events } = this.runs.long ?? {};
+    const { eventCounts: events } = this.runs.longRunSource ?? {};
     // The other run ended before the loaded part begins, so load that run's last part.
-    if (!this.runs.models[side]) return events && this.parts.request(side, events[side]! - 1);
+    if (!this.runs.models[side]) return events && this.partLoader.request(side, events[side]! - 1);
     const { y } = this;
     const top = this.diagram.element.scrollTop;
     this.side = side;
-    this.page.onSide?.(side);
+    this.hooks.onSideChange?.(side);
     this.draw();
     this.diagram.element.scrollTop = top;
     [this.index, this.y] = [Math.max(0, stepAtHeight(this.model, y)), y];
@@ -179,19 +179,19 @@ export class PagePlayer extends Player {
   }
 
   /** Jumps to the end, to a time, or to an event of either run. */
-  go(destination: Destination): void {
-    if (destination === "end") return this.goToEvent((this.length ?? Infinity) - 1);
+  navigateTo(destination: SeekTarget): void {
+    if (destination === "end") return this.goToEvent((this.eventCount ?? Infinity) - 1);
     if (typeof destination === "number") return void this.goToTime(destination);
-    if (!this.runs.models[destination.run]) return this.parts.request(destination.run, destination.event);
-    this.turnTo(destination.run);
+    if (!this.runs.models[destination.run]) return this.partLoader.request(destination.run, destination.event);
+    this.switchSide(destination.run);
     this.goToEvent(destination.event);
-    if (!this.parts.wanted) this.diagram.centre(this.y);
+    if (!this.partLoader.pendingRequest) this.diagram.scrollToY(this.y);
   }
 
   private async goToTime(at: number): Promise<void> {
-    const { steps } = this.unfolded;
-    const isLoaded = this.length === undefined || (steps[0]!.at <= at && at <= steps.at(-1)!.at);
-    const matches = isLoaded ? null : await this.runs.long!.find(this.side, `${at} ms`);
+    const { steps } = this.unfoldedModel;
+    const isLoaded = this.eventCount === undefined || (steps[0]!.at <= at && at <= steps.at(-1)!.at);
+    const matches = isLoaded ? null : await this.runs.longRunSource!.find(this.side, `${at} ms`);
     this.goToEvent(matches?.events.at(-1) ?? (steps.findLast((step) => step.at <= at) ?? steps[0]!).event);
   }
 
@@ -199,30 +199,30 @@ export class PagePlayer extends Player {
    * Opens or closes the slot for the what-if choices.
    * @param redraws false to skip the redraw, if `showRuns` follows at once
    */
-  showOffer(isOpen: boolean, redraws = true): void {
+  showWhatIfPanel(isOpen: boolean, redraws = true): void {
     this.shell.showSlot("offer", isOpen);
-    if (redraws) this.refit();
+    if (redraws) this.redrawIfResized();
   }
 
   /** Opens or closes the slot for the code panel. */
   showCode(isOpen: boolean, redraws = true): void {
     this.shell.showSlot("code", isOpen);
-    if (redraws) this.refit();
+    if (redraws) this.redrawIfResized();
   }
 
   /** Marks these events in the diagram and on the slider, replacing the previous marks. */
-  markEvents(events: readonly Marked[]): void {
-    this.marked = events;
-    this.showMarked();
+  markEvents(events: readonly MarkedEvent[]): void {
+    this.markedEvents = events;
+    this.drawEventMarks();
   }
 
-  private showMarked(): void {
-    const { steps, shares: fractions } = placeMarks(this.marked, this.model, this.unfolded, this.length);
+  private drawEventMarks(): void {
+    const { steps, fractions } = locateMarkedEvents(this.markedEvents, this.model, this.unfoldedModel, this.eventCount);
     this.diagram.markSteps(steps);
-    this.controls.showMarked(fractions);
+    this.controls.showLineMarks(fractions);
   }
 
-  get isInPage(): boolean {
+  get isConnected(): boolean {
     return this.root.isConnected;
   }
 
@@ -235,8 +235,8 @@ export class PagePlayer extends Player {
     this.root.focus({ preventScroll: true });
   }
 
-  private refit(): void {
-    const isResized = this.panes.isResized || this.pictures.machines?.isOutgrown;
+  private redrawIfResized(): void {
+    const isResized = this.panes.isResized || this.viewSwitch.machines?.needsRedraw;
     if (this.root.isConnected && isResized) this.redraw(true);
   }
 
@@ -246,7 +246,7 @@ export class PagePlayer extends Player {
     const [top, stepY] = [this.diagram.element.scrollTop, this.model.steps[this.index]!.y];
     this.draw();
     this.diagram.element.scrollTop = top;
-    this.index = stepOf(this.model, event);
+    this.index = stepIndexOfEvent(this.model, event);
     this.y = this.model.steps[this.index]!.y + y - stepY;
     this.show(follow);
   }
@@ -254,68 +254,68 @@ export class PagePlayer extends Player {
   /** Rebuilds the diagrams, the panel of node states and the slider for the loaded part. */
   protected override draw(): void {
     const { hasFocusInDrawing: hadFocus } = this.shell;
-    const { machines } = this.pictures;
+    const { machines } = this.viewSwitch;
     this.root.toggleAttribute("data-machines", machines !== undefined);
-    this.root.toggleAttribute("data-figure", this.unfolded.figures !== undefined);
+    this.root.toggleAttribute("data-figure", this.unfoldedModel.figures !== undefined);
     this.diagram = this.panes.draw(this.runs, this.side, this.controls.hidden, machines);
-    this.model = this.diagram.drawn;
+    this.model = this.diagram.drawnModel;
     this.body.querySelector(".dlp-side")?.remove();
     this.panel = new Panel(this.model, () => this.panel.show(this.index));
     this.panel.element.prepend(this.figure.element);
     this.body.append(this.panel.element);
     // With a kernel, the rest of a long run can be loaded, so drop the notes about truncation.
-    const hasKernel = this.page.control !== undefined;
+    const hasKernel = this.hooks.control !== undefined;
     const notes = notesOf(this.model).filter(
       (note) => !hasKernel || !/^(Starts|Ends) at .*: shows the /.test(note.textContent),
     );
     this.notes.replaceChildren(...notes);
-    this.controls.showRun(this.unfolded, this.length ?? this.model.steps.length);
+    this.controls.showRun(this.unfoldedModel, this.eventCount ?? this.model.steps.length);
     this.showLandmarks();
-    this.showMarked();
+    this.drawEventMarks();
     this.shell.refresh();
     this.shownIndex = undefined;
     if (hadFocus && !this.body.matches(":focus-within")) this.focus();
   }
 
   /** Handles a click at a point of the diagram, without scrolling. */
-  private touch(x: number, y: number, isTouch: boolean): void {
+  private handleDiagramClick(x: number, y: number, isTouch: boolean): void {
     const band = this.panes.bands.find(({ y1, y2 }) => y1 <= y && y <= y2);
     if (band) return this.unfold(band);
-    const hit = thingAt(this.model, x, y, { byFinger: isTouch, index: this.index });
+    const hit = hitTest(this.model, x, y, { isTouch, index: this.index });
     this.pause();
     // A click that opens a menu does not hide the later events.
-    this.untouched &&= hit !== undefined && this.page.onThing !== undefined;
-    this.arrive(hit?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
-    if (hit) this.page.onThing?.(hit, this.model, this.diagram.inWindow(x, y));
+    this.untouched &&= hit !== undefined && this.hooks.onTargetClick !== undefined;
+    this.moveToStep(hit?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
+    if (hit) this.hooks.onTargetClick?.(hit, this.model, this.diagram.toViewport(x, y));
   }
 
-  private touchMachines(hit: ThingAt, point: { clientX: number; clientY: number }): void {
+  private handleMachinesClick(hit: TargetHit, point: { clientX: number; clientY: number }): void {
     this.pause();
-    if (hit.index !== this.index) this.arrive(hit.index, false);
-    this.page.onThing!(hit, this.unfolded, point);
+    if (hit.index !== this.index) this.moveToStep(hit.index, false);
+    this.hooks.onTargetClick!(hit, this.unfoldedModel, point);
   }
 
   /** Changes the load or latency from the current time on, or from the start if playback has ended. */
-  private scale(change: Scaled["change"], top: number): Promise<void> {
+  private applyScaling(change: ScaleChange["change"], top: number): Promise<void> {
     const hasEnded = this.index === this.model.steps.length - 1 && !this.model.beyond?.later;
-    const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.pictures.machines!.at };
+    const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.viewSwitch.machines!.currentTime };
     this.pause();
-    return this.page.onScale!({ change, ...moment, top });
+    return this.hooks.onScale!({ change, ...moment, top });
   }
 
   /** Resumes the changed run at the time at which the reader moved a slider. */
-  goOn({ change, at, top }: Scaled): void {
-    const { machines } = this.pictures;
+  resumeAfterScaling({ change, at, top }: ScaleChange): void {
+    const { machines } = this.viewSwitch;
     if (!machines) return;
-    ({ index: this.index, y: this.y } = machines.standingAt(at));
+    ({ index: this.index, y: this.y } = machines.seek(at));
     this.untouched = false;
     this.show(false);
-    machines.sliders.keep(change.kind, top);
-    this.playOn();
+    machines.sliders.restorePosition(change.kind, top);
+    this.resumePlayback();
   }
 
   /** Resumes playback after a change, unless the run is over or the reader prefers reduced motion. */
-  playOn(): void {
+  resumePlayback(): void {
     const isOver = this.index >= this.model.steps.length - 1 && !this.model.beyond?.later;
     if (!isOver && this.frame === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.play();
   }
@@ -324,20 +324,20 @@ export class PagePlayer extends Player {
    * Handles the click on a run's static picture that opened this player, as a click on the same item here.
    * @param reveal scrolls the player into view
    */
-  touchPicture(x: number, y: number, isTouch: boolean, reveal: () => void): void {
-    const hit = thingAt(this.unfolded, x, y, { byFinger: isTouch });
-    const step = this.unfolded.steps[hit?.index ?? Math.max(0, stepAtHeight(this.unfolded, y + 4))]!;
-    this.panes.opened.add(step.at);
-    this.shell.wake();
+  replayPictureClick(x: number, y: number, isTouch: boolean, reveal: () => void): void {
+    const hit = hitTest(this.unfoldedModel, x, y, { isTouch });
+    const step = this.unfoldedModel.steps[hit?.index ?? Math.max(0, stepAtHeight(this.unfoldedModel, y + 4))]!;
+    this.panes.expandedTimes.add(step.at);
+    this.shell.expandControls();
     this.draw();
-    this.arrive(stepOf(this.model, step.event), false);
-    this.diagram.centre(this.y);
+    this.moveToStep(stepIndexOfEvent(this.model, step.event), false);
+    this.diagram.scrollToY(this.y);
     reveal();
-    const scaledX = (x / this.unfolded.layout.width) * this.model.layout.width;
-    if (hit) this.page.onThing?.(hit, this.unfolded, this.diagram.inWindow(scaledX, this.y + y - step.y));
+    const scaledX = (x / this.unfoldedModel.layout.width) * this.model.layout.width;
+    if (hit) this.hooks.onTargetClick?.(hit, this.unfoldedModel, this.diagram.toViewport(scaledX, this.y + y - step.y));
   }
 
-  private arrive(index: number, follow: boolean): void {
+  private moveToStep(index: number, follow: boolean): void {
     this.index = index;
     this.y = this.model.steps[index]!.y;
     this.show(follow);
@@ -347,21 +347,21 @@ export class PagePlayer extends Player {
   private unfold({ at, step }: Band): void {
     const { event } = this.model.steps[step]!;
     const top = this.diagram.element.scrollTop;
-    this.panes.opened.add(at);
+    this.panes.expandedTimes.add(at);
     this.draw();
     this.diagram.element.scrollTop = top;
     this.focus();
-    super.goTo(stepOf(this.model, event));
+    super.goTo(stepIndexOfEvent(this.model, event));
   }
 
   /** Whether the player opens in mid-run for the reader to predict the rest, so that later landmarks stay hidden. */
-  private get isRiddle(): boolean {
-    return !this.runs.compared && this.original.whole !== true && this.original.first > 0;
+  private get hidesOutcome(): boolean {
+    return !this.runs.comparison && this.original.whole !== true && this.original.first > 0;
   }
 
   private showLandmarks(): void {
     this.controls.showLandmarks(
-      (event) => (this.isRiddle && event > this.seen ? undefined : shareOf(event, this.model, this.length)),
+      (event) => (this.hidesOutcome && event > this.furthestSeenEvent ? undefined : sliderFractionOf(event, this.model, this.eventCount)),
       0.56 * 11 * this.panes.zoom,
     );
   }
@@ -369,30 +369,30 @@ export class PagePlayer extends Player {
   protected override show(follow: boolean): void {
     const isNewStep = this.shownIndex !== this.index;
     // When two runs are compared, show both in full: `untouched` stops later events from being dimmed.
-    this.untouched ||= this.runs.compared !== undefined && this.model.time === "ms";
+    this.untouched ||= this.runs.comparison !== undefined && this.model.time === "ms";
     super.show(follow);
     const { y, model, index } = this;
-    this.pictures.machines?.show({ index, y });
-    this.panes.showTwin(y, this.untouched || index === model.steps.length - 1);
+    this.viewSwitch.machines?.show({ index, y });
+    this.panes.syncOtherDiagram(y, this.untouched || index === model.steps.length - 1);
     if (!isNewStep) return;
     const { event, at } = model.steps[index]!;
-    this.figure.show(this.unfolded, event);
+    this.figure.show(this.unfoldedModel, event);
     const { steps, first } = this.original;
-    this.controls.showOpening(
-      this.isRiddle && event !== steps[first]!.event ? timeOf(this.original, first) : undefined,
+    this.controls.showBackButton(
+      this.hidesOutcome && event !== steps[first]!.event ? timeOf(this.original, first) : undefined,
     );
-    if (this.isRiddle && this.here().last > this.seen) {
-      this.seen = this.here().last;
+    if (this.hidesOutcome && this.currentEvents().last > this.furthestSeenEvent) {
+      this.furthestSeenEvent = this.currentEvents().last;
       this.showLandmarks();
     }
-    this.page.onEvent?.(event, at);
+    this.hooks.onEvent?.(event, at);
   }
 
   protected override placeOf(index: number): number {
-    return sliderValue(index, this.model, this.length);
+    return sliderValue(index, this.model, this.eventCount);
   }
 
-  get left(): Place {
+  get snapshot(): SavedPlayerState {
     const { event, y, untouched, speed } = this;
     return {
       event,
@@ -400,16 +400,16 @@ export class PagePlayer extends Player {
       untouched,
       speed,
       plays: this.frame !== undefined,
-      focused: this.shell.focused,
-      opened: this.panes.opened,
+      focused: this.shell.focusedIndex,
+      opened: this.panes.expandedTimes,
       isMenuOpen: !this.controls.menu.hidden,
-      showsMachines: !!this.pictures.machines,
-      isQuiet: this.shell.isQuiet,
+      showsMachines: !!this.viewSwitch.machines,
+      isQuiet: this.shell.areControlsCollapsed,
     };
   }
 
-  private resume({ event, y, plays, speed, focused }: Place): void {
-    if (event > this.event) this.away = event;
+  private restoreState({ event, y, plays, speed, focused }: SavedPlayerState): void {
+    if (event > this.event) this.eventToRestore = event;
     this.speed = speed;
     this.controls.element.querySelector("select")!.value = String(speed);
     this.shell.restoreFocus(focused);
@@ -421,63 +421,63 @@ export class PagePlayer extends Player {
   override goTo(index: number): void {
     const { steps, beyond } = this.model;
     const offset = index < 0 && beyond?.earlier ? -1 : index >= steps.length && beyond?.later ? 1 : 0;
-    this.parts.cancel();
-    if (this.length === undefined || offset === 0) return super.goTo(index);
+    this.partLoader.cancel();
+    if (this.eventCount === undefined || offset === 0) return super.goTo(index);
     this.pause();
-    this.parts.request(this.side, steps.at(offset < 0 ? 0 : -1)!.event, offset);
+    this.partLoader.request(this.side, steps.at(offset < 0 ? 0 : -1)!.event, offset);
   }
 
   /** @param isExact whether to split a folded band that hides the event */
   goToEvent(event: number, isExact = true): void {
-    const { steps, beyond } = this.unfolded;
+    const { steps, beyond } = this.unfoldedModel;
     const isLoaded = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
     this.pause();
-    if (!isLoaded && this.length !== undefined) return this.parts.request(this.side, event);
-    if (isExact && this.panes.bandAt(stepOf(this.model, event))) {
-      this.panes.pinned = steps[stepOf(this.unfolded, event)]!.at;
+    if (!isLoaded && this.eventCount !== undefined) return this.partLoader.request(this.side, event);
+    if (isExact && this.panes.bandAt(stepIndexOfEvent(this.model, event))) {
+      this.panes.pinnedTime = steps[stepIndexOfEvent(this.unfoldedModel, event)]!.at;
       this.draw();
     }
-    this.goTo(stepOf(this.model, event));
+    this.goTo(stepIndexOfEvent(this.model, event));
   }
 
-  private showPart({ model, other }: OtherPart, { side, event, by: offset }: Wanted): void {
+  private showPart({ model, other }: OtherPart, { side, event, by: offset }: StepRequest): void {
     // The new part inherits whether later events are hidden.
-    const whole = this.unfolded.whole === true;
-    const models = { [side]: { ...model, whole }, [otherThan(side)]: other && { ...other, whole } };
+    const whole = this.unfoldedModel.whole === true;
+    const models = { [side]: { ...model, whole }, [oppositeSide(side)]: other && { ...other, whole } };
     this.runs = { ...this.runs, models };
-    if (side !== this.side) this.page.onSide?.(side);
+    if (side !== this.side) this.hooks.onSideChange?.(side);
     this.side = side;
     // Do not fold this step: a band's time is that of its first step, so the player would jump backwards.
-    this.panes.pinned = model.steps[stepOf(model, event)]!.at;
+    this.panes.pinnedTime = model.steps[stepIndexOfEvent(model, event)]!.at;
     this.draw();
     const { steps } = this.model;
     const nextIndex = steps.findIndex((step) => step.event > event);
     const previousIndex = steps.findLastIndex((step) => step.event < event);
     this.untouched = false;
-    this.arrive(offset === 0 ? stepOf(this.model, event) : offset > 0 ? nextIndex : previousIndex, true);
+    this.moveToStep(offset === 0 ? stepIndexOfEvent(this.model, event) : offset > 0 ? nextIndex : previousIndex, true);
   }
 
   protected override toggle(): void {
-    if (this.parts.wanted?.plays) this.pause();
+    if (this.partLoader.pendingRequest?.autoplay) this.pause();
     else super.toggle();
   }
 
   protected override pause(): void {
-    this.parts.pause();
+    this.partLoader.pause();
     this.controls.showPlaying(false);
     super.pause();
   }
 
   protected override play(): void {
     const { steps, beyond } = this.model;
-    if (this.length === undefined || this.index < steps.length - 1) return super.play();
-    if (beyond?.later) this.parts.request(this.side, steps.at(-1)!.event, 1, true);
-    else this.parts.request(this.side, 0, 0, true);
+    if (this.eventCount === undefined || this.index < steps.length - 1) return super.play();
+    if (beyond?.later) this.partLoader.request(this.side, steps.at(-1)!.event, 1, true);
+    else this.partLoader.request(this.side, 0, 0, true);
   }
 
   /** Advances playback. The machines view has its own pace, whereas the diagram advances by height. */
   protected override tickMoving(seconds: number, atMs: number): boolean {
-    const { machines } = this.pictures;
+    const { machines } = this.viewSwitch;
     if (!machines) return super.tickMoving(seconds, atMs);
     this.lastFrameMs = atMs;
     ({ index: this.index, y: this.y } = machines.advance({ index: this.index, y: this.y }, seconds * this.speed));
@@ -487,7 +487,7 @@ export class PagePlayer extends Player {
   protected override tick(atMs: number): void {
     super.tick(atMs);
     const hasEnded = this.frame === undefined && this.index >= this.model.steps.length - 1 && this.root.isConnected;
-    if (hasEnded && this.length !== undefined && this.model.beyond?.later) this.play();
+    if (hasEnded && this.eventCount !== undefined && this.model.beyond?.later) this.play();
   }
 
   /** Handles a key press. Public, because the components around the player forward their keys. */
@@ -498,12 +498,12 @@ export class PagePlayer extends Player {
     const isOnButton = target instanceof Element && target.matches("button, summary");
     const shortcuts: { readonly [key: string]: (() => void) | undefined } = {
       Home: () => this.goToEvent(0),
-      End: () => this.go("end"),
-      c: this.page.onCode,
+      End: () => this.navigateTo("end"),
+      c: this.hooks.onToggleCode,
       n: () => this.controls.jump(1),
       p: () => this.controls.jump(-1),
-      "/": () => this.controls.openFinder(true),
-      Enter: isOnButton ? undefined : () => this.enter(),
+      "/": () => this.controls.setSearchOpen(true),
+      Enter: isOnButton ? undefined : () => this.handleEnter(),
     };
     const action = shortcuts[key];
     if (action) {
@@ -511,13 +511,13 @@ export class PagePlayer extends Player {
       event.stopPropagation();
       action();
     } else if (key !== " " || !isOnButton) super.onKey(event);
-    if (event.defaultPrevented) this.page.onKeyed?.();
+    if (event.defaultPrevented) this.hooks.onKeyHandled?.();
   }
 
   /** Handles Enter: expands the current band, or opens the what-if choices. */
-  private enter(): void {
+  private handleEnter(): void {
     const band = this.panes.bandAt(this.index);
     if (band) this.unfold(band);
-    else this.page.control?.click();
+    else this.hooks.control?.click();
   }
 }

@@ -6,12 +6,12 @@ import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { html } from "../../../lib/draw/player/view/dom";
-import type { Side } from "../state/what-if";
-import { without, withWidth } from "./fit";
-import { folded, type Band, type Folded } from "./folding";
-import type { Machines } from "./machines";
+import type { RunSide } from "../state/what-if";
+import { applyFilters, fitModelToWidth } from "./fit";
+import { foldRepetitions, type Band, type FoldedRun } from "./folding";
+import type { MachinesView } from "./machines";
 import { PageDiagram } from "./page-diagram";
-import { otherThan, type Runs } from "./runs";
+import { oppositeSide, type PlayerRuns } from "./runs";
 
 /** The y coordinate of a time in diagrams that share a scale; undefined if it is out of their range. */
 function yOfTime(models: readonly PlayerModel[], at: number): number | undefined {
@@ -28,17 +28,17 @@ export class Panes {
   /** The strips in the diagram that each replace a folded range of repetitive steps. */
   bands: readonly Band[] = [];
   /** A time whose steps are never folded. */
-  pinned: number | undefined;
+  pinnedTime: number | undefined;
   private diagram: PageDiagram | undefined;
   /** The other run's diagram, where there is room for both. */
-  private twin: PageDiagram | undefined;
+  private otherDiagram: PageDiagram | undefined;
   /** The width and zoom for which the diagrams were drawn. */
-  private drawnFor = "";
+  private drawnSizeKey = "";
 
   /** @param expandedTimes a time within each band that the reader has expanded */
   constructor(
-    readonly opened: Set<number>,
-    private readonly onClick: (side: Side, x: number, y: number, isTouch: boolean) => void,
+    readonly expandedTimes: Set<number>,
+    private readonly onClick: (side: RunSide, x: number, y: number, isTouch: boolean) => void,
   ) {}
 
   /** The diagram's zoom factor, from CSS. */
@@ -47,7 +47,7 @@ export class Panes {
   }
 
   get isResized(): boolean {
-    return this.drawnFor !== `${this.element.clientWidth} ${this.zoom}`;
+    return this.drawnSizeKey !== `${this.element.clientWidth} ${this.zoom}`;
   }
 
   bandAt(index: number): Band | undefined {
@@ -56,17 +56,17 @@ export class Panes {
 
   /** Redraws the area, and returns the diagram of the run on `side`: "before" or "after" the reader's change. */
   draw(
-    { models, compared }: Runs,
-    side: Side,
-    filters: Parameters<typeof without>[1],
-    machines: Machines | undefined,
+    { models, comparison: compared }: PlayerRuns,
+    side: RunSide,
+    filters: Parameters<typeof applyFilters>[1],
+    machines: MachinesView | undefined,
   ): PageDiagram {
-    for (const old of [this.diagram, this.twin]) old?.empty();
+    for (const old of [this.diagram, this.otherDiagram]) old?.clear();
     const { zoom } = this;
-    const [unfolded, other] = [models[side]!, models[otherThan(side)]];
-    const foldedRun: Folded = machines
+    const [unfolded, other] = [models[side]!, models[oppositeSide(side)]];
+    const foldedRun: FoldedRun = machines
       ? { model: unfolded, bands: [] }
-      : folded(unfolded, { opened: this.opened, kept: this.pinned, other });
+      : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, kept: this.pinnedTime, other });
     const width = this.element.clientWidth;
     const isSideBySide =
       foldedRun.other && width / zoom >= 2 * Math.max(300, 70 + foldedRun.model.layout.lanes.length * 56);
@@ -74,43 +74,43 @@ export class Panes {
     const diagramWidth = width === 0 ? foldedRun.model.layout.width : ((isSideBySide ? width / 2 : width) - 11) / zoom;
     const foldedModels = foldedRun.other ? [foldedRun.model, foldedRun.other] : [foldedRun.model];
     const comparison = compared && {
-      parting: yOfTime(foldedModels, compared.partsAt + (foldedRun.model.time === "steps" ? 0.5 : 0)),
+      divergence: yOfTime(foldedModels, compared.divergesAt + (foldedRun.model.time === "steps" ? 0.5 : 0)),
       differences: compared.differences.flatMap((at) => yOfTime(foldedModels, at) ?? []),
     };
     const diagramOf = (model: PlayerModel): PageDiagram =>
-      new PageDiagram(withWidth(without(model, filters), diagramWidth), comparison);
+      new PageDiagram(fitModelToWidth(applyFilters(model, filters), diagramWidth), comparison);
     this.diagram = diagramOf(foldedRun.model);
-    this.twin = isSideBySide ? diagramOf(foldedRun.other) : undefined;
-    [this.bands, this.drawnFor] = [foldedRun.bands, `${width} ${zoom}`];
-    const panes = [this.paneOf(this.diagram, side), ...(this.twin ? [this.paneOf(this.twin, otherThan(side))] : [])];
+    this.otherDiagram = isSideBySide ? diagramOf(foldedRun.other) : undefined;
+    [this.bands, this.drawnSizeKey] = [foldedRun.bands, `${width} ${zoom}`];
+    const panes = [this.createPane(this.diagram, side), ...(this.otherDiagram ? [this.createPane(this.otherDiagram, oppositeSide(side))] : [])];
     if (!machines) this.element.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
     // Do not reattach the view: its sliders would lose the focus and any drag in progress.
     else if (!machines.element.isConnected) this.element.replaceChildren(machines.element);
-    machines?.draw(unfolded as MachinesModel, without(unfolded, filters).layout.arrows, diagramWidth, zoom);
+    machines?.draw(unfolded as MachinesModel, applyFilters(unfolded, filters).layout.arrows, diagramWidth, zoom);
     return this.diagram;
   }
 
   /** Shows the same moment in the other run's diagram. */
-  showTwin(y: number, showsWholeRun: boolean): void {
-    const { twin: otherDiagram } = this;
+  syncOtherDiagram(y: number, showsWholeRun: boolean): void {
+    const { otherDiagram } = this;
     if (!otherDiagram) return;
-    otherDiagram.show({ index: stepAtHeight(otherDiagram.drawn, y), y, whole: showsWholeRun }, false);
+    otherDiagram.show({ index: stepAtHeight(otherDiagram.drawnModel, y), y, whole: showsWholeRun }, false);
     otherDiagram.element.scrollTop = this.diagram!.element.scrollTop;
   }
 
-  private paneOf(diagram: PageDiagram, side: Side): HTMLElement {
+  private createPane(diagram: PageDiagram, side: RunSide): HTMLElement {
     const { element } = diagram;
     const pane = html("div", { class: diagram === this.diagram ? "dlp-pane is-chosen" : "dlp-pane" }, element);
     element.querySelector(".dlp-main")!.addEventListener("click", (event) => {
       const { x, y } = diagram.pointAt(event as MouseEvent);
       this.onClick(side, x, y, (event as PointerEvent).pointerType === "touch");
     });
-    if (!this.twin) return pane;
+    if (!this.otherDiagram) return pane;
     const name = side === "before" ? "Before" : "After";
     pane.prepend(html("h4", { role: "presentation" }, name));
     element.setAttribute("aria-label", `Diagram: ${name}`);
     element.addEventListener("scroll", () => {
-      const other = (diagram === this.diagram ? this.twin : this.diagram)?.element;
+      const other = (diagram === this.diagram ? this.otherDiagram : this.diagram)?.element;
       if (other && Math.abs(other.scrollTop - element.scrollTop) >= 1) other.scrollTop = element.scrollTop;
     });
     return pane;

@@ -5,18 +5,18 @@
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import type { Machines, MachinesActions } from "./machines";
+import type { MachinesView, MachinesActions } from "./machines";
 
-let machinesViewClass: typeof Machines | undefined;
+let machinesViewClass: typeof MachinesView | undefined;
 
-export async function loadMachines(): Promise<void> {
-  machinesViewClass = (await import("./machines")).Machines;
+export async function loadMachinesView(): Promise<void> {
+  machinesViewClass = (await import("./machines")).MachinesView;
 }
 
-export class PictureSwitch {
+export class ViewSwitch {
   readonly element = html("button", { type: "button" });
   /** The machines view; undefined while the diagram is shown. */
-  machines: Machines | undefined;
+  machines: MachinesView | undefined;
 
   /** @param showsMachines whether to start with the machines view, which must already be loaded */
   constructor(
@@ -31,7 +31,7 @@ export class PictureSwitch {
 
   async #toggle(): Promise<void> {
     const showsMachines = this.machines === undefined;
-    await loadMachines();
+    await loadMachinesView();
     this.#setView(showsMachines);
     this.actions.redraw();
   }

@@ -23,7 +23,7 @@ async function renderPng(svg: string, { width, height }: Layout): Promise<Blob> 
   });
 }
 
-export async function savePicture(layout: Layout, type: "svg" | "png"): Promise<void> {
+export async function saveDiagramImage(layout: Layout, type: "svg" | "png"): Promise<void> {
   const svg = markup(paint(layout));
   download(type === "svg" ? new Blob([svg], { type: "image/svg+xml" }) : await renderPng(svg, layout), `run.${type}`);
 }

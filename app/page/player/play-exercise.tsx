@@ -9,14 +9,14 @@ import type { OpenChapter } from "../state/chapter";
 import type { OpenExercise } from "../state/exercise";
 import { WhatIf } from "../state/what-if";
 import { reasonOf } from "../model/errors";
-import { MadeAtOnce } from "../output/use-near";
-import { movesIn, withMoves, type Move } from "./answer-moves";
+import { EagerRenderContext } from "../output/use-near";
+import { parseAnswerMoves, withMoves, type Move } from "./answer-moves";
 import { PlayerOutput } from "./output";
 
 const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(move ?? {}).toSorted());
 
 /** The run that the reader of an exercise plays by hand. */
-export class PlayedExercise {
+export class ExercisePlaySession {
   readonly whatIf = new WhatIf(async (request) => {
     const sendRequest = async (): Promise<WhatIfAnswer> =>
       ((await this.chapter.kernel.ask("distlab.what-if", request)) as WhatIfAnswer | null) ?? { kind: "unknown" };
@@ -27,8 +27,8 @@ export class PlayedExercise {
     return sendRequest();
   });
   /** The run as it was when playing began. */
-  readonly first = signal<ChangedRun | null>(null);
-  readonly trouble = signal<string | null>(null);
+  readonly initialRun = signal<ChangedRun | null>(null);
+  readonly error = signal<string | null>(null);
   /** The answer's text after moves were last written into it, to detect manual edits. */
   #lastWrittenText: string | null = null;
 
@@ -40,46 +40,46 @@ export class PlayedExercise {
   async #start(moves: readonly Move[]): Promise<WhatIfAnswer | null> {
     const { kernel } = this.chapter;
     // A kernel in which no cell has run does not have the library yet.
-    await kernel.prepare('import "distlab";');
+    await kernel.executeSilently('import "distlab";');
     return (await kernel.ask("distlab.begin-exercise", { exercise: this.exercise.id, moves })) as WhatIfAnswer | null;
   }
 
   /** Replays the moves in the current answer, and lets the reader continue from there. */
   async begin(): Promise<void> {
-    const moves = movesIn(this.exercise.text.peek());
+    const moves = parseAnswerMoves(this.exercise.text.peek());
     const reply = await this.#start(moves ?? []).catch((error: unknown): WhatIfAnswer => {
       return { kind: "refused", reason: reasonOf(error) };
     });
-    this.trouble.value =
+    this.error.value =
       reply?.kind === "refused" ? reply.reason : reply ? null : "The run does not answer. Reload the page.";
     if (reply?.kind !== "changed") return;
-    this.first.value = reply;
-    this.whatIf.begin(reply);
-    if (moves === null) this.whatIf.refuse("Your answer is not a plain list of moves, so this run starts empty.");
+    this.initialRun.value = reply;
+    this.whatIf.beginManualRun(reply);
+    if (moves === null) this.whatIf.showProblem("Your answer is not a plain list of moves, so this run starts empty.");
   }
 
-  useMoves(): void {
+  writeMovesToAnswer(): void {
     this.#lastWrittenText = withMoves(this.exercise.text.peek(), this.whatIf.future.peek()!.code);
     this.exercise.edit(this.#lastWrittenText);
   }
 
   /** Called before a check: writes the played moves into the answer, unless the reader has typed different ones. */
-  handIn(): void {
+  syncAnswer(): void {
     const text = this.exercise.text.peek();
     const playedMoves =
       this.whatIf.future.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? [];
-    const answerMoves = movesIn(text)?.map(moveKeyOf);
+    const answerMoves = parseAnswerMoves(text)?.map(moveKeyOf);
     const extendsAnswer =
       answerMoves !== undefined &&
       playedMoves.length > answerMoves.length &&
       answerMoves.every((move, index) => move === playedMoves[index]);
-    if (extendsAnswer || (playedMoves.length > 0 && text === this.#lastWrittenText)) this.useMoves();
+    if (extendsAnswer || (playedMoves.length > 0 && text === this.#lastWrittenText)) this.writeMovesToAnswer();
   }
 }
 
-export function PlayExercise({ played: session }: { played: PlayedExercise }): JSX.Element {
+export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX.Element {
   const { whatIf } = session;
-  const [initialRun, changedRun, error] = [session.first.value, whatIf.future.value, session.trouble.value];
+  const [initialRun, changedRun, error] = [session.initialRun.value, whatIf.future.value, session.error.value];
   if (initialRun === null || changedRun === null) {
     return (
       <div class="play-exercise">
@@ -91,19 +91,19 @@ export function PlayExercise({ played: session }: { played: PlayedExercise }): J
     );
   }
   const writeMovesButton = (
-    <button type="button" class="small" disabled={changedRun.changes.length === 0} onClick={() => session.useMoves()}>
+    <button type="button" class="small" disabled={changedRun.changes.length === 0} onClick={() => session.writeMovesToAnswer()}>
       Use these moves as my answer
     </button>
   );
   return (
     <div class="play-exercise">
-      <MadeAtOnce.Provider value>
+      <EagerRenderContext.Provider value>
         <PlayerOutput
           value={initialRun.model}
           run={{ player: initialRun.original, whatIf }}
           actions={writeMovesButton}
         />
-      </MadeAtOnce.Provider>
+      </EagerRenderContext.Provider>
     </div>
   );
 }

@@ -5,49 +5,49 @@
 import type { Finds } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { Scaled, Side } from "../state/what-if";
-import type { ThingAt } from "./things";
+import type { ScaleChange, RunSide } from "../state/what-if";
+import type { TargetHit } from "./things";
 
 /** The page's additions to the player: a button and callbacks. */
-export interface PageAdditions {
+export interface PlayerHooks {
   /** The "What if …" button. The Enter key activates it too. */
   readonly control?: HTMLElement;
   /** Called when the step changes, with its first trace event and its time. */
   readonly onEvent?: (event: number, at: number) => void;
   /** Called when the reader clicks a node, message or link, after the player has moved to that step. */
-  readonly onThing?: (hit: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
+  readonly onTargetClick?: (hit: TargetHit, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
   /** Called when the reader moves the load or latency slider. */
-  readonly onScale?: (scaling: Scaled) => Promise<void>;
+  readonly onScale?: (scaling: ScaleChange) => Promise<void>;
   /** Called when the player switches between the original and the changed run. */
-  readonly onSide?: (side: Side) => void;
+  readonly onSideChange?: (side: RunSide) => void;
   /** Toggles the code panel. Undefined if there is no code to show. */
-  readonly onCode?: () => void;
+  readonly onToggleCode?: () => void;
   /** Called after the player has handled a key. */
-  readonly onKeyed?: () => void;
+  readonly onKeyHandled?: () => void;
 }
 
-type BySide<Value> = { readonly [side in Side]?: Value | undefined };
+type BySide<Value> = { readonly [side in RunSide]?: Value | undefined };
 
 /** The runs that a player shows: only the original, or the original and a changed run. */
-export interface Runs {
+export interface PlayerRuns {
   readonly models: BySide<PlayerModel>;
   /** The time at which two runs diverge, and the times of their differences. */
-  readonly compared?: { readonly partsAt: number; readonly differences: readonly number[] };
-  readonly long?: LongRuns;
+  readonly comparison?: { readonly divergesAt: number; readonly differences: readonly number[] };
+  readonly longRunSource?: LongRunSource;
 }
 
 /** Access to runs that are too long to draw whole, and are loaded from the kernel in parts. */
-export interface LongRuns {
-  readonly events: BySide<number>;
+export interface LongRunSource {
+  readonly eventCounts: BySide<number>;
   /** Loads the part that contains an event; null if the kernel no longer has the run. */
-  readonly part: (side: Side, event: number) => Promise<OtherPart | null>;
-  readonly find: (side: Side, query: string) => Promise<Finds | null>;
+  readonly loadPart: (side: RunSide, event: number) => Promise<OtherPart | null>;
+  readonly find: (side: RunSide, query: string) => Promise<Finds | null>;
 }
 
-export const otherThan = (side: Side): Side => (side === "before" ? "after" : "before");
+export const oppositeSide = (side: RunSide): RunSide => (side === "before" ? "after" : "before");
 
 /** The index of the last step that begins at or before a trace event. */
-export function stepOf({ steps }: PlayerModel, event: number): number {
+export function stepIndexOfEvent({ steps }: PlayerModel, event: number): number {
   return Math.max(
     0,
     steps.findLastIndex((step) => step.event <= event),

@@ -10,22 +10,22 @@ import { pageStyle } from "./page-style";
 
 interface ShellActions {
   /** The run's model as drawn, with repetitive steps folded. `unfoldedModel` has all steps. */
-  drawn(): PlayerModel;
-  unfolded(): PlayerModel;
+  drawnModel(): PlayerModel;
+  unfoldedModel(): PlayerModel;
   /** Called when the slider has become shorter, because more buttons are visible. */
   onSliderResize(): void;
-  readonly onCode: (() => void) | undefined;
+  readonly onToggleCode: (() => void) | undefined;
 }
 
-export class Shell {
-  private readonly offer = html("div", { class: "dlp-offer" }, html("slot"));
-  private readonly code = html("div", { class: "dlp-code" }, html("slot", { name: "code" }));
+export class PlayerShell {
+  private readonly whatIfSlot = html("div", { class: "dlp-offer" }, html("slot"));
+  private readonly codeSlot = html("div", { class: "dlp-code" }, html("slot", { name: "code" }));
   private readonly codeButton = html(
     "button",
     { type: "button", class: "dlp-coder", title: "The lines that ran in this step (C)" },
     "Show code",
   );
-  private readonly taller = html("button", { type: "button" });
+  private readonly heightButton = html("button", { type: "button" });
   private readonly legend: Legend;
 
   constructor(
@@ -36,46 +36,46 @@ export class Shell {
     private readonly actions: ShellActions,
   ) {
     const save = async (type: "svg" | "png"): Promise<void> =>
-      (await import("./picture")).savePicture(actions.unfolded().layout, type);
+      (await import("./picture")).saveDiagramImage(actions.unfoldedModel().layout, type);
     this.legend = new Legend(
-      () => actions.drawn().layout,
+      () => actions.drawnModel().layout,
       (type) => void save(type),
     );
-    this.taller.addEventListener("click", () => {
+    this.heightButton.addEventListener("click", () => {
       root.toggleAttribute("data-tall");
       this.refresh();
     });
-    this.codeButton.addEventListener("click", () => actions.onCode?.());
-    if (actions.onCode) controls.menuButton.before(this.codeButton);
-    controls.menu.append(this.taller, this.legend.element, html("slot", { name: "menu" }));
+    this.codeButton.addEventListener("click", () => actions.onToggleCode?.());
+    if (actions.onToggleCode) controls.menuButton.before(this.codeButton);
+    controls.menu.append(this.heightButton, this.legend.element, html("slot", { name: "menu" }));
     root.prepend(controls.element);
-    body.append(panes, this.offer, this.code);
+    body.append(panes, this.whatIfSlot, this.codeSlot);
     root.append(html("style", {}, pageStyle));
   }
 
-  get isQuiet(): boolean {
+  get areControlsCollapsed(): boolean {
     return this.root.hasAttribute("data-quiet");
   }
 
   /** Hides all controls but Play, the slider and "What if …", until the first interaction or keyboard focus. */
-  quieten(): void {
+  collapseControls(): void {
     this.root.toggleAttribute("data-quiet", true);
     // Expanding on pointerdown would move the target before the click completes.
-    for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.wake());
+    for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.expandControls());
     this.root.addEventListener("focusin", ({ target }) => {
-      if ((target as Element).matches(":focus-visible")) this.wake();
+      if ((target as Element).matches(":focus-visible")) this.expandControls();
     });
   }
 
-  wake(): void {
-    if (!this.isQuiet) return;
+  expandControls(): void {
+    if (!this.areControlsCollapsed) return;
     this.root.removeAttribute("data-quiet");
     this.actions.onSliderResize();
   }
 
   showSlot(name: "offer" | "code", isOpen: boolean): void {
     this.root.toggleAttribute(`data-${name}`, isOpen);
-    if (isOpen) this.wake();
+    if (isOpen) this.expandControls();
     if (name === "code") this.codeButton.textContent = isOpen ? "Hide code" : "Show code";
   }
 
@@ -84,31 +84,31 @@ export class Shell {
     this.legend.refresh();
     const { scrollHeight = 0, clientHeight = 0 } = this.panes.querySelector(".is-chosen .dlp-scroll") ?? {};
     const isTall = this.root.hasAttribute("data-tall");
-    this.taller.textContent = isTall ? "Make the drawing shorter" : "Make the drawing taller";
-    this.taller.hidden = !isTall && scrollHeight <= clientHeight + 8;
+    this.heightButton.textContent = isTall ? "Make the drawing shorter" : "Make the drawing taller";
+    this.heightButton.hidden = !isTall && scrollHeight <= clientHeight + 8;
   }
 
   get bottom(): number {
-    return Math.max(...[this.panes, this.offer, this.code].map((element) => element.getBoundingClientRect().bottom));
+    return Math.max(...[this.panes, this.whatIfSlot, this.codeSlot].map((element) => element.getBoundingClientRect().bottom));
   }
 
   get hasFocusInDrawing(): boolean {
     return (
-      this.body.matches(":focus-within") && ![this.offer, this.code].some((element) => element.matches(":focus-within"))
+      this.body.matches(":focus-within") && ![this.whatIfSlot, this.codeSlot].some((element) => element.matches(":focus-within"))
     );
   }
 
   /** The index of the control that has the focus, or -1. */
-  get focused(): number {
-    return this.focusable().indexOf((this.root.getRootNode() as ShadowRoot).activeElement as HTMLElement);
+  get focusedIndex(): number {
+    return this.focusableElements().indexOf((this.root.getRootNode() as ShadowRoot).activeElement as HTMLElement);
   }
 
   /** Gives the focus back to a control, unless the reader has put it elsewhere since. */
   restoreFocus(index: number): void {
-    if (document.activeElement === document.body) this.focusable()[index]?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) this.focusableElements()[index]?.focus({ preventScroll: true });
   }
 
-  private focusable(): HTMLElement[] {
+  private focusableElements(): HTMLElement[] {
     return [this.root, ...this.root.querySelectorAll<HTMLElement>("button, input, select, [tabindex]")];
   }
 }

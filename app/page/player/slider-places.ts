@@ -3,10 +3,10 @@
  * undefined. If only a part of a long run is drawn, the slider counts all `eventCount` events of the run.
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
-import { stepOf } from "./runs";
+import { stepIndexOfEvent } from "./runs";
 
 /** A trace event to highlight, with the name of its node. */
-export interface Marked {
+export interface MarkedEvent {
   readonly event: number;
   readonly node: string;
 }
@@ -17,27 +17,27 @@ export function sliderValue(index: number, { steps, beyond }: PlayerModel, event
 }
 
 /** An event's slider position, from 0 to 1; undefined if it is out of range. */
-export function shareOf(event: number, model: PlayerModel, eventCount: number | undefined): number | undefined {
+export function sliderFractionOf(event: number, model: PlayerModel, eventCount: number | undefined): number | undefined {
   const { steps, beyond } = model;
   if (eventCount !== undefined) return event / Math.max(1, eventCount - 1);
   const isOutOfRange = (beyond?.earlier && event < steps[0]!.event) || (beyond?.later && event > steps.at(-1)!.event);
-  return isOutOfRange ? undefined : stepOf(model, event) / Math.max(1, steps.length - 1);
+  return isOutOfRange ? undefined : stepIndexOfEvent(model, event) / Math.max(1, steps.length - 1);
 }
 
 /** Finds the marked events' steps in the drawn diagram, and their slider positions from 0 to 1. */
-export function placeMarks(
-  markedEvents: readonly Marked[],
+export function locateMarkedEvents(
+  markedEvents: readonly MarkedEvent[],
   model: PlayerModel,
   unfolded: PlayerModel,
   eventCount: number | undefined,
-): { readonly steps: readonly (Marked & { readonly step: number })[]; readonly shares: readonly number[] } {
+): { readonly steps: readonly (MarkedEvent & { readonly step: number })[]; readonly fractions: readonly number[] } {
   const [first, last] = [unfolded.steps[0]!.event, unfolded.beyond?.later ? unfolded.steps.at(-1)!.event : Infinity];
   const steps = markedEvents
     .filter(({ event }) => first <= event && event <= last)
-    .map((mark) => ({ ...mark, step: stepOf(model, mark.event) }));
+    .map((mark) => ({ ...mark, step: stepIndexOfEvent(model, mark.event) }));
   const fractions =
     eventCount === undefined
       ? steps.map(({ step }) => step / Math.max(1, model.steps.length - 1))
       : markedEvents.map(({ event }) => event / (eventCount - 1));
-  return { steps, shares: fractions };
+  return { steps, fractions };
 }

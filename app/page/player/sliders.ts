@@ -87,7 +87,7 @@ class Slider {
   }
 }
 
-export class Sliders {
+export class ScaleSliders {
   readonly element = html("div", { class: "dlm-sliders", role: "group", "aria-label": "From this moment on" });
   readonly #sliders = new Map<ScaleKind, Slider>();
 
@@ -108,7 +108,7 @@ export class Sliders {
   }
 
   /** Scrolls so that the slider stays under the pointer when the change's result appears above the player. */
-  keep(kind: ScaleKind, top: number): void {
+  restorePosition(kind: ScaleKind, top: number): void {
     const { input } = this.#sliders.get(kind)!;
     const shift = input.getBoundingClientRect().top - top;
     // A shift of half a window or more means that the reader has scrolled away, so do not scroll back.

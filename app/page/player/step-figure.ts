@@ -1,19 +1,19 @@
 /** Shows the custom figure that a cell provides for each step of a run, in the player's side panel. */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import { surroundings } from "../surroundings";
-import { stepOf } from "./runs";
+import { pageEnvironment } from "../surroundings";
+import { stepIndexOfEvent } from "./runs";
 
 export class StepFigure {
   readonly element = html("div", { class: "dlp-figure" });
-  private shown: string | undefined;
+  private currentSvg: string | undefined;
 
   /** @param unfolded the run's model with no steps collapsed, since figures are indexed by step */
   show(unfolded: PlayerModel, event: number): void {
     const { figures } = unfolded;
-    const svg = figures?.svgs?.[figures.ofStep[stepOf(unfolded, event)]!];
-    if (svg === this.shown) return;
-    this.shown = svg;
-    this.element.replaceChildren((svg && surroundings.safeSvg(svg)) ?? "");
+    const svg = figures?.svgs?.[figures.ofStep[stepIndexOfEvent(unfolded, event)]!];
+    if (svg === this.currentSvg) return;
+    this.currentSvg = svg;
+    this.element.replaceChildren((svg && pageEnvironment.sanitizeSvg(svg)) ?? "");
   }
 }

@@ -2,9 +2,9 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ShadowContent, type Size } from "../output/shadow";
-import { MadeAtOnce } from "../output/use-near";
-import { surroundings } from "../surroundings";
-import { PlayerOutput, Progress, type Changeable } from "./output";
+import { EagerRenderContext } from "../output/use-near";
+import { pageEnvironment } from "../surroundings";
+import { PlayerOutput, WhatIfStatus, type ChangeableRun } from "./output";
 
 /** The smallest scale at which a picture's text is readable. */
 const minReadableScale = 0.75;
@@ -65,7 +65,7 @@ function fitToWidth(picture: SVGSVGElement, availableWidth: number, { width, hei
 
 function createPicture(source: string): Node | null {
   const container = document.createElement("div");
-  container.append(surroundings.safeSvg(source) ?? "");
+  container.append(pageEnvironment.sanitizeSvg(source) ?? "");
   const picture = container.querySelector("svg");
   if (picture === null) return null;
   // Parse the size from the source, since the prerenderer's DOM does not provide it.
@@ -95,28 +95,28 @@ interface Properties {
   readonly label: string;
   readonly size: Size | null;
   /** The kernel's run that the picture shows. Undefined without a kernel. */
-  readonly run: Changeable | undefined;
+  readonly run: ChangeableRun | undefined;
 }
 
-export function StillRun({ source, label, size, run }: Properties): JSX.Element {
-  const model = run?.whatIf.woken.value?.model ?? null;
+export function StaticRun({ source, label, size, run }: Properties): JSX.Element {
+  const model = run?.whatIf.activatedPlayer.value?.model ?? null;
   const previousRunName = useRef(run?.player);
   useLayoutEffect(() => {
     // If the cell has produced another run while the player is open, load that run into the player.
-    if (run && previousRunName.current !== run.player && run.whatIf.woken.peek() !== null)
-      void run.whatIf.wake(run.player);
+    if (run && previousRunName.current !== run.player && run.whatIf.activatedPlayer.peek() !== null)
+      void run.whatIf.activatePlayer(run.player);
     previousRunName.current = run?.player;
   }, [run?.player]);
-  const picture = <ShadowContent content={source} make={createPicture} label={label} size={size} />;
+  const picture = <ShadowContent content={source} render={createPicture} label={label} size={size} />;
   if (run === undefined) return <div class="still-run">{picture}</div>;
   const { player, whatIf } = run;
   if (model !== null) {
     return (
-      <MadeAtOnce.Provider value>
+      <EagerRenderContext.Provider value>
         <PlayerOutput value={model} run={run}>
           {picture}
         </PlayerOutput>
-      </MadeAtOnce.Provider>
+      </EagerRenderContext.Provider>
     );
   }
   const handleClick = (event: MouseEvent): void => {
@@ -136,13 +136,13 @@ export function StillRun({ source, label, size, run }: Properties): JSX.Element 
       clickedLabel instanceof SVGTextElement
         ? { x: Number(clickedLabel.getAttribute("x")) + 8, y: Number(clickedLabel.getAttribute("y")) - 4 }
         : { x, y };
-    void whatIf.wake(player, { kind: "touch", ...point, byFinger: (event as PointerEvent).pointerType === "touch" });
+    void whatIf.activatePlayer(player, { kind: "touch", ...point, byFinger: (event as PointerEvent).pointerType === "touch" });
   };
   return (
     <div class="still-run can-wake" onClick={handleClick}>
-      <Progress whatIf={whatIf} />
+      <WhatIfStatus whatIf={whatIf} />
       {picture}
-      <button type="button" class="small" onClick={() => void whatIf.wake(player, { kind: "answer" })}>
+      <button type="button" class="small" onClick={() => void whatIf.activatePlayer(player, { kind: "answer" })}>
         Play or change this run
       </button>
     </div>

@@ -8,16 +8,16 @@ import type { PlayerModel } from "../../../lib/draw/player/model";
 import { timeOf } from "../../../lib/draw/player/playback";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
 import type { WhatIf } from "../state/what-if";
-import { MenuList, moveWithin, useOpenList, type MenuItem } from "../views/menu";
-import { changeFor, linkOf, movesOf, nameOf, verbsOf } from "./choices";
-import type { ThingAt } from "./things";
+import { MenuList, moveMenuFocus, useOpenMenu, type MenuItem } from "../views/menu";
+import { interventionFor, nearestLinkOf, movesInvolving, menuTitleOf, menuLabelsOf } from "./choices";
+import type { TargetHit } from "./things";
 
 /** The number of moves that fit in the menu. The "What next …" panel lists all of them. */
 const maxMoves = 8;
 
 /** A click on a node, message or link. */
-export interface Clicked {
-  readonly at: ThingAt;
+export interface TargetClick {
+  readonly hit: TargetHit;
   readonly model: PlayerModel;
   /** The click's position, in pixels from the player's top left corner. */
   readonly x: number;
@@ -25,7 +25,7 @@ export interface Clicked {
 }
 
 interface Properties {
-  readonly clicked: Clicked;
+  readonly click: TargetClick;
   readonly whatIf: WhatIf;
   readonly onClose: () => void;
   /** Forwards a key press to the player. */
@@ -35,42 +35,42 @@ interface Properties {
 type AvailableChoices = Possibilities | NextStep | null;
 
 /** The choices at the clicked time; null until the kernel replies. */
-function useAvailableChoices({ clicked: { at: hit, model }, whatIf }: Properties): AvailableChoices {
+function useAvailableChoices({ click: { hit, model }, whatIf }: Properties): AvailableChoices {
   const [choices, setChoices] = useState<AvailableChoices>(null);
   useLayoutEffect(() => {
     // Pass `true`, so that merely opening the menu does not run the cell if the kernel lacks the run.
-    void whatIf.possible(whatIf.momentAt(model.steps[hit.index]!.event), true).then(setChoices);
+    void whatIf.fetchChoices(whatIf.momentAt(model.steps[hit.index]!.event), true).then(setChoices);
   }, []);
   return choices;
 }
 
 function menuItemsFor(
-  { clicked: { at: hit, model }, whatIf }: Properties,
+  { click: { hit, model }, whatIf }: Properties,
   loadedChoices: AvailableChoices,
 ): readonly MenuItem[] {
   const moment = whatIf.momentAt(model.steps[hit.index]!.event);
   const applyChoice = async (verb: string): Promise<void> => {
-    const choices = loadedChoices ?? (await whatIf.possible(moment, false));
-    if (choices?.kind !== "possible") return choices ? whatIf.offerNow() : undefined;
-    const intervention = changeFor(model, hit, verb, choices);
-    if (intervention === undefined) whatIf.refuse("At this moment, that is not possible.");
+    const choices = loadedChoices ?? (await whatIf.fetchChoices(moment, false));
+    if (choices?.kind !== "possible") return choices ? whatIf.offerChoices() : undefined;
+    const intervention = interventionFor(model, hit, verb, choices);
+    if (intervention === undefined) whatIf.showProblem("At this moment, that is not possible.");
     else await whatIf.change(intervention, moment);
   };
-  const openPanel = (): void => void whatIf.offerNow();
+  const openPanel = (): void => void whatIf.offerChoices();
   if (model.time === "ms" && loadedChoices?.kind !== "next") {
     const prepare = (verb: string): void => {
-      const intervention = loadedChoices ? changeFor(model, hit, verb, loadedChoices) : undefined;
-      if (intervention) whatIf.prepare(intervention, moment);
+      const intervention = loadedChoices ? interventionFor(model, hit, verb, loadedChoices) : undefined;
+      if (intervention) whatIf.prefetch(intervention, moment);
     };
-    const items = verbsOf(model, hit).map((verb) => ({
+    const items = menuLabelsOf(model, hit).map((verb) => ({
       label: verb,
       act: () => void applyChoice(verb),
       prepare: () => prepare(verb),
     }));
-    const cut = { label: "Cut one link …", act: () => void whatIf.offerNow(linkOf(model, hit.thing)) };
-    return [...items, ...(hit.thing.kind === "node" ? [] : [cut]), { label: "More …", act: openPanel }];
+    const cut = { label: "Cut one link …", act: () => void whatIf.offerChoices(nearestLinkOf(model, hit.target)) };
+    return [...items, ...(hit.target.kind === "node" ? [] : [cut]), { label: "More …", act: openPanel }];
   }
-  const moves = movesOf(model, hit, loadedChoices?.kind === "next" ? loadedChoices.moves : [])
+  const moves = movesInvolving(model, hit, loadedChoices?.kind === "next" ? loadedChoices.moves : [])
     .toSorted((left, right) => Number(left.impossible !== undefined) - Number(right.impossible !== undefined))
     .slice(0, maxMoves)
     .map(({ move, label, impossible }) => ({
@@ -90,9 +90,9 @@ function positionMenu(menu: HTMLElement, y: number): void {
   menu.style.setProperty("--y", `${fits ? y + 8 : Math.max(0, 56 - top, y - 8 - height)}px`);
 }
 
-export function ThingMenu(properties: Properties): JSX.Element {
-  const { clicked: click, onClose, onKey } = properties;
-  const { at: hit, model, x, y } = click;
+export function PlayerContextMenu(properties: Properties): JSX.Element {
+  const { click, onClose, onKey } = properties;
+  const { hit, model, x, y } = click;
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
   const items = menuItemsFor(properties, useAvailableChoices(properties));
@@ -100,8 +100,8 @@ export function ThingMenu(properties: Properties): JSX.Element {
     positionMenu(root.current!, y);
     root.current!.querySelector<HTMLElement>("button:enabled")?.focus({ preventScroll: true });
   }, [items.length]);
-  useOpenList(true, root, onClose);
-  const name = nameOf(model, hit.thing);
+  useOpenMenu(true, root, onClose);
+  const name = menuTitleOf(model, hit.target);
   return (
     <div
       class="thing-menu"
@@ -111,7 +111,7 @@ export function ThingMenu(properties: Properties): JSX.Element {
         event.stopPropagation();
         const isStepKey = event.key === "ArrowLeft" || event.key === "ArrowRight";
         if (isStepKey || event.key === "Escape" || event.key === "Tab") onClose();
-        else if (root.current !== null && moveWithin(root.current, event.key)) event.preventDefault();
+        else if (root.current !== null && moveMenuFocus(root.current, event.key)) event.preventDefault();
         if (isStepKey) onKey(event);
       }}
     >

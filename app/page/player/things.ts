@@ -4,7 +4,7 @@ import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { textWidth } from "../../../lib/draw/measure";
 import type { Arrow, Label, Layout } from "../../../lib/draw/space/layout";
 
-export type Thing =
+export type ClickTarget =
   /** `lane` is the index of the node's vertical line in the layout. */
   | { readonly kind: "node"; readonly lane: number }
   | { readonly kind: "message"; readonly arrow: Arrow }
@@ -14,8 +14,8 @@ export type Thing =
   | { readonly kind: "link"; readonly ends: readonly [number, number]; readonly cut: number | undefined };
 
 /** A clicked item, and the index of the step at which it was clicked. */
-export interface ThingAt {
-  readonly thing: Thing;
+export interface TargetHit {
+  readonly target: ClickTarget;
   readonly index: number;
 }
 
@@ -30,7 +30,7 @@ function distanceToArrow({ x1, y1, x2, y2 }: Arrow, x: number, y: number): numbe
 }
 
 /** A label's bounding box, in the page's font. */
-export function boxOf({ text, x, y, bold }: Label): { x: number; y: number; width: number; height: number } {
+export function labelBoxOf({ text, x, y, bold }: Label): { x: number; y: number; width: number; height: number } {
   return { x, y: y - 10, width: textWidth(text, 10.4, bold), height: 13 };
 }
 
@@ -47,7 +47,7 @@ export function arrowOfLabel({ arrows, bars }: Layout, label: Label): Arrow | un
   const matchingArrows = sentArrows.filter((arrow) => text.startsWith(kindOfArrow(arrow)));
   // The label may be that of a client's operation, which has the same colour as a message's label.
   if (matchingArrows.length === 0 && bars.some((bar) => bar.event === event && bar.lane === lane)) return undefined;
-  const { x, y, width } = boxOf(label);
+  const { x, y, width } = labelBoxOf(label);
   return nearestArrow(matchingArrows.length > 0 ? matchingArrows : sentArrows, x + width / 2, y + 6);
 }
 
@@ -63,33 +63,33 @@ function lastStepOfNode({ steps }: PlayerModel, index: number, lane: number): nu
 }
 
 interface HitTestOptions {
-  readonly byFinger?: boolean;
+  readonly isTouch?: boolean;
   /** The index of the player's current step. */
   readonly index?: number;
 }
 
 /** The item at a point of the diagram, if any. */
-export function thingAt(model: PlayerModel, x: number, y: number, options: HitTestOptions = {}): ThingAt | undefined {
+export function hitTest(model: PlayerModel, x: number, y: number, options: HitTestOptions = {}): TargetHit | undefined {
   const { layout } = model;
   const { lanes, arrows, labels, left } = layout;
-  const tolerance = hitTolerances[options.byFinger ? "finger" : "mouse"];
+  const tolerance = hitTolerances[options.isTouch ? "finger" : "mouse"];
   const index = Math.max(0, stepAtHeight(model, y + 4));
-  const messageHit = (arrow: Arrow): ThingAt => {
+  const messageHit = (arrow: Arrow): TargetHit => {
     // Clamp to the steps in which the message is in flight, preferring the current step.
     const last = arrow.ended < 0 ? Infinity : arrow.ended - 1;
     const isInFlightNow = options.index !== undefined && arrow.sent <= options.index && options.index <= last;
     return {
-      thing: { kind: "message", arrow },
+      target: { kind: "message", arrow },
       index: isInFlightNow ? options.index : Math.max(0, arrow.sent, Math.min(index, last)),
     };
   };
   const label = labels.find((candidate) => {
-    const box = boxOf(candidate);
+    const box = labelBoxOf(candidate);
     return x >= box.x - 2 && x <= box.x + box.width + 2 && y >= box.y - 2 && y <= box.y + box.height + 2;
   });
   const labelledArrow = label && arrowOfLabel(layout, label);
   const lane = lanes.findIndex((candidate) => Math.abs(candidate.x - x) <= (labelledArrow ? 3 : tolerance.line));
-  if (lane >= 0) return { thing: { kind: "node", lane }, index: lastStepOfNode(model, index, lane) };
+  if (lane >= 0) return { target: { kind: "node", lane }, index: lastStepOfNode(model, index, lane) };
   const isOnPartition = layout.walls.some(
     (wall) => Math.abs(wall.x - x) <= (labelledArrow ? 3 : 6) && wall.y1 <= y && y <= wall.y2,
   );
@@ -99,5 +99,5 @@ export function thingAt(model: PlayerModel, x: number, y: number, options: HitTe
   if (hitArrow && !isOnPartition) return messageHit(hitArrow);
   const laneToLeft = lanes.findLastIndex((candidate) => candidate.x < x);
   if (x < left || laneToLeft < 0 || laneToLeft === lanes.length - 1) return undefined;
-  return { thing: { kind: "links", lane: laneToLeft }, index };
+  return { target: { kind: "links", lane: laneToLeft }, index };
 }

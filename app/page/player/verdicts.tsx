@@ -1,9 +1,9 @@
 /** A cell's table of verdicts (✓ or ✗: whether a property held). Clicking a verdict plays its run below the table. */
 import type { JSX } from "preact";
 import { isObject, type Json } from "../../notebook/json";
-import { MadeAtOnce } from "../output/use-near";
+import { EagerRenderContext } from "../output/use-near";
 import type { WhatIf } from "../state/what-if";
-import { PlayerOutput, Progress } from "./output";
+import { PlayerOutput, WhatIfStatus } from "./output";
 
 /** The table cell of a verdict that can be played, and the name of its run in the kernel. */
 interface PlayableRun {
@@ -43,16 +43,16 @@ interface Properties {
   /** The state through which runs are loaded from the kernel and changed. Undefined without a kernel. */
   readonly whatIf: WhatIf | undefined;
   /** The static table, shown without a kernel or if the data is invalid. */
-  readonly still: JSX.Element;
+  readonly fallback: JSX.Element;
 }
 
-export function VerdictTable({ value, whatIf, still: fallback }: Properties): JSX.Element {
+export function VerdictTable({ value, whatIf, fallback }: Properties): JSX.Element {
   if (whatIf === undefined || !isVerdictTableData(value)) return fallback;
   const { heads: headers, numeric, cells, caption, runs } = value;
   // The player closes if its run is no longer in the table.
-  const { player, model } = whatIf.woken.value ?? {};
+  const { player, model } = whatIf.activatedPlayer.value ?? {};
   const activeRun = runs.find(({ name }) => name === player);
-  const play = ({ name }: PlayableRun): Promise<void> => whatIf.wake(name, { kind: "answer" });
+  const play = ({ name }: PlayableRun): Promise<void> => whatIf.activatePlayer(name, { kind: "answer" });
   const renderCell = (text: string, row: number, column: number): JSX.Element => {
     const run = runs.find((item) => item.row === row && item.column === column);
     const label = `${cells[row]![0]}, ${headers[column]}: ${text}. Play this run`;
@@ -70,7 +70,7 @@ export function VerdictTable({ value, whatIf, still: fallback }: Properties): JS
   };
   return (
     <div class="verdicts">
-      {activeRun ? null : <Progress whatIf={whatIf} />}
+      {activeRun ? null : <WhatIfStatus whatIf={whatIf} />}
       <div class="verdicts-frame">
         <table>
           {caption === "" ? null : <caption>{caption}</caption>}
@@ -91,9 +91,9 @@ export function VerdictTable({ value, whatIf, still: fallback }: Properties): JS
         </table>
       </div>
       {activeRun && model ? (
-        <MadeAtOnce.Provider value>
+        <EagerRenderContext.Provider value>
           <PlayerOutput key={activeRun.name} value={model} run={{ player: activeRun.name, whatIf }} />
-        </MadeAtOnce.Provider>
+        </EagerRenderContext.Provider>
       ) : (
         <p class="verdicts-invitation">Click an underlined verdict to play its run.</p>
       )}

@@ -7,7 +7,7 @@ import { useState } from "preact/hooks";
 import { choicesOfMessage, choicesOfNode, cutOf, othersThan, type Choice } from "../../../lib/what-if/choices";
 import type { Intervention } from "../../../lib/what-if/intervention";
 import type { Possibilities } from "../../../lib/what-if/messages";
-import type { Offer, WhatIf } from "../state/what-if";
+import type { OfferedChoices, WhatIf } from "../state/what-if";
 import { NextSteps } from "./next-steps";
 
 type InterventionHandler = (change: Intervention) => void;
@@ -42,14 +42,14 @@ function ChoiceRow({ name, choices, choose, prepare }: RowProperties): JSX.Eleme
 }
 
 interface ChoicesProperties {
-  readonly possible: Possibilities;
-  readonly link: Offer["link"];
+  readonly possibilities: Possibilities;
+  readonly link: OfferedChoices["link"];
   readonly choose: InterventionHandler;
 }
 
 /** A form that cuts one link, or all links across the gap between two lanes, in one or both directions. */
 function CutLinkForm({
-  possible: possibilities,
+  possibilities,
   link,
   forMs,
   choose,
@@ -107,7 +107,7 @@ function CutLinkForm({
 function Choices(
   properties: ChoicesProperties & { readonly refuse: (reason: string) => void; readonly prepare: InterventionHandler },
 ): JSX.Element {
-  const { possible: possibilities, link, prepare } = properties;
+  const { possibilities, link, prepare } = properties;
   const { nodes, messages, cuts } = possibilities;
   const [duration, setDuration] = useState("");
   const forMs = duration.trim() === "" ? undefined : Number(duration);
@@ -166,12 +166,12 @@ function Choices(
 }
 
 interface Properties {
-  readonly offer: Offer;
+  readonly offer: OfferedChoices;
   readonly whatIf: WhatIf;
   readonly onClose: () => void;
 }
 
-export function WhatIfOffer({
+export function WhatIfPanel({
   offer: { possible: possibilities, link, outlook },
   whatIf,
   onClose,
@@ -205,11 +205,11 @@ export function WhatIfOffer({
       </div>
       {possibilities.kind === "possible" ? (
         <Choices
-          possible={possibilities}
+          possibilities={possibilities}
           link={link}
           choose={(change) => void whatIf.change(change)}
-          prepare={(change) => whatIf.prepare(change)}
-          refuse={(reason) => whatIf.refuse(reason)}
+          prepare={(change) => whatIf.prefetch(change)}
+          refuse={(reason) => whatIf.showProblem(reason)}
         />
       ) : (
         <NextSteps next={possibilities} outlook={outlook} whatIf={whatIf} />

@@ -10,24 +10,24 @@
 import "./browser";
 import { signal } from "@preact/signals";
 import { render } from "preact";
-import type { KnownChapter } from "../../course/contract";
+import type { ChapterHydrationData } from "../../course/contract";
 import { readNotebook } from "../../notebook/notebook";
 import type { ChapterKernel } from "../client/kernel";
 import { loadMath } from "../prose/math";
-import { OpenChapter, prepared } from "../state/chapter";
-import { learn } from "../state/known";
+import { OpenChapter, preloaded } from "../state/chapter";
+import { applyHydrationData } from "../state/known";
 import { route } from "../state/route";
-import { markFar } from "../state/far";
-import { renderIn } from "../surroundings";
+import { deferLayout } from "../state/far";
+import { setPageEnvironment } from "../surroundings";
 import { App } from "../views/app";
-import { noteSections, sectionsOf } from "../views/sections";
-import { harmlessHtml, safeProse, safeSvg } from "./safe";
+import { setSidebarSections, sectionsOf } from "../views/sections";
+import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./safe";
 
 /** A stub kernel with only the fields that the components read. */
 const openKernel = (): ChapterKernel =>
   ({ id: null, state: signal({ kind: "starting" }), generation: signal(0) }) as Partial<ChapterKernel> as ChapterKernel;
 
-renderIn({ base: "", frameAddress: "", openKernel, safeProse, harmlessHtml, safeSvg });
+setPageEnvironment({ base: "", frameAddress: "", openKernel, sanitizeProse, sanitizeHtmlOutput, sanitizeSvg });
 
 const escapeHtml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
@@ -49,7 +49,7 @@ const maxCachedPages = 40;
 /** An LRU cache of rendered markup, keyed by its input. */
 const markupCache = new Map<string, string>();
 
-function markupOf(hydrationData: KnownChapter, notebook: unknown): string | null {
+function markupOf(hydrationData: ChapterHydrationData, notebook: unknown): string | null {
   const key = JSON.stringify(hydrationData, (name, value: unknown) => (ignoredFields.has(name) ? undefined : value));
   const markup = markupCache.get(key) ?? (notebook === null ? null : renderMarkup(hydrationData, notebook));
   if (markup === null) return null;
@@ -61,8 +61,8 @@ function markupOf(hydrationData: KnownChapter, notebook: unknown): string | null
 }
 
 /** Renders the components to HTML, then unmounts them. */
-function renderMarkup(hydrationData: KnownChapter, notebook: unknown): string {
-  learn(hydrationData);
+function renderMarkup(hydrationData: ChapterHydrationData, notebook: unknown): string {
+  applyHydrationData(hydrationData);
   const { chapter: id, map } = hydrationData;
   const chapter = new OpenChapter(
     id,
@@ -71,13 +71,13 @@ function renderMarkup(hydrationData: KnownChapter, notebook: unknown): string {
   );
   chapter.document.notebook.value = readNotebook(notebook);
   chapter.loading.value = "ready";
-  prepared.chapter = chapter;
-  noteSections(sectionsOf(chapter.document.notebook.value));
+  preloaded.chapter = chapter;
+  setSidebarSections(sectionsOf(chapter.document.notebook.value));
   route.value = { view: "chapter", chapter: id, section: null, cell: null, text: null };
   const root = document.createElement("div");
   render(<App />, root);
   serializeShadowRoots(root);
-  markFar([...root.querySelectorAll(".cells [data-cell]")]);
+  deferLayout([...root.querySelectorAll(".cells [data-cell]")]);
   const markup = root.innerHTML;
   render(null, root);
   return markup;
@@ -91,7 +91,7 @@ function renderMarkup(hydrationData: KnownChapter, notebook: unknown): string {
  */
 export async function chapterPage(
   indexHtml: string,
-  hydrationData: KnownChapter,
+  hydrationData: ChapterHydrationData,
   notebook: unknown,
 ): Promise<string | null> {
   await loadMath();

@@ -68,16 +68,16 @@ function parseFragment(markup: string): DocumentFragment {
   return template.content;
 }
 
-export const safeProse = (markup: string): DocumentFragment =>
+export const sanitizeProse = (markup: string): DocumentFragment =>
   parseFragment(stripDisallowedTags(markup, proseAllowlist));
 
 /** Parses HTML, or returns null if sanitizing would change it. */
-export function harmlessHtml(markup: string): DocumentFragment | null {
+export function sanitizeHtmlOutput(markup: string): DocumentFragment | null {
   return stripDisallowedTags(markup, outputAllowlist) === markup ? parseFragment(markup) : null;
 }
 
 /** Parses SVG, or returns null if sanitizing would change it or it loads any resource. */
-export function safeSvg(markup: string): SVGSVGElement | null {
+export function sanitizeSvg(markup: string): SVGSVGElement | null {
   if (
     stripDisallowedTags(markup, svgAllowlist) !== markup ||
     /@import|@font-face|image-set|url\(\s*["']?(?!#)/i.test(markup)

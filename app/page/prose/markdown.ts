@@ -4,12 +4,12 @@ import { typescriptLanguage } from "@codemirror/lang-javascript";
 import Markdown, { type MarkdownIt } from "markdown-it";
 import footnote from "markdown-it-footnote";
 import { hasPage } from "../../course/numbered";
-import { codeColours } from "../editor/theme";
-import { joined } from "../../notebook/notebook";
+import { codeHighlightStyle } from "../editor/theme";
+import { joinMultiline } from "../../notebook/notebook";
 import { slug } from "../../notebook/outline";
 import { addressOf } from "../state/address";
 import { mathRules, renderMath } from "./math";
-import { surroundings } from "../surroundings";
+import { pageEnvironment } from "../surroundings";
 import { isObject, type JsonObject } from "../../notebook/json";
 
 function createParser(): MarkdownIt {
@@ -42,7 +42,7 @@ function highlightBlock(code: HTMLElement): void {
     span.textContent = piece;
     pieces.append(span);
   };
-  highlightCode(text, typescriptLanguage.parser.parse(text), codeColours, appendToken, () => pieces.append("\n"));
+  highlightCode(text, typescriptLanguage.parser.parse(text), codeHighlightStyle, appendToken, () => pieces.append("\n"));
   code.replaceChildren(pieces);
 }
 
@@ -51,7 +51,7 @@ function attachmentDataUrl(source: string, attachments: JsonObject | undefined):
   const bundle = attachments?.[decodeURIComponent(source.slice("attachment:".length))];
   if (!isObject(bundle)) return null;
   const imageEntry = Object.entries(bundle).find(([mime]) => /^image\/(png|jpeg|gif|webp)$/.test(mime));
-  return imageEntry === undefined ? null : `data:${imageEntry[0]};base64,${joined(imageEntry[1]).trim()}`;
+  return imageEntry === undefined ? null : `data:${imageEntry[0]};base64,${joinMultiline(imageEntry[1]).trim()}`;
 }
 
 /** Points links to notebooks at their chapter pages, and opens external links in a new tab. */
@@ -122,7 +122,7 @@ const attachmentPath = "./attachment%3A";
 export function renderProse(source: string, options: ProseOptions): DocumentFragment {
   sharedParser ??= createParser();
   const text = source.replace(attachmentPattern, `$1${attachmentPath}`);
-  const fragment = surroundings.safeProse(sharedParser.render(text, { docId: options.cellId }));
+  const fragment = pageEnvironment.sanitizeProse(sharedParser.render(text, { docId: options.cellId }));
   for (const image of fragment.querySelectorAll("img")) {
     const imageUrl = image.getAttribute("src") ?? "";
     if (imageUrl.startsWith(attachmentPath))

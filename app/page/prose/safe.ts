@@ -47,7 +47,7 @@ purifier.addHook("uponSanitizeElement", (node, { tagName }) => {
 });
 
 /** Sanitizes HTML that was rendered from Markdown. */
-export function safeProse(html: string): DocumentFragment {
+export function sanitizeProse(html: string): DocumentFragment {
   return purifier.sanitize(html, {
     ...baseConfig,
     USE_PROFILES: { html: true },
@@ -60,7 +60,7 @@ export function safeProse(html: string): DocumentFragment {
  * Sanitizes an HTML output. Returns null if that would remove anything: the output then needs an iframe. Style sheets
  * are allowed, since the result is shown in a shadow root.
  */
-export function harmlessHtml(html: string): DocumentFragment | null {
+export function sanitizeHtmlOutput(html: string): DocumentFragment | null {
   const forbiddenTags = baseConfig.FORBID_TAGS!.filter((tag) => tag !== "style");
   const fragment = purifier.sanitize(html, {
     ...baseConfig,
@@ -80,7 +80,7 @@ export function harmlessHtml(html: string): DocumentFragment | null {
 }
 
 /** Sanitizes an SVG: removes scripts, links, images and foreign content. Returns null if no `<svg>` is left. */
-export function safeSvg(svg: string): SVGSVGElement | null {
+export function sanitizeSvg(svg: string): SVGSVGElement | null {
   const fragment = purifier.sanitize(svg, {
     USE_PROFILES: { svg: true, svgFilters: true },
     ADD_TAGS: ["style"],

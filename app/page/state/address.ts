@@ -11,9 +11,9 @@
  * `#/14-raft-election/cell:first-vote/term` redirect to the chapter's page, or show the chapter in index.html if the
  * server has no chapter pages.
  */
-import type { Findable } from "../../course/contract";
-import { failureIn, failureName, galleryId, hasPage, isShortAnswer } from "../../course/numbered";
-import { linkIn } from "../model/link-address";
+import type { SearchIndexEntry } from "../../course/contract";
+import { parseFailurePageName, failurePageName, galleryId, hasPage, isShortAnswer } from "../../course/numbered";
+import { parseLinkAddress } from "../model/link-address";
 
 export interface Route {
   /** The `stage` view shows a single run: a famous failure, or a run from a link. */
@@ -29,29 +29,29 @@ export interface Route {
 }
 
 /** A link's target within a chapter: a section, or a cell and optionally some words in it. */
-export type PlaceIn = { readonly section: string } | { readonly cell: string; readonly text?: string | undefined };
+export type ChapterAnchor = { readonly section: string } | { readonly cell: string; readonly text?: string | undefined };
 
 const cellPrefix = "cell:";
 const workbenchPrefix = "workbench:";
 
 /** The id of this page's chapter; null on index.html. */
-export const pageOf: string | null = document.documentElement.dataset["chapter"] ?? null;
+export const pageChapterId: string | null = document.documentElement.dataset["chapter"] ?? null;
 
 /** Whether the page is being prerendered, outside a browser (see ../prerender/main.tsx). */
 export const isPrerendering = document.documentElement.dataset["prerendering"] !== undefined;
 
 /** The chapter's id in a single-file export; otherwise null. */
-export const aloneWith: string | null = document.documentElement.dataset["alone"] ?? null;
+export const standaloneChapterId: string | null = document.documentElement.dataset["alone"] ?? null;
 
 /** A single-file export's default URL fragment. */
 const defaultFragment = document.documentElement.dataset["opens"] ?? "";
 
 /** The current URL fragment with its "#", or the export's default. */
-export const hashOf = (): string => location.hash || (defaultFragment === "" ? "" : `#${defaultFragment}`);
+export const currentHash = (): string => location.hash || (defaultFragment === "" ? "" : `#${defaultFragment}`);
 
 /** Whether chapters have their own pages. They do not on a Jupyter server or in a single-file export. */
-const hasChapterPages = aloneWith === null && !new URLSearchParams(location.search).has("base");
-const indexPage = pageOf === null ? "" : "index.html";
+const hasChapterPages = standaloneChapterId === null && !new URLSearchParams(location.search).has("base");
+const indexPage = pageChapterId === null ? "" : "index.html";
 
 export const homeAddress = `${indexPage}#/`;
 export const eveningAddress = `${indexPage}#evening`;
@@ -61,17 +61,17 @@ export const predictionsAddress = `${indexPage}#predictions`;
 export const notesAddress = `${indexPage}#notes`;
 
 /** The ids of the reader's own notebooks, filled when the course map loads. These have no HTML page of their own. */
-export const ownIds = new Set<string>();
+export const ownNotebookIds = new Set<string>();
 
-function formatAnchor(anchor: PlaceIn): string {
+function formatAnchor(anchor: ChapterAnchor): string {
   if ("section" in anchor) return `section-${encodeURIComponent(anchor.section)}`;
   const text = anchor.text === undefined ? "" : `/${encodeURIComponent(anchor.text)}`;
   return `cell-${encodeURIComponent(anchor.cell)}${text}`;
 }
 
 /** The URL of a chapter or notebook, or of a section or cell in it. */
-export function addressOf(chapter: string, anchor: PlaceIn | null = null): string {
-  if (hasChapterPages && hasPage(chapter) && !ownIds.has(chapter))
+export function addressOf(chapter: string, anchor: ChapterAnchor | null = null): string {
+  if (hasChapterPages && hasPage(chapter) && !ownNotebookIds.has(chapter))
     return `${chapter}.html${anchor === null ? "" : `#${formatAnchor(anchor)}`}`;
   const chapterUrl = `${indexPage}#/${encodeURIComponent(chapter)}`;
   if (anchor === null) return chapterUrl;
@@ -90,7 +90,7 @@ export function workbenchAddress(chapter: string, exercise: string): string {
 }
 
 /** The URL of a search result. */
-export function addressOfEntry({ kind, detail, chapter, cell, section, text }: Findable): string {
+export function addressOfEntry({ kind, detail, chapter, cell, section, text }: SearchIndexEntry): string {
   // A paragraph is identified by its first words.
   if (kind === "text" && cell !== null)
     return addressOf(chapter, { cell, text: (text ?? detail).split(" ", 6).join(" ") });
@@ -100,7 +100,7 @@ export function addressOfEntry({ kind, detail, chapter, cell, section, text }: F
 
 /** The URL of a famous failure's page, or of its section in the gallery if chapters have no pages of their own. */
 export const failureAddress = (id: string, section: string): string =>
-  hasChapterPages ? `${failureName(id)}.html` : addressOf(galleryId, { section });
+  hasChapterPages ? `${failurePageName(id)}.html` : addressOf(galleryId, { section });
 
 /** Decodes a URL component; null if it is empty. One with invalid escapes is taken literally. */
 function decode(part: string): string | null {
@@ -120,10 +120,10 @@ const namedViewOf = (hash: string): Route["view"] | undefined => namedViews.find
 function parseIndexRoute(hash: string): Route {
   const view = namedViewOf(hash);
   if (view !== undefined) return { view, ...emptyRouteFields };
-  const sharedLink = linkIn(hash);
-  if (sharedLink !== null && aloneWith !== null)
-    return { ...emptyRouteFields, view: "chapter", chapter: aloneWith, cell: sharedLink.cell };
-  const [first = "", second = "", third = ""] = (hash || `#/${aloneWith ?? ""}`).replace(/^#\/?/, "").split("/");
+  const sharedLink = parseLinkAddress(hash);
+  if (sharedLink !== null && standaloneChapterId !== null)
+    return { ...emptyRouteFields, view: "chapter", chapter: standaloneChapterId, cell: sharedLink.cell };
+  const [first = "", second = "", third = ""] = (hash || `#/${standaloneChapterId ?? ""}`).replace(/^#\/?/, "").split("/");
   const chapter = decode(first);
   if (chapter === null) return { view: "home", ...emptyRouteFields };
   const anchor = decode(second);
@@ -140,9 +140,9 @@ function parseIndexRoute(hash: string): Route {
 }
 
 /** Parses a URL fragment into a route. */
-export function readRoute(hash: string, chapter: string | null = pageOf): Route {
-  const [sharedLink, chapterId] = [linkIn(hash), chapter ?? aloneWith];
-  if (sharedLink?.kind === "run" || (chapterId === galleryId && failureIn(hash) !== null))
+export function parseRoute(hash: string, chapter: string | null = pageChapterId): Route {
+  const [sharedLink, chapterId] = [parseLinkAddress(hash), chapter ?? standaloneChapterId];
+  if (sharedLink?.kind === "run" || (chapterId === galleryId && parseFailurePageName(hash) !== null))
     return { ...emptyRouteFields, view: "stage", chapter: chapterId };
   if (chapter === null) return parseIndexRoute(hash);
   if (sharedLink !== null) return { ...emptyRouteFields, view: "chapter", chapter, cell: sharedLink.cell };
@@ -159,10 +159,10 @@ export function readRoute(hash: string, chapter: string | null = pageOf): Route 
 }
 
 /** The URL to redirect to if a fragment belongs to another page; otherwise null. */
-export function otherPage(hash: string): string | null {
+export function redirectUrlFor(hash: string): string | null {
   // A chapter's page was given a fragment of index.html.
-  if (pageOf !== null) return hash.startsWith("#/") || namedViewOf(hash) !== undefined ? `${indexPage}${hash}` : null;
-  const { chapter, section, cell, text, workbench } = readRoute(hash);
+  if (pageChapterId !== null) return hash.startsWith("#/") || namedViewOf(hash) !== undefined ? `${indexPage}${hash}` : null;
+  const { chapter, section, cell, text, workbench } = parseRoute(hash);
   // The reader's notebook "Q and A" has an id like a short answer's. index.html can show either kind.
   if (chapter === null || !hasChapterPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;
   if (workbench !== undefined) return workbenchAddress(chapter, workbench);

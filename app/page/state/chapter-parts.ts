@@ -12,7 +12,7 @@ export interface Notice {
   readonly action?: { readonly label: string; readonly act: () => void };
 }
 
-export interface ChapterParts {
+export interface ChapterContext {
   readonly id: string;
   /** Whether the backend has the course's API. False on a plain Jupyter server. */
   readonly isCourse: boolean;

@@ -4,35 +4,35 @@
 import { effect, signal } from "@preact/signals";
 import { announce } from "../announcer";
 import type { ChapterKernel } from "../client/kernel";
-import { surroundings } from "../surroundings";
+import { pageEnvironment } from "../surroundings";
 import { isSite } from "../client/site/site";
 import type { Command } from "../keys";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../lib/what-if/messages";
 import { controlsIn } from "../model/control";
-import { runNamesIn, spoken } from "../../notebook/display";
+import { runNamesIn, outputAnnouncement } from "../../notebook/display";
 import * as operations from "../model/operations";
-import { comesFirst } from "../near";
+import { suspendIdleWorkDuring } from "../near";
 import { ChapterDocument } from "./document";
-import { watchForEnd } from "./ended-tab";
-import { Redraw } from "./redraw";
+import { watchForTabCrash } from "./ended-tab";
+import { RedrawScheduler } from "./redraw";
 import { recoverRuns } from "./recover";
 import { Freshness } from "./freshness";
-import { HeldBackCells } from "./held-back";
-import { rerunsByItself } from "./rerun";
-import { replacedBy } from "./replaced";
+import { HiddenCells } from "./held-back";
+import { isAutoRerunOn } from "./rerun";
+import { undoNoticeFor } from "./replaced";
 import { offerUndo } from "./restore";
-import { stepTo } from "./route";
-import { Runner, type Ended } from "./runner";
+import { pushAnchor } from "./route";
+import { Runner, type FinishedRun } from "./runner";
 import { beforeLeaving } from "./leave";
 import { Saver } from "./saver";
 import { Progress } from "./progress";
-import { Times } from "./times";
-import { WhatIfs, type WhatIf } from "./what-if";
+import { RunTimes } from "./times";
+import { WhatIfRegistry, type WhatIf } from "./what-if";
 import type { Notice } from "./chapter-parts";
 import { withClipboard } from "./clipboard";
 
 /** The subject of a problem report: a cell, or the exercise below it. */
-export interface Reported {
+export interface ReportSubject {
   readonly cell: string;
   readonly answer?: { readonly id: string; readonly text: string };
 }
@@ -42,7 +42,7 @@ let noticeCount = 0;
 const maxNotices = 3;
 
 /** "41 ms", "1.2 s", "3 min 5 s". */
-export function duration(milliseconds: number): string {
+export function formatRunDuration(milliseconds: number): string {
   if (milliseconds < 999.5) return `${Math.max(1, Math.round(milliseconds))} ms`;
   if (milliseconds < 59_950) return `${(milliseconds / 1000).toFixed(1)} s`;
   const seconds = Math.round(milliseconds / 1000);
@@ -50,34 +50,34 @@ export function duration(milliseconds: number): string {
 }
 
 /** During hydration and prerendering, holds the chapter that is already loaded, for its view to pick up. */
-export const prepared: { chapter: OpenChapter | null } = { chapter: null };
+export const preloaded: { chapter: OpenChapter | null } = { chapter: null };
 
 export class OpenChapter {
   readonly document = new ChapterDocument();
   readonly kernel: ChapterKernel;
   readonly runner: Runner;
   /** Reruns dependent cells when a control changes. */
-  readonly redraw: Redraw;
+  readonly redraw: RedrawScheduler;
   readonly saver: Saver;
   readonly progress: Progress;
   /** Tracks which outputs are out of date. */
   readonly freshness: Freshness;
   /** The cells that are hidden until the reader has made a prediction. */
-  readonly heldBack: HeldBackCells;
-  readonly times: Times;
+  readonly hiddenCells: HiddenCells;
+  readonly runTimes: RunTimes;
   /** The reader's what-if changes to the simulated runs that cells show. */
-  readonly whatIfs = new WhatIfs(
+  readonly whatIfs = new WhatIfRegistry(
     (...args) => this.#requestWhatIf(...args),
     (cell) => ({
       source: () => this.document.cell(cell)?.source ?? "",
-      add: (source) => this.document.insertCode(cell, source, controlsIn(this.document.cell(cell)?.outputs ?? [])),
+      addCell: (source) => this.document.insertCode(cell, source, controlsIn(this.document.cell(cell)?.outputs ?? [])),
       copyLink: (whatIf) => void this.copyLink(cell, whatIf),
     }),
   );
   readonly notices = signal<readonly Notice[]>([]);
   readonly loading = signal<"loading" | "ready" | { readonly failed: string }>("loading");
-  readonly keySheetShown = signal(false);
-  readonly reported = signal<Reported | null>(null);
+  readonly isShortcutHelpOpen = signal(false);
+  readonly reportSubject = signal<ReportSubject | null>(null);
   readonly #cleanups: (() => void)[] = [];
   #loadPromise: Promise<void> | null = null;
 
@@ -87,20 +87,20 @@ export class OpenChapter {
     /** Whether the backend has the course's API. False on a plain Jupyter server. */
     readonly isCourse: boolean,
   ) {
-    this.kernel = surroundings.openKernel(path);
+    this.kernel = pageEnvironment.openKernel(path);
     this.freshness = new Freshness(path, this.document, this.kernel);
-    this.heldBack = new HeldBackCells(this.document, isCourse);
-    this.times = new Times(path);
+    this.hiddenCells = new HiddenCells(this.document, isCourse);
+    this.runTimes = new RunTimes(path);
     this.runner = new Runner(
       this.document,
       this.kernel,
       (finishedRun) => this.#onRunEnded(finishedRun),
       this.freshness,
     );
-    this.redraw = new Redraw(this.document, {
+    this.redraw = new RedrawScheduler(this.document, {
       run: (cells) => this.#redraw(cells),
-      rest: () => void this.freshness.endRedraw(),
-      end: (changedIds) => this.runner.supersede(this.freshness.reachedBy(changedIds)),
+      onSettled: () => void this.freshness.endRedraw(),
+      abortDependent: (changedIds) => this.runner.supersede(this.freshness.withDependents(changedIds)),
     });
     this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
     this.progress = new Progress(id, isCourse);
@@ -124,20 +124,20 @@ export class OpenChapter {
   /** Loads the notebook; its kernel starts meanwhile, so that the first cell need not wait for it. */
   async open(): Promise<void> {
     const kernelStart = this.kernel.start();
-    this.progress.begin();
+    this.progress.markOpened();
     await this.load();
     if (this.loading.peek() !== "ready") return;
     // An address that names a cell has selected it by now.
-    this.document.selected.value ??= this.progress.place()?.cell ?? this.document.cells[0]?.id ?? null;
+    this.document.selected.value ??= this.progress.readingPosition()?.cell ?? this.document.cells[0]?.id ?? null;
     this.freshness.open();
     this.#cleanups.push(
-      this.heldBack.followSelection(),
+      this.hiddenCells.followSelection(),
       beforeLeaving(() => this.#saveBeforeLeaving()),
     );
-    if (isSite) this.#cleanups.push(watchForEnd(this));
+    if (isSite) this.#cleanups.push(watchForTabCrash(this));
     this.#watchKernel();
     await kernelStart;
-    if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.openedAs, this.document);
+    if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.lastModifiedAtOpen, this.document);
   }
 
   /** Saves the notebook and progress before the reader leaves. */
@@ -188,14 +188,14 @@ export class OpenChapter {
     this.notices.value = this.notices.peek().filter((notice) => notice.id !== id);
   }
 
-  async #onRunEnded({ id, run, isRedraw, notRun }: Ended): Promise<void> {
+  async #onRunEnded({ id, run, isRedraw, skippedIds: notRun }: FinishedRun): Promise<void> {
     if (isRedraw) return;
-    this.progress.noteRun(id);
+    this.progress.recordRun(id);
     this.#announceRun(id, run);
-    if (run.outcome === "ok") this.times.note(id, run.milliseconds);
+    if (run.outcome === "ok") this.runTimes.record(id, run.milliseconds);
     else if (run.outcome === "error" && notRun.length > 0) this.#reportSkippedCells(id, notRun.length);
-    if (run.outcome === "ok" && rerunsByItself.peek() && this.runner.pending.length === 0) {
-      void this.#runWithDependencies(await this.freshness.outdated(id));
+    if (run.outcome === "ok" && isAutoRerunOn.peek() && this.runner.pending.length === 0) {
+      void this.#runWithDependencies(await this.freshness.findOutdated(id));
     }
   }
 
@@ -204,19 +204,19 @@ export class OpenChapter {
     this.notify(`${cells} not run, because a cell before failed.`, {
       label: "Go to the error",
       act: () => {
-        stepTo(this.id, { cell: failedId });
+        pushAnchor(this.id, { cell: failedId });
         this.document.select(failedId);
       },
     });
   }
 
-  #announceRun(id: string, run: Ended["run"]): void {
+  #announceRun(id: string, run: FinishedRun["run"]): void {
     const { outputs = [] } = this.document.cell(id) ?? {};
     // Use the same number as the accessible names of the cell and its editor.
     const name = `Cell ${operations.indexOf(this.document.notebook.peek(), id) + 1}`;
     if (run.outcome === "ok") {
-      const result = spoken(outputs);
-      return announce(`${name} ran in ${duration(run.milliseconds)}${result === null ? "." : `: ${result}`}`);
+      const result = outputAnnouncement(outputs);
+      return announce(`${name} ran in ${formatRunDuration(run.milliseconds)}${result === null ? "." : `: ${result}`}`);
     }
     const error = outputs.find((output) => output.kind === "error");
     const failure = error === undefined ? "was stopped" : `failed: ${error.name}: ${error.message}`;
@@ -248,7 +248,7 @@ export class OpenChapter {
 
   #runWithDependencies(ids: readonly string[], isRedraw = false): Promise<void> {
     const running = this.#planAndRun(ids, isRedraw);
-    void comesFirst(running);
+    void suspendIdleWorkDuring(running);
     return running;
   }
 
@@ -288,7 +288,7 @@ export class OpenChapter {
 
   /** Runs the cells whose outputs are out of date, in page order. */
   async runOutdated(): Promise<void> {
-    await this.#runWithDependencies(await this.freshness.outdated());
+    await this.#runWithDependencies(await this.freshness.findOutdated());
   }
 
   runAll(): Promise<void> {
@@ -315,7 +315,7 @@ export class OpenChapter {
   }
 
   clearOutput(id: string): void {
-    this.document.change((notebook) => operations.change(notebook, id, { outputs: [], executionCount: null }));
+    this.document.change((notebook) => operations.updateCell(notebook, id, { outputs: [], executionCount: null }));
     this.runner.forget([id]);
   }
 
@@ -329,7 +329,7 @@ export class OpenChapter {
     const { document } = this;
     const [before, cell] = [document.notebook.peek(), document.cell(document.selected.peek())];
     const isHandled = this.#commands()[command]() !== false;
-    const undoText = cell === undefined ? null : replacedBy(command, cell);
+    const undoText = cell === undefined ? null : undoNoticeFor(command, cell);
     if (undoText !== null) offerUndo(this, undoText, before);
     return isHandled;
   }
@@ -343,8 +343,8 @@ export class OpenChapter {
       "run-alone": () => this.run(selected(), true),
       "run-and-next": () => this.runAndNext(),
       "run-and-insert": () => this.runAndInsert(),
-      next: () => this.heldBack.walk(1),
-      previous: () => this.heldBack.walk(-1),
+      next: () => this.hiddenCells.selectAdjacent(1),
+      previous: () => this.hiddenCells.selectAdjacent(-1),
       "insert-above": () => document.insert("above"),
       "insert-below": () => document.insert("below"),
       delete: () => this.deleteCell(selected()),
@@ -367,7 +367,7 @@ export class OpenChapter {
       "scroll-down": () => scrollBy({ top: innerHeight * 0.8, behavior: "smooth" }),
       "scroll-up": () => scrollBy({ top: -innerHeight * 0.8, behavior: "smooth" }),
       help: () => {
-        this.keySheetShown.value = true;
+        this.isShortcutHelpOpen.value = true;
       },
     };
   }
@@ -376,7 +376,7 @@ export class OpenChapter {
     const id = this.document.selected.peek();
     if (id === null) return;
     this.run(id);
-    if (!this.heldBack.walk(1)) this.document.insert("below", "code", "edit");
+    if (!this.hiddenCells.selectAdjacent(1)) this.document.insert("below", "code", "edit");
   }
 
   runAndInsert(): void {

@@ -4,7 +4,7 @@
  */
 
 /** Copies text. Returns false if the browser refuses, or the page is not a secure context. */
-export type Copy = (text: string) => Promise<boolean>;
+export type CopyText = (text: string) => Promise<boolean>;
 
 async function succeeds(write: () => Promise<void>): Promise<boolean> {
   try {
@@ -16,7 +16,7 @@ async function succeeds(write: () => Promise<void>): Promise<boolean> {
 }
 
 /** Call this in the click handler, before any `await`. If `task` copies nothing, the clipboard is unchanged. */
-export async function withClipboard(task: (copy: Copy) => Promise<unknown>): Promise<void> {
+export async function withClipboard(task: (copy: CopyText) => Promise<unknown>): Promise<void> {
   let provideText!: (text: string | null) => void;
   const blob = new Promise<Blob>((resolve, reject) => {
     provideText = (text) =>

@@ -1,18 +1,18 @@
 /** Copies a link to a cell, a run or a famous failure. Offers a file instead if the course has no public URL. */
 import { failuresIn } from "../../course/failures";
-import { failureName, galleryId } from "../../course/numbered";
+import { failurePageName, galleryId } from "../../course/numbered";
 import { courseText } from "../client/course";
-import { chapterFile } from "../client/one-file";
+import { exportChapterHtml } from "../client/one-file";
 import { isSite } from "../client/site/site";
 import { runNamesIn } from "../../notebook/display";
 import { reasonOf } from "../model/errors";
-import { checksumOf, linkTo, type Sent, type SentRun } from "../model/link";
+import { checksumOf, encodeLink, type LinkPayload, type SharedRun } from "../model/link";
 import { readNotebook, type Notebook, type Output } from "../../notebook/notebook";
-import { cellsToSend, notCarried } from "../model/sent-cells";
-import { aloneWith } from "./address";
-import type { ChapterParts } from "./chapter-parts";
-import { withClipboard, type Copy } from "./clipboard";
-import { chapterOf, isChapterOfCourse, theCourse } from "./course";
+import { buildLinkPayload, unshareableDependencies } from "../model/sent-cells";
+import { standaloneChapterId } from "./address";
+import type { ChapterContext } from "./chapter-parts";
+import { withClipboard, type CopyText } from "./clipboard";
+import { chapterOf, isChapterOfCourse, currentCourse } from "./course";
 import { download } from "./download";
 import type { WhatIf } from "./what-if";
 
@@ -21,7 +21,7 @@ const maxSafeLinkLength = 2000;
 const noticeDurationMs = 8000;
 
 /** Shows notices to the reader. */
-type Notifier = Pick<ChapterParts, "notify">;
+type Notifier = Pick<ChapterContext, "notify">;
 
 /** Where a link leads. */
 interface LinkTarget {
@@ -35,17 +35,17 @@ interface LinkTarget {
 
 /** The course's public URL: its configured home page, or else this static site unless it is on localhost. */
 export function publicAddress(): string | null {
-  const isPublic = isSite && aloneWith === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
-  return theCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
+  const isPublic = isSite && standaloneChapterId === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
+  return currentCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }
 
 async function saveFile(notifier: Notifier, { chapter, failure, letters: fragment }: LinkTarget): Promise<void> {
-  const page = failure === undefined ? chapter : failureName(failure);
+  const page = failure === undefined ? chapter : failurePageName(failure);
   const name = `${page ?? "run"}.html`;
   // An export always includes a chapter, even if the link needs none.
-  const exportedChapter = chapter ?? theCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
+  const exportedChapter = chapter ?? currentCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
   try {
-    download(await chapterFile({ chapter: exportedChapter, opens: fragment ?? page ?? "" }), name);
+    download(await exportChapterHtml({ chapter: exportedChapter, opens: fragment ?? page ?? "" }), name);
     notifier.notify(`It was saved as ${name}. The file opens with a double-click, and also works offline.`);
   } catch (error) {
     notifier.notify(`No file was saved: ${reasonOf(error)}.`);
@@ -53,7 +53,7 @@ async function saveFile(notifier: Notifier, { chapter, failure, letters: fragmen
 }
 
 /** Copies the link, or else offers a button that copies it, shares it or saves a file. */
-async function deliverLink(notifier: Notifier, copy: Copy, target: LinkTarget): Promise<void> {
+async function deliverLink(notifier: Notifier, copy: CopyText, target: LinkTarget): Promise<void> {
   const saveFileAction = { label: "Save a file", act: () => void saveFile(notifier, target) };
   const courseUrl = publicAddress();
   if (courseUrl === null)
@@ -61,7 +61,7 @@ async function deliverLink(notifier: Notifier, copy: Copy, target: LinkTarget): 
       "This course is not published on the web, so there is no link. Send a file instead.",
       saveFileAction,
     );
-  const page = target.failure === undefined ? (target.chapter ?? "index") : failureName(target.failure);
+  const page = target.failure === undefined ? (target.chapter ?? "index") : failurePageName(target.failure);
   const address = `${courseUrl}${page}.html${target.letters === undefined ? "" : `#${target.letters}`}`;
   const length = `${address.length.toLocaleString("en")} characters`;
   const reportCopied = (): void => {
@@ -82,34 +82,34 @@ async function deliverLink(notifier: Notifier, copy: Copy, target: LinkTarget): 
   notifier.notify(`Copy this link (${length}): ${address}`, isSecureContext ? action : saveFileAction);
 }
 
-export const sendFailure = (notifier: Notifier, copy: Copy, failure: string): Promise<void> =>
+export const shareFailureLink = (notifier: Notifier, copy: CopyText, failure: string): Promise<void> =>
   deliverLink(notifier, copy, { chapter: galleryId, failure });
 
 /** @param course the course's version of the chapter; null if `chapter` is null */
-export async function send(
+export async function shareLink(
   notifier: Notifier,
-  copy: Copy,
+  copy: CopyText,
   chapter: string | null,
   course: Notebook | null,
-  payload: Sent,
+  payload: LinkPayload,
 ): Promise<void> {
   const failures = chapter === galleryId && payload.run !== undefined ? failuresIn(course?.cells ?? []) : [];
   const failure = failures.find(({ cell }) => cell === payload.cells.at(-1)?.cell)?.id;
   try {
-    await deliverLink(notifier, copy, { chapter, failure, letters: await linkTo(payload) });
+    await deliverLink(notifier, copy, { chapter, failure, letters: await encodeLink(payload) });
   } catch (error) {
     notifier.notify(`No link was made: ${reasonOf(error)}.`);
   }
 }
 
 /** Whether the changed run is based on the run that its cell would produce now. */
-async function isCurrent({ document, freshness }: ChapterParts, id: string, whatIf: WhatIf): Promise<boolean> {
+async function isCurrent({ document, freshness }: ChapterContext, id: string, whatIf: WhatIf): Promise<boolean> {
   const names = runNamesIn(document.cell(id)?.outputs[whatIf.output]);
-  return names.includes(whatIf.future.peek()?.original ?? "") && !(await freshness.outdated()).includes(id);
+  return names.includes(whatIf.future.peek()?.original ?? "") && !(await freshness.findOutdated()).includes(id);
 }
 
 /** The link payload for a player's changed run, at its current time. */
-export function runToSend({ future, output, at }: WhatIf, outputs: readonly Output[]): SentRun {
+export function sharedRunOf({ future, output, at }: WhatIf, outputs: readonly Output[]): SharedRun {
   const currentRun = future.peek()!;
   const runIndex = runNamesIn(outputs[output]).indexOf(currentRun.original);
   return {
@@ -122,7 +122,7 @@ export function runToSend({ future, output, at }: WhatIf, outputs: readonly Outp
 }
 
 /** Copies a link to a cell with its current code, or to its changed run. */
-export async function copyLink(chapter: ChapterParts, copy: Copy, id: string, whatIf?: WhatIf): Promise<void> {
+export async function copyLink(chapter: ChapterContext, copy: CopyText, id: string, whatIf?: WhatIf): Promise<void> {
   try {
     if (whatIf !== undefined && !(await isCurrent(chapter, id, whatIf))) {
       const text = "No link was made: the code has changed since this run, so a link would show another one.";
@@ -131,11 +131,11 @@ export async function copyLink(chapter: ChapterParts, copy: Copy, id: string, wh
     const notebook = chapter.document.notebook.peek();
     const course = isChapterOfCourse(chapter) ? readNotebook(await courseText(chapter.id)) : null;
     const title = course === null ? (chapterOf(chapter.id)?.title ?? chapter.id) : undefined;
-    const run = whatIf && runToSend(whatIf, chapter.document.cell(id)?.outputs ?? []);
-    const payload = { ...cellsToSend(course, notebook, id), title, run };
-    const shareWith = (copyText: Copy): Promise<void> =>
-      send(chapter, copyText, course === null ? null : chapter.id, course, payload);
-    const missing = notCarried(notebook, id);
+    const run = whatIf && sharedRunOf(whatIf, chapter.document.cell(id)?.outputs ?? []);
+    const payload = { ...buildLinkPayload(course, notebook, id), title, run };
+    const shareWith = (copyText: CopyText): Promise<void> =>
+      shareLink(chapter, copyText, course === null ? null : chapter.id, course, payload);
+    const missing = unshareableDependencies(notebook, id);
     if (missing.length === 0) return await shareWith(copy);
     const text = `A link cannot carry ${missing.join(" or ")}, so its receiver may see something else than you do.`;
     chapter.notify(text, { label: "Copy the link anyway", act: () => void withClipboard(shareWith) });

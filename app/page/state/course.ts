@@ -4,9 +4,9 @@
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { galleryId, isShortAnswer } from "../../course/numbered";
-import { standingInWords, standingOf } from "../../course/standing";
+import { formatCompletion, chapterCompletionOf } from "../../course/standing";
 import * as course from "../client/course";
-import { ownIds } from "./address";
+import { ownNotebookIds } from "./address";
 import { predictionsMade } from "./predictions";
 
 export interface Course {
@@ -17,7 +17,7 @@ export interface Course {
 
 const loadedCourse = signal<Course | null>(null);
 /** The course map, including predictions made on this page since the map was loaded. */
-export const theCourse: ReadonlySignal<Course | null> = computed(() => {
+export const currentCourse: ReadonlySignal<Course | null> = computed(() => {
   const [loaded, predictions] = [loadedCourse.value, predictionsMade.value];
   if (loaded === null) return null;
   const chapters = loaded.map.chapters.map((chapter) => ({
@@ -28,19 +28,19 @@ export const theCourse: ReadonlySignal<Course | null> = computed(() => {
   }));
   return { ...loaded, map: { ...loaded.map, chapters } };
 });
-export const courseFailed = signal<string | null>(null);
+export const courseLoadError = signal<string | null>(null);
 
-export function know(loaded: Course): void {
-  for (const { id } of notebooksOf(loaded)) ownIds.add(id);
+export function setLoadedCourse(loaded: Course): void {
+  for (const { id } of ownNotebooksOf(loaded)) ownNotebookIds.add(id);
   loadedCourse.value = loaded;
 }
 
 export async function loadCourse(): Promise<void> {
   try {
-    know(await course.loadMap());
-    courseFailed.value = null;
+    setLoadedCourse(await course.loadMap());
+    courseLoadError.value = null;
   } catch (error) {
-    courseFailed.value = error instanceof Error ? error.message : String(error);
+    courseLoadError.value = error instanceof Error ? error.message : String(error);
   }
 }
 
@@ -52,11 +52,11 @@ export const galleryOf = (loaded: Course | null): course.Chapter | undefined =>
   loaded?.map.chapters.find(({ id, own }) => !own && id === galleryId);
 export const shortAnswersOf = (loaded: Course | null): readonly course.Chapter[] =>
   loaded?.map.chapters.filter(({ id, own }) => !own && isShortAnswer(id)) ?? [];
-export const notebooksOf = (loaded: Course | null): readonly course.Chapter[] =>
+export const ownNotebooksOf = (loaded: Course | null): readonly course.Chapter[] =>
   loaded?.map.chapters.filter(({ own }) => own) ?? [];
 
 export function chapterOf(id: string): course.Chapter | undefined {
-  return theCourse.value?.map.chapters.find((chapter) => chapter.id === id);
+  return currentCourse.value?.map.chapters.find((chapter) => chapter.id === id);
 }
 
 /** Whether a notebook is one of the course's, and so has an original to restore. */
@@ -64,11 +64,11 @@ export const isChapterOfCourse = ({ id, isCourse }: { readonly id: string; reado
   isCourse && chapterOf(id)?.own === false;
 
 /** How much of a chapter is done, 0 to 1. */
-export const shareDone = (chapter: course.Chapter): number => standingOf(chapter).share;
+export const fractionDone = (chapter: course.Chapter): number => chapterCompletionOf(chapter).fraction;
 
 /** The progress ring's accessible label: "40% done". */
 export const progressLabel = (chapter: course.Chapter): string =>
-  standingInWords(standingOf(chapter), chapter.progress !== null);
+  formatCompletion(chapterCompletionOf(chapter), chapter.progress !== null);
 
 /** The earned and the total points of a chapter's exercises. Null if there are none to earn. */
 export function pointsOf(chapter: course.Chapter): { readonly earned: number; readonly all: number } | null {
@@ -90,13 +90,13 @@ function updateChapter(id: string, change: (chapter: course.Chapter) => Partial<
 const chapterIdOfExercise = (id: string): string => id.split("/")[0] ?? "";
 
 /** Records an exercise's best score in the map. */
-export function noteBest(id: string, best: number): void {
+export function recordBestScore(id: string, best: number): void {
   updateChapter(chapterIdOfExercise(id), ({ exercises }) => ({
     exercises: exercises.map((exercise) => (exercise.id === id ? { ...exercise, best } : exercise)),
   }));
 }
 
 /** Marks a chapter as begun. Later changes of the reading position appear only when the map is reloaded. */
-export function noteBegun(id: string, progress: course.ChapterProgress): void {
+export function markChapterStarted(id: string, progress: course.ChapterProgress): void {
   if (chapterOf(id)?.progress === null) updateChapter(id, () => ({ progress }));
 }

@@ -3,8 +3,8 @@
  * views render from these signals.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
-import { emptyHistory, redo, remember, undo, type History } from "../model/history";
-import { asOutputs } from "../model/control";
+import { emptyHistory, redo, pushSnapshot, undo, type UndoHistory } from "../model/history";
+import { controlsAsOutputs } from "../model/control";
 import type { Cell, CellKind, Notebook } from "../../notebook/notebook";
 import { emptyCell } from "../../notebook/notebook";
 import * as operations from "../model/operations";
@@ -30,11 +30,11 @@ export class ChapterDocument {
   /** Text cells that are shown as source, not rendered. */
   readonly sourcesShown = signal<ReadonlySet<string>>(new Set());
   /** A key for the list of cells. It changes with their ids, order and kinds, but not with their text. */
-  readonly shape: ReadonlySignal<string> = computed(() =>
+  readonly structureKey: ReadonlySignal<string> = computed(() =>
     this.notebook.value.cells.map(({ id, kind }) => `${id}:${kind}`).join("\n"),
   );
   readonly #cellsById = computed(() => new Map(this.notebook.value.cells.map((cell) => [cell.id, cell])));
-  #history: History = emptyHistory;
+  #history: UndoHistory = emptyHistory;
   #clipboard: Cell | null = null;
 
   get cells(): readonly Cell[] {
@@ -55,7 +55,7 @@ export class ChapterDocument {
     const before = this.notebook.peek();
     const after = operation(before);
     if (after === before) return;
-    if (isStructural) this.#history = remember(this.#history, before.cells);
+    if (isStructural) this.#history = pushSnapshot(this.#history, before.cells);
     this.notebook.value = after;
     this.#repairSelection(before);
   }
@@ -77,7 +77,7 @@ export class ChapterDocument {
   }
 
   /** Updates the selection to a cell that already has the focus. */
-  noteFocus(id: string, mode: Mode): void {
+  selectFocused(id: string, mode: Mode): void {
     this.selected.value = id;
     this.mode.value = mode;
   }
@@ -115,7 +115,7 @@ export class ChapterDocument {
   /** Puts a code cell with this text below the cell `id`, and selects it; its first run gets these controls. */
   insertCode(id: string, source: string, controls: readonly JsonObject[] = []): void {
     const position = operations.indexOf(this.notebook.peek(), id) + 1;
-    const cell = { ...emptyCell(this.notebook.peek(), "code"), source, outputs: asOutputs(controls) };
+    const cell = { ...emptyCell(this.notebook.peek(), "code"), source, outputs: controlsAsOutputs(controls) };
     this.change((notebook) => operations.insertAt(notebook, position, [cell]), true);
     const inserted = this.cells[position];
     if (inserted !== undefined) this.select(inserted.id);

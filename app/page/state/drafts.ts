@@ -4,15 +4,15 @@
  * file adopts it.
  */
 
-import { noteWaiting } from "./former-address";
-import { ownKey } from "./own-key";
+import { setDraftCookie } from "./former-address";
+import { namespacedKey } from "./own-key";
 
-const keyPrefix = ownKey("draft:");
+const keyPrefix = namespacedKey("draft:");
 
 /** Removes a draft. After the last one, also clears the cookie that announces drafts to pages on other ports. */
 function removeDraft(key: string): void {
   localStorage.removeItem(key);
-  if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) noteWaiting(null);
+  if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) setDraftCookie(null);
 }
 const lockName = (tab: string): string => `distlab:tab:${tab}`;
 /** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
@@ -36,9 +36,9 @@ export const allDrafts = (): readonly { readonly path: string; readonly stored: 
     .map((key) => ({ path: key.slice(key.indexOf(":", keyPrefix.length) + 1), stored: localStorage.getItem(key) }));
 
 /** A closed tab's draft. Call `remove` once its text is saved or has become this tab's draft. */
-export interface Left<Draft> {
+export interface OrphanedDraft<Draft> {
   readonly draft: Draft;
-  taken(): void;
+  remove(): void;
 }
 
 export class DraftStore<Draft> {
@@ -51,7 +51,7 @@ export class DraftStore<Draft> {
    */
   constructor(
     readonly path: string,
-    readonly read: (text: string | null) => Draft | null,
+    readonly parse: (text: string | null) => Draft | null,
   ) {
     this.#key = `${keyPrefix}${tab}:${path}`;
   }
@@ -60,7 +60,7 @@ export class DraftStore<Draft> {
   write(draft: Draft): boolean {
     try {
       localStorage.setItem(this.#key, JSON.stringify(draft));
-      noteWaiting(this.path);
+      setDraftCookie(this.path);
       return true;
     } catch {
       return false;
@@ -75,9 +75,9 @@ export class DraftStore<Draft> {
    * This file's orphaned drafts.
    * @param onTabClosed called when another tab with a draft closes, since that may orphan it
    */
-  async left(onTabClosed: () => void): Promise<readonly Left<Draft>[]> {
+  async findOrphans(onTabClosed: () => void): Promise<readonly OrphanedDraft<Draft>[]> {
     const heldLocks = await heldLockNames();
-    const orphans: Left<Draft>[] = [];
+    const orphans: OrphanedDraft<Draft>[] = [];
     for (const key of Object.keys(localStorage).toSorted()) {
       if (key === this.#key || !key.startsWith(keyPrefix) || !key.endsWith(`:${this.path}`)) continue;
       const ownerTab = key.slice(keyPrefix.length, -this.path.length - 1);
@@ -85,9 +85,9 @@ export class DraftStore<Draft> {
         void this.#waitForTabClose(ownerTab, onTabClosed);
         continue;
       }
-      const draft = this.read(localStorage.getItem(key));
+      const draft = this.parse(localStorage.getItem(key));
       if (draft === null) removeDraft(key);
-      else orphans.push({ draft, taken: () => removeDraft(key) });
+      else orphans.push({ draft, remove: () => removeDraft(key) });
     }
     return orphans;
   }

@@ -3,7 +3,7 @@
  * so that the next page in this tab can name it. No cell is rerun automatically.
  */
 import { effect } from "@preact/signals";
-import type { ChapterParts } from "./chapter-parts";
+import type { ChapterContext } from "./chapter-parts";
 
 const storageKey = "distlab:running";
 
@@ -16,7 +16,7 @@ function storeRunningCell(cell: string | null): void {
  * Reports an earlier crash, and starts recording the running cell.
  * @returns a function that stops recording
  */
-export function watchForEnd(chapter: ChapterParts): () => void {
+export function watchForTabCrash(chapter: ChapterContext): () => void {
   const cell = chapter.document.cell(sessionStorage.getItem(storageKey) ?? "");
   if (cell !== undefined) {
     const [line = ""] = cell.source.trim().split("\n");

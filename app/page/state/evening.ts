@@ -1,8 +1,8 @@
 /** The reader's progress on "One evening", a short guided route through the course. It is stored in localStorage. */
 import { signal, type ReadonlySignal } from "@preact/signals";
-import { evening } from "../../course/evening";
-import { Kept } from "./kept";
-import { ownKey } from "./own-key";
+import { eveningTour } from "../../course/evening";
+import { StoredValue } from "./kept";
+import { namespacedKey } from "./own-key";
 
 interface EveningProgress {
   /** The index of the step that the reader is at; null while the reader is not following the route. */
@@ -11,11 +11,11 @@ interface EveningProgress {
   readonly done: readonly number[];
 }
 
-const storedProgress = new Kept<Partial<EveningProgress>>(ownKey("evening"));
+const storedProgress = new StoredValue<Partial<EveningProgress>>(namespacedKey("evening"));
 
 function readProgress(): EveningProgress {
   const { current, done } = storedProgress.value ?? {};
-  const steps = [...evening.stops.keys()];
+  const steps = [...eveningTour.stops.keys()];
   return {
     current: steps.find((step) => step === current) ?? null,
     done: steps.filter((step) => Array.isArray(done) && done.includes(step)),
@@ -23,7 +23,7 @@ function readProgress(): EveningProgress {
 }
 
 const progress = signal(readProgress());
-storedProgress.onOthers(() => (progress.value = readProgress()));
+storedProgress.onOtherTabWrite(() => (progress.value = readProgress()));
 
 export const eveningProgress: ReadonlySignal<EveningProgress> = progress;
 
@@ -41,4 +41,4 @@ export function goToStep(step: number | null, finishedStep?: number): void {
 
 /** Whether the reader follows the route, and it leads through this chapter. */
 export const isOnEveningRoute = (chapter: string): boolean =>
-  progress.value.current !== null && evening.stops.some((stop) => stop.chapter === chapter);
+  progress.value.current !== null && eveningTour.stops.some((stop) => stop.chapter === chapter);

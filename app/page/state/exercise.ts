@@ -4,18 +4,18 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import * as course from "../client/course";
-import { Missing } from "../../work/store";
+import { NotFoundError } from "../../work/store";
 import { RequestError } from "../client/request-error";
 import { readDraft, type Draft } from "../model/answer-draft";
 import { reasonOf } from "../model/errors";
-import { ownKey } from "./own-key";
+import { namespacedKey } from "./own-key";
 import { SyncedFile, type SaveState } from "./synced-file";
 
 /** Exercise files from the hydration data, by id. Each is used once. */
-export const knownFiles = new Map<string, course.ExerciseFile>();
+export const preloadedExerciseFiles = new Map<string, course.ExerciseFile>();
 
 /** The legacy draft key, which all tabs shared. */
-const legacyDraftKey = (id: string): string => ownKey(`exercise:${id}`);
+const legacyDraftKey = (id: string): string => namespacedKey(`exercise:${id}`);
 
 export class OpenExercise {
   readonly state: ReadonlySignal<SaveState<course.ExerciseFile>>;
@@ -23,9 +23,9 @@ export class OpenExercise {
   /** The file as the server has it; null while it loads, and where there is no such exercise. */
   readonly file: ReadonlySignal<course.ExerciseFile | null>;
   /** The text before a reset, for undo. */
-  readonly beforeReset = signal<string | null>(null);
+  readonly textBeforeReset = signal<string | null>(null);
   /** Why the file could not be loaded or reset, or an earlier version not read or stored. */
-  readonly trouble = signal<string | null>(null);
+  readonly errorMessage = signal<string | null>(null);
   readonly #syncedFile: SyncedFile<string, course.ExerciseFile, Draft>;
   /** Whether an orphaned draft could not be adopted yet. */
   #hasPendingOrphans = false;
@@ -50,9 +50,9 @@ export class OpenExercise {
     });
     this.state = this.#syncedFile.state;
     this.file = this.#syncedFile.stored;
-    const preloadedFile = knownFiles.get(id);
-    if (preloadedFile !== undefined) this.#syncedFile.accept(preloadedFile);
-    knownFiles.delete(id);
+    const preloadedFile = preloadedExerciseFiles.get(id);
+    if (preloadedFile !== undefined) this.#syncedFile.setBase(preloadedFile);
+    preloadedExerciseFiles.delete(id);
   }
 
   async open(): Promise<void> {
@@ -64,12 +64,12 @@ export class OpenExercise {
   async #load(): Promise<void> {
     if (this.file.peek() !== null) return;
     try {
-      this.#syncedFile.accept(await course.loadExercise(this.id));
-      this.trouble.value = null;
+      this.#syncedFile.setBase(await course.loadExercise(this.id));
+      this.errorMessage.value = null;
     } catch (error) {
       // A cell may check an exercise that has no file.
-      const isMissing = error instanceof Missing || (error instanceof RequestError && error.status === 404);
-      this.trouble.value = isMissing ? null : reasonOf(error);
+      const isMissing = error instanceof NotFoundError || (error instanceof RequestError && error.status === 404);
+      this.errorMessage.value = isMissing ? null : reasonOf(error);
     }
   }
 
@@ -82,7 +82,7 @@ export class OpenExercise {
   /** Adopts the drafts of closed tabs. */
   async #adoptOrphanedDrafts(): Promise<void> {
     this.#hasPendingOrphans = false;
-    for (const { draft, taken: remove } of await this.#syncedFile.leftDrafts(() => void this.#adoptOrphanedDrafts())) {
+    for (const { draft, remove } of await this.#syncedFile.findOrphanedDrafts(() => void this.#adoptOrphanedDrafts())) {
       // oxlint-disable-next-line no-await-in-loop -- each text is compared with what the one before has made
       if (await this.#adoptDraft(draft)) remove();
       else this.#hasPendingOrphans = true;
@@ -100,14 +100,14 @@ export class OpenExercise {
     if (text === theirs.content || text === this.text.peek()) return true;
     if (this.state.peek().kind !== "saved") return this.#backUpText(text);
     // The draft keeps its base version until the reader resolves the conflict, even across another reload.
-    this.#syncedFile.accept({ ...theirs, version: base }, text);
+    this.#syncedFile.setBase({ ...theirs, version: base }, text);
     if (base !== theirs.version) this.#syncedFile.mergeWith(theirs);
-    return this.#syncedFile.keepDraft();
+    return this.#syncedFile.storeDraft();
   }
 
   edit(text: string): void {
     this.text.value = text;
-    this.#syncedFile.keepDraft();
+    this.#syncedFile.storeDraft();
   }
 
   /** Saves pending changes. Resolves when the save has succeeded or failed. */
@@ -117,20 +117,20 @@ export class OpenExercise {
 
   /** Reloads the file if it was changed elsewhere. Unsaved text here then causes a conflict. */
   async pull(): Promise<void> {
-    await (this.file.peek() === null ? this.#syncedFile.inTurn(() => this.#load()) : this.#syncedFile.pull());
+    await (this.file.peek() === null ? this.#syncedFile.enqueue(() => this.#load()) : this.#syncedFile.pull());
     if (this.file.peek() !== null) await (this.#restoredDrafts ??= this.#restoreDrafts());
   }
 
   /** Backs up a text as an earlier version. Returns false on failure. */
   async #backUpText(text: string): Promise<boolean> {
     try {
-      const { length } = await course.keepText(this.id, text);
+      const { length } = await course.backUpAnswer(this.id, text);
       const file = this.file.peek();
       if (file !== null) this.#syncedFile.stored.value = { ...file, keptCount: length };
-      this.trouble.value = null;
+      this.errorMessage.value = null;
       return true;
     } catch (error) {
-      this.trouble.value = `The other version could not be kept, so both stay: ${reasonOf(error)}.`;
+      this.errorMessage.value = `The other version could not be kept, so both stay: ${reasonOf(error)}.`;
       return false;
     }
   }
@@ -144,7 +144,7 @@ export class OpenExercise {
   }
 
   /** Resolves a conflict in favour of the editor's text or the file's. The other text is backed up. */
-  async resolve(choice: "mine" | "theirs"): Promise<void> {
+  async resolveConflict(choice: "mine" | "theirs"): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "newer") return;
     const { theirs } = state;
@@ -152,22 +152,22 @@ export class OpenExercise {
     const currentState = this.state.peek();
     if (currentState.kind !== "newer" || currentState.theirs.version !== theirs.version) return;
     const file = { ...theirs, keptCount: this.file.peek()?.keptCount ?? theirs.keptCount };
-    this.#syncedFile.accept(file, choice === "mine" ? this.text.peek() : file.content);
+    this.#syncedFile.setBase(file, choice === "mine" ? this.text.peek() : file.content);
     await this.save();
   }
 
   /** Restores an earlier version, after backing up the current text. */
-  async goBackTo(text: string): Promise<boolean> {
+  async restoreVersion(text: string): Promise<boolean> {
     if (!(await this.#backUpEditorText())) return false;
     this.edit(text);
     await this.save();
     return true;
   }
 
-  /** Resets the file to the stub. The old text is backed up, and `takeBack` restores it. */
+  /** Resets the file to the stub. The old text is backed up, and `undoReset` restores it. */
   async reset(): Promise<void> {
     await this.save();
-    await this.#syncedFile.inTurn(() => this.#reset());
+    await this.#syncedFile.enqueue(() => this.#reset());
   }
 
   async #reset(): Promise<void> {
@@ -177,19 +177,19 @@ export class OpenExercise {
       const stub = await course.resetExercise(this.id);
       // Include text typed meanwhile. A second reset must not overwrite the first one's undo text.
       const replacedText = this.text.peek();
-      if (replacedText !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replacedText;
-      this.#syncedFile.accept(stub);
-      this.trouble.value = null;
+      if (replacedText !== stub.content || this.textBeforeReset.peek() === null) this.textBeforeReset.value = replacedText;
+      this.#syncedFile.setBase(stub);
+      this.errorMessage.value = null;
       if (replacedText !== previousText) await this.#backUpText(replacedText);
     } catch (error) {
-      this.trouble.value = `The file was not reset: ${reasonOf(error)}.`;
+      this.errorMessage.value = `The file was not reset: ${reasonOf(error)}.`;
     }
   }
 
-  takeBack(): void {
-    const previousText = this.beforeReset.peek();
+  undoReset(): void {
+    const previousText = this.textBeforeReset.peek();
     if (previousText === null) return;
-    this.beforeReset.value = null;
+    this.textBeforeReset.value = null;
     this.edit(previousText);
     void this.save();
   }

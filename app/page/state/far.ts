@@ -10,7 +10,7 @@ const batchSize = 5;
 const frameMs = 16;
 
 /** Defers the layout of all but the first few cells. */
-export function markFar(cells: readonly Element[]): void {
+export function deferLayout(cells: readonly Element[]): void {
   for (const cell of cells.slice(batchSize)) cell.classList.add(deferredClass);
 }
 

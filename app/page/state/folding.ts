@@ -4,9 +4,9 @@ import { signal, type ReadonlySignal } from "@preact/signals";
 const storageKey = "distlab:code";
 const setting = signal(localStorage.getItem(storageKey) === "shown");
 
-export const codeShown: ReadonlySignal<boolean> = setting;
+export const isAllCodeShown: ReadonlySignal<boolean> = setting;
 
-export function showCode(isShown: boolean): void {
+export function setAllCodeShown(isShown: boolean): void {
   setting.value = isShown;
   if (isShown) localStorage.setItem(storageKey, "shown");
   else localStorage.removeItem(storageKey);

@@ -10,7 +10,7 @@ export function isThisPage(address: string): boolean {
 }
 
 /** The URL of the other course page that a click opens in this tab; null for any other click. */
-export function leadsTo(event: MouseEvent): string | null {
+export function internalLinkTargetOf(event: MouseEvent): string | null {
   const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>("a[href]") : null;
   const isModifiedClick = event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
   if (link === null || isModifiedClick || link.target !== "") return null;
@@ -19,10 +19,10 @@ export function leadsTo(event: MouseEvent): string | null {
 
 const storageKey = "distlab:followed";
 
-export const noteFollowed = (): void => sessionStorage.setItem(storageKey, "");
+export const markLinkFollowed = (): void => sessionStorage.setItem(storageKey, "");
 
 /** Whether the reader reached this page through a link in the course. Clears the flag. */
-export function hasFollowed(): boolean {
+export function takeLinkFollowedFlag(): boolean {
   const wasFollowed = sessionStorage.getItem(storageKey) !== null;
   sessionStorage.removeItem(storageKey);
   return wasFollowed;

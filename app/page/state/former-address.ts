@@ -6,20 +6,20 @@ const cookieName = (port: string): string => `distlab-waits-${port}`;
 const yearInSeconds = 31_536_000;
 
 /** Sets the cookie that says this port has a draft of `path`; null clears it. */
-export function noteWaiting(path: string | null): void {
+export function setDraftCookie(path: string | null): void {
   const chapter = path === null ? null : (/\d\d-[a-z0-9-]+/.exec(path)?.[0] ?? "");
   const maxAge = chapter === null ? 0 : yearInSeconds;
   document.cookie = `${cookieName(location.port)}=${chapter ?? ""}; Path=/; SameSite=Strict; Max-Age=${maxAge}`;
 }
 
-export interface Elsewhere {
+export interface PortWithDrafts {
   readonly port: string;
   /** The URL of the chapter with the draft. */
   readonly address: string;
 }
 
 /** The other ports that have drafts. */
-export function waitingElsewhere(): readonly Elsewhere[] {
+export function otherPortsWithDrafts(): readonly PortWithDrafts[] {
   return document.cookie.split("; ").flatMap((cookie) => {
     const [, port, chapter] = /^distlab-waits-(\d+)=([a-z0-9-]*)$/.exec(cookie) ?? [];
     if (port === undefined || port === location.port) return [];

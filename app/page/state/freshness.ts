@@ -4,21 +4,21 @@
  * survive a reload and two tabs agree.
  */
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals";
-import type { CellCode, Memory, Plan, Reason, Seen, Snapshot } from "../../notebook/needs/needs";
+import type { CellCode, MutableKernelValues, Plan, OutdatedReason, RunFingerprints, Snapshot } from "../../notebook/needs/needs";
 import type { ChapterKernel, RunOutcome } from "../client/kernel";
-import { codeOf, givenOf } from "../model/cell-code";
+import { codeCellsOf, controlValuesOf } from "../model/cell-code";
 import type { Cell, Notebook, Output } from "../../notebook/notebook";
 import type { ChapterDocument } from "./document";
-import { Kept } from "./kept";
-import { Origins } from "./origins";
-import { ownKey } from "./own-key";
+import { StoredValue } from "./kept";
+import { ProvenanceStore } from "./origins";
+import { namespacedKey } from "./own-key";
 
 type Analysis = typeof import("../../notebook/needs/needs");
 
 /** The kernel's variables, as recorded by this browser. */
 interface KernelRecord {
   readonly kernel: string | null;
-  readonly values: Memory;
+  readonly values: MutableKernelValues;
   /** The runs that no tab has recorded as ended, in order, with the code that they started with. */
   readonly running: readonly CellCode[];
 }
@@ -32,14 +32,14 @@ const codeKeyOf = (cells: readonly CellCode[]): string =>
 
 export class Freshness {
   /** The reason why each out-of-date cell is marked as such, by cell id. */
-  readonly marks: ReadonlySignal<ReadonlyMap<string, Reason>> = computed(() => this.#computeMarks());
+  readonly marks: ReadonlySignal<ReadonlyMap<string, OutdatedReason>> = computed(() => this.#computeMarks());
   /** The inputs of the runs that produced the current outputs, by cell. */
-  readonly #recordedInputs = signal<ReadonlyMap<string, Seen>>(new Map());
+  readonly #recordedInputs = signal<ReadonlyMap<string, RunFingerprints>>(new Map());
   /** The inputs that each cell would have if it ran now. */
   readonly #currentInputs = signal<ReadonlyMap<string, Snapshot>>(new Map());
   /** The stored provenance of outputs: the inputs of the run that produced each. */
-  readonly #provenance: Origins;
-  readonly #storedRecord: Kept<KernelRecord>;
+  readonly #provenance: ProvenanceStore;
+  readonly #storedRecord: StoredValue<KernelRecord>;
   /** This tab's last record. On a static site, each tab has its own kernel and overwrites the others' records. */
   #ownRecord: KernelRecord | null = null;
   /** The run that this tab waits for. On a server's kernel, another tab may have queued one after it. */
@@ -59,12 +59,12 @@ export class Freshness {
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
   ) {
-    this.#provenance = new Origins(path);
-    this.#storedRecord = new Kept(ownKey(`values:${path}`));
+    this.#provenance = new ProvenanceStore(path);
+    this.#storedRecord = new StoredValue(namespacedKey(`values:${path}`));
   }
 
   get #cells(): readonly CellCode[] {
-    return codeOf(this.document.notebook.peek());
+    return codeCellsOf(this.document.notebook.peek());
   }
 
   get #kernelRecord(): KernelRecord {
@@ -74,7 +74,7 @@ export class Freshness {
     return { kernel, values: matchingRecord?.values ?? new Map(), running: [matchingRecord?.running ?? []].flat() };
   }
 
-  #storeKernelRecord(values: Memory, running: readonly CellCode[]): void {
+  #storeKernelRecord(values: MutableKernelValues, running: readonly CellCode[]): void {
     this.#ownRecord = { kernel: this.kernel.id, values, running };
     this.#storedRecord.write(this.#ownRecord);
   }
@@ -96,7 +96,7 @@ export class Freshness {
         const { kind } = this.kernel.state.value;
         if (kind === "dead" || kind === "restarting") this.#storeKernelRecord(new Map(), []);
       }),
-      this.#provenance.onOthers(() => this.#updateSoon()),
+      this.#provenance.onOtherTabWrite(() => this.#updateSoon()),
       () => removeEventListener("pagehide", updateProvenance),
     );
   }
@@ -111,7 +111,7 @@ export class Freshness {
     const codeKey = codeKeyOf(this.#cells);
     if (codeKey !== this.#codeKey) {
       this.#codeKey = codeKey;
-      this.#provenance.follow(codeKey);
+      this.#provenance.recordCodeChange(codeKey);
       // Record provenance before the new code is saved, or the old outputs would be attributed to it.
       if (this.#loadedNotebook !== null) void this.load().then(() => this.#updateProvenance());
       clearTimeout(this.#timer);
@@ -137,17 +137,17 @@ export class Freshness {
    * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
    * gained a line, or a control has changed), or else is assumed to come from the current code.
    */
-  #provenanceOf(notebook: Notebook, before: ReadonlyMap<string, Seen>): ReadonlyMap<string, Seen> {
-    const { seenBy } = this.#analysis!;
+  #provenanceOf(notebook: Notebook, before: ReadonlyMap<string, RunFingerprints>): ReadonlyMap<string, RunFingerprints> {
+    const { fingerprintsOf } = this.#analysis!;
     const recordedInputs = new Map(before);
-    const unrecorded: [Cell, Seen][] = [];
+    const unrecorded: [Cell, RunFingerprints][] = [];
     let currentInputs: ReadonlyMap<string, Snapshot> | undefined;
     for (const cell of notebook.cells.filter(({ kind }) => kind === "code")) {
-      const storedOrigin = this.#provenance.of(cell);
+      const storedOrigin = this.#provenance.get(cell);
       const origin =
         storedOrigin ??
         before.get(cell.id) ??
-        seenBy((currentInputs ??= this.#snapshotsOf(codeOf(notebook))).get(cell.id)!);
+        fingerprintsOf((currentInputs ??= this.#snapshotsOf(codeCellsOf(notebook))).get(cell.id)!);
       if (storedOrigin === undefined) unrecorded.push([cell, origin]);
       recordedInputs.set(cell.id, origin);
     }
@@ -181,8 +181,8 @@ export class Freshness {
     return this.#snapshotCache.snapshots;
   }
 
-  #recordResults(results: readonly (readonly [Cell, Seen])[]): void {
-    this.#provenance.note(results);
+  #recordResults(results: readonly (readonly [Cell, RunFingerprints])[]): void {
+    this.#provenance.record(results);
     this.#recordedInputs.value = new Map([
       ...this.#recordedInputs.peek(),
       ...results.map(([{ id }, recordedInputs]) => [id, recordedInputs] as const),
@@ -190,13 +190,13 @@ export class Freshness {
     this.#updateSoon();
   }
 
-  #computeMarks(): ReadonlyMap<string, Reason> {
-    const marks = new Map<string, Reason>();
+  #computeMarks(): ReadonlyMap<string, OutdatedReason> {
+    const marks = new Map<string, OutdatedReason>();
     for (const [id, currentInputs] of this.#currentInputs.value) {
       if (this.#rerunningIds.value.has(id)) continue;
       const recordedInputs = this.#recordedInputs.value.get(id);
       const reason =
-        recordedInputs === undefined ? null : (this.#analysis?.outdated(recordedInputs, currentInputs) ?? null);
+        recordedInputs === undefined ? null : (this.#analysis?.outdatedReasonOf(recordedInputs, currentInputs) ?? null);
       if (reason !== null) marks.set(id, reason);
     }
     return marks;
@@ -207,21 +207,21 @@ export class Freshness {
    * @param pendingIds the cells that are already running or queued, in order
    */
   plan(targetIds: readonly string[], pendingIds: readonly string[]): Plan {
-    const { planOf, run, runFailed } = this.#analysis!;
+    const { planOf, simulateCell, simulateFailedCell } = this.#analysis!;
     const cells = this.#cells;
     const record = this.#kernelRecord;
     const values = new Map(record.values);
     // A run that was in progress when its page closed counts as failed.
-    for (const cell of record.running) if (!pendingIds.includes(cell.id)) runFailed(values, cell);
+    for (const cell of record.running) if (!pendingIds.includes(cell.id)) simulateFailedCell(values, cell);
     for (const id of pendingIds) {
       const cell = cells.find((candidate) => candidate.id === id);
-      if (cell !== undefined) run(values, cell);
+      if (cell !== undefined) simulateCell(values, cell);
     }
     return planOf(cells, values, targetIds);
   }
 
   /** The cells whose results are out of date, in page order; only those that depend on `cell`, if one is given. */
-  async outdated(cell?: string): Promise<readonly string[]> {
+  async findOutdated(cell?: string): Promise<readonly string[]> {
     await this.#update();
     const { dependents } = await this.load();
     const dependentIds = cell === undefined ? null : new Set(dependents(this.#cells, cell));
@@ -234,7 +234,7 @@ export class Freshness {
    * @param pending the running and queued cells, whose outputs will also be out of date
    */
   async beginRedraw(changedIds: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
-    const { dependents, outdated } = await this.load();
+    const { dependents, outdatedReasonOf } = await this.load();
     this.#updateProvenance();
     const cells = this.#cells;
     const currentInputs = this.#snapshotsOf(cells);
@@ -242,7 +242,7 @@ export class Freshness {
     for (const id of changedIds.flatMap((changedId) => dependents(cells, changedId))) {
       const recordedInputs = this.#recordedInputs.peek().get(id);
       const isOutdated =
-        recordedInputs !== undefined && this.hasResult(id) && outdated(recordedInputs, currentInputs.get(id)!) !== null;
+        recordedInputs !== undefined && this.hasResult(id) && outdatedReasonOf(recordedInputs, currentInputs.get(id)!) !== null;
       if (isOutdated || pending.includes(id)) rerunIds.add(id);
     }
     this.#rerunningIds.value = rerunIds;
@@ -250,7 +250,7 @@ export class Freshness {
   }
 
   /** The cells whose controls have moved, and all that depend on them. */
-  reachedBy(changedIds: readonly string[]): readonly string[] {
+  withDependents(changedIds: readonly string[]): readonly string[] {
     const cells = this.#cells;
     return [...changedIds, ...changedIds.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
   }
@@ -265,13 +265,13 @@ export class Freshness {
    * Records that these cells' outputs were produced by the code of another notebook version.
    * @param from the notebook that the outputs come from
    */
-  async noteBrought(ids: readonly string[], from: Notebook): Promise<void> {
+  async recordRestoredOutputs(ids: readonly string[], from: Notebook): Promise<void> {
     const cells = this.document.cells.filter(({ id }) => ids.includes(id));
-    const { seenBy, snapshots } = await this.load();
-    const sourceSnapshots = snapshots(codeOf(from));
+    const { fingerprintsOf, snapshots } = await this.load();
+    const sourceSnapshots = snapshots(codeCellsOf(from));
     this.#updateProvenance();
     this.#recordResults(
-      cells.filter(({ id }) => sourceSnapshots.has(id)).map((cell) => [cell, seenBy(sourceSnapshots.get(cell.id)!)]),
+      cells.filter(({ id }) => sourceSnapshots.has(id)).map((cell) => [cell, fingerprintsOf(sourceSnapshots.get(cell.id)!)]),
     );
     await this.#update();
   }
@@ -282,21 +282,21 @@ export class Freshness {
   }
 
   /** Records that the kernel has run these imports. */
-  noteImports(imports: string): void {
+  recordImports(imports: string): void {
     const { values, running } = this.#kernelRecord;
-    this.#analysis?.run(values, { id: "", source: imports });
+    this.#analysis?.simulateCell(values, { id: "", source: imports });
     this.#storeKernelRecord(values, running);
   }
 
   /** Records that the kernel has undeclared these names. */
-  noteForgotten(names: readonly string[]): void {
+  recordUndeclared(names: readonly string[]): void {
     const { values, running } = this.#kernelRecord;
     for (const name of names) values.delete(name);
     this.#storeKernelRecord(values, running);
   }
 
   /** Records the start of a cell's run, with its current code. */
-  noteBegin(id: string): void {
+  recordRunStart(id: string): void {
     void this.load();
     this.#startedRun = this.#cells.find((cell) => cell.id === id) ?? null;
     const { values, running } = this.#kernelRecord;
@@ -307,24 +307,24 @@ export class Freshness {
    * Records the end of a cell's run, unless another tab started it and has already recorded it.
    * @param outputs the run's outputs, whose controls have the values that it ran with
    */
-  async noteEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
+  async recordRunEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
     const cell = this.document.cell(id);
-    const { run, runFailed, seenBy, stopped } = await this.load();
+    const { simulateCell, simulateFailedCell, fingerprintsOf, markStopped } = await this.load();
     const { values, running: unfinishedRuns } = this.#kernelRecord;
     const startedRun = this.#startedRun?.id === id ? this.#startedRun : unfinishedRuns.at(-1);
     if (startedRun === this.#startedRun) this.#startedRun = null;
     if (startedRun?.id !== id) return;
-    const running = { ...startedRun, given: givenOf(outputs) };
+    const running = { ...startedRun, given: controlValuesOf(outputs) };
     const runIndex = unfinishedRuns.findIndex((candidate) => codeKeyOf([candidate]) === codeKeyOf([startedRun]));
     // Earlier runs from closed tabs have ended too. This run probably saw their values, but plans must not rely on it.
     const probableValues = new Map(values);
-    for (const earlierRun of unfinishedRuns.slice(0, Math.max(0, runIndex))) run(probableValues, earlierRun);
+    for (const earlierRun of unfinishedRuns.slice(0, Math.max(0, runIndex))) simulateCell(probableValues, earlierRun);
     for (const [name, variable] of values) {
       if (probableValues.get(name)?.fingerprint !== variable.fingerprint)
         values.set(name, { ...variable, fingerprint: "unfinished" });
     }
-    const applyRun = outcome === "ok" ? run : runFailed;
-    const recordedInputs = seenBy(applyRun(probableValues, running));
+    const applyRun = outcome === "ok" ? simulateCell : simulateFailedCell;
+    const recordedInputs = fingerprintsOf(applyRun(probableValues, running));
     // A cell that failed to compile has not run.
     if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") applyRun(values, running);
     this.#storeKernelRecord(
@@ -332,6 +332,6 @@ export class Freshness {
       outcome === "lost" ? [] : unfinishedRuns.slice(runIndex + 1),
     );
     const ranToEnd = outcome === "ok" || outcome === "error";
-    if (cell !== undefined) this.#recordResults([[cell, ranToEnd ? recordedInputs : stopped(recordedInputs)]]);
+    if (cell !== undefined) this.#recordResults([[cell, ranToEnd ? recordedInputs : markStopped(recordedInputs)]]);
   }
 }

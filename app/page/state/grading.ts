@@ -4,10 +4,10 @@ import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import { standing } from "../../../lib/grade/stages";
 import { announce } from "../announcer";
 import * as course from "../client/course";
-import { reasonOf, type Mark } from "../model/errors";
-import { noteBest } from "./course";
+import { reasonOf, type ErrorMark } from "../model/errors";
+import { recordBestScore } from "./course";
 
-export type Phase =
+export type GradingPhase =
   | { readonly kind: "idle" }
   /** `stopper` cancels the check. Only a lab's check takes long enough to have one. */
   | { readonly kind: "checking"; readonly stopper?: AbortController }
@@ -16,7 +16,7 @@ export type Phase =
   | { readonly kind: "failed"; readonly reason: string };
 
 /** The sentence that a screen reader announces when a check has ended. */
-export function verdict(result: course.ExerciseResult): string {
+export function describeVerdict(result: course.ExerciseResult): string {
   const { passed, checks, problems } = result;
   if (passed) return `Passed: ${standing(result)}. ${predictionVerdict(result) ?? ""}`.trim();
   const failedCheck = checks.find((check) => !check.passed);
@@ -25,7 +25,7 @@ export function verdict(result: course.ExerciseResult): string {
 }
 
 /** Converts a type error's offset to an editor mark, with line and column counted from 1. */
-function markOf(text: string, { from, message }: course.TypeFault): Mark {
+function markOf(text: string, { from, message }: course.AnswerTypeError): ErrorMark {
   const linesBefore = text.slice(0, from).split("\n");
   return { line: linesBefore.length, column: linesBefore.at(-1)!.length + 1, message };
 }
@@ -34,22 +34,22 @@ function markOf(text: string, { from, message }: course.TypeFault): Mark {
 export const gradedExercises = signal<ReadonlySet<string>>(new Set());
 
 /** Exercise states from the hydration data, by id. */
-export const knownStates = new Map<string, course.ExerciseState>();
+export const preloadedExerciseStates = new Map<string, course.ExerciseState>();
 
 export class ExerciseGrading {
-  readonly phase = signal<Phase>({ kind: "idle" });
+  readonly phase = signal<GradingPhase>({ kind: "idle" });
   /** The progress of the running check. */
   readonly progress = signal<course.CheckProgress | null>(null);
   /** The exercise's points, opened hints and stage. Null if the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
-  readonly solution = signal<course.ShownSolution | null>(null);
+  readonly solution = signal<course.ReferenceSolution | null>(null);
   /** The type errors, and the text that was checked. */
-  readonly faults = signal<{ readonly text: string; readonly marks: readonly Mark[] }>({ text: "", marks: [] });
+  readonly typeErrors = signal<{ readonly text: string; readonly marks: readonly ErrorMark[] }>({ text: "", marks: [] });
   /** The error message if a hint or the solution failed to load. */
-  readonly trouble = signal<string | null>(null);
+  readonly errorMessage = signal<string | null>(null);
 
   constructor(readonly id: string) {
-    this.state = signal(knownStates.get(id) ?? null);
+    this.state = signal(preloadedExerciseStates.get(id) ?? null);
   }
 
   async load(): Promise<void> {
@@ -75,7 +75,7 @@ export class ExerciseGrading {
       }
       await this.load();
       this.phase.value = { kind: "checked", result, asked: isRequested };
-      announce(verdict(result), "assertive");
+      announce(describeVerdict(result), "assertive");
       return result;
     } catch (error) {
       this.phase.value = { kind: "failed", reason: reasonOf(error) };
@@ -99,17 +99,17 @@ export class ExerciseGrading {
     });
   }
 
-  async lookAtTypes(text: string): Promise<void> {
-    const errors = await course.typeFaults(this.id, text).catch(() => null);
-    if (errors !== null) this.faults.value = { text, marks: errors.map((error) => markOf(text, error)) };
+  async checkTypes(text: string): Promise<void> {
+    const errors = await course.findAnswerTypeErrors(this.id, text).catch(() => null);
+    if (errors !== null) this.typeErrors.value = { text, marks: errors.map((error) => markOf(text, error)) };
   }
 
   async #runReportingErrors(task: () => Promise<void>): Promise<void> {
     try {
       await task();
-      this.trouble.value = null;
+      this.errorMessage.value = null;
     } catch (error) {
-      this.trouble.value = reasonOf(error);
+      this.errorMessage.value = reasonOf(error);
     }
   }
 
@@ -117,6 +117,6 @@ export class ExerciseGrading {
     if (state === null) return;
     this.state.value = state;
     if (!gradedExercises.peek().has(this.id)) gradedExercises.value = new Set([...gradedExercises.peek(), this.id]);
-    noteBest(this.id, state.best);
+    recordBestScore(this.id, state.best);
   }
 }

@@ -5,17 +5,17 @@
 import { computed, effect, type ReadonlySignal } from "@preact/signals";
 import { questionOf } from "../../notebook/prediction";
 import { announce } from "../announcer";
-import { heldBack } from "../model/outcomes";
+import { findHiddenCells } from "../model/outcomes";
 import type { ChapterDocument, Mode } from "./document";
-import { isOpen, passOver, pauses } from "./predictions";
+import { awaitsPrediction, skipQuestion, pausesPresentation } from "./predictions";
 
-export class HeldBackCells {
+export class HiddenCells {
   /** The hidden cells as JSON, so that `hiddenBy` does not change on every keystroke. */
   readonly #hiddenJson = computed(() =>
-    JSON.stringify(this.isCourse ? [...heldBack(this.document.notebook.value.cells, isOpen, pauses)] : []),
+    JSON.stringify(this.isCourse ? [...findHiddenCells(this.document.notebook.value.cells, awaitsPrediction, pausesPresentation)] : []),
   );
   /** Maps each hidden cell's id to the id of the cell whose question hides it. */
-  readonly holders: ReadonlySignal<ReadonlyMap<string, string>> = computed(
+  readonly hiddenBy: ReadonlySignal<ReadonlyMap<string, string>> = computed(
     () => new Map(JSON.parse(this.#hiddenJson.value) as [string, string][]),
   );
 
@@ -25,15 +25,15 @@ export class HeldBackCells {
   ) {}
 
   /** Reveals the cells that this cell's question hides. */
-  letGo(askingId: string): void {
+  skipQuestionIn(askingId: string): void {
     const cell = this.document.cell(askingId);
-    passOver((cell === undefined ? null : questionOf(cell))?.id ?? askingId);
+    skipQuestion((cell === undefined ? null : questionOf(cell))?.id ?? askingId);
   }
 
   /** Skips all questions that hide a cell. */
   reveal(id: string): void {
-    for (let askingId = this.holders.peek().get(id); askingId !== undefined; askingId = this.holders.peek().get(id)) {
-      this.letGo(askingId);
+    for (let askingId = this.hiddenBy.peek().get(id); askingId !== undefined; askingId = this.hiddenBy.peek().get(id)) {
+      this.skipQuestionIn(askingId);
     }
   }
 
@@ -41,17 +41,17 @@ export class HeldBackCells {
   followSelection(): () => void {
     return effect(() => {
       const id = this.document.selected.value;
-      if (id !== null && this.holders.value.has(id)) this.reveal(id);
+      if (id !== null && this.hiddenBy.value.has(id)) this.reveal(id);
     });
   }
 
   /** Selects the next visible cell above or below. Returns false at either end of the chapter. */
-  walk(step: -1 | 1, mode: Mode = "command"): boolean {
+  selectAdjacent(step: -1 | 1, mode: Mode = "command"): boolean {
     const { cells, selected } = this.document;
     const selectedIndex = cells.findIndex(({ id }) => id === selected.peek());
     const cellsAhead =
       step === 1 ? cells.slice(selectedIndex + 1) : cells.slice(0, Math.max(0, selectedIndex)).toReversed();
-    const next = cellsAhead.find(({ id }) => !this.holders.peek().has(id));
+    const next = cellsAhead.find(({ id }) => !this.hiddenBy.peek().has(id));
     if (next !== cellsAhead[0]) announce("A result is held back here until you have predicted it.");
     if (next !== undefined) this.document.enter(next, mode, step === 1 ? "start" : "end");
     return cellsAhead.length > 0;

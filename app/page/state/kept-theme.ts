@@ -4,20 +4,20 @@ export type ThemeChoice = Theme | "system";
 
 const storageKey = "distlab:theme";
 
-export function keptTheme(): ThemeChoice {
+export function loadThemeChoice(): ThemeChoice {
   const value = localStorage.getItem(storageKey);
   return value === "light" || value === "dark" ? value : "system";
 }
 
-export function keepTheme(choice: ThemeChoice): void {
+export function storeThemeChoice(choice: ThemeChoice): void {
   if (choice === "system") localStorage.removeItem(storageKey);
   else localStorage.setItem(storageKey, choice);
 }
 
-export const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
+export const darkSchemeQuery = matchMedia("(prefers-color-scheme: dark)");
 
 /** Sets the root element's `data-theme`, which the style sheets read, and the colour of the browser's toolbar. */
-export function showTheme(theme: Theme): void {
+export function setDocumentTheme(theme: Theme): void {
   document.documentElement.dataset["theme"] = theme;
   document.querySelector('meta[name="theme-color"]')?.setAttribute("content", theme === "dark" ? "#15171b" : "#fbfaf7");
 }

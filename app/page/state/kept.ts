@@ -11,7 +11,7 @@ const reviver = (_: string, value: unknown): unknown => {
   return "$set" in value ? new Set(value.$set as string[]) : value;
 };
 
-export class Kept<Value> {
+export class StoredValue<Value> {
   #cachedJson: string | null = null;
   #cachedValue: Value | null = null;
 
@@ -43,7 +43,7 @@ export class Kept<Value> {
   }
 
   /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
-  onOthers(callback: () => void): () => void {
+  onOtherTabWrite(callback: () => void): () => void {
     const listener = ({ key }: StorageEvent): void => {
       if (key === this.key) callback();
     };

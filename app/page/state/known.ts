@@ -2,24 +2,24 @@
  * Hydration data: the state that a chapter was prerendered with (see ../prerender/main.tsx). It is embedded in the
  * page, so the script need not request it again.
  */
-import type { KnownChapter } from "../../course/contract";
-import { gradedExercises, knownStates } from "./grading";
-import { knownFiles } from "./exercise";
+import type { ChapterHydrationData } from "../../course/contract";
+import { gradedExercises, preloadedExerciseStates } from "./grading";
+import { preloadedExerciseFiles } from "./exercise";
 import { predictionsMade } from "./predictions";
-import { know } from "./course";
+import { setLoadedCourse } from "./course";
 
 /** Reads the hydration data. Returns null if the page was not prerendered. */
-export function readKnown(): KnownChapter | null {
+export function readHydrationData(): ChapterHydrationData | null {
   const text = document.querySelector("#known")?.textContent ?? "";
-  return text === "" ? null : (JSON.parse(text) as KnownChapter);
+  return text === "" ? null : (JSON.parse(text) as ChapterHydrationData);
 }
 
-export function learn({ map, predictions, exercises }: KnownChapter): void {
-  know({ map, isCourse: true });
+export function applyHydrationData({ map, predictions, exercises }: ChapterHydrationData): void {
+  setLoadedCourse({ map, isCourse: true });
   predictionsMade.value = new Map(predictions.map((prediction) => [prediction.id, prediction]));
   for (const { file, state } of exercises) {
-    knownFiles.set(file.id, file);
-    if (state !== null) knownStates.set(file.id, state);
+    preloadedExerciseFiles.set(file.id, file);
+    if (state !== null) preloadedExerciseStates.set(file.id, state);
   }
-  gradedExercises.value = new Set(knownStates.keys());
+  gradedExercises.value = new Set(preloadedExerciseStates.keys());
 }

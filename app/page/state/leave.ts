@@ -1,6 +1,6 @@
 /** Saves pending changes before a link navigates to another page of the course. */
-import { isThisPage, leadsTo, noteFollowed } from "./followed";
-import { notePlaceLeft } from "./place";
+import { isThisPage, internalLinkTargetOf, markLinkFollowed } from "./followed";
+import { savePositionInHistory } from "./place";
 
 const tasks = new Set<() => Promise<void>>();
 /** The longest that saving may delay navigation. Unsaved text remains as a draft in the browser. */
@@ -12,8 +12,8 @@ export function beforeLeaving(task: () => Promise<void>): () => void {
   return () => void tasks.delete(task);
 }
 
-export async function leaveFor(address: string): Promise<void> {
-  noteFollowed();
+export async function saveAndNavigate(address: string): Promise<void> {
+  markLinkFollowed();
   const timeout = new Promise((resolve) => setTimeout(resolve, saveTimeoutMs));
   await Promise.race([Promise.allSettled([...tasks].map((task) => task())), timeout]);
   location.assign(address);
@@ -22,15 +22,15 @@ export async function leaveFor(address: string): Promise<void> {
 /** Records the scroll position before an in-page link is followed, so that Back returns to it. */
 function recordInPageJump({ target, defaultPrevented }: MouseEvent): void {
   const link = target instanceof Element ? target.closest<HTMLAnchorElement>("a[href*='#']") : null;
-  if (!defaultPrevented && link !== null && link.target === "" && isThisPage(link.href)) notePlaceLeft();
+  if (!defaultPrevented && link !== null && link.target === "" && isThisPage(link.href)) savePositionInHistory();
 }
 
 /** Intercepts clicks on links within the course, to save before leaving. */
-export function followLinks(): void {
+export function interceptLinks(): void {
   addEventListener("click", (event) => {
-    const address = event.defaultPrevented ? null : leadsTo(event);
+    const address = event.defaultPrevented ? null : internalLinkTargetOf(event);
     if (address === null) return recordInPageJump(event);
     event.preventDefault();
-    void leaveFor(address);
+    void saveAndNavigate(address);
   });
 }

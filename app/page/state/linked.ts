@@ -6,19 +6,19 @@ import { signal } from "@preact/signals";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../lib/what-if/messages";
 import { courseText } from "../client/course";
 import type { ChapterKernel } from "../client/kernel";
-import { openKernelApart } from "../client/open-kernel";
-import { movedControls, withValue, type Control } from "../model/control";
+import { openSandboxedKernel } from "../client/open-kernel";
+import { changedControls, withControlValue, type Control } from "../model/control";
 import { runNamesIn } from "../../notebook/display";
-import type { Linked, Sent, SentRun } from "../model/link";
-import { readLinkTo } from "../model/link-course";
+import type { DecodedLink, LinkPayload, SharedRun } from "../model/link";
+import { resolveSharedLink } from "../model/link-course";
 import type { LinkAddress } from "../model/link-address";
 import { readNotebook, type Notebook, type Output } from "../../notebook/notebook";
-import { change } from "../model/operations";
-import { cellsAlone, receivedIn, textsOf } from "../model/sent-cells";
-import { nothingRun, planOf } from "../../notebook/needs/needs";
-import { runToSend } from "./copy-link";
+import { updateCell } from "../model/operations";
+import { selfContainedCells, rebuildNotebook, sourceVersionsOf } from "../model/sent-cells";
+import { emptyKernelValues, planOf } from "../../notebook/needs/needs";
+import { sharedRunOf } from "./copy-link";
 import { ChapterDocument } from "./document";
-import { codeOf } from "../model/cell-code";
+import { codeCellsOf } from "../model/cell-code";
 import { Runner } from "./runner";
 import { WhatIf } from "./what-if";
 
@@ -27,13 +27,13 @@ export class LinkedCode {
   readonly runner: Runner;
   readonly kernel: ChapterKernel;
   /** The error message if the code could not be run. */
-  readonly fault = signal<string | null>(null);
+  readonly errorMessage = signal<string | null>(null);
   /** The id of the displayed cell in `document`. */
   readonly id: string;
   /** The id of the cell in the reader's chapter below which the link's cell is shown. */
-  below: string;
+  anchorCellId: string;
   /** Called when the reader wants to share a changed run. */
-  onSend: (run: SentRun) => void = () => undefined;
+  onShare: (run: SharedRun) => void = () => undefined;
   readonly #whatIfs = new Map<number, WhatIf>();
   #running: Promise<void> | null = null;
 
@@ -41,44 +41,44 @@ export class LinkedCode {
   constructor(
     readonly chapter: string | null,
     readonly course: Notebook | null,
-    readonly linked: Linked,
+    readonly link: DecodedLink,
   ) {
-    const { notebook, id } = receivedIn(course, linked);
+    const { notebook, id } = rebuildNotebook(course, link);
     this.id = id;
-    this.below = linked.cells.at(-1)!.cell;
+    this.anchorCellId = link.cells.at(-1)!.cell;
     this.document.notebook.value = notebook;
-    this.kernel = openKernelApart(`notebooks/${chapter ?? "from-a-link"}.ipynb`);
+    this.kernel = openSandboxedKernel(`notebooks/${chapter ?? "from-a-link"}.ipynb`);
     this.runner = new Runner(this.document, this.kernel, ({ id: cell, run: { outcome } }) => {
       const state = this.kernel.state.peek();
       const error = this.document.cell(cell)?.outputs.find((output) => output.kind === "error");
-      if (state.kind === "failed") this.fault.value = state.reason;
+      if (state.kind === "failed") this.errorMessage.value = state.reason;
       else if (outcome !== "ok" && cell !== id)
-        this.fault.value = `a cell that it needs failed${error === undefined ? "" : ` (${error.message})`}`;
+        this.errorMessage.value = `a cell that it needs failed${error === undefined ? "" : ` (${error.message})`}`;
     });
   }
 
   /** The cells whose code differs from the course's. If there are none, the link holds only data. */
-  get foreign(): Linked["cells"] {
-    return this.linked.cells.filter(({ original, source }) => source !== original);
+  get changedCells(): DecodedLink["cells"] {
+    return this.link.cells.filter(({ original, source }) => source !== original);
   }
 
   /** The payload for a new link to the same cells. */
-  get sent(): Sent {
-    const { cells, isAlone: isSelfContained, earlierForm: legacyVersion, title } = this.linked;
+  get payload(): LinkPayload {
+    const { cells, isAlone: isSelfContained, legacyVersion, title } = this.link;
     return {
-      cells: [...cells.slice(0, -1), { ...cells.at(-1)!, controls: movedControls(this.outputs) }],
+      cells: [...cells.slice(0, -1), { ...cells.at(-1)!, controls: changedControls(this.outputs) }],
       isAlone: isSelfContained,
-      earlierForm: legacyVersion,
+      legacyVersion,
       title,
     };
   }
 
   /** The cells to copy into the reader's notebook, with the dependencies needed to reproduce the result. */
-  get toKeep(): Linked["cells"] {
-    const { cells, isWhole: appliesCleanly, earlierForm: legacyVersion } = this.linked;
+  get cellsToCopy(): DecodedLink["cells"] {
+    const { cells, appliesCleanly, legacyVersion } = this.link;
     return (cells.length === 1 && !legacyVersion) || !appliesCleanly
       ? cells
-      : cellsAlone(this.document.notebook.peek(), this.id);
+      : selfContainedCells(this.document.notebook.peek(), this.id);
   }
 
   get outputs(): readonly Output[] {
@@ -88,24 +88,24 @@ export class LinkedCode {
   /** Runs the cell and its dependencies in a fresh kernel. */
   run(): Promise<void> {
     const isRerun = this.#running !== null;
-    this.fault.value = null;
+    this.errorMessage.value = null;
     this.#running = (async () => {
       if (isRerun) await this.kernel.restart();
-      const plan = planOf(codeOf(this.document.notebook.peek()), nothingRun, [this.id]);
+      const plan = planOf(codeCellsOf(this.document.notebook.peek()), emptyKernelValues, [this.id]);
       await this.runner.run(plan.cells, plan);
     })();
     return this.#running;
   }
 
   /** Sets the control in output `at`, and reruns the cell. */
-  move(outputIndex: number, value: Control["value"]): void {
-    const outputs = withValue(this.outputs, outputIndex, value);
-    this.document.change((notebook) => change(notebook, this.id, { outputs }));
+  setControl(outputIndex: number, value: Control["value"]): void {
+    const outputs = withControlValue(this.outputs, outputIndex, value);
+    this.document.change((notebook) => updateCell(notebook, this.id, { outputs }));
     this.#running = Promise.resolve(this.#running).then(() => this.runner.run([this.id], undefined, true));
   }
 
   /** The name by which the kernel knows a simulated run in an output. A table of verdicts has several runs. */
-  playerAt(outputIndex: number, runIndex = 0): string | undefined {
+  runNameAt(outputIndex: number, runIndex = 0): string | undefined {
     return runNamesIn(this.outputs[outputIndex])[runIndex];
   }
 
@@ -113,14 +113,14 @@ export class LinkedCode {
   async #requestWhatIf(outputIndex: number, request: WhatIfRequest): Promise<WhatIfAnswer> {
     const runIndex = runNamesIn(this.outputs[outputIndex]).indexOf(request.player);
     await this.#running;
-    const player = this.playerAt(outputIndex, runIndex) ?? request.player;
+    const player = this.runNameAt(outputIndex, runIndex) ?? request.player;
     const answer = (await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null;
     return answer ?? { kind: "unknown" };
   }
 
   /** The what-if state of the run in output `at`. */
   whatIf(outputIndex: number): WhatIf {
-    const host = { copyLink: (whatIf: WhatIf) => this.onSend(runToSend(whatIf, this.outputs)) };
+    const host = { copyLink: (whatIf: WhatIf) => this.onShare(sharedRunOf(whatIf, this.outputs)) };
     const state =
       this.#whatIfs.get(outputIndex) ??
       new WhatIf((request) => this.#requestWhatIf(outputIndex, request), host, undefined, outputIndex);
@@ -143,19 +143,19 @@ export class LinkedCode {
  * Decodes a shared link.
  * @throws Error that says why the code cannot be shown
  */
-export async function openLinked(chapter: string | null, address: LinkAddress): Promise<LinkedCode> {
+export async function openLinkedCode(chapter: string | null, address: LinkAddress): Promise<LinkedCode> {
   // A single-file export always has a chapter, even if it was made for the sender's own notebook.
   const currentChapter = chapter === null ? null : readNotebook(await courseText(chapter));
-  const { linked: link, course } = await readLinkTo(chapter, currentChapter, address);
+  const { link, course } = await resolveSharedLink(chapter, currentChapter, address);
   const code = link.title === undefined ? new LinkedCode(chapter, course, link) : new LinkedCode(null, null, link);
-  if (link.earlierForm && chapter !== null && currentChapter !== null)
-    code.below =
-      (await import("../model/earlier-chapters")).cellInPlaceOf(chapter, `cell-${code.below}`, currentChapter) ?? "";
+  if (link.legacyVersion && chapter !== null && currentChapter !== null)
+    code.anchorCellId =
+      (await import("../model/earlier-chapters")).resolveLegacyAnchor(chapter, `cell-${code.anchorCellId}`, currentChapter) ?? "";
   return code;
 }
 
 /** Wraps an unchanged cell of the course as if it came from a link. */
-export function courseCell(chapter: string, course: Notebook, cell: string): LinkedCode {
-  const [source = ""] = textsOf(course, cell);
-  return new LinkedCode(chapter, course, { cells: [{ cell, original: source, source, controls: [] }], isWhole: true });
+export function linkedCourseCell(chapter: string, course: Notebook, cell: string): LinkedCode {
+  const [source = ""] = sourceVersionsOf(course, cell);
+  return new LinkedCode(chapter, course, { cells: [{ cell, original: source, source, controls: [] }], appliesCleanly: true });
 }

@@ -27,7 +27,7 @@ function isStorageBlocked(): boolean {
 }
 
 /** Call this before anything uses storage. */
-export function replaceRefusedStorage(): void {
+export function installStorageFallback(): void {
   if (!isStorageBlocked()) return;
   for (const name of ["localStorage", "sessionStorage"]) {
     Object.defineProperty(globalThis, name, { value: Object.create(storageMethods) as StorageItems });

@@ -3,14 +3,14 @@ import { kernelspec, languageInfo } from "../../notebook/canonical";
 import { create, load } from "../client/contents";
 import * as course from "../client/course";
 import { isSite } from "../client/site/site";
-import { asOutputs } from "../model/control";
-import type { SentCell } from "../model/link";
-import { unused, type Notebook } from "../../notebook/notebook";
+import { controlsAsOutputs } from "../model/control";
+import type { SharedCell } from "../model/link";
+import { uniqueCellId, type Notebook } from "../../notebook/notebook";
 import { fileNameFor } from "../../notebook/outline";
-import { loadCourse, theCourse } from "./course";
+import { loadCourse, currentCourse } from "./course";
 
 /** A cell's code, and the sliders and choices that the reader has changed. */
-type CellContent = Pick<SentCell, "source" | "controls">;
+type CellContent = Pick<SharedCell, "source" | "controls">;
 
 /** A new notebook with a title cell and these code cells. */
 function notebookWith(title: string, code: readonly CellContent[]): Notebook {
@@ -20,7 +20,7 @@ function notebookWith(title: string, code: readonly CellContent[]): Notebook {
       { ...cell, id: "title", kind: "markdown", source: `# ${title}` },
       ...code.map(({ source, controls }, index) => {
         const id = index === 0 ? "first" : `cell-${index + 1}`;
-        return { ...cell, id, kind: "code" as const, source, outputs: asOutputs(controls) };
+        return { ...cell, id, kind: "code" as const, source, outputs: controlsAsOutputs(controls) };
       }),
     ],
     metadata: { kernelspec, language_info: languageInfo },
@@ -31,19 +31,19 @@ function notebookWith(title: string, code: readonly CellContent[]): Notebook {
 /** Throws if a static site has no persistent storage, since the notebook opens in another page. */
 async function assertPersistentStorage(): Promise<void> {
   if (!isSite) return;
-  const { keptFor } = await import("../client/site/work");
-  if ((await keptFor()) !== "tab") return;
+  const { storageLifetime } = await import("../client/site/work");
+  if ((await storageLifetime()) !== "tab") return;
   throw new Error("the browser does not let this page save anything here. Open the course in a new tab.");
 }
 
 /** Creates a notebook in notebooks/, under a file name that every system allows, and returns the notebook's id. */
-export async function makeNotebook(
+export async function createOwnNotebook(
   title: string,
   code: readonly CellContent[] = [{ source: "", controls: [] }],
 ): Promise<string> {
   await assertPersistentStorage();
-  const usedIds = new Set(theCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));
-  const id = unused(fileNameFor(title), usedIds);
+  const usedIds = new Set(currentCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));
+  const id = uniqueCellId(fileNameFor(title), usedIds);
   // Number duplicate titles like their files: "Notes", "Notes 2".
   const numberSuffix = id.slice(fileNameFor(title).length + 1);
   await create(`notebooks/${id}.ipynb`, notebookWith(`${title} ${numberSuffix}`.trim(), code));

@@ -3,12 +3,12 @@
  * output, so they still apply after a reload, in another tab, or after a merge.
  */
 import { fingerprintOf } from "../../notebook/needs/fingerprint";
-import type { Seen } from "../../notebook/needs/needs";
+import type { RunFingerprints } from "../../notebook/needs/needs";
 import type { Cell, Output } from "../../notebook/notebook";
-import { givenOf } from "../model/cell-code";
+import { controlValuesOf } from "../model/cell-code";
 import { controlsIn } from "../model/control";
-import { Kept } from "./kept";
-import { ownKey } from "./own-key";
+import { StoredValue } from "./kept";
+import { namespacedKey } from "./own-key";
 
 /** Each cell has several records, because tabs that have not synchronized yet show different outputs. */
 const maxRecordsPerCell = 4;
@@ -27,27 +27,27 @@ function plainTextOf(output: Output): string {
  */
 function outputKeyOf({ id, outputs }: Cell): string {
   const text = outputs.map((output) => (controlsIn([output]).length > 0 ? "" : plainTextOf(output))).join("");
-  return `${id}\n${fingerprintOf(`${givenOf(outputs)}\n${text}`)}`;
+  return `${id}\n${fingerprintOf(`${controlValuesOf(outputs)}\n${text}`)}`;
 }
 
 /** A provenance record. `isAssumed` marks a guess for an output that had none. */
-type ProvenanceRecord = Seen & { readonly isAssumed?: boolean };
+type ProvenanceRecord = RunFingerprints & { readonly isAssumed?: boolean };
 
-export class Origins {
+export class ProvenanceStore {
   /**
    * `seen` holds the records by output key, or by cell id in the legacy format. `text` is the code's fingerprint at the
    * last write.
    */
-  readonly #storedRecords: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, ProvenanceRecord> }>;
+  readonly #storedRecords: StoredValue<{ readonly text: string; readonly seen: ReadonlyMap<string, ProvenanceRecord> }>;
   /** Fingerprints of the code that this browser's tabs have had lately. */
-  readonly #recentFingerprints: Kept<readonly string[]>;
+  readonly #recentFingerprints: StoredValue<readonly string[]>;
   /** The records of this tab's last runs, by cell, in case another tab overwrites them concurrently. */
-  readonly #ownRecords = new Map<string, { readonly key: string; readonly origin: Seen }>();
+  readonly #ownRecords = new Map<string, { readonly key: string; readonly origin: RunFingerprints }>();
   #codeFingerprint = "";
 
   constructor(path: string) {
-    this.#storedRecords = new Kept(ownKey(`seen:${path}`));
-    this.#recentFingerprints = new Kept(ownKey(`texts:${path}`));
+    this.#storedRecords = new StoredValue(namespacedKey(`seen:${path}`));
+    this.#recentFingerprints = new StoredValue(namespacedKey(`texts:${path}`));
   }
 
   /**
@@ -69,7 +69,7 @@ export class Origins {
   }
 
   /** Records a change to the notebook's code. */
-  follow(code: string): void {
+  recordCodeChange(code: string): void {
     const oldAndNew = [this.#codeFingerprint, fingerprintOf(code)] as const;
     this.#codeFingerprint = oldAndNew[1];
     const others = (this.#recentFingerprints.value ?? []).filter((fingerprint) => !oldAndNew.includes(fingerprint));
@@ -77,7 +77,7 @@ export class Origins {
   }
 
   /** The provenance of the cell's output, if recorded. */
-  of(cell: Cell): Seen | undefined {
+  get(cell: Cell): RunFingerprints | undefined {
     const [records, key, ownRecord] = [
       this.#storedRecords.value?.seen,
       outputKeyOf(cell),
@@ -90,13 +90,13 @@ export class Origins {
   }
 
   /** Records the provenance of these cells' outputs. */
-  note(results: readonly (readonly [Cell, Seen])[]): void {
+  record(results: readonly (readonly [Cell, RunFingerprints])[]): void {
     for (const [cell, origin] of results) this.#ownRecords.set(cell.id, { key: outputKeyOf(cell), origin });
     this.#write(results);
   }
 
   /** Records a guess for outputs without provenance. A real record overrides it. */
-  assume(results: readonly (readonly [Cell, Seen])[]): void {
+  assume(results: readonly (readonly [Cell, RunFingerprints])[]): void {
     this.#write(results.map(([cell, origin]) => [cell, { ...origin, isAssumed: true }]));
   }
 
@@ -113,7 +113,7 @@ export class Origins {
   }
 
   /** Calls back when another tab writes a record. Returns a function that unsubscribes. */
-  onOthers(callback: () => void): () => void {
-    return this.#storedRecords.onOthers(callback);
+  onOtherTabWrite(callback: () => void): () => void {
+    return this.#storedRecords.onOtherTabWrite(callback);
   }
 }

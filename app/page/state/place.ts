@@ -1,17 +1,17 @@
 /** Saves and restores the reading position in a chapter. It is used before the main script has loaded. */
-import { ownKey } from "./own-key";
+import { namespacedKey } from "./own-key";
 
-export interface Place {
+export interface ReadingPosition {
   readonly cell: string;
   /** The cell's offset below the toolbar in pixels, negative if it starts above. Omitted if unknown. */
   readonly below?: number;
 }
 
-const storageKey = (chapter: string): string => ownKey(`place:${chapter}`);
+const storageKey = (chapter: string): string => namespacedKey(`place:${chapter}`);
 /** At least this many pixels of a partly scrolled cell are visible when the position is restored. */
-export const leastInView = 80;
+export const minVisiblePixels = 80;
 
-export function keepPlace(chapter: string, { cell, below = 0 }: Place): void {
+export function saveReadingPosition(chapter: string, { cell, below = 0 }: ReadingPosition): void {
   localStorage.setItem(storageKey(chapter), `${cell}@${below}`);
 }
 
@@ -19,7 +19,7 @@ export function keepPlace(chapter: string, { cell, below = 0 }: Place): void {
  * The reading position stored in this browser, or else the one on the server.
  * @param serverCellId the cell id that the server has
  */
-export function placeIn(chapter: string, serverCellId: string | null): Place | null {
+export function loadReadingPosition(chapter: string, serverCellId: string | null): ReadingPosition | null {
   const stored = localStorage.getItem(storageKey(chapter)) ?? serverCellId;
   if (stored === null) return null;
   const [, cell = stored, below] = /^(.*)@(-?\d+)$/.exec(stored) ?? [];
@@ -27,45 +27,45 @@ export function placeIn(chapter: string, serverCellId: string | null): Place | n
 }
 
 /** The bottom edge of the sticky toolbar. */
-export function headBottom(): number {
+export function toolbarBottom(): number {
   return document.querySelector(".toolbar")?.getBoundingClientRect().bottom ?? 0;
 }
 
-export const elementOf = (cell: string): HTMLElement | null =>
+export const findCellElement = (cell: string): HTMLElement | null =>
   document.querySelector<HTMLElement>(`main [data-cell="${CSS.escape(cell)}"]`);
 
-export const sectionOf = (slug: string): HTMLElement | null =>
+export const findSectionHeading = (slug: string): HTMLElement | null =>
   document.querySelector<HTMLElement>(`main [id="section-${CSS.escape(slug)}"]`);
 
 /** The cell at the top of the window, and its offset below the toolbar. */
-export function topCell(): Required<Place> | null {
-  const toolbarEdge = headBottom();
+export function currentReadingPosition(): Required<ReadingPosition> | null {
+  const toolbarEdge = toolbarBottom();
   for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
     const { top, bottom } = element.getBoundingClientRect();
-    if (bottom >= toolbarEdge + leastInView)
+    if (bottom >= toolbarEdge + minVisiblePixels)
       return { cell: element.dataset["cell"]!, below: Math.round(top - toolbarEdge) };
   }
   return null;
 }
 
 /** Scrolls an element's top to `below` pixels below the toolbar. */
-export function putInView(element: HTMLElement, gap = 12): void {
+export function scrollBelowToolbar(element: HTMLElement, gap = 12): void {
   const { top, height } = element.getBoundingClientRect();
-  const offset = Math.max(gap, leastInView - height);
-  const distance = top - headBottom() - offset;
+  const offset = Math.max(gap, minVisiblePixels - height);
+  const distance = top - toolbarBottom() - offset;
   if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });
 }
 
 /** A `history.state`. `left` is the reading position that the reader left by following a link. */
 interface HistoryState {
-  readonly left?: Place | null;
+  readonly left?: ReadingPosition | null;
 }
 
 /** Saves the reading position in the current history entry, before an in-page jump. */
-export const notePlaceLeft = (): void => history.replaceState({ left: topCell() } satisfies HistoryState, "");
+export const savePositionInHistory = (): void => history.replaceState({ left: currentReadingPosition() } satisfies HistoryState, "");
 
 /** Reads and clears the reading position of the current history entry. */
-export function takePlaceLeft(): Place | null {
+export function takePositionFromHistory(): ReadingPosition | null {
   const { left: position = null } = (history.state as HistoryState | null) ?? {};
   if (position !== null) history.replaceState(null, "");
   return position;
@@ -76,9 +76,9 @@ export function takePlaceLeft(): Place | null {
  * Browsers do that by themselves only for an element that is wholly out of view, and Safari never does.
  * @returns a function to call after the change
  */
-export function holdTextBelow(element: HTMLElement): () => void {
+export function anchorScrollBelow(element: HTMLElement): () => void {
   const { top, bottom } = element.getBoundingClientRect();
-  const isScrolledPast = top < headBottom() && bottom <= innerHeight - leastInView;
+  const isScrolledPast = top < toolbarBottom() && bottom <= innerHeight - minVisiblePixels;
   return () => {
     const distance = isScrolledPast ? element.getBoundingClientRect().bottom - bottom : 0;
     if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });

@@ -8,7 +8,7 @@ import { presenting } from "./presenting";
 
 export const predictionsMade = signal<ReadonlyMap<string, course.Prediction>>(new Map());
 
-export function notePrediction(prediction: course.Prediction): void {
+export function recordPrediction(prediction: course.Prediction): void {
   predictionsMade.value = new Map(predictionsMade.peek()).set(prediction.id, prediction);
 }
 
@@ -29,20 +29,20 @@ const outcomesKey = "distlab:outcomes";
 const showAllSetting = signal(localStorage.getItem(outcomesKey) === "shown");
 
 /** The setting that shows all results without predictions, for teaching or reference. It is stored in this browser. */
-export const outcomesShown: ReadonlySignal<boolean> = showAllSetting;
+export const areAllOutcomesShown: ReadonlySignal<boolean> = showAllSetting;
 
-export function showOutcomes(isShown: boolean): void {
+export function setAllOutcomesShown(isShown: boolean): void {
   showAllSetting.value = isShown;
   if (isShown) localStorage.setItem(outcomesKey, "shown");
   else localStorage.removeItem(outcomesKey);
 }
 
-export function passOver(question: string): void {
+export function skipQuestion(question: string): void {
   skippedQuestions.value = new Set(skippedQuestions.peek()).add(question);
 }
 
 /** Whether a question still awaits an answer, so that the cells after it stay hidden. */
-export function isOpen({ id, mine: answerInCell }: Question): boolean {
+export function awaitsPrediction({ id, mine: answerInCell }: Question): boolean {
   // In presentation mode, ignore the teacher's own earlier answers.
   if (presenting.value) return !skippedQuestions.value.has(id);
   return (
@@ -54,4 +54,4 @@ export function isOpen({ id, mine: answerInCell }: Question): boolean {
  * Whether a text cell that ends with a question hides the cells after it. It does so only in presentation mode, until
  * its cell id is passed to `skipQuestion`.
  */
-export const pauses = ({ id }: { readonly id: string }): boolean => presenting.value && !skippedQuestions.value.has(id);
+export const pausesPresentation = ({ id }: { readonly id: string }): boolean => presenting.value && !skippedQuestions.value.has(id);

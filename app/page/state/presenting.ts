@@ -3,7 +3,7 @@
  * it. A second window shows the presenter's notes, with a clock and the next step.
  */
 import { effect, signal } from "@preact/signals";
-import { addressOf, type PlaceIn } from "./address";
+import { addressOf, type ChapterAnchor } from "./address";
 
 /** The query parameter that turns on presentation mode. */
 const presentParameter = "present";
@@ -13,7 +13,7 @@ export const presenting = signal(new URLSearchParams(location.search).has(presen
 
 effect(() => void document.documentElement.toggleAttribute("data-presenting", presenting.value));
 
-export function present(isOn: boolean): void {
+export function setPresenting(isOn: boolean): void {
   const address = new URL(location.href);
   if (isOn) address.searchParams.set(presentParameter, "");
   else address.searchParams.delete(presentParameter);
@@ -22,7 +22,7 @@ export function present(isOn: boolean): void {
 }
 
 /** The presentation's state, as sent to the notes window. */
-export interface Shown {
+export interface PresentationState {
   /** The id of the presenting tab. */
   readonly wall: string;
   readonly chapter: string;
@@ -35,21 +35,21 @@ export interface Shown {
 }
 
 /** A message between the presenting tab and the notes window. */
-export type Message =
-  | { readonly kind: "shown"; readonly shown: Shown }
+export type PresentationMessage =
+  | { readonly kind: "shown"; readonly shown: PresentationState }
   /** A notes window has opened: the presenting tab sends its state, and other notes windows close. */
   | { readonly kind: "notes" }
   /** Asks the presenting tab, whose id is `wall`, to show a section or cell. */
-  | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: PlaceIn };
+  | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: ChapterAnchor };
 
 /** Opens the browser-wide channel between the presenting tab and the notes window. */
-export function openChannel(onMessage: (message: Message) => void): { send(message: Message): void; close(): void } {
+export function openPresentationChannel(onMessage: (message: PresentationMessage) => void): { send(message: PresentationMessage): void; close(): void } {
   const channel = new BroadcastChannel("distlab:presenting");
-  channel.addEventListener("message", ({ data }) => onMessage(data as Message));
+  channel.addEventListener("message", ({ data }) => onMessage(data as PresentationMessage));
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel is no window
   return { send: (message) => channel.postMessage(message), close: () => channel.close() };
 }
 
 /** The URL that opens a section or cell in presentation mode. */
-export const onTheWall = (chapter: string, anchor: PlaceIn): string =>
+export const presentationAddress = (chapter: string, anchor: ChapterAnchor): string =>
   addressOf(chapter, anchor).replace("#", `?${presentParameter}#`);

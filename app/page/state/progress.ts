@@ -3,8 +3,8 @@
  * The position is also stored in the browser, so that it works with a Jupyter server.
  */
 import * as course from "../client/course";
-import { chapterOf, noteBegun } from "./course";
-import { keepPlace, placeIn, type Place } from "./place";
+import { chapterOf, markChapterStarted } from "./course";
+import { saveReadingPosition, loadReadingPosition, type ReadingPosition } from "./place";
 
 const sendDelayMs = 1500;
 
@@ -21,25 +21,25 @@ export class Progress {
   ) {}
 
   /** Marks the chapter as opened. */
-  begin(): void {
+  markOpened(): void {
     this.#hasChanges = true;
     this.#scheduleSend();
   }
 
   /** The reading position stored in this browser, or else the one on the server. */
-  place(): Place | null {
-    return placeIn(this.chapter, chapterOf(this.chapter)?.progress?.cell ?? null);
+  readingPosition(): ReadingPosition | null {
+    return loadReadingPosition(this.chapter, chapterOf(this.chapter)?.progress?.cell ?? null);
   }
 
-  noteRun(cell: string): void {
+  recordRun(cell: string): void {
     this.#unsentRunIds.add(cell);
     this.#hasChanges = true;
     this.#scheduleSend();
   }
 
   /** Records the reading position: the top cell, and its offset below the toolbar. */
-  notePlace(cell: string, below: number): void {
-    keepPlace(this.chapter, { cell, below });
+  recordPosition(cell: string, below: number): void {
+    saveReadingPosition(this.chapter, { cell, below });
     if (this.#topCellId === cell) return;
     this.#topCellId = cell;
     this.#hasChanges = true;
@@ -64,7 +64,7 @@ export class Progress {
       ...(ran.length > 0 ? { ran } : {}),
     };
     try {
-      noteBegun(this.chapter, await course.changeProgress(this.chapter, change));
+      markChapterStarted(this.chapter, await course.changeProgress(this.chapter, change));
     } catch {
       // Retry with the next update: progress is not worth an error message.
       for (const cell of ran) this.#unsentRunIds.add(cell);

@@ -2,7 +2,7 @@
  * Recovers runs after a reload, from the server's record of the kernel's executions. A running cell is shown as running
  * again, and missed output appears under its cell.
  */
-import type { ChapterKernel, Said } from "../client/kernel";
+import type { ChapterKernel, BroadcastMessage } from "../client/kernel";
 import * as course from "../client/course";
 import type { ChapterDocument } from "./document";
 import type { Runner } from "./runner";
@@ -22,7 +22,7 @@ function parseMessage(message: unknown): ParsedMessage | null {
 }
 
 /** Whether this is a status message other than idle. Only idle matters, since it ends a run. */
-function isNonIdleStatus({ type, content }: Said): boolean {
+function isNonIdleStatus({ type, content }: BroadcastMessage): boolean {
   return type === "status" && !(isObject(content) && content["execution_state"] === "idle");
 }
 
@@ -36,8 +36,8 @@ export async function recoverRuns(
   const id = kernel.id;
   if (id === null) return;
   // Subscribe before fetching the history, or messages in between would be lost.
-  const bufferedMessages: Said[] = [];
-  let onMessage = (message: Said): void => void bufferedMessages.push(message);
+  const bufferedMessages: BroadcastMessage[] = [];
+  let onMessage = (message: BroadcastMessage): void => void bufferedMessages.push(message);
   await kernel.listen((message) => onMessage(message));
   const executions = await course.executions(id).catch(() => []);
   const runningCellsByRequest = new Map<string, string>();
@@ -45,7 +45,7 @@ export async function recoverRuns(
   for (const execution of executions) {
     const { cellId } = execution;
     if (cellId === null || document.cell(cellId) === undefined) continue;
-    if (runner.knows(cellId)) continue;
+    if (runner.hasRunOrQueued(cellId)) continue;
     const messages = execution.messages.map((message) => parseMessage(message)).filter((message) => message !== null);
     const lastMessageDate = messages.at(-1)?.date ?? execution.startedAt;
     if (execution.state === "done" && Date.parse(lastMessageDate) <= Date.parse(lastModified)) continue;
@@ -56,7 +56,7 @@ export async function recoverRuns(
   onMessage = (message) => {
     const cellId = runningCellsByRequest.get(message.request);
     if (cellId === undefined || handledIds.has(message.id) || isNonIdleStatus(message)) return;
-    runner.adopted(cellId, message);
+    runner.receiveAdopted(cellId, message);
   };
   for (const message of bufferedMessages) onMessage(message);
 }

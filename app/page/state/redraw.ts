@@ -2,23 +2,23 @@
  * Reruns the dependent cells while the reader changes a control (a slider or choice). Such a rerun is called a redraw.
  * Only one redraw runs at a time, and at most one waits, which then uses the newest value.
  */
-import { change } from "../model/operations";
-import { controlAt, withValue, type Control } from "../model/control";
+import { updateCell } from "../model/operations";
+import { controlAt, withControlValue, type Control } from "../model/control";
 import type { ChapterDocument } from "./document";
 
 /** After this time, a run with an outdated value is restarted with the new one, in case it never ends. */
 const staleRunTimeoutMs = 2000;
 
-export interface Redrawing {
+export interface RedrawCallbacks {
   /** Runs the cells that depend on the controls of these cells, and settles when the runs have ended. */
   readonly run: (ids: readonly string[]) => Promise<void>;
   /** Called when no control has moved since the last run began. */
-  readonly rest: () => void;
+  readonly onSettled: () => void;
   /** Stops the running cell if it depends on the controls of these cells. Returns whether it did. */
-  readonly end: (ids: readonly string[]) => boolean;
+  readonly abortDependent: (ids: readonly string[]) => boolean;
 }
 
-export class Redraw {
+export class RedrawScheduler {
   /** Cells whose controls have other values than their last run had. */
   readonly #changedIds = new Set<string>();
   #startedAt: number | null = null;
@@ -26,16 +26,16 @@ export class Redraw {
 
   constructor(
     readonly document: ChapterDocument,
-    readonly redrawing: Redrawing,
+    readonly callbacks: RedrawCallbacks,
   ) {}
 
   /** Sets the value of the control in a cell's output, and schedules a redraw. */
-  move(id: string, outputIndex: number, value: Control["value"], isDragging: boolean): void {
+  setControl(id: string, outputIndex: number, value: Control["value"], isDragging: boolean): void {
     const before = this.document.cell(id)?.outputs ?? [];
-    const outputs = withValue(before, outputIndex, value);
+    const outputs = withControlValue(before, outputIndex, value);
     if (outputs !== before) {
       this.#changedIds.add(id);
-      this.document.change((notebook) => change(notebook, id, { outputs }));
+      this.document.change((notebook) => updateCell(notebook, id, { outputs }));
     }
     if (isDragging && controlAt(outputs, outputIndex)?.onRelease === true) return;
     if (this.#changedIds.size > 0) void this.#runPending();
@@ -49,14 +49,14 @@ export class Redraw {
         this.#changedIds.clear();
         this.#startedAt = performance.now();
         // eslint-disable-next-line no-await-in-loop -- one round at a time is the point
-        await this.redrawing.run(ids).finally(() => {
+        await this.callbacks.run(ids).finally(() => {
           if (this.#abortTimer !== null) clearTimeout(this.#abortTimer);
           this.#abortTimer = null;
         });
       }
     } finally {
       this.#startedAt = null;
-      this.redrawing.rest();
+      this.callbacks.onSettled();
     }
   }
 
@@ -66,7 +66,7 @@ export class Redraw {
         this.#abortTimer = null;
         this.#startedAt = performance.now();
         // An unrelated cell is running. Check again later, when a dependent one may have started.
-        if (!this.redrawing.end([...this.#changedIds])) this.#scheduleAbort(this.#startedAt);
+        if (!this.callbacks.abortDependent([...this.#changedIds])) this.#scheduleAbort(this.#startedAt);
       },
       startedAt + staleRunTimeoutMs - performance.now(),
     );

@@ -26,7 +26,7 @@ const noticesByCommand: { readonly [Name in Command]?: (cell: string) => string 
  * The notice for a destructive command; null for other commands and empty cells.
  * @param cell the cell before the command
  */
-export function replacedBy(command: Command, cell: Cell): string | null {
+export function undoNoticeFor(command: Command, cell: Cell): string | null {
   const isEmpty = cell.source.trim() === "" && cell.outputs.length === 0;
   return isEmpty ? null : (noticesByCommand[command]?.(quoteFirstLine(cell)) ?? null);
 }

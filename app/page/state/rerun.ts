@@ -4,9 +4,9 @@ import { signal, type ReadonlySignal } from "@preact/signals";
 const storageKey = "distlab:rerun";
 const setting = signal(localStorage.getItem(storageKey) === "by itself");
 
-export const rerunsByItself: ReadonlySignal<boolean> = setting;
+export const isAutoRerunOn: ReadonlySignal<boolean> = setting;
 
-export function rerunByItself(isOn: boolean): void {
+export function setAutoRerun(isOn: boolean): void {
   setting.value = isOn;
   if (isOn) localStorage.setItem(storageKey, "by itself");
   else localStorage.removeItem(storageKey);

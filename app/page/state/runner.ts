@@ -4,34 +4,34 @@
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { forgetTarget } from "../../kernel/asked";
-import type { ChapterKernel, Given, Message, RunOutcome } from "../client/kernel";
-import { controlsIn, redrawn } from "../model/control";
+import type { ChapterKernel, RunInputs, Message, RunOutcome } from "../client/kernel";
+import { controlsIn, mergeRerunOutputs } from "../model/control";
 import { type Cell, type Output } from "../../notebook/notebook";
-import { change } from "../model/operations";
-import { noOutputs, receive, updateDisplay, type OutputState } from "../model/outputs";
-import { batchOf, emptyQueue, nothing, queueAfter } from "../model/queue";
-import type { Batch, Beforehand, Job, QueueEvent } from "../model/queue";
+import { updateCell } from "../model/operations";
+import { noOutputs, applyOutputMessage, updateDisplay, type OutputState } from "../model/outputs";
+import { batchOf, emptyQueue, emptyPreamble, reduceQueue } from "../model/queue";
+import type { Batch, Preamble, Job, QueueEvent } from "../model/queue";
 import type { ChapterDocument } from "./document";
 import type { Freshness } from "./freshness";
 import { isObject } from "../../notebook/json";
 
-export type Run =
+export type CellRunStatus =
   | { readonly kind: "queued" }
   /** `since` is a time of performance.now(). */
   | { readonly kind: "running"; readonly since: number }
   | { readonly kind: "done"; readonly outcome: RunOutcome; readonly milliseconds: number };
 
 /** A cell's run that has come to its end. */
-export interface Ended {
+export interface FinishedRun {
   readonly id: string;
-  readonly run: Extract<Run, { kind: "done" }>;
+  readonly run: Extract<CellRunStatus, { kind: "done" }>;
   /** Whether the cell was rerun because a control (a slider or choice) changed. */
   readonly isRedraw: boolean;
   /** The queued cells that were dropped because this run failed. */
-  readonly notRun: readonly string[];
+  readonly skippedIds: readonly string[];
 }
 
-const queuedStatus: Run = { kind: "queued" };
+const queuedStatus: CellRunStatus = { kind: "queued" };
 
 /** Messages are batched for this long, so that a cell that prints a lot does not freeze the page. */
 const flushDelayMs = 25;
@@ -40,24 +40,24 @@ const runningStatusDelayMs = 300;
 
 /** One run of a cell. It is kept after its end, because a timer of the cell may print late. */
 class Execution {
-  readonly stop = new AbortController();
+  readonly abortController = new AbortController();
   /** True from the run's first kernel message until its end. Only then is an interrupt sure to hit this run. */
-  isAtKernel = false;
+  isRunningInKernel = false;
   /** Whether a control has a newer value, so that this run's output is discarded. */
   isSuperseded = false;
   /** Buffered messages that are not shown yet. */
-  readonly unshown: Message[] = [];
+  readonly bufferedMessages: Message[] = [];
 
   /** @param initialOutputs the cell's outputs when the run began; null if another page started the run */
   constructor(
     public state: OutputState,
-    readonly given: readonly Output[] | null,
+    readonly initialOutputs: readonly Output[] | null,
   ) {}
 
   supersede(): void {
     this.isSuperseded = true;
-    this.unshown.splice(0);
-    this.stop.abort();
+    this.bufferedMessages.splice(0);
+    this.abortController.abort();
   }
 }
 
@@ -66,9 +66,9 @@ export class Runner {
   /** Each cell's last run that has begun. */
   readonly #executions = new Map<string, Execution>();
   /** The status of each cell's last run. */
-  readonly #runs = signal<ReadonlyMap<string, Run>>(new Map());
+  readonly #runs = signal<ReadonlyMap<string, CellRunStatus>>(new Map());
   /** Each cell's status for display: its last run, or "queued" if the reader has requested another. */
-  readonly runs: ReadonlySignal<ReadonlyMap<string, Run>> = computed(() => {
+  readonly runs: ReadonlySignal<ReadonlyMap<string, CellRunStatus>> = computed(() => {
     const runs = this.#runs.value;
     const requestedJobs = this.#queue.value.waiting.filter(
       ({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running",
@@ -89,15 +89,15 @@ export class Runner {
   constructor(
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
-    readonly onEnd: (finishedRun: Ended) => Promise<void> | void,
+    readonly onEnd: (finishedRun: FinishedRun) => Promise<void> | void,
     readonly freshness?: Freshness,
   ) {}
 
   #dispatch(event: QueueEvent): void {
-    this.#queue.value = queueAfter(this.#queue.peek(), event);
+    this.#queue.value = reduceQueue(this.#queue.peek(), event);
   }
 
-  #setRun(id: string, run: Run | null): void {
+  #setRun(id: string, run: CellRunStatus | null): void {
     const next = new Map(this.#runs.peek());
     if (run === null) next.delete(id);
     else next.set(id, run);
@@ -123,20 +123,20 @@ export class Runner {
    * @param preamble the preamble to send before the first cell
    * @param isRedraw whether a changed control triggered the runs
    */
-  async run(ids: readonly string[], preamble = nothing, isRedraw = false): Promise<void> {
+  async run(ids: readonly string[], preamble = emptyPreamble, isRedraw = false): Promise<void> {
     this.#enqueue(ids, preamble, isRedraw);
     if (this.#queue.peek().waiting.length > 0) this.#queuePromise ??= this.#processQueue();
     await this.#queuePromise;
   }
 
-  #enqueue(ids: readonly string[], preamble: Beforehand, isRedraw: boolean): void {
+  #enqueue(ids: readonly string[], preamble: Preamble, isRedraw: boolean): void {
     const cells = ids.flatMap((id) => this.document.cell(id) ?? []).filter(({ kind }) => kind === "code");
     const blankCells = cells.filter(({ source }) => source.trim() === "");
     for (const { id } of blankCells) {
-      this.document.change((notebook) => change(notebook, id, { outputs: [], executionCount: null }));
+      this.document.change((notebook) => updateCell(notebook, id, { outputs: [], executionCount: null }));
     }
     const runnableCells = cells.filter((cell) => !blankCells.includes(cell));
-    this.#dispatch({ kind: "add", ids: runnableCells.map(({ id }) => id), isRedraw, beforehand: preamble });
+    this.#dispatch({ kind: "add", ids: runnableCells.map(({ id }) => id), isRedraw, preamble });
   }
 
   /** Replans the waiting jobs, whose plan assumed that the previous run would succeed. */
@@ -148,7 +148,7 @@ export class Runner {
       const jobsToPlan = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
       const cells = [...new Set(jobsToPlan.map(({ id }) => id))];
       if (cells.length === 0) continue;
-      const plan = this.freshness?.plan(cells, this.pending) ?? { ...nothing, cells };
+      const plan = this.freshness?.plan(cells, this.pending) ?? { ...emptyPreamble, cells };
       this.#enqueue(plan.cells, plan, isRedraw);
     }
   }
@@ -169,7 +169,7 @@ export class Runner {
     }
   }
 
-  async #runJob({ id, isRedraw, beforehand: preamble }: Job): Promise<void> {
+  async #runJob({ id, isRedraw, preamble }: Job): Promise<void> {
     const cell = this.document.cell(id);
     if (cell === undefined) {
       this.#setRun(id, null);
@@ -209,7 +209,7 @@ export class Runner {
     const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
     const currentStatus = this.#runs.peek().get(id);
     if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setRun(id, done);
-    await Promise.all([this.#recordEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, notRun: skippedIds })]);
+    await Promise.all([this.#recordEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, skippedIds })]);
     if (outcome !== "ok") this.#replan();
   }
 
@@ -217,31 +217,31 @@ export class Runner {
    * Executes a cell. An interrupt is delayed until the run's first kernel message, since earlier it would be lost or
    * hit another tab's cell. The method awaits the interrupt, so that it cannot hit the next cell either.
    */
-  async #execute(id: string, execution: Execution, code: string, inputs: Given): ReturnType<ChapterKernel["execute"]> {
-    const abortSignal = execution.stop.signal;
+  async #execute(id: string, execution: Execution, code: string, inputs: RunInputs): ReturnType<ChapterKernel["execute"]> {
+    const abortSignal = execution.abortController.signal;
     if (abortSignal.aborted) return { outcome: "aborted", executionCount: null };
     let interrupting: Promise<void> | undefined;
     let hasStarted = false;
     const interrupt = (): void => {
-      if (execution.isAtKernel) interrupting = this.kernel.interrupt().catch(() => undefined);
+      if (execution.isRunningInKernel) interrupting = this.kernel.interrupt().catch(() => undefined);
     };
     const onMessage = (message: Message): void => {
       if (!execution.isSuperseded) this.#receive(id, message);
       if (hasStarted) return;
-      hasStarted = execution.isAtKernel = true;
+      hasStarted = execution.isRunningInKernel = true;
       if (abortSignal.aborted) interrupt();
     };
     abortSignal.addEventListener("abort", interrupt);
-    this.freshness?.noteBegin(id);
+    this.freshness?.recordRunStart(id);
     const result = await this.kernel.execute(code, id, onMessage, inputs);
-    execution.isAtKernel = false;
+    execution.isRunningInKernel = false;
     await interrupting;
     return result;
   }
 
   /** Reports the run's own outputs to `freshness`, since the reader may have changed the cell's controls meanwhile. */
   async #recordEnd(id: string, outcome: RunOutcome): Promise<void> {
-    await this.freshness?.noteEnd(id, outcome, this.#executions.get(id)?.state.outputs ?? []);
+    await this.freshness?.recordRunEnd(id, outcome, this.#executions.get(id)?.state.outputs ?? []);
   }
 
   /** Records the end of a run that another page started. */
@@ -250,26 +250,26 @@ export class Runner {
     void this.#recordEnd(id, hasFailed ? "error" : "ok");
   }
 
-  async #sendPreamble({ imports, gone: namesToUndeclare }: Beforehand): Promise<void> {
+  async #sendPreamble({ imports, gone: namesToUndeclare }: Preamble): Promise<void> {
     if (namesToUndeclare.length > 0) {
       await this.kernel.ask(forgetTarget, { names: namesToUndeclare });
-      this.freshness?.noteForgotten(namesToUndeclare);
+      this.freshness?.recordUndeclared(namesToUndeclare);
     }
-    if (imports !== "" && (await this.kernel.prepare(imports))) this.freshness?.noteImports(imports);
+    if (imports !== "" && (await this.kernel.executeSilently(imports))) this.freshness?.recordImports(imports);
   }
 
   /** Shows a run's outputs so far. A control keeps the value that the reader has given it meanwhile. */
   #showOutputs(
     id: string,
-    { state: { outputs }, given: initialOutputs }: Execution,
+    { state: { outputs }, initialOutputs }: Execution,
     executionCount?: number | null,
   ): void {
-    const mergedOutputs = redrawn(this.document.cell(id)?.outputs ?? [], outputs, initialOutputs ?? outputs);
+    const mergedOutputs = mergeRerunOutputs(this.document.cell(id)?.outputs ?? [], outputs, initialOutputs ?? outputs);
     const { running } = this.#queue.peek();
     const dropsOldOutputs = running?.id !== id || !running.isRedraw || executionCount !== undefined;
     const next = { outputs: dropsOldOutputs ? mergedOutputs.slice(0, outputs.length) : mergedOutputs };
     this.document.change((notebook) =>
-      change(notebook, id, executionCount === undefined ? next : { ...next, executionCount }),
+      updateCell(notebook, id, executionCount === undefined ? next : { ...next, executionCount }),
     );
   }
 
@@ -287,7 +287,7 @@ export class Runner {
       return;
     }
     if (!this.#executions.has(id)) this.#executions.set(id, new Execution(noOutputs, null));
-    this.#executions.get(id)!.unshown.push(message);
+    this.#executions.get(id)!.bufferedMessages.push(message);
     this.#flushTimer ??= setTimeout(() => this.#flush(), flushDelayMs);
   }
 
@@ -297,7 +297,7 @@ export class Runner {
     if (this.#closed) return;
     for (const [id, execution] of this.#executions) {
       const before = execution.state;
-      execution.state = execution.unshown.splice(0).reduce((state, message) => receive(state, message), before);
+      execution.state = execution.bufferedMessages.splice(0).reduce((state, message) => applyOutputMessage(state, message), before);
       if (execution.state.outputs !== before.outputs) this.#showOutputs(id, execution);
     }
   }
@@ -315,13 +315,13 @@ export class Runner {
   }
 
   /** Whether a cell's execution count comes from this kernel. Saved counts could duplicate current ones. */
-  isNumbered(id: string): boolean {
+  hasCurrentExecutionCount(id: string): boolean {
     return this.#runs.peek().has(id) || this.#adoptedIds.has(id);
   }
 
   /** Whether this page has run a cell, or will. */
-  knows(id: string): boolean {
-    return this.#runs.peek().has(id) || Boolean(this.#executions.get(id)?.given) || this.pending.includes(id);
+  hasRunOrQueued(id: string): boolean {
+    return this.#runs.peek().has(id) || Boolean(this.#executions.get(id)?.initialOutputs) || this.pending.includes(id);
   }
 
   cancelQueued(): void {
@@ -332,8 +332,8 @@ export class Runner {
     this.cancelQueued();
     const { running } = this.#queue.peek();
     const execution = running === null ? undefined : this.#executions.get(running.id);
-    const stopsKernel = execution?.isAtKernel === true && !execution.stop.signal.aborted;
-    execution?.stop.abort();
+    const stopsKernel = execution?.isRunningInKernel === true && !execution.abortController.signal.aborted;
+    execution?.abortController.abort();
     // Otherwise the kernel is busy with another tab's cell, or has not heeded the first interrupt.
     if (!stopsKernel) await this.kernel.interrupt();
   }
@@ -353,7 +353,7 @@ export class Runner {
       if (execution !== undefined) execution.state = noOutputs;
       if (this.#runs.peek().get(id)?.kind === "running") continue;
       this.kernel.release(id);
-      execution?.unshown.splice(0);
+      execution?.bufferedMessages.splice(0);
       this.#setRun(id, null);
     }
   }
@@ -361,7 +361,7 @@ export class Runner {
   /** Shows a run that this page did not start itself (it was reloaded meanwhile) as running, with its output so far. */
   adopt(id: string, messages: readonly Message[], running: boolean): void {
     if (this.document.cell(id)?.kind !== "code") return;
-    const state = messages.reduce((before, message) => receive(before, message), noOutputs);
+    const state = messages.reduce((before, message) => applyOutputMessage(before, message), noOutputs);
     const execution = new Execution(state, null);
     this.#executions.set(id, execution);
     this.#adoptedIds.add(id);
@@ -371,7 +371,7 @@ export class Runner {
   }
 
   /** Handles a later message of a run that was passed to `adopt`. */
-  adopted(id: string, message: Message): void {
+  receiveAdopted(id: string, message: Message): void {
     if (message.type === "status") {
       this.#flush();
       this.#setRun(id, null);

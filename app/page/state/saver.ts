@@ -1,10 +1,10 @@
 /** Autosaves a chapter's notebook. Concurrent versions are merged cell by cell. */
 import type { ReadonlySignal } from "@preact/signals";
 import * as contents from "../client/contents";
-import { withMovesOf } from "../model/control";
-import { applyDraft, draftOf, isSpent, readDraft, type Draft } from "../model/draft";
+import { mergeControlChanges } from "../model/control";
+import { applyDraft, draftOf, isDraftRedundant, readDraft, type Draft } from "../model/draft";
 import { merge } from "../../notebook/merge";
-import { takeNews } from "../../notebook/news";
+import { takeNotebookNotice } from "../../notebook/news";
 import type { Notebook } from "../../notebook/notebook";
 import type { ChapterDocument } from "./document";
 import { SyncedFile, type SaveState } from "./synced-file";
@@ -12,19 +12,19 @@ import { SyncedFile, type SaveState } from "./synced-file";
 export class Saver {
   readonly state: ReadonlySignal<SaveState>;
   /** The file's date when it was loaded. */
-  openedAs = "";
-  readonly #file: SyncedFile<Notebook, contents.Stored, Draft>;
+  lastModifiedAtOpen = "";
+  readonly #file: SyncedFile<Notebook, contents.StoredNotebook, Draft>;
 
   constructor(
     readonly path: string,
     readonly document: ChapterDocument,
     /** Notifies the reader of a merge or a restored draft. */
-    readonly tell: (sentence: string) => void,
+    readonly notify: (sentence: string) => void,
   ) {
     this.#file = new SyncedFile(path, document.notebook, {
-      contentOf: ({ notebook }: contents.Stored) => notebook,
+      contentOf: ({ notebook }: contents.StoredNotebook) => notebook,
       loadNewer: async ({ version }) =>
-        contents.sameVersion(await contents.currentVersion(path), version) ? null : contents.load(path),
+        contents.isSameVersion(await contents.currentVersion(path), version) ? null : contents.load(path),
       save: async (notebook, base) => {
         const result = await contents.save(path, notebook, base.version);
         if (result.kind === "newer") return { isSaved: false, stored: result.stored };
@@ -40,16 +40,16 @@ export class Saver {
   /** Loads the chapter, and restores unsaved text from an earlier visit. */
   async open(): Promise<void> {
     this.#file.watch();
-    await this.#file.inTurn(async () => {
+    await this.#file.enqueue(async () => {
       const stored = await contents.load(this.path);
-      this.#file.accept(stored, this.#showUpdateNotice(stored.notebook));
-      this.openedAs = stored.version.lastModified;
+      this.#file.setBase(stored, this.#showUpdateNotice(stored.notebook));
+      this.lastModifiedAtOpen = stored.version.lastModified;
       await this.#adoptOrphanedDrafts("first");
     });
   }
 
   /** Whether the notebook is this version of the file, without unsaved changes. */
-  isAs(hash: string): boolean {
+  matchesVersion(hash: string): boolean {
     const stored = this.#file.stored.peek();
     return stored?.version.hash === hash && stored.notebook === this.document.notebook.peek();
   }
@@ -59,18 +59,18 @@ export class Saver {
    * @param conflictMode in a conflict, "first" prefers the draft's cell, and "beside" shows it below the current one
    */
   async #adoptOrphanedDrafts(conflictMode: "first" | "beside"): Promise<void> {
-    for (const { draft, taken: remove } of await this.#file.leftDrafts(
+    for (const { draft, remove } of await this.#file.findOrphanedDrafts(
       () => void this.#adoptOrphanedDrafts("beside"),
     )) {
       const current = this.document.notebook.peek();
-      if (!isSpent(draft, current)) {
+      if (!isDraftRedundant(draft, current)) {
         const draftNotebook = applyDraft(draft, current);
         const [mine, theirs] = conflictMode === "first" ? [draftNotebook, current] : [current, draftNotebook];
         this.document.notebook.value = merge(draft.base, mine, theirs).notebook;
         const origin = conflictMode === "first" ? "your last visit" : "another tab";
-        this.tell(`Unsaved text from ${origin} has been restored.`);
+        this.notify(`Unsaved text from ${origin} has been restored.`);
         // Remove the orphaned draft only once this tab has stored its own.
-        if (!this.#file.keepDraft()) continue;
+        if (!this.#file.storeDraft()) continue;
       }
       remove();
     }
@@ -78,16 +78,16 @@ export class Saver {
 
   /** Shows the notice that a course update left in a notebook, and returns the notebook without that notice. */
   #showUpdateNotice(loaded: Notebook): Notebook {
-    const { notebook, news } = takeNews(loaded);
-    if (news !== null) this.tell(news);
+    const { notebook, news } = takeNotebookNotice(loaded);
+    if (news !== null) this.notify(news);
     return notebook;
   }
 
   #merge(base: Notebook, mine: Notebook, theirs: Notebook): Notebook {
-    const { notebook, conflicts, differsFromTheirs } = merge(base.cells, mine, theirs, withMovesOf);
+    const { notebook, conflicts, differsFromTheirs } = merge(base.cells, mine, theirs, mergeControlChanges);
     const merged = this.#showUpdateNotice(differsFromTheirs ? notebook : theirs);
     if (conflicts.length > 0) {
-      this.tell(
+      this.notify(
         "This chapter was also changed in another place. Where a cell was changed in both, you see both versions.",
       );
     }

@@ -5,8 +5,8 @@
  */
 import { batch, computed, signal, type ReadonlySignal, type Signal } from "@preact/signals";
 import { reasonOf } from "../model/errors";
-import { DraftStore, type Left } from "./drafts";
-import { ownKey } from "./own-key";
+import { DraftStore, type OrphanedDraft } from "./drafts";
+import { namespacedKey } from "./own-key";
 
 /** How files of one kind are read, written and merged. `Stored` is a file as the server has it, with its version. */
 export interface FileKind<Content, Stored, Draft> {
@@ -75,7 +75,7 @@ export class SyncedFile<Content, Stored, Draft> {
   /** Begins to follow changes, here and elsewhere. Call it before the file is loaded, so that no save is missed. */
   watch(): void {
     const pull = (): void => void this.pull();
-    const storeDraft = (): void => void this.keepDraft();
+    const storeDraft = (): void => void this.storeDraft();
     const onVisibilityChange = (): void => {
       if (document.visibilityState !== "hidden") return pull();
       storeDraft();
@@ -84,7 +84,7 @@ export class SyncedFile<Content, Stored, Draft> {
     const unsubscribe = this.content.subscribe(() => {
       if (this.#isChanged.peek()) this.#onChange();
     });
-    this.#channel = new BroadcastChannel(ownKey(this.path));
+    this.#channel = new BroadcastChannel(namespacedKey(this.path));
     this.#channel.addEventListener("message", pull);
     document.addEventListener("visibilitychange", onVisibilityChange);
     window.addEventListener("pagehide", storeDraft);
@@ -100,14 +100,14 @@ export class SyncedFile<Content, Stored, Draft> {
   }
 
   /** Runs the file's requests one at a time, so that a slow reply cannot arrive after a newer one. */
-  inTurn(request: () => Promise<void>): Promise<void> {
+  enqueue(request: () => Promise<void>): Promise<void> {
     const done = this.#lastRequest.then(request);
     this.#lastRequest = done.catch(() => undefined);
     return done;
   }
 
   /** Makes `stored` the new base. If `content` differs from it, a save is scheduled. */
-  accept(stored: Stored, content: Content = this.kind.contentOf(stored)): void {
+  setBase(stored: Stored, content: Content = this.kind.contentOf(stored)): void {
     const wasChanged = this.#isChanged.peek();
     batch(() => {
       this.stored.value = stored;
@@ -115,7 +115,7 @@ export class SyncedFile<Content, Stored, Draft> {
       this.#conflictingVersion.value = null;
       this.#failure.value = null;
     });
-    if (wasChanged) this.keepDraft();
+    if (wasChanged) this.storeDraft();
     if (this.#isChanged.peek()) this.#onChange();
   }
 
@@ -123,12 +123,12 @@ export class SyncedFile<Content, Stored, Draft> {
   mergeWith(theirs: Stored): void {
     const merged = this.kind.merge(this.stored.peek()!, this.content.peek(), theirs);
     if (merged === null) this.#conflictingVersion.value = theirs;
-    else this.accept(theirs, merged);
+    else this.setBase(theirs, merged);
   }
 
   /** Fetches and merges changes that another tab or program has saved. */
   pull(): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const base = this.stored.peek();
       // Ignore errors: the next save will report them.
       const theirs = base === null ? null : await this.kind.loadNewer(base).catch(() => null);
@@ -138,7 +138,7 @@ export class SyncedFile<Content, Stored, Draft> {
 
   #onChange(): void {
     this.#changedAt ??= performance.now();
-    this.#draftTimer ??= setTimeout(() => this.keepDraft(), draftIntervalMs);
+    this.#draftTimer ??= setTimeout(() => this.storeDraft(), draftIntervalMs);
     this.#scheduleSave(Math.min(saveDelayMs, this.#changedAt + maxSaveDelayMs - performance.now()));
   }
 
@@ -149,7 +149,7 @@ export class SyncedFile<Content, Stored, Draft> {
 
   /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       try {
         for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
           // oxlint-disable-next-line no-await-in-loop -- each attempt builds on the answer to the one before
@@ -158,7 +158,7 @@ export class SyncedFile<Content, Stored, Draft> {
         this.#failure.value = null;
       } catch (error) {
         const retryMs = Math.min(maxRetryDelayMs, 2 * (this.#failure.peek()?.retryMs ?? 0) || saveDelayMs);
-        this.keepDraft();
+        this.storeDraft();
         this.#failure.value = { reason: reasonOf(error), retryMs };
         this.#scheduleSave(retryMs);
       } finally {
@@ -178,7 +178,7 @@ export class SyncedFile<Content, Stored, Draft> {
       this.stored.value = stored;
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has none: it is this origin's
       this.#channel?.postMessage("saved");
-      this.keepDraft();
+      this.storeDraft();
       // During the save, the reader may have reverted the content to the previous version, which now needs saving.
       if (this.#isChanged.peek()) this.#onChange();
     } else this.mergeWith(stored);
@@ -186,7 +186,7 @@ export class SyncedFile<Content, Stored, Draft> {
   }
 
   /** Writes the draft, or clears it if nothing is unsaved. Returns false if storage is full. */
-  keepDraft(): boolean {
+  storeDraft(): boolean {
     clearTimeout(this.#draftTimer);
     this.#draftTimer = undefined;
     if (!this.#isChanged.peek()) this.#drafts.clear();
@@ -201,17 +201,17 @@ export class SyncedFile<Content, Stored, Draft> {
    * The drafts of closed tabs.
    * @param onTabClosed called when another tab with a draft closes
    */
-  leftDrafts(onTabClosed: () => void): Promise<readonly Left<Draft>[]> {
-    return this.#drafts.left(onTabClosed);
+  findOrphanedDrafts(onTabClosed: () => void): Promise<readonly OrphanedDraft<Draft>[]> {
+    return this.#drafts.findOrphans(onTabClosed);
   }
 
   /** Saves pending changes and stops watching. */
   async close(): Promise<void> {
-    this.keepDraft();
+    this.storeDraft();
     await this.save();
     this.#stopWatching?.();
     clearTimeout(this.#saveTimer);
-    this.keepDraft();
+    this.storeDraft();
     this.#drafts.release();
   }
 }

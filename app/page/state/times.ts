@@ -1,23 +1,23 @@
 /** Stores how long a chapter's cells took to run in this browser, and estimates the duration of later runs. */
-import { Kept } from "./kept";
-import { ownKey } from "./own-key";
+import { StoredValue } from "./kept";
+import { namespacedKey } from "./own-key";
 
 /** The minimum number of timed cells for an estimate. */
 const minTimedCells = 3;
 
-export class Times {
-  readonly #storedTimes: Kept<Readonly<Record<string, number>>>;
+export class RunTimes {
+  readonly #storedTimes: StoredValue<Readonly<Record<string, number>>>;
 
   constructor(path: string) {
-    this.#storedTimes = new Kept(ownKey(`times:${path}`));
+    this.#storedTimes = new StoredValue(namespacedKey(`times:${path}`));
   }
 
-  note(id: string, milliseconds: number): void {
+  record(id: string, milliseconds: number): void {
     this.#storedTimes.write({ ...this.#storedTimes.value, [id]: Math.round(milliseconds) });
   }
 
   /** Estimates the milliseconds that the cells `ids` take. Returns null if too few of `sampleIds` have been timed. */
-  of(ids: readonly string[], sampleIds: readonly string[]): number | null {
+  estimate(ids: readonly string[], sampleIds: readonly string[]): number | null {
     const times = this.#storedTimes.value ?? {};
     const samples = sampleIds.flatMap((id) => times[id] ?? []);
     if (samples.length < Math.min(minTimedCells, sampleIds.length)) return null;
@@ -27,7 +27,7 @@ export class Times {
 }
 
 /** Formats an estimate, coarsely rounded: "about 5 s", "about 2 min". */
-export function roughly(milliseconds: number): string {
+export function formatEstimate(milliseconds: number): string {
   const seconds = milliseconds / 1000;
   if (seconds < 2) return "about a second";
   if (seconds < 10) return `about ${Math.round(seconds)} s`;

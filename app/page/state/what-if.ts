@@ -26,13 +26,13 @@ import type {
 export type Future = ChangedRun;
 
 /** The run as the cell shows it, or with the reader's changes. */
-export type Side = "before" | "after";
+export type RunSide = "before" | "after";
 
 /** Where a player is sent: to its end, to a time, or to an event of one of its runs. */
-export type Destination = "end" | number | Difference["where"];
+export type SeekTarget = "end" | number | Difference["where"];
 
 /** A player's state, saved so that it can be restored after a remount. */
-export interface Place {
+export interface SavedPlayerState {
   /** Index of the trace's event that the step began with. */
   readonly event: number;
   /** The y coordinate of the time line, which may be between two steps. */
@@ -52,12 +52,12 @@ export interface Place {
 }
 
 /** Sends a request to the kernel. If the kernel does not know the run, runs the cell first, unless `skipsRun`. */
-export type Ask = (request: WhatIfRequest, skipsRun?: boolean) => Promise<WhatIfAnswer>;
+export type SendWhatIfRequest = (request: WhatIfRequest, skipsRun?: boolean) => Promise<WhatIfAnswer>;
 
 /** The cell that shows a run, with the actions that export a changed run as a new cell or a link. */
-export interface Home {
+export interface WhatIfHost {
   readonly source?: () => string;
-  readonly add?: (source: string) => void;
+  readonly addCell?: (source: string) => void;
   readonly copyLink: (whatIf: WhatIf) => void;
 }
 
@@ -65,7 +65,7 @@ export interface Home {
 export type Moment = Required<Pick<WhatIfRequest, "player" | "changes" | "event">>;
 
 /** The choices available at the player's current time. */
-export interface Offer {
+export interface OfferedChoices {
   readonly moment: Moment;
   readonly possible: Possibilities | NextStep;
   /** The link that the reader wants to cut, as lanes of the diagram. */
@@ -75,7 +75,7 @@ export interface Offer {
 }
 
 /** A change of the load or latency slider. Playback resumes at `at`, and the slider stays at viewport offset `top`. */
-export interface Scaled {
+export interface ScaleChange {
   readonly change: ScaleIntervention;
   /** The change comes after this event. */
   readonly event: number;
@@ -84,11 +84,11 @@ export interface Scaled {
 }
 
 /** A one-off command for the player's component, performed as soon as the player is mounted. */
-export type Errand =
+export type PlayerCommand =
   /** Scrolls the result or the choices into view, and focuses them. */
   | { readonly kind: "answer" | "offer"; readonly playsOn?: boolean }
-  | { readonly kind: "go"; readonly to: Destination }
-  | ({ readonly kind: "scaled" } & Scaled)
+  | { readonly kind: "go"; readonly to: SeekTarget }
+  | ({ readonly kind: "scaled" } & ScaleChange)
   /** A click on the static diagram, in the diagram's own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
@@ -102,20 +102,20 @@ interface PrefetchedRequest {
 const hoverDelayMs = 40;
 
 export class WhatIf {
-  readonly #offer = signal<Offer | null>(null);
-  readonly offer: ReadonlySignal<Offer | null> = this.#offer;
+  readonly #offer = signal<OfferedChoices | null>(null);
+  readonly offer: ReadonlySignal<OfferedChoices | null> = this.#offer;
   /** The undo stack, newest last. Null is the unchanged run. */
   readonly #history = signal<readonly (Future | null)[]>([null]);
   readonly #future = signal<Future | null>(null);
   readonly future: ReadonlySignal<Future | null> = this.#future;
   /** Which run the player shows. */
-  readonly side = signal<Side>("before");
+  readonly side = signal<RunSide>("before");
   readonly #problem = signal<string | null>(null);
   readonly problem: ReadonlySignal<string | null> = this.#problem;
   readonly #pendingCount = signal(0);
-  readonly errands = signal<readonly Errand[]>([]);
+  readonly commands = signal<readonly PlayerCommand[]>([]);
   /** The player's model for a static diagram or verdict that the reader has clicked. */
-  readonly woken = signal<{ readonly player: string; readonly model: PlayerModel } | null>(null);
+  readonly activatedPlayer = signal<{ readonly player: string; readonly model: PlayerModel } | null>(null);
   /** Whether the code panel is open. */
   readonly showsCode = signal(false);
   /** The player's current run, event and time. */
@@ -128,10 +128,10 @@ export class WhatIf {
   #prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    readonly ask: Ask,
-    readonly home?: Home,
+    readonly ask: SendWhatIfRequest,
+    readonly host?: WhatIfHost,
     /** Saved player states by run name, for when the cell is re-rendered. The latest is also under "". */
-    readonly places = new Map<string, Place>(),
+    readonly savedStates = new Map<string, SavedPlayerState>(),
     /** The index of the cell's output that shows the run. */
     readonly output = 0,
   ) {}
@@ -142,7 +142,7 @@ export class WhatIf {
   }
 
   /** How many times `undo` can go back. */
-  get undoable(): number {
+  get undoDepth(): number {
     return this.#history.value.length - 1;
   }
 
@@ -158,7 +158,7 @@ export class WhatIf {
   }
 
   /** Records which run the cell shows, and discards changes made to another run. */
-  noteRun(player: string): void {
+  setRun(player: string): void {
     const [previousName, future] = [this.#position.player, this.#future.peek()];
     this.#position = { ...this.#position, player };
     // Always drop the prefetched result: code that differs only after a fault gives a run of the same name.
@@ -169,7 +169,7 @@ export class WhatIf {
   }
 
   /** Records the player's position, and updates the open choices for it. */
-  noteMoment(event: number, at: number): void {
+  setPosition(event: number, at: number): void {
     this.#position = { ...this.#position, event, at };
     const [offeredMoment, moment] = [this.#offer.peek()?.moment, this.momentAt()];
     if (offeredMoment && (offeredMoment.event !== event || offeredMoment.changes.length !== moment.changes.length))
@@ -177,7 +177,7 @@ export class WhatIf {
   }
 
   /** Moves the player. */
-  goTo(to: Destination): void {
+  goTo(to: SeekTarget): void {
     this.#sendCommand({ kind: "go", to });
   }
 
@@ -185,17 +185,17 @@ export class WhatIf {
    * Turns a static diagram into a player.
    * @param command the player's first command
    */
-  async wake(player: string, command?: Errand): Promise<void> {
+  async activatePlayer(player: string, command?: PlayerCommand): Promise<void> {
     const answer = await this.#request({ player, event: 0, show: true });
     if (answer?.kind !== "part") return;
     batch(() => {
-      this.woken.value = { player, model: answer.model };
+      this.activatedPlayer.value = { player, model: answer.model };
       if (command) this.#sendCommand(command);
     });
   }
 
   /** Begins with a run that the reader plays by hand. */
-  begin(run: ChangedRun): void {
+  beginManualRun(run: ChangedRun): void {
     this.#position = { ...this.#position, player: run.original };
     this.#setHistory([run], true);
     this.#problem.value = run.stopped ?? null;
@@ -219,19 +219,19 @@ export class WhatIf {
    * Fetches the choices at a moment, without opening their panel.
    * @param skipsRun true to avoid running the cell
    */
-  async possible(moment: Moment, skipsRun: boolean): Promise<Possibilities | NextStep | null> {
+  async fetchChoices(moment: Moment, skipsRun: boolean): Promise<Possibilities | NextStep | null> {
     const answer = await (skipsRun ? this.ask(moment, true) : this.#request(moment));
     return answer?.kind === "possible" || answer?.kind === "next" ? answer : null;
   }
 
   /** Opens the panel of choices at the player's current moment. */
-  async offerNow(link?: Offer["link"]): Promise<void> {
+  async offerChoices(link?: OfferedChoices["link"]): Promise<void> {
     if (await this.#openChoices(this.momentAt(), link)) this.#sendCommand({ kind: "offer" });
   }
 
   /** Opens the choices at a moment. The latest request wins. */
-  async #openChoices(moment: Moment, link?: Offer["link"]): Promise<boolean> {
-    const possible = await this.possible(moment, false);
+  async #openChoices(moment: Moment, link?: OfferedChoices["link"]): Promise<boolean> {
+    const possible = await this.fetchChoices(moment, false);
     // The cell may have been run for this, and its player may have another name now.
     if (possible)
       this.#offer.value = { moment: { ...moment, player: this.#position.player }, possible, ...(link ? { link } : {}) };
@@ -242,13 +242,13 @@ export class WhatIf {
    * Fetches the part of a long run that contains an event.
    * @param skipsRun true to avoid running the cell
    */
-  async part(side: Side, event: number, skipsRun = false): Promise<OtherPart | null> {
+  async fetchPart(side: RunSide, event: number, skipsRun = false): Promise<OtherPart | null> {
     const answer = await this.ask({ ...this.momentAt(event, "after"), part: side === "after" || side }, skipsRun);
     return answer.kind === "part" ? answer : null;
   }
 
   /** The steps of a long run that match what the reader has typed. */
-  async find(side: Side, query: string): Promise<Finds | null> {
+  async find(side: RunSide, query: string): Promise<Finds | null> {
     const answer = await this.ask({ ...this.momentAt(0, side), query });
     return answer.kind === "found" ? answer : null;
   }
@@ -268,7 +268,7 @@ export class WhatIf {
   /**
    * The displayed run's executed lines; in a long run, those around `event`. Unlike `showCode`, never runs the cell.
    */
-  async lines(event: number): Promise<WhatIfAnswer> {
+  async fetchLines(event: number): Promise<WhatIfAnswer> {
     const [request, prefetched] = [{ ...this.momentAt(event), lines: true } as const, this.#prefetchedLines];
     const answer = await prefetched?.answer;
     if (this.#prefetchedLines === prefetched) this.#prefetchedLines = undefined;
@@ -276,7 +276,7 @@ export class WhatIf {
   }
 
   /** Asks the kernel whether the run can still go wrong from the moment of the open choices. */
-  async look(): Promise<void> {
+  async fetchOutlook(): Promise<void> {
     const offer = this.#offer.peek();
     if (offer === null) return;
     const answer = await this.#request({ ...offer.moment, outlook: true });
@@ -284,7 +284,7 @@ export class WhatIf {
   }
 
   /** Shows an error message. */
-  refuse(reason: string): void {
+  showProblem(reason: string): void {
     this.#problem.value = reason;
   }
 
@@ -297,7 +297,7 @@ export class WhatIf {
   }
 
   /** Prefetches the result of a hovered change, so that it is ready for the click. */
-  prepare(change: Intervention, moment = this.#offer.peek()?.moment): void {
+  prefetch(change: Intervention, moment = this.#offer.peek()?.moment): void {
     if (moment === undefined) return;
     const changeRequest = { ...moment, player: this.#position.player, change };
     const request = JSON.stringify(changeRequest);
@@ -330,13 +330,13 @@ export class WhatIf {
   }
 
   /** Changes the load or latency, and resumes playback at the same time. */
-  scale(scaleChange: Scaled): Promise<void> {
+  scale(scaleChange: ScaleChange): Promise<void> {
     // Changes are applied in order, so that moving one slider builds on the other slider's pending change.
     const apply = (): Promise<void> => this.#scale(scaleChange);
     return (this.#scaleQueue = this.#scaleQueue.then(apply, apply));
   }
 
-  async #scale(scaleChange: Scaled): Promise<void> {
+  async #scale(scaleChange: ScaleChange): Promise<void> {
     const answer = await this.#request({ ...this.momentAt(scaleChange.event), change: scaleChange.change }, true);
     if (answer?.kind !== "changed") return;
     batch(() => {
@@ -347,7 +347,7 @@ export class WhatIf {
 
   /** Undoes the last change. */
   undo(): void {
-    if (this.undoable > 0) this.#setHistory(this.#history.peek().slice(0, -1), true);
+    if (this.undoDepth > 0) this.#setHistory(this.#history.peek().slice(0, -1), true);
   }
 
   /** Undoes all changes. */
@@ -374,8 +374,8 @@ export class WhatIf {
     });
   }
 
-  #sendCommand(command: Errand): void {
-    this.errands.value = [...this.errands.peek(), command];
+  #sendCommand(command: PlayerCommand): void {
+    this.commands.value = [...this.commands.peek(), command];
   }
 
   /** @param acceptsStale whether to use the reply even if a newer request has been made */
@@ -393,24 +393,24 @@ export class WhatIf {
 }
 
 /** Saved player states by cell and output index. Module state, so that they survive when the chapter is reopened. */
-const savedStatesByOutput = new Map<string, Map<string, Place>>();
+const savedStatesByOutput = new Map<string, Map<string, SavedPlayerState>>();
 
 /** The what-if states of a chapter's runs, by cell and output index. */
-export class WhatIfs {
+export class WhatIfRegistry {
   readonly #byOutput = new Map<string, WhatIf>();
 
   constructor(
-    readonly ask: (cell: string, outputIndex: number, ...args: Parameters<Ask>) => Promise<WhatIfAnswer>,
-    readonly homeOf: (cell: string) => Home,
+    readonly ask: (cell: string, outputIndex: number, ...args: Parameters<SendWhatIfRequest>) => Promise<WhatIfAnswer>,
+    readonly hostOf: (cell: string) => WhatIfHost,
   ) {}
 
-  of(cell: string, outputIndex: number): WhatIf {
+  forOutput(cell: string, outputIndex: number): WhatIf {
     const key = `${outputIndex} ${cell}`;
-    const savedStates = savedStatesByOutput.get(key) ?? new Map<string, Place>();
+    const savedStates = savedStatesByOutput.get(key) ?? new Map<string, SavedPlayerState>();
     savedStatesByOutput.set(key, savedStates);
     const whatIf =
       this.#byOutput.get(key) ??
-      new WhatIf((...args) => this.ask(cell, outputIndex, ...args), this.homeOf(cell), savedStates, outputIndex);
+      new WhatIf((...args) => this.ask(cell, outputIndex, ...args), this.hostOf(cell), savedStates, outputIndex);
     this.#byOutput.set(key, whatIf);
     return whatIf;
   }

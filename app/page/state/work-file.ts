@@ -9,11 +9,11 @@ const loadWorkModule = () => import("../client/site/work");
 type StorageLifetime = Awaited<ReturnType<Awaited<ReturnType<typeof loadWorkModule>>["keptFor"]>>;
 
 /** How long storage lasts, and whether there is work since the last export. Null until loaded. */
-export const workState = signal<{ readonly keptFor: StorageLifetime; readonly isUnsaved: boolean } | null>(null);
+export const workState = signal<{ readonly lifetime: StorageLifetime; readonly isUnsaved: boolean } | null>(null);
 
 export async function loadWorkState(): Promise<void> {
-  const { isUnsaved, keptFor } = await loadWorkModule();
-  workState.value = { keptFor: await keptFor(), isUnsaved: await isUnsaved() };
+  const { hasUnexportedWork, storageLifetime } = await loadWorkModule();
+  workState.value = { lifetime: await storageLifetime(), isUnsaved: await hasUnexportedWork() };
 }
 
 /** Some browsers share only files that end in .txt; the course reads that name, too. */
@@ -26,27 +26,27 @@ export function canShare(): boolean {
 }
 
 /** The status message of the last export or import. */
-export const told = signal("");
+export const workFileStatus = signal("");
 
-export function tell(text: string): void {
-  told.value = text;
+export function reportWorkFileStatus(text: string): void {
+  workFileStatus.value = text;
   announce(text);
 }
 
 /** Exports the reader's work as a file. If sharing fails, the file is downloaded instead. */
-export async function saveWork(method: "download" | "share"): Promise<void> {
+export async function exportWorkFile(method: "download" | "share"): Promise<void> {
   try {
-    const [{ saveWork: createWorkFile, noteSaved, unsavedAnswers }, exportedAt] = [
+    const [{ createWorkFile, recordExport, unsavedAnswers }, exportedAt] = [
       await loadWorkModule(),
       new Date().toISOString(),
     ];
     if (!(await shareOrDownload(await createWorkFile(), method))) return;
-    await noteSaved(exportedAt);
+    await recordExport(exportedAt);
     await loadWorkState();
     const draftsNote = " One of your answers has unsaved text; the file has it under “Earlier versions”.";
-    tell(`Your work was saved as a file.${unsavedAnswers().length > 0 ? draftsNote : ""}`);
+    reportWorkFileStatus(`Your work was saved as a file.${unsavedAnswers().length > 0 ? draftsNote : ""}`);
   } catch (error) {
-    tell(`Your work was not saved as a file: ${reasonOf(error)}.`);
+    reportWorkFileStatus(`Your work was not saved as a file: ${reasonOf(error)}.`);
   }
 }
 

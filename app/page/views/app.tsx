@@ -1,21 +1,21 @@
 /** The root component: the side bar, and the view for the current route. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { hasFollowed } from "../state/followed";
+import { takeLinkFollowedFlag } from "../state/followed";
 import { route } from "../state/route";
-import { courseFailed, theCourse } from "../state/course";
+import { courseLoadError, currentCourse } from "../state/course";
 import { ChapterView } from "./chapter";
 import { Home } from "./home";
-import { later } from "./later";
+import { lazyComponent } from "./later";
 import { Predictions } from "./predictions";
-import { SearchDoor } from "./search-door";
+import { SearchDialogHost } from "./search-door";
 import { Sidebar } from "./sidebar";
 
-const Notes = later(async () => (await import("./notes")).Notes);
-const Questions = later(async () => (await import("./questions")).Questions);
-const Evening = later(async () => (await import("./evening")).Evening);
-const Summaries = later(async () => (await import("./summaries")).Summaries);
-const StagePage = later(async () => (await import("./stage")).StagePage);
+const Notes = lazyComponent(async () => (await import("./notes")).Notes);
+const Questions = lazyComponent(async () => (await import("./questions")).Questions);
+const Evening = lazyComponent(async () => (await import("./evening")).Evening);
+const Summaries = lazyComponent(async () => (await import("./summaries")).Summaries);
+const StagePage = lazyComponent(async () => (await import("./stage")).StagePage);
 
 const pageByView = {
   predictions: Predictions,
@@ -28,14 +28,14 @@ const pageByView = {
 export function App(): JSX.Element {
   const [menuOpen, setMenuOpen] = useState(false);
   const { view, chapter } = route.value;
-  const hasCourseSettled = theCourse.value !== null || courseFailed.value !== null;
+  const hasCourseSettled = currentCourse.value !== null || courseLoadError.value !== null;
   // Until the course has loaded, a chapter's `#main` is a placeholder.
   const isMainRendered = hasCourseSettled || chapter === null;
   const isFirstRender = useRef(true);
   useEffect(() => {
     if (!isMainRendered) return;
     // After navigation, move the focus to the main content rather than the side bar.
-    const hasNavigated = isFirstRender.current ? hasFollowed() && document.activeElement === document.body : true;
+    const hasNavigated = isFirstRender.current ? takeLinkFollowedFlag() && document.activeElement === document.body : true;
     if (hasNavigated) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
     isFirstRender.current = false;
   }, [view, chapter, isMainRendered]);
@@ -55,7 +55,7 @@ export function App(): JSX.Element {
       >
         Skip to the text
       </a>
-      <SearchDoor />
+      <SearchDialogHost />
       <Sidebar open={menuOpen} onClose={() => setMenuOpen(false)} />
       {chapter === null ? (
         <Page onMenu={openMenu} />

@@ -6,7 +6,7 @@ import { useEffect } from "preact/hooks";
 import type { OpenChapter } from "../state/chapter";
 import { layOutTo } from "../state/far";
 import type { Route } from "../state/address";
-import { elementOf, putInView, sectionOf, takePlaceLeft, topCell } from "../state/place";
+import { findCellElement, scrollBelowToolbar, findSectionHeading, takePositionFromHistory, currentReadingPosition } from "../state/place";
 import { presenting } from "../state/presenting";
 import { route } from "../state/route";
 
@@ -28,7 +28,7 @@ function holdInView(findElement: () => HTMLElement | null, offset?: number): voi
     const element = findElement();
     if (element === null) return;
     layOutTo(element);
-    putInView(element, offset);
+    scrollBelowToolbar(element, offset);
   };
   const observer = new ResizeObserver(scrollToElement);
   const events = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
@@ -46,14 +46,14 @@ function holdInView(findElement: () => HTMLElement | null, offset?: number): voi
 }
 
 /** Remembers which cell is at the top of the window, and how far it is scrolled. */
-export function usePlace(chapter: OpenChapter, ready: boolean): void {
+export function useSaveScrollPosition(chapter: OpenChapter, ready: boolean): void {
   useEffect(() => {
     if (!ready) return;
     let timer: ReturnType<typeof setTimeout> | null = null;
     const savePosition = (): void => {
       timer = null;
-      const position = topCell();
-      if (position !== null) chapter.progress.notePlace(position.cell, position.below);
+      const position = currentReadingPosition();
+      if (position !== null) chapter.progress.recordPosition(position.cell, position.below);
     };
     const onScroll = (): void => {
       timer ??= setTimeout(savePosition, saveThrottleMs);
@@ -94,14 +94,14 @@ function highlightText(cell: HTMLElement, text: string | null): HTMLElement {
 
 function goToCell(chapter: OpenChapter, id: string, text: string | null): boolean {
   if (chapter.document.cell(id) === undefined) return false;
-  chapter.heldBack.reveal(id);
+  chapter.hiddenCells.reveal(id);
   chapter.document.select(id, { scroll: false });
   // A cell that was hidden until a prediction is made is in the DOM by the next frame.
   const scrollToTarget = (): void => {
-    const element = elementOf(id);
+    const element = findCellElement(id);
     if (element === null) return;
     const target = highlightText(element, text);
-    if (target === element) holdInView(() => elementOf(id));
+    if (target === element) holdInView(() => findCellElement(id));
     else holdInView(() => target, 90);
   };
   requestAnimationFrame(scrollToTarget);
@@ -109,9 +109,9 @@ function goToCell(chapter: OpenChapter, id: string, text: string | null): boolea
 }
 
 export function goToSection(slug: string): boolean {
-  const element = sectionOf(slug);
+  const element = findSectionHeading(slug);
   if (element === null) return false;
-  holdInView(() => sectionOf(slug));
+  holdInView(() => findSectionHeading(slug));
   element.tabIndex = -1;
   element.focus({ preventScroll: true });
   return true;
@@ -119,9 +119,9 @@ export function goToSection(slug: string): boolean {
 
 /** Jumps to the replacement of a cell or section that the chapter no longer has. */
 async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
-  const { cellInPlaceOf } = await import("../model/earlier-chapters");
+  const { resolveLegacyAnchor } = await import("../model/earlier-chapters");
   const anchor = section === null ? `cell-${cell}` : `section-${section}`;
-  const id = cellInPlaceOf(chapter.id, anchor, chapter.document.notebook.peek());
+  const id = resolveLegacyAnchor(chapter.id, anchor, chapter.document.notebook.peek());
   if (id !== null) goToCell(chapter, id, null);
 }
 
@@ -129,32 +129,32 @@ async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route):
  * Reads whether the early script, which runs before hydration, has already scrolled the chapter, and whether the reader
  * has interacted since. Only the first call can report such a scroll.
  */
-function consumeEarlyScroll(): { readonly arrived: boolean; readonly acted: boolean } {
+function consumeEarlyScroll(): { readonly hasScrolled: boolean; readonly hasInteracted: boolean } {
   const { dataset } = document.documentElement;
   const hasScrolled = dataset["arrived"] !== undefined;
   delete dataset["arrived"];
-  return { arrived: hasScrolled, acted: hasScrolled && dataset["acted"] !== undefined };
+  return { hasScrolled, hasInteracted: hasScrolled && dataset["acted"] !== undefined };
 }
 
 /** Scrolls to the section or cell in the URL, or else to where the reader left off. */
-export function useArrival(chapter: OpenChapter, ready: boolean): void {
+export function useScrollToRoute(chapter: OpenChapter, ready: boolean): void {
   const currentRoute = route.value;
   useEffect(() => {
     if (!ready) return;
-    const { arrived: hasScrolled, acted: hasInteracted } = consumeEarlyScroll();
+    const { hasScrolled, hasInteracted } = consumeEarlyScroll();
     if (hasInteracted || currentRoute.workbench !== undefined) return;
     const { section, cell, text } = currentRoute;
-    const historyPosition = takePlaceLeft();
-    if (historyPosition !== null && elementOf(historyPosition.cell) !== null)
-      return holdInView(() => elementOf(historyPosition.cell), historyPosition.below);
+    const historyPosition = takePositionFromHistory();
+    if (historyPosition !== null && findCellElement(historyPosition.cell) !== null)
+      return holdInView(() => findCellElement(historyPosition.cell), historyPosition.below);
     if (section !== null && goToSection(section)) return;
     if (cell !== null && goToCell(chapter, cell, text)) return;
     if (section !== null || cell !== null) void goToLegacyAnchor(chapter, currentRoute);
     // A chapter is presented from its beginning, wherever the teacher has read last.
     const shouldResume = section === null && cell === null && !presenting.peek();
-    const position = shouldResume ? chapter.progress.place() : null;
-    const element = position === null ? null : elementOf(position.cell);
+    const position = shouldResume ? chapter.progress.readingPosition() : null;
+    const element = position === null ? null : findCellElement(position.cell);
     if (position === null || element === null) return void (hasScrolled || scrollTo(0, 0));
-    holdInView(() => elementOf(position.cell), position.below);
+    holdInView(() => findCellElement(position.cell), position.below);
   }, [chapter, ready, currentRoute]);
 }

@@ -1,7 +1,7 @@
 /** Banners for problems with the kernel, the server or saving, and for notices, each with its actions. */
 import type { ComponentChildren, JSX } from "preact";
 import type { OpenChapter } from "../state/chapter";
-import { FormerAddress } from "./former-address";
+import { PreviousPortBanner } from "./former-address";
 import { Icon } from "./icons";
 import { hasUnsavedRecords } from "../state/unsaved-records";
 
@@ -10,12 +10,12 @@ function Banner({ tone, children }: { tone: "bad" | "warn" | "plain"; children: 
 }
 
 /** An error banner with a retry button, for content that failed to load. */
-export function NotLoaded({
-  what: subject,
+export function LoadErrorBanner({
+  subject,
   reason,
   load,
 }: {
-  what: string;
+  subject: string;
   reason: string;
   load: () => unknown;
 }): JSX.Element {
@@ -93,7 +93,7 @@ function SaveBanner({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
 export function Banners({ chapter }: { chapter: OpenChapter }): JSX.Element {
   return (
     <div class="banners">
-      <FormerAddress />
+      <PreviousPortBanner />
       <KernelBanner chapter={chapter} />
       <SaveBanner chapter={chapter} />
       {hasUnsavedRecords.value ? (

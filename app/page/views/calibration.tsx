@@ -3,19 +3,19 @@
  * table and, if there are enough answers, as a curve.
  */
 import type { JSX } from "preact";
-import { calibrationInWords, calibrationOf, confidences, type Calibration, type Level } from "../../course/calibration";
+import { describeCalibration, calibrationOf, confidenceLevels, type Calibration, type ConfidenceLevel } from "../../course/calibration";
 import type { SettledPrediction } from "../client/course";
 
 const formatPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`;
-const accuracyOf = ({ right, answers }: Level): number => right / answers;
+const accuracyOf = ({ right, answers }: ConfidenceLevel): number => right / answers;
 
 const plotArea = { left: 44, right: 408, top: 14, bottom: 234 };
 const xOf = (confidence: number): number =>
   plotArea.left + ((confidence - 0.2) / 0.82) * (plotArea.right - plotArea.left);
 const yOf = (fraction: number): number => plotArea.bottom - fraction * (plotArea.bottom - plotArea.top);
 
-function CalibrationCurve({ curve }: { curve: readonly Level[] }): JSX.Element {
-  const points = curve.map((level) => `${xOf(level.sure)},${yOf(accuracyOf(level))}`).join(" ");
+function CalibrationCurve({ curve }: { curve: readonly ConfidenceLevel[] }): JSX.Element {
+  const points = curve.map((level) => `${xOf(level.confidence)},${yOf(accuracyOf(level))}`).join(" ");
   return (
     <svg class="calibration-curve" viewBox="0 0 420 276" aria-hidden="true">
       {[0, 0.25, 0.5, 0.75, 1].map((fraction) => (
@@ -26,7 +26,7 @@ function CalibrationCurve({ curve }: { curve: readonly Level[] }): JSX.Element {
           </text>
         </g>
       ))}
-      {confidences.map((confidence) => (
+      {confidenceLevels.map((confidence) => (
         <text key={confidence} x={xOf(confidence)} y={plotArea.bottom + 18} text-anchor="middle">
           {formatPercent(confidence)}
         </text>
@@ -35,12 +35,12 @@ function CalibrationCurve({ curve }: { curve: readonly Level[] }): JSX.Element {
         how sure you were
       </text>
       <line class="ideal" x1={xOf(0.25)} y1={yOf(0.25)} x2={xOf(0.99)} y2={yOf(0.99)} />
-      {curve.map(({ sure: confidence, from, to }) => (
+      {curve.map(({ confidence, from, to }) => (
         <line key={confidence} class="spread" x1={xOf(confidence)} x2={xOf(confidence)} y1={yOf(from)} y2={yOf(to)} />
       ))}
       <polyline class="mine" points={points} />
       {curve.map((level) => (
-        <circle key={level.sure} class="mine" cx={xOf(level.sure)} cy={yOf(accuracyOf(level))} r="4.5" />
+        <circle key={level.confidence} class="mine" cx={xOf(level.confidence)} cy={yOf(accuracyOf(level))} r="4.5" />
       ))}
     </svg>
   );
@@ -56,7 +56,7 @@ function CalibrationTable({ levels }: Pick<Calibration, "levels">): JSX.Element 
         </tr>
       </thead>
       <tbody>
-        {levels.map(({ sure: confidence, answers, right }) => (
+        {levels.map(({ confidence, answers, right }) => (
           <tr key={confidence}>
             <th scope="row">{formatPercent(confidence)}</th>
             <td>
@@ -69,12 +69,12 @@ function CalibrationTable({ levels }: Pick<Calibration, "levels">): JSX.Element 
   );
 }
 
-export function CalibrationOf({ answers }: { answers: readonly SettledPrediction[] }): JSX.Element {
+export function CalibrationSection({ answers }: { answers: readonly SettledPrediction[] }): JSX.Element {
   const calibration = calibrationOf(answers);
   const { levels, curve } = calibration;
   return (
     <section class="calibration" aria-label="How often you are right">
-      <p class="calibration-words">{calibrationInWords(calibration)}</p>
+      <p class="calibration-words">{describeCalibration(calibration)}</p>
       {levels.length === 0 ? null : (
         <div class="calibration-parts">
           {curve.length === 0 ? null : (

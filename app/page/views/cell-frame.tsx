@@ -5,11 +5,11 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { rejectedOf, reopenRejected } from "../../notebook/merge";
+import { rejectedTextOf, reopenRejected } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
 import type { OpenChapter } from "../state/chapter";
 import { isChapterOfCourse } from "../state/course";
-import { restore } from "../state/restore";
+import { restoreOriginal } from "../state/restore";
 import { useFocusRequest } from "./code-editor";
 import { Icon } from "./icons";
 import { Menu } from "./menu";
@@ -35,7 +35,7 @@ function useCellFocus(chapter: OpenChapter, id: string, element: { readonly curr
 function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
   const { document } = chapter;
   const withCellSelected = (action: () => void) => () => {
-    document.noteFocus(cell.id, "command");
+    document.selectFocused(cell.id, "command");
     action();
   };
   return (
@@ -58,12 +58,12 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
           label: cell.kind === "code" ? "Edit code" : "Edit text",
           keys: "Enter",
           act: withCellSelected(() => document.edit(cell.id)),
-          parted: true,
+          hasSeparator: true,
         },
         ...(cell.outputs.length === 0
           ? []
           : [{ label: "Clear output", keys: "O", act: withCellSelected(() => void chapter.perform("clear-output")) }]),
-        ...(rejectedOf(cell) === null
+        ...(rejectedTextOf(cell) === null
           ? []
           : [
               {
@@ -74,21 +74,21 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
         ...(isChapterOfCourse(chapter)
           ? (["cell", "section"] as const).map((extent) => ({
               label: `Restore this ${extent}`,
-              act: withCellSelected(() => void restore(chapter, extent, cell.id)),
+              act: withCellSelected(() => void restoreOriginal(chapter, extent, cell.id)),
             }))
           : []),
         {
           label: "Add code below",
           keys: "B",
           act: withCellSelected(() => document.insert("below", "code", "edit")),
-          parted: true,
+          hasSeparator: true,
         },
         { label: "Add text below", act: withCellSelected(() => document.insert("below", "markdown", "edit")) },
         { label: "Duplicate", act: withCellSelected(() => void (document.copy() && document.paste("below"))) },
         { label: "Move up", keys: "Alt ↑", act: withCellSelected(() => document.move(-1)) },
         { label: "Move down", keys: "Alt ↓", act: withCellSelected(() => document.move(1)) },
         { label: "Delete", keys: "D D", act: withCellSelected(() => void chapter.perform("delete")) },
-        { label: "Something wrong here?", act: () => (chapter.reported.value = { cell: cell.id }), parted: true },
+        { label: "Something wrong here?", act: () => (chapter.reportSubject.value = { cell: cell.id }), hasSeparator: true },
         ...(cell.kind === "code" && chapter.isCourse
           ? [{ label: "Copy a link to this cell", act: withCellSelected(() => void chapter.copyLink(cell.id)) }]
           : []),
@@ -123,12 +123,12 @@ export function CellFrame({
       aria-current={isSelected ? "true" : undefined}
       tabIndex={isSelected ? 0 : -1}
       onFocus={(event) => {
-        if (event.target === event.currentTarget) chapter.document.noteFocus(cell.id, "command");
+        if (event.target === event.currentTarget) chapter.document.selectFocused(cell.id, "command");
       }}
       onMouseDown={(event) => {
         const isHandled = event.defaultPrevented || !(event.target instanceof Element);
         if (!isSelected && !isHandled && event.target.closest(".cm-editor") === null) {
-          chapter.document.noteFocus(cell.id, "command");
+          chapter.document.selectFocused(cell.id, "command");
         }
       }}
     >
@@ -141,9 +141,9 @@ export function CellFrame({
 }
 
 /** The buttons that insert a cell between two others. They appear on hover. */
-export function InsertHere({ chapter, above: cellAbove }: { chapter: OpenChapter; above: string }): JSX.Element {
+export function InsertCellButtons({ chapter, cellAbove }: { chapter: OpenChapter; cellAbove: string }): JSX.Element {
   const insert = (kind: "code" | "markdown"): void => {
-    chapter.document.noteFocus(cellAbove, "command");
+    chapter.document.selectFocused(cellAbove, "command");
     chapter.document.insert("below", kind, "edit");
   };
   return (

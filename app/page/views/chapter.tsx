@@ -1,36 +1,36 @@
 /** The view of a chapter: its toolbar, banners and cells, and the links to the previous and next chapters. */
 import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { cellAfter, evening } from "../../course/evening";
-import { galleryId, isNumbered, isShortAnswer } from "../../course/numbered";
-import { numberOf, titleFromId, type Chapter } from "../client/course";
-import { nameOf, press } from "../keys";
-import { letterOf } from "../letter";
-import { nearestNeeds } from "../model/needs";
-import { OpenChapter, prepared } from "../state/chapter";
-import { chapterOf, chaptersOf, loadCourse, theCourse } from "../state/course";
+import { cellAfterStop, eveningTour } from "../../course/evening";
+import { galleryId, isNumberedChapter, isShortAnswer } from "../../course/numbered";
+import { chapterNumberOf, titleFromId, type Chapter } from "../client/course";
+import { formatKeyPress, resolveKeyPress } from "../keys";
+import { latinKeyOf } from "../letter";
+import { nearestPrerequisites } from "../model/needs";
+import { OpenChapter, preloaded } from "../state/chapter";
+import { chapterOf, chaptersOf, loadCourse, currentCourse } from "../state/course";
 import { isPrerendering } from "../state/address";
 import { isOnEveningRoute } from "../state/evening";
 import { presenting } from "../state/presenting";
 import { addressOf, homeAddress } from "../state/route";
-import { useArrival, usePlace } from "./arrival";
+import { useScrollToRoute, useSaveScrollPosition } from "./arrival";
 import { Banners } from "./banners";
-import { InsertHere } from "./cell-frame";
-import { BelowInGallery } from "./gallery";
-import { HeldBack } from "./held-back";
-import { KeySheet } from "./key-sheet";
-import { later } from "./later";
+import { InsertCellButtons } from "./cell-frame";
+import { GalleryCellFooter } from "./gallery";
+import { HiddenCellsPlaceholder } from "./held-back";
+import { ShortcutsDialog } from "./key-sheet";
+import { lazyComponent } from "./later";
 import { LabWorkbench } from "./lab";
-import { LeftToDo } from "./left-to-do";
+import { RemainingTasks } from "./left-to-do";
 import { LinkedCell, useLinkedCode } from "./linked";
-import { OneCell } from "./one-cell";
+import { CellView } from "./one-cell";
 import { Outline } from "./outline";
 import { Presenter } from "./presenter";
 import { RelatedAnswers } from "./related-answers";
 import { Toolbar } from "./toolbar";
 
-const ReportDialog = later(async () => (await import("./report")).ReportDialog);
-const EndOfStep = later(async () => (await import("./evening")).EndOfStep);
+const ReportDialog = lazyComponent(async () => (await import("./report")).ReportDialog);
+const EndOfStep = lazyComponent(async () => (await import("./evening")).EndOfStep);
 
 /**
  * For each step of the guided route "One evening", the id of the cell before which the step ends. Undefined for the
@@ -38,27 +38,27 @@ const EndOfStep = later(async () => (await import("./evening")).EndOfStep);
  */
 function eveningStepEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
   if (!isOnEveningRoute(id) || presenting.value) return [];
-  return evening.stops.map((stop) => (stop.chapter === id ? cellAfter(stop, document.notebook.peek()) : undefined));
+  return eveningTour.stops.map((stop) => (stop.chapter === id ? cellAfterStop(stop, document.notebook.peek()) : undefined));
 }
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const [linkedCode, closeLinkedCode] = useLinkedCode(chapter);
-  const cellEntries = chapter.document.shape.value
+  const cellEntries = chapter.document.structureKey.value
     .split("\n")
     .map((entry, position) => ({ key: entry, id: entry.replace(/:\w+$/, ""), position }));
   // For each cell that is hidden until the reader answers a question, the id of that question's cell.
-  const blockerByCell = chapter.heldBack.holders.value;
-  const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.below) ?? cellEntries.at(-1))?.id;
+  const blockerByCell = chapter.hiddenCells.hiddenBy.value;
+  const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.anchorCellId) ?? cellEntries.at(-1))?.id;
   const stepEnds = eveningStepEnds(chapter);
   const renderCell = ({ key, id, position }: (typeof cellEntries)[number]): JSX.Element => (
     <Fragment key={key}>
       {stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null}
-      <OneCell chapter={chapter} id={id} position={position} />
-      {chapter.id === galleryId ? <BelowInGallery chapter={chapter} id={id} /> : null}
+      <CellView chapter={chapter} id={id} position={position} />
+      {chapter.id === galleryId ? <GalleryCellFooter chapter={chapter} id={id} /> : null}
       {linkedCode !== null && id === linkedCodeAnchor ? (
         <LinkedCell chapter={chapter} code={linkedCode} onClose={closeLinkedCode} />
       ) : null}
-      <InsertHere chapter={chapter} above={id} />
+      <InsertCellButtons chapter={chapter} cellAbove={id} />
     </Fragment>
   );
   return (
@@ -68,11 +68,11 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
         if (blockerId === undefined) return renderCell(entry);
         if (blockerByCell.get(cellEntries[entry.position - 1]?.id ?? "") === blockerId) return null;
         return (
-          <HeldBack key={entry.key} chapter={chapter} holder={blockerId}>
+          <HiddenCellsPlaceholder key={entry.key} chapter={chapter} blockerId={blockerId}>
             {isPrerendering
               ? cellEntries.filter(({ id }) => blockerByCell.get(id) === blockerId).map(renderCell)
               : null}
-          </HeldBack>
+          </HiddenCellsPlaceholder>
         );
       })}
     </div>
@@ -112,7 +112,7 @@ function useCommandKeys(chapter: OpenChapter): (event: KeyboardEvent) => void {
     if (["Shift", "Control", "Alt", "Meta"].includes(event.key)) return;
     const { shiftKey: shift, altKey: alt } = event;
     const mod = event.ctrlKey || event.metaKey;
-    const keyResult = press(pendingKey.current, nameOf({ key: letterOf(event), shift, alt, mod }));
+    const keyResult = resolveKeyPress(pendingKey.current, formatKeyPress({ key: latinKeyOf(event), shift, alt, mod }));
     pendingKey.current = keyResult.pending;
     if (keyResult.command !== null && chapter.perform(keyResult.command)) event.preventDefault();
   };
@@ -121,14 +121,14 @@ function useCommandKeys(chapter: OpenChapter): (event: KeyboardEvent) => void {
 function kindLabelOf({ id, own: isOwnNotebook }: Chapter): string {
   if (isOwnNotebook) return "Your notebook";
   if (isShortAnswer(id)) return "Short answer";
-  return isNumbered(id) ? `Chapter ${Number(numberOf(id))}` : "Gallery";
+  return isNumberedChapter(id) ? `Chapter ${Number(chapterNumberOf(id))}` : "Gallery";
 }
 
 /** The line above the title: the chapter's number, reading time and prerequisites. */
 function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Element | null {
   if (chapter === undefined) return null;
   const parts = [kindLabelOf(chapter)];
-  const prerequisites = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
+  const prerequisites = nearestPrerequisites(chapter, currentCourse.value?.map.chapters ?? []);
   if (chapter.minutes !== null) parts.push(`${chapter.minutes} minutes`);
   return (
     <p class="kicker">
@@ -140,7 +140,7 @@ function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Elemen
             <Fragment key={id}>
               {index === 0 ? "" : ", "}
               <a href={addressOf(id)} title={chapterOf(id)?.title ?? titleFromId(id)}>
-                {numberOf(id)}
+                {chapterNumberOf(id)}
               </a>
             </Fragment>
           ))}
@@ -151,7 +151,7 @@ function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Elemen
 }
 
 function ChapterPager({ id }: { id: string }): JSX.Element | null {
-  const chapters = chaptersOf(theCourse.value);
+  const chapters = chaptersOf(currentCourse.value);
   const index = chapters.findIndex((chapter) => chapter.id === id);
   const [previous, next] = [chapters[index - 1], chapters[index + 1]];
   if (index < 0) return null;
@@ -177,11 +177,11 @@ function ChapterPager({ id }: { id: string }): JSX.Element | null {
 
 export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }): JSX.Element {
   const chapterInfo = chapterOf(id);
-  const course = theCourse.value;
+  const course = currentCourse.value;
   const path = chapterInfo?.path ?? `notebooks/${id}.ipynb`;
   const chapter = useMemo(() => {
-    const { chapter: ready } = prepared;
-    prepared.chapter = null;
+    const { chapter: ready } = preloaded;
+    preloaded.chapter = null;
     return ready?.id === id ? ready : new OpenChapter(id, path, course?.isCourse ?? false);
   }, [id, path, course?.isCourse]);
   useEffect(() => {
@@ -190,13 +190,13 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
   }, [chapter]);
   const loading = chapter.loading.value;
   const ready = loading === "ready";
-  const reportTarget = chapter.reported.value;
+  const reportTarget = chapter.reportSubject.value;
   const title = chapterInfo?.title ?? titleFromId(id);
   useEffect(() => {
     document.title = `${title} · distlab`;
   }, [title]);
-  usePlace(chapter, ready);
-  useArrival(chapter, ready);
+  useSaveScrollPosition(chapter, ready);
+  useScrollToRoute(chapter, ready);
   return (
     <div class="page">
       <Toolbar chapter={chapter} title={title} onMenu={onMenu} />
@@ -213,12 +213,12 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         <ChapterFacts chapter={chapterInfo} />
         {ready ? <Cells chapter={chapter} /> : null}
         {ready && chapterInfo !== undefined && !chapterInfo.own ? (
-          <LeftToDo chapter={chapter} known={chapterInfo} />
+          <RemainingTasks chapter={chapter} chapterInfo={chapterInfo} />
         ) : null}
         {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
         {ready ? <ChapterPager id={id} /> : null}
-        {chapter.keySheetShown.value ? <KeySheet onClose={() => (chapter.keySheetShown.value = false)} /> : null}
-        {reportTarget === null ? null : <ReportDialog chapter={chapter} about={reportTarget} />}
+        {chapter.isShortcutHelpOpen.value ? <ShortcutsDialog onClose={() => (chapter.isShortcutHelpOpen.value = false)} /> : null}
+        {reportTarget === null ? null : <ReportDialog chapter={chapter} target={reportTarget} />}
       </main>
       {ready ? <LabWorkbench chapter={chapter} /> : null}
       <Outline chapter={chapter} />

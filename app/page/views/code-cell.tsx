@@ -2,26 +2,26 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { Mark } from "../model/errors";
-import { checkLine, exerciseOf } from "../../notebook/exercise";
+import type { ErrorMark } from "../model/errors";
+import { checkCellLabel, exerciseOf } from "../../notebook/exercise";
 import { otherVersionOf } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
-import { foldedLine, onlyAsks, settlementOf } from "../../notebook/prediction";
+import { foldLabelOf, isPredictionCell, predictionSolutionOf } from "../../notebook/prediction";
 import { showsOnlyFigures } from "../../notebook/display";
 import { spoilerWarning } from "../../notebook/summary";
 import { OutputArea, type OutputContext } from "../output/area";
-import { duration, type OpenChapter } from "../state/chapter";
-import { codeShown } from "../state/folding";
+import { formatRunDuration, type OpenChapter } from "../state/chapter";
+import { isAllCodeShown } from "../state/folding";
 import { gradedExercises } from "../state/grading";
 import { presenting } from "../state/presenting";
-import type { Run } from "../state/runner";
+import type { CellRunStatus } from "../state/runner";
 import { CellFrame } from "./cell-frame";
-import { goTo, useCodeEditor } from "./code-editor";
+import { moveCaretToError, useCodeEditor } from "./code-editor";
 import { ExerciseEditor } from "./exercise";
 import { Icon } from "./icons";
-import { OtherVersion } from "./other-version";
-import { OutdatedNote, useReason } from "./outdated";
-import { click } from "./second-click";
+import { MergeConflict } from "./other-version";
+import { OutdatedNote, useOutdatedReason } from "./outdated";
+import { guardDoubleClick } from "./second-click";
 
 function ElapsedTime({ since }: { since: number }): JSX.Element {
   const [now, setNow] = useState(() => performance.now());
@@ -29,10 +29,10 @@ function ElapsedTime({ since }: { since: number }): JSX.Element {
     const timer = setInterval(() => setNow(performance.now()), 100);
     return () => clearInterval(timer);
   }, []);
-  return <>running · {duration(Math.max(0, now - since))}</>;
+  return <>running · {formatRunDuration(Math.max(0, now - since))}</>;
 }
 
-function RunStatus({ run }: { run: Run | undefined }): JSX.Element | null {
+function RunStatus({ run }: { run: CellRunStatus | undefined }): JSX.Element | null {
   if (run === undefined) return null;
   switch (run.kind) {
     case "queued":
@@ -44,19 +44,19 @@ function RunStatus({ run }: { run: Run | undefined }): JSX.Element | null {
         </span>
       );
     case "done":
-      if (run.outcome === "ok") return <span class="run-note">ran in {duration(run.milliseconds)}</span>;
-      if (run.outcome === "error") return <span class="run-note bad">failed after {duration(run.milliseconds)}</span>;
+      if (run.outcome === "ok") return <span class="run-note">ran in {formatRunDuration(run.milliseconds)}</span>;
+      if (run.outcome === "error") return <span class="run-note bad">failed after {formatRunDuration(run.milliseconds)}</span>;
       return <span class="run-note bad">{run.outcome === "lost" ? "crashed" : "stopped"}</span>;
   }
 }
 
 /** A button with a one-line summary of a cell's code, which folds and unfolds the code. */
 function FoldButton({
-  line: summary,
+  summary,
   open,
   onToggle,
 }: {
-  line: string;
+  summary: string;
   open: boolean;
   onToggle: () => void;
 }): JSX.Element {
@@ -71,21 +71,21 @@ function FoldButton({
 function presentationFoldLabel(cell: Cell): string | null {
   const isLong = cell.source.trim().split("\n").length > 3;
   const hasDrawing = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
-  return presenting.value && (isLong || hasDrawing) && !onlyAsks(cell) ? "Code" : null;
+  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) ? "Code" : null;
 }
 
 interface CellBarProperties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
-  readonly run: Run | undefined;
+  readonly run: CellRunStatus | undefined;
   /** The bar's heading: the language, or the summary line of folded code. */
   readonly children: ComponentChildren;
 }
 
 function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Element {
   const running = run?.kind === "running";
-  const hasRunNumber = chapter.runner.isNumbered(cell.id);
-  const outdatedReason = useReason(chapter, cell.id);
+  const hasRunNumber = chapter.runner.hasCurrentExecutionCount(cell.id);
+  const outdatedReason = useOutdatedReason(chapter, cell.id);
   const isOutdated = outdatedReason !== null && !running && run?.kind !== "queued";
   return (
     <div class="cell-bar">
@@ -96,14 +96,14 @@ function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Eleme
       <span class="grow" />
       {isOutdated ? <OutdatedNote chapter={chapter} reason={outdatedReason} /> : <RunStatus run={run} />}
       {running ? (
-        <button type="button" class="small" onClick={click(cell.id, "stop", () => void chapter.runner.interrupt())}>
+        <button type="button" class="small" onClick={guardDoubleClick(cell.id, "stop", () => void chapter.runner.interrupt())}>
           <Icon name="stop" /> Interrupt
         </button>
       ) : (
         <button
           type="button"
           class="small"
-          onClick={click(cell.id, "start", () => chapter.run(cell.id))}
+          onClick={guardDoubleClick(cell.id, "start", () => chapter.run(cell.id))}
           title="Run, with what it needs (Ctrl-Enter)"
         >
           <Icon name="run" /> Run
@@ -122,11 +122,11 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
   // Not recomputed on edits, so that a cell does not fold while the teacher types in it.
   const presentationLabel = useMemo(() => presentationFoldLabel(cell), [presenting.value]);
   const warning = spoilerWarning(cell);
-  const summary = isExerciseCheck ? checkLine(cell) : (warning ?? foldedLine(cell) ?? presentationLabel);
+  const summary = isExerciseCheck ? checkCellLabel(cell) : (warning ?? foldLabelOf(cell) ?? presentationLabel);
   // "Show all code" does not reveal spoilers.
-  const isAlwaysOpen = codeShown.value && warning === null;
+  const isAlwaysOpen = isAllCodeShown.value && warning === null;
   const isCodeShown = isUnfoldedByReader || (summary !== null && isAlwaysOpen);
-  const showsOnlyQuestion = onlyAsks(cell) && !isCodeShown;
+  const showsOnlyQuestion = isPredictionCell(cell) && !isCodeShown;
   const isFolded = summary !== null && !isCodeShown;
   // A figure's code is shown below its output. The flag stays set, so that a failed edit does not move the editor.
   const isFigure = useRef(false);
@@ -147,7 +147,7 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
       summary === null || isAlwaysOpen ? (
         <span class="cell-language">{summary ?? "TypeScript"}</span>
       ) : (
-        <FoldButton line={summary} open={isCodeShown} onToggle={() => document.showSource(id, !isUnfoldedByReader)} />
+        <FoldButton summary={summary} open={isCodeShown} onToggle={() => document.showSource(id, !isUnfoldedByReader)} />
       ),
   };
 }
@@ -168,17 +168,17 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
       cellId: id,
       folder: chapter.folder,
       executionCount,
-      settlement: settlementOf(cell),
-      onGo: (mark: Mark) => goTo(editor.open(), mark),
-      whatIf: (outputIndex: number) => chapter.whatIfs.of(id, outputIndex),
-      onMove: (...change: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.move(id, ...change),
+      settlement: predictionSolutionOf(cell),
+      onGo: (mark: ErrorMark) => moveCaretToError(editor.open(), mark),
+      whatIf: (outputIndex: number) => chapter.whatIfs.forOutput(id, outputIndex),
+      onMove: (...change: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.setControl(id, ...change),
     }),
     [id, executionCount, chapter, cell.metadata],
   );
   const exercise = chapter.isCourse ? exerciseOf(cell) : null;
   const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";
-  const hasRunNumber = executionCount !== null && chapter.runner.isNumbered(id);
+  const hasRunNumber = executionCount !== null && chapter.runner.hasCurrentExecutionCount(id);
   const runNumberSuffix = hasRunNumber ? `, run number ${executionCount}` : "";
   const label = `Code cell ${position + 1}${runNumberSuffix}`;
   return (
@@ -188,12 +188,12 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
           {heading}
         </CellBar>
         <div class="cell-editor" ref={editorContainer} />
-        {otherVersionOf(cell) === null ? null : <OtherVersion chapter={chapter} cell={cell} />}
+        {otherVersionOf(cell) === null ? null : <MergeConflict chapter={chapter} cell={cell} />}
         <div class={running && cell.outputs.length > 0 ? "cell-outputs is-stale" : "cell-outputs"}>
           {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}
           {cell.outputs.some(({ kind }) => kind === "error") && !running ? (
             <p class="report-line">
-              <button type="button" class="link report-link" onClick={() => (chapter.reported.value = { cell: id })}>
+              <button type="button" class="link report-link" onClick={() => (chapter.reportSubject.value = { cell: id })}>
                 Something wrong here?
               </button>
             </p>

@@ -4,9 +4,9 @@ import type { EditorView, KeyBinding } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { objectionsTarget, type Objection } from "../../kernel/asked";
-import { perform, showMarks } from "../editor/editor";
-import { marksOf, type Mark } from "../model/errors";
+import { diagnosticsTarget, type CellDiagnostic } from "../../kernel/asked";
+import { editorCommand, underlineErrors } from "../editor/editor";
+import { errorMarksOf, type ErrorMark } from "../model/errors";
 import type { Cell } from "../../notebook/notebook";
 import { setSource } from "../model/operations";
 import type { OpenChapter } from "../state/chapter";
@@ -30,14 +30,14 @@ function isCaretAtEdge(view: EditorView, edge: "first" | "last"): boolean {
 function cellKeyBindings(chapter: OpenChapter, id: string): KeyBinding[] {
   const { document } = chapter;
   return [
-    { key: "Shift-Enter", run: perform(() => chapter.runAndNext()) },
-    { key: "Mod-Enter", run: perform(() => chapter.run(id)) },
-    { key: "Ctrl-Enter", run: perform(() => chapter.run(id)) },
-    { key: "Mod-Shift-Enter", run: perform(() => chapter.run(id, true)) },
-    { key: "Ctrl-Shift-Enter", run: perform(() => chapter.run(id, true)) },
-    { key: "Alt-Enter", run: perform(() => chapter.runAndInsert()) },
-    { key: "Escape", run: perform(() => document.select(id, { scroll: false })) },
-    { key: "Mod-s", run: perform(() => void chapter.saver.saveNow()) },
+    { key: "Shift-Enter", run: editorCommand(() => chapter.runAndNext()) },
+    { key: "Mod-Enter", run: editorCommand(() => chapter.run(id)) },
+    { key: "Ctrl-Enter", run: editorCommand(() => chapter.run(id)) },
+    { key: "Mod-Shift-Enter", run: editorCommand(() => chapter.run(id, true)) },
+    { key: "Ctrl-Shift-Enter", run: editorCommand(() => chapter.run(id, true)) },
+    { key: "Alt-Enter", run: editorCommand(() => chapter.runAndInsert()) },
+    { key: "Escape", run: editorCommand(() => document.select(id, { scroll: false })) },
+    { key: "Mod-s", run: editorCommand(() => void chapter.saver.saveNow()) },
     {
       key: "Ctrl-Shift--",
       run: (view) => {
@@ -45,8 +45,8 @@ function cellKeyBindings(chapter: OpenChapter, id: string): KeyBinding[] {
         return true;
       },
     },
-    { key: "ArrowUp", run: (view) => isCaretAtEdge(view, "first") && chapter.heldBack.walk(-1, "edit") },
-    { key: "ArrowDown", run: (view) => isCaretAtEdge(view, "last") && chapter.heldBack.walk(1, "edit") },
+    { key: "ArrowUp", run: (view) => isCaretAtEdge(view, "first") && chapter.hiddenCells.selectAdjacent(-1, "edit") },
+    { key: "ArrowDown", run: (view) => isCaretAtEdge(view, "last") && chapter.hiddenCells.selectAdjacent(1, "edit") },
   ];
 }
 
@@ -67,7 +67,7 @@ function useEditorFocus(chapter: OpenChapter, id: string, editor: LazyEditor): v
 }
 
 /** Puts the caret where an error is. */
-export function goTo(view: EditorView | null, mark: Mark): void {
+export function moveCaretToError(view: EditorView | null, mark: ErrorMark): void {
   if (view === null) return;
   const { doc } = view.state;
   const line = doc.line(Math.min(Math.max(1, mark.line), doc.lines));
@@ -83,12 +83,12 @@ const diagnosticsDelayMs = 700;
 async function fetchDiagnostics(
   { kernel, freshness }: OpenChapter,
   { id, source }: Cell,
-): Promise<readonly Mark[] | null> {
+): Promise<readonly ErrorMark[] | null> {
   await freshness.load();
-  if (!kernel.canAsk) return null;
+  if (!kernel.canComplete) return null;
   const { imports, cells } = freshness.plan([id], []);
-  const reply = await kernel.ask(objectionsTarget, { code: source, imports });
-  const { found: diagnostics } = (reply ?? {}) as { readonly found?: readonly Objection[] };
+  const reply = await kernel.ask(diagnosticsTarget, { code: source, imports });
+  const { found: diagnostics } = (reply ?? {}) as { readonly found?: readonly CellDiagnostic[] };
   // If this cell depends on cells that have not run yet, their types are unknown, so only syntax errors are reported.
   const areTypesKnown = cells.every((other) => other === id);
   return diagnostics?.filter(({ isSyntax }) => areTypesKnown || isSyntax) ?? null;
@@ -106,7 +106,7 @@ function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): v
     const updateDiagnostics = async (): Promise<void> => {
       checkedSource.current = cell.source;
       const marks = await fetchDiagnostics(chapter, cell).catch(() => null);
-      if (marks !== null && editor.current?.state.doc.toString() === cell.source) showMarks(editor.current, marks);
+      if (marks !== null && editor.current?.state.doc.toString() === cell.source) underlineErrors(editor.current, marks);
     };
     const timer = setTimeout(() => void updateDiagnostics(), diagnosticsDelayMs);
     return () => clearTimeout(timer);
@@ -128,14 +128,14 @@ export function useCodeEditor(
     help: chapter.kernel,
     keys,
     onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),
-    onFocus: () => chapter.document.noteFocus(id, "edit"),
+    onFocus: () => chapter.document.selectFocused(id, "edit"),
   });
   useEditorFocus(chapter, id, editor);
   useDiagnostics(chapter, cell, editor);
   const error = cell.outputs.find((output) => output.kind === "error");
   useEffect(() => {
     if (editor.current !== null)
-      showMarks(editor.current, error === undefined ? [] : marksOf(error, cell.executionCount));
+      underlineErrors(editor.current, error === undefined ? [] : errorMarksOf(error, cell.executionCount));
   }, [error, cell.executionCount, editor.current]);
   return editor;
 }

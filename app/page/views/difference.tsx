@@ -8,16 +8,16 @@ interface DiffSide {
   readonly text: string;
 }
 
-export function Difference({ before, after }: { readonly before: DiffSide; readonly after: DiffSide }): JSX.Element {
+export function DiffView({ before, after }: { readonly before: DiffSide; readonly after: DiffSide }): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const label = `The difference between ${before.name} and ${after.name}`;
   useEffect(() => {
     let destroyView: (() => void) | null = null;
     let isCancelled = false;
     const renderDiff = async (): Promise<void> => {
-      const { showDifference } = await import("../editor/difference");
+      const { createDiffView } = await import("../editor/difference");
       if (isCancelled || container.current === null) return;
-      const view = showDifference(container.current, before.text, after.text, label);
+      const view = createDiffView(container.current, before.text, after.text, label);
       destroyView = () => view.destroy();
     };
     if (before.text !== after.text) void renderDiff();

@@ -3,26 +3,26 @@
  * next-step card that those chapters show.
  */
 import type { ComponentChildren, JSX } from "preact";
-import { evening } from "../../course/evening";
-import { numberOf } from "../client/course";
+import { eveningTour } from "../../course/evening";
+import { chapterNumberOf } from "../client/course";
 import { addressOf, eveningAddress } from "../state/address";
 import { eveningProgress, goToStep } from "../state/evening";
-import { Icon, Ring } from "./icons";
+import { Icon, ProgressRing } from "./icons";
 import { PlainPage } from "./plain-page";
 
-const { stops } = evening;
+const { stops } = eveningTour;
 
 /** The URL of a step. Past the last step, the URL of the overview page, which has the closing text. */
 const addressOfStep = (step: number): string =>
-  stops[step] ? addressOf(stops[step].chapter, stops[step].place) : eveningAddress;
+  stops[step] ? addressOf(stops[step].chapter, stops[step].target) : eveningAddress;
 
 function StepCard({
   step,
-  finishes: completedStep,
+  completedStep,
   children,
 }: {
   step: number;
-  finishes?: number;
+  completedStep?: number;
   children: ComponentChildren;
 }): JSX.Element {
   const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
@@ -30,7 +30,7 @@ function StepCard({
   const { title = "Finish the evening", why = "See what you have learned, and where to go on." } = stops[step] ?? {};
   return (
     <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
-      <Ring share={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
+      <ProgressRing fraction={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
       <span class="continue-words">
         <small>{children}</small>
         <strong>{title}</strong>
@@ -44,9 +44,9 @@ function StepCard({
 /** The card that a chapter shows at the end of a step. */
 export function EndOfStep({ step }: { step: number }): JSX.Element {
   return (
-    <nav class="evening-end" aria-label={`${evening.title}: end of step ${step + 1}`}>
-      <StepCard step={step + 1} finishes={step}>
-        {evening.title}: step {step + 1} of {stops.length} ends here
+    <nav class="evening-end" aria-label={`${eveningTour.title}: end of step ${step + 1}`}>
+      <StepCard step={step + 1} completedStep={step}>
+        {eveningTour.title}: step {step + 1} of {stops.length} ends here
       </StepCard>
       <button type="button" class="link" onClick={() => goToStep(null)}>
         Leave the route and read on
@@ -58,8 +58,8 @@ export function EndOfStep({ step }: { step: number }): JSX.Element {
 /** The route's progress, in a chapter's toolbar. */
 export function EveningBadge(): JSX.Element {
   return (
-    <a class="evening-badge" href={eveningAddress} title={evening.title}>
-      <span>{evening.title} · step </span>
+    <a class="evening-badge" href={eveningAddress} title={eveningTour.title}>
+      <span>{eveningTour.title} · step </span>
       {(eveningProgress.value.current ?? 0) + 1} of {stops.length}
     </a>
   );
@@ -70,8 +70,8 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
   const nextStep = currentStep ?? stops.findIndex((_, step) => !doneSteps.includes(step));
   const minutesLeft = stops.reduce((sum, stop, step) => sum + (doneSteps.includes(step) ? 0 : stop.minutes), 0);
   return (
-    <PlainPage name="evening" title={evening.title} onMenu={onMenu}>
-      <p>{nextStep < 0 ? `You have finished all ${stops.length} steps.` : evening.summary}</p>
+    <PlainPage name="evening" title={eveningTour.title} onMenu={onMenu}>
+      <p>{nextStep < 0 ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
       {nextStep < 0 ? null : (
         <StepCard step={nextStep}>
           {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go
@@ -85,14 +85,14 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
             </a>
             . {stop.why}
             <small>
-              Chapter {numberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
+              Chapter {chapterNumberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
             </small>
           </li>
         ))}
       </ol>
-      <p>{evening.ending}</p>
+      <p>{eveningTour.ending}</p>
       <ul>
-        {evening.next.map(({ chapter, place, title, why }) => (
+        {eveningTour.next.map(({ chapter, target: place, title, why }) => (
           <li key={title}>
             <a href={addressOf(chapter, place)} onClick={() => goToStep(null)}>
               {title}

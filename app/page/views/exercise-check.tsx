@@ -4,22 +4,22 @@ import type { JSX } from "preact";
 import { exerciseOf } from "../../notebook/exercise";
 import { outline } from "../../notebook/outline";
 import type { OpenChapter } from "../state/chapter";
-import { chapterOf, chaptersOf, theCourse } from "../state/course";
+import { chapterOf, chaptersOf, currentCourse } from "../state/course";
 import type { ExerciseGrading } from "../state/grading";
 import { addressOf } from "../state/route";
 
 interface LinkTarget {
-  readonly what: "exercise" | "chapter";
+  readonly kind: "exercise" | "chapter";
   readonly title: string;
   readonly address: string;
 }
 
 /** The link to the next chapter, which is shown at a chapter's last exercise. */
 function nextChapter(id: string): LinkTarget | null {
-  const chapters = chaptersOf(theCourse.peek());
+  const chapters = chaptersOf(currentCourse.peek());
   const index = chapters.findIndex((chapter) => chapter.id === id);
   const next = index < 0 ? undefined : chapters[index + 1];
-  return next === undefined ? null : { what: "chapter", title: next.title, address: addressOf(next.id) };
+  return next === undefined ? null : { kind: "chapter", title: next.title, address: addressOf(next.id) };
 }
 
 /** The exercise after this one in the chapter: its title, and the address of the heading above it. */
@@ -35,7 +35,7 @@ function nextExercise({ document, id }: OpenChapter, cellId: string): LinkTarget
   if (heading === undefined) return null;
   const exerciseInfo = chapterOf(id)?.exercises.find((exercise) => exercise.id === exerciseOf(next));
   return {
-    what: "exercise",
+    kind: "exercise",
     title: exerciseInfo?.title ?? heading.text,
     address: addressOf(id, { section: heading.slug }),
   };
@@ -57,11 +57,11 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
 }
 
 export function NextLink({ chapter, cellId }: { chapter: OpenChapter; cellId: string }): JSX.Element | null {
-  const { shape } = chapter.document;
+  const { structureKey: shape } = chapter.document;
   const next = useComputed(() => (shape.value === "" ? null : nextExercise(chapter, cellId))).value;
   return next === null ? null : (
     <a class="next-exercise" href={next.address}>
-      Next {next.what}
+      Next {next.kind}
       <span>: {next.title}</span> →
     </a>
   );

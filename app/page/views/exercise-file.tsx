@@ -2,11 +2,11 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import * as course from "../client/course";
-import { when } from "../model/dates";
+import { formatDateTime } from "../model/dates";
 import { reasonOf } from "../model/errors";
 import type { OpenExercise } from "../state/exercise";
 import type { SaveState } from "../state/synced-file";
-import { Difference } from "./difference";
+import { DiffView } from "./difference";
 import { Icon } from "./icons";
 import { useSlowSave } from "./use-slow-save";
 
@@ -40,14 +40,14 @@ function ConflictResolver({ exercise }: { exercise: OpenExercise }): JSX.Element
         This file was also changed in another place. Your text is in the editor. You can open the version that you do
         not choose again, under “Earlier versions”.
       </p>
-      <Difference
+      <DiffView
         before={{ name: "your text", text: exercise.text.value }}
         after={{ name: "the saved file", text: state.theirs.content }}
       />
-      <button type="button" class="small" onClick={() => void exercise.resolve("mine")}>
+      <button type="button" class="small" onClick={() => void exercise.resolveConflict("mine")}>
         Keep my text
       </button>
-      <button type="button" class="small" onClick={() => void exercise.resolve("theirs")}>
+      <button type="button" class="small" onClick={() => void exercise.resolveConflict("theirs")}>
         Use the saved file
       </button>
     </div>
@@ -64,17 +64,17 @@ interface VersionHistoryOptions {
 
 interface VersionPickerProperties {
   readonly exercise: OpenExercise;
-  readonly texts: readonly (course.KeptText & { readonly label: string })[];
+  readonly versions: readonly (course.AnswerBackup & { readonly label: string })[];
   /** The index of the version that is shown first. */
-  readonly first: number;
+  readonly initialIndex: number;
   readonly onClose: () => void;
 }
 
 /** A picker for earlier versions: those replaced by a reset or a conflict and, in a lab, those that were checked. */
 function VersionPicker({
   exercise,
-  texts: versions,
-  first: initialIndex,
+  versions,
+  initialIndex,
   onClose,
 }: VersionPickerProperties): JSX.Element {
   const [selectedIndex, setSelectedIndex] = useState(initialIndex);
@@ -93,14 +93,14 @@ function VersionPicker({
       </label>
       {selectedVersion === undefined ? null : (
         <>
-          <Difference
+          <DiffView
             before={{ name: "the earlier version", text: selectedVersion.content }}
             after={{ name: "your text", text: exercise.text.value }}
           />
           <button
             type="button"
             class="small"
-            onClick={() => void exercise.goBackTo(selectedVersion.content).then((done) => done && onClose())}
+            onClick={() => void exercise.restoreVersion(selectedVersion.content).then((done) => done && onClose())}
           >
             Use this version
           </button>
@@ -129,16 +129,16 @@ export function FileBar({ exercise, name, history, children }: FileBarProperties
     matches = (content: string): boolean => content !== exercise.text.peek(),
   ): Promise<void> => {
     try {
-      const backups = await course.keptTexts(exercise.id);
+      const backups = await course.loadAnswerBackups(exercise.id);
       const versions = backups.map((backup) => ({
         ...backup,
-        label: when(backup.at) + (history?.labelOf(backup.content) ?? ""),
+        label: formatDateTime(backup.at) + (history?.labelOf(backup.content) ?? ""),
       }));
       const matchIndex = versions.findIndex(({ content }) => matches(content));
-      setPicker({ texts: versions, first: Math.max(0, matchIndex) });
-      exercise.trouble.value = null;
+      setPicker({ versions, initialIndex: Math.max(0, matchIndex) });
+      exercise.errorMessage.value = null;
     } catch (error) {
-      exercise.trouble.value = `The earlier versions cannot be read: ${reasonOf(error)}.`;
+      exercise.errorMessage.value = `The earlier versions cannot be read: ${reasonOf(error)}.`;
     }
   };
   return (
@@ -160,8 +160,8 @@ export function FileBar({ exercise, name, history, children }: FileBarProperties
             Earlier versions
           </button>
         )}
-        {exercise.beforeReset.value === null ? null : (
-          <button type="button" class="small" onClick={() => exercise.takeBack()}>
+        {exercise.textBeforeReset.value === null ? null : (
+          <button type="button" class="small" onClick={() => exercise.undoReset()}>
             <Icon name="undo" /> Undo reset
           </button>
         )}
@@ -169,9 +169,9 @@ export function FileBar({ exercise, name, history, children }: FileBarProperties
           Reset
         </button>
       </div>
-      {exercise.trouble.value === null ? null : (
+      {exercise.errorMessage.value === null ? null : (
         <p class="exercise-trouble bad" role="alert">
-          {exercise.trouble.value}
+          {exercise.errorMessage.value}
         </p>
       )}
       <ConflictResolver exercise={exercise} />

@@ -9,23 +9,23 @@ import {
   tellingFailures,
 } from "../../../lib/grade/feedback/explain";
 import { isStopped, standing } from "../../../lib/grade/stages";
-import { openingComment } from "../../course/task";
+import { splitOpeningComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
-import { when } from "../model/dates";
+import { formatDateTime } from "../model/dates";
 import type { MimeBundle } from "../../notebook/notebook";
-import { Bundle } from "../output/area";
-import { Words } from "../output/words";
+import { MimeBundleOutput } from "../output/area";
+import { InlineMarkdown } from "../output/words";
 import type { OpenChapter } from "../state/chapter";
 import type { OpenExercise } from "../state/exercise";
-import { verdict, type ExerciseGrading } from "../state/grading";
+import { describeVerdict, type ExerciseGrading } from "../state/grading";
 import { presenting } from "../state/presenting";
-import { Difference } from "./difference";
-import { later } from "./later";
+import { DiffView } from "./difference";
+import { lazyComponent } from "./later";
 import { Prose } from "./prose";
 
-const CaseWithCode = later(async () => (await import("./stepped-case")).CaseWithCode);
-const RunWithCode = later(async () => (await import("./stepped-case")).RunWithCode);
-const Measures = later(async () => (await import("./exercise-measures")).Measures);
+const CaseWithCode = lazyComponent(async () => (await import("./stepped-case")).CaseWithCode);
+const RunWithCode = lazyComponent(async () => (await import("./stepped-case")).RunWithCode);
+const Measures = lazyComponent(async () => (await import("./exercise-measures")).Measures);
 
 export type Check = ExerciseResult["checks"][number];
 
@@ -35,7 +35,7 @@ interface CellContext {
 }
 
 /** Code that reproduces a failing run, with buttons to copy it or insert it as a cell. */
-export function Replay({ code, chapter, cellId }: CellContext & { readonly code: string }): JSX.Element {
+export function ReplayCode({ code, chapter, cellId }: CellContext & { readonly code: string }): JSX.Element {
   const [note, setNote] = useState("");
   const codeElement = useRef<HTMLPreElement>(null);
   const copy = async (): Promise<void> => {
@@ -80,7 +80,7 @@ function runTitle(eventCount: number, kind: Check["kind"]): string {
 }
 
 /** A failing case as text. */
-export function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
+export function FailingCaseText({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
   return (
     <div class="failing-calls" role="group" aria-label={title}>
       <p class="kicker">{title}</p>
@@ -96,7 +96,7 @@ function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: 
   const title = runTitle(run.size, kind);
   if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
   const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGo: () => {} };
-  const drawing = <Bundle data={run.bundle as MimeBundle} context={context} />;
+  const drawing = <MimeBundleOutput data={run.bundle as MimeBundle} context={context} />;
   return (
     <div class="failing-run" role="group" aria-label={runName(kind)}>
       <p class="kicker">{title}</p>
@@ -105,13 +105,13 @@ function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: 
   );
 }
 
-export function Failure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
+export function CheckFailure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
     <div class="failure">
       <p>
-        <Words text={message} />
+        <InlineMarkdown text={message} />
       </p>
       {expectation(check).length === 0 ? null : (
         <dl>
@@ -124,20 +124,20 @@ export function Failure({ check, chapter, cellId }: CellContext & { readonly che
       {note === undefined ? null : <p>{note}</p>}
       {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
       {calls === undefined || stepped?.kind === "retold" ? null : (
-        <Lines title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
+        <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
       )}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
-        <Lines title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : shortened(run.lines)} />
+        <FailingCaseText title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : shortened(run.lines)} />
       )}
       {hint === undefined ? null : (
         <p class="soft">
-          Hint: <Words text={hint} />
+          Hint: <InlineMarkdown text={hint} />
         </p>
       )}
       <FailingRun check={check} chapter={chapter} cellId={cellId} />
       {stepped?.kind === "sample" ? <CaseWithCode stepped={stepped} title="Some of this check's calls" /> : null}
       {replay === undefined || run?.bundle === undefined ? null : (
-        <Replay code={replay} chapter={chapter} cellId={cellId} />
+        <ReplayCode code={replay} chapter={chapter} cellId={cellId} />
       )}
     </div>
   );
@@ -149,7 +149,7 @@ function CollapsedFailure(cellContext: CellContext & { readonly check: Check }):
   return (
     <details class="why" onToggle={(event) => event.currentTarget.open && setWasOpened(true)}>
       <summary>Why?</summary>
-      {wasOpened ? <Failure {...cellContext} /> : null}
+      {wasOpened ? <CheckFailure {...cellContext} /> : null}
     </details>
   );
 }
@@ -184,7 +184,7 @@ export function CheckRow({
       </div>
       {passed && note !== undefined ? <p class="failure">{note}</p> : null}
       {passed ? null : isExpanded ? (
-        <Failure check={check} {...cellContext} />
+        <CheckFailure check={check} {...cellContext} />
       ) : (
         <CollapsedFailure check={check} {...cellContext} />
       )}
@@ -192,7 +192,7 @@ export function CheckRow({
   );
 }
 
-export function Remarks({ title, lines }: { title: string; lines: readonly string[] }): JSX.Element | null {
+export function TitledTextBlock({ title, lines }: { title: string; lines: readonly string[] }): JSX.Element | null {
   if (lines.length === 0) return null;
   return (
     <div class="remarks">
@@ -211,7 +211,7 @@ function PredictionResult({ result }: { result: ExerciseResult }): JSX.Element {
         <strong>{predictionVerdict(result)}</strong>
       </p>
       <p class="difference">
-        <Words text={difference} />
+        <InlineMarkdown text={difference} />
       </p>
     </div>
   );
@@ -239,11 +239,11 @@ function GradingResult({ result, ...cellContext }: CellContext & { readonly resu
         ))}
       </ul>
       {checks.some(({ measures }) => measures !== undefined) ? <Measures result={result} /> : null}
-      <Remarks title="TypeScript says" lines={typeErrors} />
-      <Remarks title="Your code printed" lines={printed} />
+      <TitledTextBlock title="TypeScript says" lines={typeErrors} />
+      <TitledTextBlock title="Your code printed" lines={printed} />
       {difference === undefined ? null : (
         <p class="difference">
-          <span class="kicker">How the course's solution works</span> <Words text={difference} />
+          <span class="kicker">How the course's solution works</span> <InlineMarkdown text={difference} />
         </p>
       )}
     </div>
@@ -259,10 +259,10 @@ export function Solution({
 }: CellContext & { exercise: OpenExercise; grading: ExerciseGrading }): JSX.Element | null {
   const solution = grading.solution.value;
   if (solution === null) return null;
-  const { paragraphs, code } = openingComment(solution.content);
+  const { paragraphs, code } = splitOpeningComment(solution.content);
   const { stage } = solution;
   const continueFromSolution = async (text: string): Promise<void> => {
-    if (await exercise.goBackTo(text)) grading.solution.value = null;
+    if (await exercise.restoreVersion(text)) grading.solution.value = null;
   };
   return (
     <div class="remarks solution" role="group" aria-label="The solution">
@@ -270,12 +270,12 @@ export function Solution({
         The solution{stage === undefined ? "" : ` of stage ${stage.number}`}, compared with your answer
       </p>
       <Prose source={paragraphs.join("\n\n")} cellId={`${cellId}-solution`} folder={chapter.folder} />
-      <Difference
-        before={{ name: "your answer", text: openingComment(exercise.text.value).code }}
+      <DiffView
+        before={{ name: "your answer", text: splitOpeningComment(exercise.text.value).code }}
         after={{ name: "the solution", text: code }}
       />
       <p class="difference">
-        <Words text={solution.difference} />
+        <InlineMarkdown text={solution.difference} />
       </p>
       {stage === undefined ? null : (
         <p class="outcome-actions">
@@ -312,7 +312,7 @@ function ConfirmSolution({ onNo, onYes }: { onNo: () => void; onYes: () => void 
   );
 }
 
-export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
+export function HintsAndHelp({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
   const [isConfirming, setConfirming] = useState(false);
   // The number of hints opened in presentation mode, which hides those that the teacher opened earlier.
   const [presentedHintCount, setPresentedHintCount] = useState(0);
@@ -336,7 +336,7 @@ export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport
                 Hint {index + 1} of {hintCount}
               </span>
               <p>
-                <Words text={text} />
+                <InlineMarkdown text={text} />
               </p>
             </li>
           ))}
@@ -359,23 +359,23 @@ export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport
         </button>
       </div>
       {isConfirming ? <ConfirmSolution onNo={() => setConfirming(false)} onYes={showSolution} /> : null}
-      {grading.trouble.value === null ? null : <p class="bad">{grading.trouble.value}</p>}
+      {grading.errorMessage.value === null ? null : <p class="bad">{grading.errorMessage.value}</p>}
     </div>
   );
 }
 
 /** The stored result of the last check, for a returning reader. */
 function LastCheckResult({
-  last: lastCheck,
-  changed: hasAnswerChanged,
+  lastCheck,
+  hasAnswerChanged,
   ...cellContext
-}: CellContext & { readonly last: LastCheck; readonly changed: boolean }): JSX.Element {
+}: CellContext & { readonly lastCheck: LastCheck; readonly hasAnswerChanged: boolean }): JSX.Element {
   const { checks, problems } = lastCheck.result;
   const hasFailure = problems.length === 0 && checks.some(({ passed, kind }) => !passed && kind !== "prediction");
   return (
     <section aria-label="The last check">
       <p class="soft">
-        Last checked on {when(lastCheck.at)}.{hasAnswerChanged ? " Your answer has changed since." : ""}
+        Last checked on {formatDateTime(lastCheck.at)}.{hasAnswerChanged ? " Your answer has changed since." : ""}
       </p>
       {hasFailure ? <p class="soft">Failing runs are not kept here. Press “Check” to see them again.</p> : null}
       <GradingResult result={lastCheck.result} {...cellContext} />
@@ -409,7 +409,7 @@ export function ExerciseOutcome({
   useScrollToResult(element, phase);
   if (state === null && phase.kind === "idle") return null;
   const openReportDialog = (): void => {
-    cellContext.chapter.reported.value = {
+    cellContext.chapter.reportSubject.value = {
       cell: cellContext.cellId,
       answer: { id: exercise.id, text: exercise.text.peek() },
     };
@@ -421,18 +421,18 @@ export function ExerciseOutcome({
       {phase.kind === "checking" ? <div class="checking" role="progressbar" aria-label="Checking" /> : null}
       {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
       {phase.kind === "checked" ? (
-        <section aria-label={verdict(phase.result)}>
+        <section aria-label={describeVerdict(phase.result)}>
           <GradingResult result={phase.result} {...cellContext} />
         </section>
       ) : null}
       {lastCheck === null || lastCheck === undefined ? null : (
         <LastCheckResult
-          last={lastCheck}
-          changed={lastCheck.version !== exercise.file.value?.version}
+          lastCheck={lastCheck}
+          hasAnswerChanged={lastCheck.version !== exercise.file.value?.version}
           {...cellContext}
         />
       )}
-      <Help grading={grading} onReport={openReportDialog} />
+      <HintsAndHelp grading={grading} onReport={openReportDialog} />
       <Solution exercise={exercise} grading={grading} {...cellContext} />
     </div>
   );

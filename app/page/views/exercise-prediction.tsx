@@ -1,23 +1,23 @@
 /** The form for a prediction exercise: a choice, a confidence and a reason, which it writes into the answer's file. */
 import type { JSX } from "preact";
 import { isSameChoice } from "../../../lib/draw/units";
-import { withPredicted, type Predicted } from "../model/predicted";
-import { Confidence } from "../output/confidence";
+import { withPredictionField, type PredictionAnswer } from "../model/predicted";
+import { ConfidencePicker } from "../output/confidence";
 import type { OpenExercise } from "../state/exercise";
 
 interface Properties {
   readonly exercise: OpenExercise;
   readonly choices: readonly string[];
-  readonly given: Predicted;
+  readonly values: PredictionAnswer;
   readonly onCheck: () => void;
 }
 
 function ChoiceButton({
-  chosen: isSelected,
+  isSelected,
   onChoose,
   children,
 }: {
-  chosen: boolean;
+  isSelected: boolean;
   onChoose: () => void;
   children: string;
 }): JSX.Element {
@@ -28,26 +28,26 @@ function ChoiceButton({
   );
 }
 
-export function PredictionForm({ exercise, choices, given: values, onCheck }: Properties): JSX.Element {
-  const writeField = (name: keyof Predicted, value: string | number): void =>
-    exercise.edit(withPredicted(exercise.text.peek(), name, value));
+export function PredictionForm({ exercise, choices, values, onCheck }: Properties): JSX.Element {
+  const writeField = (name: keyof PredictionAnswer, value: string | number): void =>
+    exercise.edit(withPredictionField(exercise.text.peek(), name, value));
   return (
     <div class="prediction-form">
       <div class="choices" role="group" aria-label="Your answer">
         {choices.map((choice) => (
           <ChoiceButton
             key={choice}
-            chosen={isSameChoice(values.prediction, choice)}
+            isSelected={isSameChoice(values.prediction, choice)}
             onChoose={() => writeField("prediction", choice)}
           >
             {choice}
           </ChoiceButton>
         ))}
       </div>
-      <Confidence
+      <ConfidencePicker
         label="How sure?"
-        choices={choices.length}
-        chosen={values.confidence}
+        choiceCount={choices.length}
+        selectedPercent={values.confidence}
         onChoose={(percent) => writeField("confidence", percent)}
       />
       <label class="choices">

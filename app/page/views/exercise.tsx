@@ -2,23 +2,23 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { predictedIn, taskForButtons } from "../model/predicted";
+import { parsePredictionAnswer, taskForButtons } from "../model/predicted";
 import type { OpenChapter } from "../state/chapter";
 import { isSchedule } from "../player/answer-moves";
-import { PlayedExercise, PlayExercise } from "../player/play-exercise";
+import { ExercisePlaySession, PlayExercise } from "../player/play-exercise";
 import type { OpenExercise } from "../state/exercise";
 import { sessionOf } from "../state/exercise-session";
 import { presenting } from "../state/presenting";
-import { NotLoaded } from "./banners";
+import { LoadErrorBanner } from "./banners";
 import { CheckBar } from "./exercise-check";
 import { FileBar } from "./exercise-file";
 import { ExerciseOutcome } from "./exercise-outcome";
 import { PredictionForm } from "./exercise-prediction";
 import { LabBar } from "./lab";
 import { Prose } from "./prose";
-import { useAnswerEditor, type Parts } from "./use-answer-editor";
+import { useAnswerEditor, type AnswerEditorContext } from "./use-answer-editor";
 
-function AnswerEditor({ onCheck, ...context }: Parts & { readonly onCheck: () => void }): JSX.Element {
+function AnswerEditor({ onCheck, ...context }: AnswerEditorContext & { readonly onCheck: () => void }): JSX.Element {
   const { document } = context.chapter;
   const container = useRef<HTMLDivElement>(null);
   const onLeave = (): void => {
@@ -61,11 +61,11 @@ function useHiddenAnswer(exercise: OpenExercise): readonly [boolean, () => void]
 function AnswerInput({
   cellId,
   ...context
-}: Parts & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
+}: AnswerEditorContext & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
   const { exercise, grading, chapter, onCheck } = context;
   const [isEditingFile, setEditingFile] = useState(false);
   const choices = grading.state.value?.choices;
-  const prediction = choices === undefined ? null : predictedIn(exercise.text.value);
+  const prediction = choices === undefined ? null : parsePredictionAnswer(exercise.text.value);
   // If the file cannot be read as a prediction, switch to the editor, and stay there even once the file is valid.
   if (choices !== undefined && prediction === null && !isEditingFile) setEditingFile(true);
   const hasButtons = choices !== undefined && prediction !== null && !isEditingFile;
@@ -80,7 +80,7 @@ function AnswerInput({
         )}
       </FileBar>
       {hasButtons ? (
-        <PredictionForm exercise={exercise} choices={choices} given={prediction} onCheck={onCheck} />
+        <PredictionForm exercise={exercise} choices={choices} values={prediction} onCheck={onCheck} />
       ) : (
         <AnswerEditor {...context} />
       )}
@@ -88,7 +88,7 @@ function AnswerInput({
   );
 }
 
-interface TaskProperties extends Omit<Parts, "grading"> {
+interface TaskProperties extends Omit<AnswerEditorContext, "grading"> {
   readonly cellId: string;
   readonly hasButtons?: boolean;
 }
@@ -120,10 +120,10 @@ export function ExerciseEditor({
 }): JSX.Element | null {
   const session = sessionOf(chapter, cellId, id);
   const { exercise, grading } = session;
-  const playableExercise = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
+  const playableExercise = useMemo(() => new ExercisePlaySession(exercise, chapter), [exercise, chapter]);
   useEffect(() => session.open(), [session]);
   const check = (isUserRequest = true): Promise<void> => {
-    if (isUserRequest) playableExercise.handIn();
+    if (isUserRequest) playableExercise.syncAnswer();
     return session.check(isUserRequest);
   };
   // Running the cell that calls `check` also triggers a check here, so that the points are recorded.
@@ -136,8 +136,8 @@ export function ExerciseEditor({
   const [isAnswerHidden, showAnswer] = useHiddenAnswer(exercise);
   const file = exercise.file.value;
   if (file === null) {
-    const reason = exercise.trouble.value;
-    return reason === null ? null : <NotLoaded what="This exercise" reason={reason} load={session.reload} />;
+    const reason = exercise.errorMessage.value;
+    return reason === null ? null : <LoadErrorBanner subject="This exercise" reason={reason} load={session.reload} />;
   }
   const isLab = grading.state.value?.stage !== undefined;
   const context = { exercise, grading, chapter, onCheck: () => void check() };
@@ -155,7 +155,7 @@ export function ExerciseEditor({
       ) : (
         <>
           <AnswerInput {...context} cellId={cellId} />
-          {isSchedule(file.content) ? <PlayExercise played={playableExercise} /> : null}
+          {isSchedule(file.content) ? <PlayExercise session={playableExercise} /> : null}
           <CheckBar {...context} cellId={cellId} />
           <ExerciseOutcome exercise={exercise} grading={grading} chapter={chapter} cellId={cellId} />
         </>

@@ -4,7 +4,7 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { firstRun, sentenceFor, servers, type Flight } from "../model/first-run";
+import { simulateDemo, describeRoles, servers, type DemoMessage } from "../model/first-run";
 
 /** How many times slower than real time the demo plays. */
 const slowdownFactor = 12;
@@ -22,7 +22,7 @@ const serverPositions = servers.map((_, serverIndex) => {
 const colourOf = (serverIndex: number): string => `var(--n${serverIndex + 1})`;
 const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-function MessageInFlight({ from, to, share: progress }: Flight): JSX.Element {
+function MessageInFlight({ from, to, progress }: DemoMessage): JSX.Element {
   const [start, end] = [serverPositions[from]!, serverPositions[to]!];
   const [x, y] = [start.x + (end.x - start.x) * progress, start.y + (end.y - start.y) * progress];
   return (
@@ -59,9 +59,9 @@ function useSimulatedTime(element: { readonly current: HTMLElement | null }, isP
   return atMs;
 }
 
-export function FirstRun(): JSX.Element {
+export function HomeDemo(): JSX.Element {
   const ring = useRef<HTMLDivElement>(null);
-  const [run, setRun] = useState(() => firstRun([], playDurationMs));
+  const [run, setRun] = useState(() => simulateDemo([], playDurationMs));
   const [isPlaying, setPlaying] = useState(() => !prefersReducedMotion());
   const atMs = useSimulatedTime(ring, isPlaying);
   useEffect(() => {
@@ -69,7 +69,7 @@ export function FirstRun(): JSX.Element {
   }, [atMs, run]);
   const roles = run.rolesAt(atMs + 1);
   const resume = (faults = run.faults): void => {
-    setRun(firstRun(faults, atMs + playDurationMs));
+    setRun(simulateDemo(faults, atMs + playDurationMs));
     setPlaying(true);
   };
   const crashOrRestart = (serverIndex: number): void => {
@@ -83,7 +83,7 @@ export function FirstRun(): JSX.Element {
     <>
       <div class="first-ring" ref={ring}>
         <svg viewBox="0 0 100 100" aria-hidden="true">
-          {run.flightsAt(atMs).map((flight, index) => (
+          {run.messagesAt(atMs).map((flight, index) => (
             <MessageInFlight key={index} {...flight} />
           ))}
         </svg>
@@ -104,7 +104,7 @@ export function FirstRun(): JSX.Element {
           </button>
         ))}
       </div>
-      <p role="status">{sentenceFor(roles)}</p>
+      <p role="status">{describeRoles(roles)}</p>
       <button type="button" class="small first-pause" onClick={() => (isPlaying ? setPlaying(false) : resume())}>
         {isPlaying ? "Pause" : "Play"}
       </button>

@@ -4,12 +4,12 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { waitingElsewhere } from "../state/former-address";
+import { otherPortsWithDrafts } from "../state/former-address";
 
-export function FormerAddress(): JSX.Element {
-  const [portsWithDrafts, setPortsWithDrafts] = useState(waitingElsewhere);
+export function PreviousPortBanner(): JSX.Element {
+  const [portsWithDrafts, setPortsWithDrafts] = useState(otherPortsWithDrafts);
   useEffect(() => {
-    const refresh = (): void => setPortsWithDrafts(waitingElsewhere());
+    const refresh = (): void => setPortsWithDrafts(otherPortsWithDrafts());
     const timer = setInterval(refresh, 3000);
     addEventListener("focus", refresh);
     return () => {

@@ -1,6 +1,6 @@
 /** Extras for the gallery, the notebook of famous failures: a list with thumbnails, and a share button for each. */
 import type { JSX } from "preact";
-import { failuresIn, type Failure } from "../../course/failures";
+import { failuresIn, type FamousFailure } from "../../course/failures";
 import { slug } from "../../notebook/outline";
 import { failureAddress } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
@@ -9,7 +9,7 @@ import { withClipboard } from "../state/clipboard";
 const svgDataUrl = (svg: string): string =>
   `data:image/svg+xml,${svg.replaceAll(/[%#\n]/g, (character) => encodeURIComponent(character))}`;
 
-function FailureList({ failures }: { failures: readonly Failure[] }): JSX.Element {
+function FailureList({ failures }: { failures: readonly FamousFailure[] }): JSX.Element {
   return (
     <nav class="failure-list" aria-label="Failures">
       {failures.map((failure) => (
@@ -23,14 +23,14 @@ function FailureList({ failures }: { failures: readonly Failure[] }): JSX.Elemen
 }
 
 /** The list of failures below the first cell, or the share actions below a failure's cell. */
-export function BelowInGallery({ chapter, id }: { chapter: OpenChapter; id: string }): JSX.Element | null {
+export function GalleryCellFooter({ chapter, id }: { chapter: OpenChapter; id: string }): JSX.Element | null {
   const { cells } = chapter.document;
   const failures = failuresIn(cells);
   if (id === cells[0]?.id) return <FailureList failures={failures} />;
   const failure = failures.find((candidate) => candidate.id === id);
   if (failure === undefined) return null;
   const share = (): Promise<void> =>
-    withClipboard(async (copy) => (await import("../state/copy-link")).sendFailure(chapter, copy, id));
+    withClipboard(async (copy) => (await import("../state/copy-link")).shareFailureLink(chapter, copy, id));
   return (
     <p class="failure-actions">
       <button

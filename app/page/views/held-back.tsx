@@ -3,23 +3,23 @@ import type { ComponentChildren, JSX } from "preact";
 import { questionOf } from "../../notebook/prediction";
 import { isPrerendering } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
-import { leftAlone } from "./still-cell";
+import { preservedHtml } from "./still-cell";
 
 interface Properties {
   readonly chapter: OpenChapter;
   /** The id of the cell whose unanswered question hides these cells. */
-  readonly holder: string;
+  readonly blockerId: string;
   /** The hidden cells, prerendered for readers without JavaScript. */
   readonly children: ComponentChildren;
 }
 
-export function HeldBack({ chapter, holder: blockerId, children }: Properties): JSX.Element {
+export function HiddenCellsPlaceholder({ chapter, blockerId, children }: Properties): JSX.Element {
   const cell = chapter.document.cell(blockerId);
   return (
     <details
       class="held-back"
       data-question={cell === undefined ? "" : questionOf(cell)?.id}
-      onToggle={({ currentTarget }) => currentTarget.open && chapter.heldBack.letGo(blockerId)}
+      onToggle={({ currentTarget }) => currentTarget.open && chapter.hiddenCells.skipQuestionIn(blockerId)}
     >
       <summary>
         Predict to see the result. <span class="pass-over">Skip</span>
@@ -27,7 +27,7 @@ export function HeldBack({ chapter, holder: blockerId, children }: Properties): 
       {isPrerendering ? (
         <div class="held-back-cells">{children}</div>
       ) : (
-        <div class="held-back-cells" dangerouslySetInnerHTML={leftAlone} />
+        <div class="held-back-cells" dangerouslySetInnerHTML={preservedHtml} />
       )}
     </details>
   );

@@ -1,46 +1,46 @@
 /** The home page: a demo run, and the course map with prerequisites, progress and a link to continue. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { numberOf, titleFromId, type Chapter } from "../client/course";
+import { chapterNumberOf, titleFromId, type Chapter } from "../client/course";
 import { isSite } from "../client/site/site";
-import { allNeeds, nearestNeeds } from "../model/needs";
-import { evening, hasEvening } from "../../course/evening";
-import { isNumbered } from "../../course/numbered";
-import { labAdvice, partOf, timeFor } from "../../course/reading-order";
-import { standingOf } from "../../course/standing";
+import { allPrerequisites, nearestPrerequisites } from "../model/needs";
+import { eveningTour, hasEveningTour } from "../../course/evening";
+import { isNumberedChapter } from "../../course/numbered";
+import { labAdvice, partTitleOf, formatChapterDuration } from "../../course/reading-order";
+import { chapterCompletionOf } from "../../course/standing";
 import {
   chapterOf,
   chaptersOf,
-  courseFailed,
+  courseLoadError,
   galleryOf,
   loadCourse,
   pointsOf,
   progressLabel,
-  shareDone,
+  fractionDone,
   shortAnswersOf,
-  theCourse,
+  currentCourse,
 } from "../state/course";
-import { addressOf, aloneWith, eveningAddress, questionsAddress, summariesAddress } from "../state/address";
+import { addressOf, standaloneChapterId, eveningAddress, questionsAddress, summariesAddress } from "../state/address";
 import { eveningProgress } from "../state/evening";
-import { NotLoaded } from "./banners";
-import { FormerAddress } from "./former-address";
-import { Icon, Ring } from "./icons";
-import { later } from "./later";
+import { LoadErrorBanner } from "./banners";
+import { PreviousPortBanner } from "./former-address";
+import { Icon, ProgressRing } from "./icons";
+import { lazyComponent } from "./later";
 import { Notebooks } from "./notebooks";
 import { SaveReminder, YourWork } from "./your-work";
 
 function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
-  const lastPosition = theCourse.value?.map.leftOff ?? null;
+  const lastPosition = currentCourse.value?.map.leftOff ?? null;
   const lastChapter = lastPosition === null ? undefined : chapterOf(lastPosition.chapter);
   const chapter = lastChapter ?? chapters[0];
   if (chapter === undefined) return null;
   return (
     <a class="continue" href={addressOf(chapter.id)}>
-      {!isNumbered(chapter.id) ? null : <Ring share={shareDone(chapter)} size={44} label={progressLabel(chapter)} />}
+      {!isNumberedChapter(chapter.id) ? null : <ProgressRing fraction={fractionDone(chapter)} size={44} label={progressLabel(chapter)} />}
       <span class="continue-words">
         <small>{lastChapter === undefined ? "Start here" : "Continue where you left off"}</small>
         <strong>
-          {isNumbered(chapter.id) ? `${numberOf(chapter.id)} · ` : ""}
+          {isNumberedChapter(chapter.id) ? `${chapterNumberOf(chapter.id)} · ` : ""}
           {chapter.title}
         </strong>
         {chapter.question === null ? null : <em>{chapter.question}</em>}
@@ -52,19 +52,19 @@ function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Eleme
 
 function Prerequisites({
   chapter,
-  onPoint: onHover,
+  onHover,
 }: {
   chapter: Chapter;
-  onPoint: (id: string | null) => void;
+  onHover: (id: string | null) => void;
 }): JSX.Element | null {
-  const prerequisites = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
+  const prerequisites = nearestPrerequisites(chapter, currentCourse.value?.map.chapters ?? []);
   if (prerequisites.length === 0) return null;
   return (
     <span class="needs" onMouseEnter={() => onHover(chapter.id)} onMouseLeave={() => onHover(null)}>
       needs{" "}
       {prerequisites.map((id) => (
-        <a key={id} href={addressOf(id)} aria-label={`needs chapter ${Number(numberOf(id))}, ${titleFromId(id)}`}>
-          {numberOf(id)}
+        <a key={id} href={addressOf(id)} aria-label={`needs chapter ${Number(chapterNumberOf(id))}, ${titleFromId(id)}`}>
+          {chapterNumberOf(id)}
         </a>
       ))}
     </span>
@@ -72,7 +72,7 @@ function Prerequisites({
 }
 
 /** A count such as "2 of 4 exercises", or just "4 exercises" while none is done. */
-function Tally({ done, all: total, noun }: { done: number; all: number; noun: string }): JSX.Element | null {
+function Tally({ done, total, noun }: { done: number; total: number; noun: string }): JSX.Element | null {
   if (total === 0) return null;
   return (
     <span>
@@ -84,14 +84,14 @@ function Tally({ done, all: total, noun }: { done: number; all: number; noun: st
 
 function ChapterRow({
   chapter,
-  pointed: highlight,
-  onPoint: onHover,
+  highlight,
+  onHover,
 }: {
   chapter: Chapter;
-  pointed: "none" | "this" | "needed" | "other";
-  onPoint: (id: string | null) => void;
+  highlight: "none" | "this" | "needed" | "other";
+  onHover: (id: string | null) => void;
 }): JSX.Element {
-  const { passed, exercises, answered, predictions } = standingOf(chapter);
+  const { passed, exercises, answered, predictions } = chapterCompletionOf(chapter);
   const points = pointsOf(chapter);
   return (
     <li
@@ -103,7 +103,7 @@ function ChapterRow({
       onBlurCapture={() => onHover(null)}
     >
       <span class="map-number" aria-hidden="true">
-        {numberOf(chapter.id)}
+        {chapterNumberOf(chapter.id)}
       </span>
       <div class="map-words">
         <h3>
@@ -115,17 +115,17 @@ function ChapterRow({
         {labAdvice.has(chapter.id) ? <p>{labAdvice.get(chapter.id)}</p> : null}
       </div>
       <div class="map-facts">
-        {chapter.minutes === null ? null : <span>{timeFor(chapter.id, chapter.minutes)}</span>}
-        <Tally done={passed} all={exercises} noun="exercise" />
-        {answered === 0 ? null : <Tally done={answered} all={predictions} noun="prediction" />}
+        {chapter.minutes === null ? null : <span>{formatChapterDuration(chapter.id, chapter.minutes)}</span>}
+        <Tally done={passed} total={exercises} noun="exercise" />
+        {answered === 0 ? null : <Tally done={answered} total={predictions} noun="prediction" />}
         {points === null || points.earned === 0 ? null : (
           <span class={points.earned === points.all ? "earned is-full" : "earned"}>
             {points.earned} of {points.all} points
           </span>
         )}
-        <Prerequisites chapter={chapter} onPoint={onHover} />
+        <Prerequisites chapter={chapter} onHover={onHover} />
       </div>
-      <Ring share={shareDone(chapter)} size={22} label={progressLabel(chapter)} />
+      <ProgressRing fraction={fractionDone(chapter)} size={22} label={progressLabel(chapter)} />
     </li>
   );
 }
@@ -141,13 +141,13 @@ function formatTotals(chapters: readonly Chapter[]): string {
 
 function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
   const [hoveredId, onHover] = useState<string | null>(null);
-  const prerequisiteIds = hoveredId === null ? new Set<string>() : allNeeds(hoveredId, chapters);
+  const prerequisiteIds = hoveredId === null ? new Set<string>() : allPrerequisites(hoveredId, chapters);
   const highlightOf = (id: string): "none" | "this" | "needed" | "other" => {
     if (hoveredId === null) return "none";
     if (id === hoveredId) return "this";
     return prerequisiteIds.has(id) ? "needed" : "other";
   };
-  const partTitles = [...new Set(chapters.map((chapter) => partOf(chapter.id)))];
+  const partTitles = [...new Set(chapters.map((chapter) => partTitleOf(chapter.id)))];
   return (
     <div class="map">
       {partTitles.map((part) => (
@@ -155,9 +155,9 @@ function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
           <h2>{part}</h2>
           <ol>
             {chapters
-              .filter((chapter) => partOf(chapter.id) === part)
+              .filter((chapter) => partTitleOf(chapter.id) === part)
               .map((chapter) => (
-                <ChapterRow key={chapter.id} chapter={chapter} pointed={highlightOf(chapter.id)} onPoint={onHover} />
+                <ChapterRow key={chapter.id} chapter={chapter} highlight={highlightOf(chapter.id)} onHover={onHover} />
               ))}
           </ol>
         </section>
@@ -168,7 +168,7 @@ function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
 
 /** The link to the gallery of famous failures. */
 function GalleryLink(): JSX.Element | null {
-  const gallery = galleryOf(theCourse.value);
+  const gallery = galleryOf(currentCourse.value);
   if (gallery === undefined) return null;
   return (
     <section aria-label="Gallery">
@@ -185,7 +185,7 @@ function GalleryLink(): JSX.Element | null {
 
 /** The link to the questions and answers page. */
 function QuestionsLink(): JSX.Element | null {
-  if (shortAnswersOf(theCourse.value).length === 0) return null;
+  if (shortAnswersOf(currentCourse.value).length === 0) return null;
   return (
     <a class="to-gallery to-questions" href={questionsAddress}>
       <span class="continue-words">
@@ -198,7 +198,7 @@ function QuestionsLink(): JSX.Element | null {
 }
 
 function SummariesLink(): JSX.Element | null {
-  if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
+  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
   return (
     <a class="to-gallery to-summaries" href={summariesAddress}>
       <span class="continue-words">
@@ -214,13 +214,13 @@ function EveningRouteLink(): JSX.Element {
   const { length: done } = eveningProgress.value.done;
   return (
     <a href={eveningAddress}>
-      <strong>{evening.title}:</strong>{" "}
-      {done === 0 ? "take the guided route" : `${done} of ${evening.stops.length} steps done`} →
+      <strong>{eveningTour.title}:</strong>{" "}
+      {done === 0 ? "take the guided route" : `${done} of ${eveningTour.stops.length} steps done`} →
     </a>
   );
 }
 
-const HomeDemo = later(async () => (await import("./first-run")).FirstRun);
+const HomeDemo = lazyComponent(async () => (await import("./first-run")).HomeDemo);
 
 export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
   useEffect(() => {
@@ -228,22 +228,22 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
     scrollTo(0, 0);
     void loadCourse();
   }, []);
-  const chapters = chaptersOf(theCourse.value);
+  const chapters = chaptersOf(currentCourse.value);
   return (
     <main class="home" id="main" tabIndex={-1}>
       <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
         <Icon name="menu" />
       </button>
-      {courseFailed.value === null ? null : (
-        <NotLoaded what="The course" reason={courseFailed.value} load={loadCourse} />
+      {courseLoadError.value === null ? null : (
+        <LoadErrorBanner subject="The course" reason={courseLoadError.value} load={loadCourse} />
       )}
-      <FormerAddress />
+      <PreviousPortBanner />
       {isSite ? <SaveReminder /> : null}
       <header class="home-head">
         <p class="kicker">
-          {theCourse.value !== null
+          {currentCourse.value !== null
             ? formatTotals(chapters)
-            : courseFailed.value === null
+            : courseLoadError.value === null
               ? "Loading the chapters …"
               : null}
         </p>
@@ -252,7 +252,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
           distlab is a course in which you run the protocols yourself. Predict what happens, run it, break it, and see
           the smallest run that shows why.
         </p>
-        <p class="to-evening">{hasEvening(chapters) ? <EveningRouteLink /> : null}</p>
+        <p class="to-evening">{hasEveningTour(chapters) ? <EveningRouteLink /> : null}</p>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>
           <HomeDemo />
@@ -265,7 +265,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         <SummariesLink />
       </div>
       <CourseMap chapters={chapters} />
-      {theCourse.value === null ? null : <Notebooks />}
+      {currentCourse.value === null ? null : <Notebooks />}
       {isSite ? <YourWork /> : null}
     </main>
   );

@@ -36,12 +36,12 @@ export function Icon({ name }: { name: IconName }): JSX.Element {
 }
 
 /** A circular progress indicator. `fraction` is between 0 and 1. */
-export function Ring({
-  share: fraction,
+export function ProgressRing({
+  fraction,
   size = 16,
   label,
 }: {
-  share: number;
+  fraction: number;
   size?: number;
   label: string;
 }): JSX.Element {

@@ -1,7 +1,7 @@
 /** The dialog that lists the keyboard shortcuts. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { bindings } from "../keys";
+import { keyBindings } from "../keys";
 import { isMac } from "../mac";
 
 /** Splits a shortcut such as "Mod-k" or "d d" into one label for each key. */
@@ -16,11 +16,11 @@ function keyLabelsOf(keys: string): string[] {
     );
 }
 
-const editorShortcuts: readonly { keys: string; does: string }[] = [
-  { keys: "Escape", does: "Leave the editor (then Tab moves on)" },
-  { keys: "Tab", does: "Complete or indent" },
-  { keys: "Mod-/", does: "Toggle comment" },
-  { keys: "Ctrl-Shift--", does: "Split the cell at the caret" },
+const editorShortcuts: readonly { keys: string; description: string }[] = [
+  { keys: "Escape", description: "Leave the editor (then Tab moves on)" },
+  { keys: "Tab", description: "Complete or indent" },
+  { keys: "Mod-/", description: "Toggle comment" },
+  { keys: "Ctrl-Shift--", description: "Split the cell at the caret" },
 ];
 
 function KeyCombination({ keys }: { keys: string }): JSX.Element {
@@ -39,7 +39,7 @@ function KeyCombination({ keys }: { keys: string }): JSX.Element {
   );
 }
 
-export function KeySheet({ onClose }: { onClose: () => void }): JSX.Element {
+export function ShortcutsDialog({ onClose }: { onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const previousFocus = document.activeElement;
@@ -70,7 +70,7 @@ export function KeySheet({ onClose }: { onClose: () => void }): JSX.Element {
         </p>
         <p class="soft">When a cell is selected (Esc leaves its editor):</p>
         <dl>
-          {bindings.map(({ keys, does: description }) => (
+          {keyBindings.map(({ keys, description }) => (
             <div key={description}>
               <dt>
                 <KeyCombination keys={keys[0]!} />
@@ -81,7 +81,7 @@ export function KeySheet({ onClose }: { onClose: () => void }): JSX.Element {
         </dl>
         <p class="soft">In an editor:</p>
         <dl>
-          {editorShortcuts.map(({ keys, does: description }) => (
+          {editorShortcuts.map(({ keys, description }) => (
             <div key={description}>
               <dt>
                 <KeyCombination keys={keys} />

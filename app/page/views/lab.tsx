@@ -10,9 +10,9 @@ import type { OpenChapter } from "../state/chapter";
 import { sessionOf, type ExerciseSession } from "../state/exercise-session";
 import { route } from "../state/route";
 import { NextLink, Points } from "./exercise-check";
-import { later } from "./later";
+import { lazyComponent } from "./later";
 
-const Workbench = later(async () => (await import("../workbench/workbench")).Workbench);
+const Workbench = lazyComponent(async () => (await import("../workbench/workbench")).Workbench);
 
 export function LabBar({ session: { chapter, cellId, exercise, grading } }: { session: ExerciseSession }): JSX.Element {
   const { stage, passed } = grading.state.value ?? {};

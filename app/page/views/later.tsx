@@ -2,7 +2,7 @@
 import type { FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-export function later<Properties extends object>(
+export function lazyComponent<Properties extends object>(
   load: () => Promise<FunctionComponent<Properties>>,
 ): FunctionComponent<Properties> {
   return function LazyComponent(properties) {

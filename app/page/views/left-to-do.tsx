@@ -1,19 +1,19 @@
 /** The list at a chapter's end that links to its unanswered predictions and unfinished exercises. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { standingOf } from "../../course/standing";
+import { chapterCompletionOf } from "../../course/standing";
 import type { Chapter } from "../client/course";
 import { exerciseOf } from "../../notebook/exercise";
 import type { Cell } from "../../notebook/notebook";
 import { questionOf } from "../../notebook/prediction";
-import { Words } from "../output/words";
+import { InlineMarkdown } from "../output/words";
 import type { OpenChapter } from "../state/chapter";
 import { chapterOf } from "../state/course";
-import { addressOf, go } from "../state/route";
+import { addressOf, navigateTo } from "../state/route";
 
 interface Task {
   readonly cell: string;
-  readonly words: string;
+  readonly title: string;
 }
 
 function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: Chapter): Task[] {
@@ -27,12 +27,12 @@ function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: 
   });
 }
 
-export function LeftToDo({
+export function RemainingTasks({
   chapter,
-  known: chapterInfo,
+  chapterInfo,
 }: {
   chapter: OpenChapter;
-  known: Chapter;
+  chapterInfo: Chapter;
 }): JSX.Element | null {
   const { notebook } = chapter.document;
   // Serialised, so that typing in a cell re-renders the list only if the tasks change.
@@ -41,7 +41,7 @@ export function LeftToDo({
     return JSON.stringify(latestInfo === undefined ? [] : findRemainingTasks(notebook.value.cells, latestInfo));
   }).value;
   const tasks = JSON.parse(tasksJson) as Task[];
-  const progress = standingOf(chapterInfo);
+  const progress = chapterCompletionOf(chapterInfo);
   if (progress.exercises + progress.predictions === 0) return null;
   if (progress.done) return <p class="left-to-do is-done">✓ This chapter is done.</p>;
   if (tasks.length === 0) return null;
@@ -49,16 +49,16 @@ export function LeftToDo({
     <details class="left-to-do">
       <summary>{tasks.length === 1 ? "One thing is" : `${tasks.length} things are`} left to do in this chapter</summary>
       <ul>
-        {tasks.map(({ cell, words: title }) => (
+        {tasks.map(({ cell, title }) => (
           <li key={cell}>
             <a
               href={addressOf(chapter.id, { cell })}
               onClick={(event) => {
                 event.preventDefault();
-                go(addressOf(chapter.id, { cell }));
+                navigateTo(addressOf(chapter.id, { cell }));
               }}
             >
-              <Words text={title} />
+              <InlineMarkdown text={title} />
             </a>
           </li>
         ))}

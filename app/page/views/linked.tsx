@@ -2,13 +2,13 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { reasonOf } from "../model/errors";
-import { linkIn } from "../model/link-address";
-import { Bundle, OutputArea, type OutputContext } from "../output/area";
-import { hashOf } from "../state/address";
-import { forgetCode, route } from "../state/route";
-import { duration, type OpenChapter } from "../state/chapter";
+import { parseLinkAddress } from "../model/link-address";
+import { MimeBundleOutput, OutputArea, type OutputContext } from "../output/area";
+import { currentHash } from "../state/address";
+import { removeLinkFromUrl, route } from "../state/route";
+import { formatRunDuration, type OpenChapter } from "../state/chapter";
 import type { LinkedCode } from "../state/linked";
-import { Difference } from "./difference";
+import { DiffView } from "./difference";
 import { Icon } from "./icons";
 import { withClipboard } from "../state/clipboard";
 
@@ -20,23 +20,23 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
   const [code, setCode] = useState<LinkedCode | null>(null);
   const currentRoute = route.value;
   useEffect(() => {
-    const link = linkIn(hashOf());
+    const link = parseLinkAddress(currentHash());
     if (link?.kind !== "code") return;
-    const open = async (): Promise<LinkedCode> => (await import("../state/linked")).openLinked(chapter.id, link);
+    const open = async (): Promise<LinkedCode> => (await import("../state/linked")).openLinkedCode(chapter.id, link);
     open().then(setCode, (error: unknown) =>
       chapter.notify(`The code in this link cannot be shown: ${reasonOf(error)}.`),
     );
   }, [chapter, currentRoute]);
   useEffect(() => {
     if (code === null) return;
-    code.onSend = (run) =>
+    code.onShare = (run) =>
       withClipboard(async (copy) =>
-        (await import("../state/copy-link")).send(chapter, copy, code.chapter, code.course, { ...code.sent, run }),
+        (await import("../state/copy-link")).shareLink(chapter, copy, code.chapter, code.course, { ...code.payload, run }),
       );
     return () => code.close();
   }, [chapter, code]);
   const close = (): void => {
-    forgetCode(chapter.id);
+    removeLinkFromUrl(chapter.id);
     setCode(null);
   };
   return [code, close];
@@ -45,17 +45,17 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
 const formatRunStatus = (code: LinkedCode): string | null => {
   const run = code.runner.runs.value.get(code.id);
   if (run?.kind !== "done") return null;
-  return `${run.outcome === "ok" ? "ran in" : "failed after"} ${duration(run.milliseconds)}`;
+  return `${run.outcome === "ok" ? "ran in" : "failed after"} ${formatRunDuration(run.milliseconds)}`;
 };
 
 /** A link's code as a diff against the course's, or just its changed lines if the diff no longer applies. */
-export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
-  const cells = code.foreign.length > 0 ? code.foreign : code.linked.cells.slice(-1);
+export function LinkedCodeDiff({ code }: { code: LinkedCode }): JSX.Element {
+  const cells = code.changedCells.length > 0 ? code.changedCells : code.link.cells.slice(-1);
   return (
     <>
       {cells.map(({ original, source }, index) =>
-        code.linked.isWhole && original !== "" ? (
-          <Difference
+        code.link.appliesCleanly && original !== "" ? (
+          <DiffView
             key={index}
             before={{ name: "the course", text: original }}
             after={{ name: "the link", text: source }}
@@ -76,10 +76,10 @@ export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
  */
 export function LinkedOutputs({
   code,
-  only: outputIndex,
+  outputIndex,
 }: {
   code: LinkedCode;
-  only?: number | undefined;
+  outputIndex?: number | undefined;
 }): JSX.Element {
   const context = useMemo(
     (): OutputContext => ({
@@ -87,9 +87,9 @@ export function LinkedOutputs({
       folder: "notebooks",
       executionCount: null,
       settlement: null,
-      onGo: () => {},
+      onGoToError: () => {},
       whatIf: (index) => code.whatIf(index),
-      onMove: (index, value) => code.move(index, value),
+      onMove: (index, value) => code.setControl(index, value),
     }),
     [code],
   );
@@ -98,7 +98,7 @@ export function LinkedOutputs({
   return (
     <div class="outputs">
       <div class="output output-display">
-        <Bundle data={output.data} context={context} at={outputIndex ?? 0} />
+        <MimeBundleOutput data={output.data} context={context} outputIndex={outputIndex ?? 0} />
       </div>
     </div>
   );
@@ -113,26 +113,26 @@ export function LinkedCell({
   code: LinkedCode;
   onClose: () => void;
 }): JSX.Element {
-  const { linked, runner } = code;
+  const { link: linked, runner } = code;
   const running = runner.batch.value !== null;
   const runStatus = formatRunStatus(code);
-  const errorMessage = code.fault.value;
+  const errorMessage = code.errorMessage.value;
   const addToNotebook = (): void => {
-    for (const { source, controls } of code.toKeep.toReversed())
-      chapter.document.insertCode(code.below, source, controls);
+    for (const { source, controls } of code.cellsToCopy.toReversed())
+      chapter.document.insertCode(code.anchorCellId, source, controls);
     onClose();
   };
   return (
     <section class="linked-code" aria-label="Code from a link">
       <p>
         <strong>Code from a link.</strong>{" "}
-        {linked.isWhole
+        {linked.appliesCleanly
           ? "It runs only when you press Run below, and cannot read or change your work."
           : "The course has changed this cell since the link was made, so the code no longer fits. The link contains these lines:"}
       </p>
-      <ForeignCode code={code} />
+      <LinkedCodeDiff code={code} />
       <div class="linked-actions">
-        {linked.isWhole ? (
+        {linked.appliesCleanly ? (
           <button type="button" class="small primary" onClick={() => void (running ? runner.interrupt() : code.run())}>
             <Icon name={running ? "stop" : "run"} /> {running ? "Interrupt" : "Run"}
           </button>

@@ -13,11 +13,11 @@ export interface MenuItem {
   readonly prepare?: () => void;
   readonly disabled?: boolean;
   /** Whether a separator is drawn above the item. */
-  readonly parted?: boolean;
+  readonly hasSeparator?: boolean;
 }
 
 /** Moves the focus among a menu's items for ↑, ↓, Home and End. Returns whether the key was one of these. */
-export function moveWithin(list: HTMLElement, key: string): boolean {
+export function moveMenuFocus(list: HTMLElement, key: string): boolean {
   const items = [...list.querySelectorAll<HTMLElement>('[role="menuitem"]:not([disabled])')];
   const index = items.indexOf(document.activeElement as HTMLElement);
   const targetByKey: Record<string, number> = {
@@ -32,7 +32,7 @@ export function moveWithin(list: HTMLElement, key: string): boolean {
 }
 
 /** Focuses a menu's first item when it opens, and closes the menu on a click outside. */
-export function useOpenList(open: boolean, root: RefObject<HTMLDivElement | null>, close: () => void): void {
+export function useOpenMenu(open: boolean, root: RefObject<HTMLDivElement | null>, close: () => void): void {
   useEffect(() => {
     if (!open) return;
     root.current?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
@@ -60,7 +60,7 @@ export function MenuList({ id, label, items, onChoose }: ListProperties): JSX.El
           role="menuitem"
           tabIndex={-1}
           key={item.label}
-          class={item.parted === true ? "is-parted" : undefined}
+          class={item.hasSeparator === true ? "is-parted" : undefined}
           disabled={item.disabled === true}
           onPointerEnter={item.prepare}
           onFocus={item.prepare}
@@ -85,7 +85,7 @@ export function Menu({ label, icon, items }: Properties): JSX.Element {
   const id = useId();
   const root = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
-  useOpenList(open, root, () => setOpen(false));
+  useOpenMenu(open, root, () => setOpen(false));
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
@@ -95,7 +95,7 @@ export function Menu({ label, icon, items }: Properties): JSX.Element {
     event.stopPropagation();
     if (event.key === "Escape") close();
     else if (event.key === "Tab") setOpen(false);
-    else if (root.current !== null && moveWithin(root.current, event.key)) event.preventDefault();
+    else if (root.current !== null && moveMenuFocus(root.current, event.key)) event.preventDefault();
   };
   const choose = (item: MenuItem): void => {
     close();

@@ -2,9 +2,9 @@
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { reasonOf } from "../model/errors";
-import { notebooksOf, theCourse } from "../state/course";
-import { deleteNotebook, makeNotebook } from "../state/notebooks";
-import { addressOf, go } from "../state/route";
+import { ownNotebooksOf, currentCourse } from "../state/course";
+import { deleteNotebook, createOwnNotebook } from "../state/notebooks";
+import { addressOf, navigateTo } from "../state/route";
 import { Icon } from "./icons";
 
 function NewNotebookForm(): JSX.Element {
@@ -14,7 +14,7 @@ function NewNotebookForm(): JSX.Element {
     event.preventDefault();
     const newTitle = titleInput.current?.value.trim() || "My notebook";
     try {
-      go(addressOf(await makeNotebook(newTitle)));
+      navigateTo(addressOf(await createOwnNotebook(newTitle)));
     } catch (error) {
       setErrorMessage(error instanceof Error ? error.message : String(error));
     }
@@ -36,7 +36,7 @@ function NewNotebookForm(): JSX.Element {
 }
 
 export function Notebooks(): JSX.Element {
-  const notebooks = notebooksOf(theCourse.value);
+  const notebooks = ownNotebooksOf(currentCourse.value);
   const [notice, setNotice] = useState<{ readonly text: string; readonly undo?: () => Promise<void> } | null>(null);
   const remove = (path: string, title: string): Promise<void> =>
     deleteNotebook(path).then(

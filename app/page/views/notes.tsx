@@ -1,19 +1,19 @@
 /** The presenter's notes window: a clock, the lesson plan, the steps, and the answers to the questions on screen. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { endOf, lesson, minutesLate, partAfter, partAt, type Part } from "../model/lesson";
-import { Words } from "../output/words";
-import { ownKey } from "../state/own-key";
-import { openChannel, type Shown } from "../state/presenting";
+import { endMinuteOf, lesson, minutesLate, partAfter, partAt, type LessonPart } from "../model/lesson";
+import { InlineMarkdown } from "../output/words";
+import { namespacedKey } from "../state/own-key";
+import { openPresentationChannel, type PresentationState } from "../state/presenting";
 
 /**
  * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.
  */
-function usePresentingTab(): readonly [Shown | null, (part: Part) => void] {
-  const [presentation, setPresentation] = useState<Shown | null>(null);
-  const channel = useRef<ReturnType<typeof openChannel>>(null);
+function usePresentingTab(): readonly [PresentationState | null, (part: LessonPart) => void] {
+  const [presentation, setPresentation] = useState<PresentationState | null>(null);
+  const channel = useRef<ReturnType<typeof openPresentationChannel>>(null);
   useEffect(() => {
-    const newChannel = openChannel((message) => {
+    const newChannel = openPresentationChannel((message) => {
       if (message.kind === "shown") setPresentation(message.shown);
       // A newer notes window replaces this one, and continues its clock.
       if (message.kind === "notes") close();
@@ -22,7 +22,7 @@ function usePresentingTab(): readonly [Shown | null, (part: Part) => void] {
     newChannel.send({ kind: "notes" });
     return () => newChannel.close();
   }, []);
-  const goTo = ({ at: target }: Part): void => {
+  const goTo = ({ at: target }: LessonPart): void => {
     if (target !== undefined && presentation !== null)
       channel.current?.send({ kind: "go", wall: presentation.wall, ...target });
   };
@@ -34,7 +34,7 @@ const maxLessonMs = 5 * 60 * 60 * 1000;
 
 /** The seconds since the lesson began, which persist when the window is reopened, and a reset function. */
 function useClock(): readonly [number, () => void] {
-  const storageKey = ownKey("lesson-began");
+  const storageKey = namespacedKey("lesson-began");
   const [now, setNow] = useState(() => Date.now());
   const [startTime, setStartTime] = useState(() => {
     const storedStartTime = Number(localStorage.getItem(storageKey));
@@ -49,7 +49,7 @@ function useClock(): readonly [number, () => void] {
 }
 
 /** Says how far the lesson is behind its plan. A negative delay means that it is ahead. */
-function Pace({ late: delayMinutes }: { late: number }): JSX.Element {
+function Pace({ delayMinutes }: { delayMinutes: number }): JSX.Element {
   const minutes = `${Math.abs(delayMinutes)} minute${Math.abs(delayMinutes) === 1 ? "" : "s"}`;
   return (
     <strong class={delayMinutes > 0 ? "bad" : ""}>
@@ -59,13 +59,13 @@ function Pace({ late: delayMinutes }: { late: number }): JSX.Element {
 }
 
 function LessonPlan({
-  now: currentPart,
+  currentPart,
   minutes,
   onGo,
 }: {
-  now: Part | undefined;
+  currentPart: LessonPart | undefined;
   minutes: number;
-  onGo: (part: Part) => void;
+  onGo: (part: LessonPart) => void;
 }): JSX.Element {
   const nextPart = currentPart === undefined ? undefined : partAfter(currentPart);
   return (
@@ -73,7 +73,7 @@ function LessonPlan({
       <summary>The ninety-minute plan</summary>
       {currentPart === undefined ? null : (
         <p class="notes-now">
-          <Pace late={minutesLate(currentPart, minutes)} />
+          <Pace delayMinutes={minutesLate(currentPart, minutes)} />
           {nextPart === undefined ? null : (
             <button type="button" class="primary" onClick={() => onGo(nextPart)}>
               Next, at minute {nextPart.from}: {nextPart.title}
@@ -85,7 +85,7 @@ function LessonPlan({
         {lesson.map((part) => (
           <li key={part.from} class={part === currentPart ? "is-now" : ""}>
             <span>
-              {part.from}–{endOf(part)}
+              {part.from}–{endMinuteOf(part)}
             </span>
             {part.at === undefined ? (
               part.title
@@ -94,7 +94,7 @@ function LessonPlan({
                 {part.title}
               </button>
             )}
-            {part === currentPart ? <p>{part.ask}</p> : null}
+            {part === currentPart ? <p>{part.instructions}</p> : null}
           </li>
         ))}
       </ul>
@@ -122,17 +122,17 @@ export function Notes(): JSX.Element {
         <p>Nothing is being presented. Open a chapter, and choose Present in its menu (⋯).</p>
       ) : (
         <>
-          <LessonPlan now={partAt(presentation.chapter, presentation.reached)} minutes={seconds / 60} onGo={goTo} />
+          <LessonPlan currentPart={partAt(presentation.chapter, presentation.reached)} minutes={seconds / 60} onGo={goTo} />
           {presentation.answers.map(({ question, right, why }) => (
             <section key={question}>
               <p>
-                <Words text={question} />
+                <InlineMarkdown text={question} />
               </p>
               <p>
                 <strong>
-                  <Words text={right} />.
+                  <InlineMarkdown text={right} />.
                 </strong>{" "}
-                <Words text={why} />
+                <InlineMarkdown text={why} />
               </p>
             </section>
           ))}

@@ -1,12 +1,12 @@
 /** Renders one cell, as prerendered HTML or as a live component. */
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
-import { MadeAtOnce } from "../output/use-near";
+import { EagerRenderContext } from "../output/use-near";
 import { isPrerendering } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
 import { CodeCell } from "./code-cell";
 import { useFocusRequest } from "./code-editor";
-import { stillCells, StillCell } from "./still-cell";
+import { staticCellIds, StaticCell } from "./still-cell";
 import { TextCell } from "./text-cell";
 
 interface Properties {
@@ -19,22 +19,22 @@ interface Properties {
  * Subscribes to one cell only, so that typing re-renders just that cell. The list of cells is re-rendered only when
  * cells are added, removed, moved or change their kind.
  */
-export function OneCell({ chapter, id, position }: Properties): JSX.Element | null {
+export function CellView({ chapter, id, position }: Properties): JSX.Element | null {
   const cell = useMemo(() => chapter.document.watch(id), [chapter, id]).value;
   const initialCell = useRef(cell);
   const hasFocusRequest = useFocusRequest(chapter, id) !== null;
   const [, setHydrated] = useState(false);
-  const wasPrerendered = useRef(isPrerendering || stillCells.has(id));
+  const wasPrerendered = useRef(isPrerendering || staticCellIds.has(id));
   if (cell === undefined) return null;
-  if (hasFocusRequest || cell !== initialCell.current) stillCells.delete(id);
-  if (stillCells.has(id)) return <StillCell id={id} onWake={() => setHydrated(true)} />;
+  if (hasFocusRequest || cell !== initialCell.current) staticCellIds.delete(id);
+  if (staticCellIds.has(id)) return <StaticCell id={id} onHydrate={() => setHydrated(true)} />;
   return (
-    <MadeAtOnce.Provider value={wasPrerendered.current}>
+    <EagerRenderContext.Provider value={wasPrerendered.current}>
       {cell.kind === "code" ? (
         <CodeCell chapter={chapter} cell={cell} position={position} />
       ) : (
         <TextCell chapter={chapter} cell={cell} position={position} />
       )}
-    </MadeAtOnce.Provider>
+    </EagerRenderContext.Provider>
   );
 }

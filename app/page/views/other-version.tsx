@@ -3,26 +3,26 @@
  * and both stay until the reader chooses.
  */
 import type { JSX } from "preact";
-import { otherVersionOf, withoutMark, withRejected } from "../../notebook/merge";
+import { otherVersionOf, withoutConflictMark, withRejectedText } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
-import { change, remove } from "../model/operations";
+import { updateCell, remove } from "../model/operations";
 import type { OpenChapter } from "../state/chapter";
 
-export function OtherVersion({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
+export function MergeConflict({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
   const { document } = chapter;
   const originalId = otherVersionOf(cell) ?? "";
   const keepBoth = (): void =>
-    document.change((notebook) => change(notebook, cell.id, { metadata: withoutMark(cell).metadata }), true);
+    document.change((notebook) => updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata }), true);
   /** Removes this cell, and stores the rejected text in the metadata of the cell above. */
   const resolveConflict = (chosenFields: Partial<Cell>, rejectedSource: string): void =>
     document.change((notebook) => {
       const originalCell = document.cell(originalId);
       // If the cell above was deleted, this version stays.
-      if (originalCell === undefined) return change(notebook, cell.id, { metadata: withoutMark(cell).metadata });
+      if (originalCell === undefined) return updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata });
       return remove(
-        change(notebook, originalId, {
+        updateCell(notebook, originalId, {
           ...chosenFields,
-          metadata: withRejected(originalCell, rejectedSource).metadata,
+          metadata: withRejectedText(originalCell, rejectedSource).metadata,
         }),
         cell.id,
       );

@@ -1,21 +1,21 @@
 /** The note that says why a cell's result is out of date, and the toolbar's button that reruns such cells. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Reason } from "../../notebook/needs/needs";
+import type { OutdatedReason } from "../../notebook/needs/needs";
 import type { OpenChapter } from "../state/chapter";
-import { stepTo } from "../state/route";
-import { click } from "./second-click";
+import { pushAnchor } from "../state/route";
+import { guardDoubleClick } from "./second-click";
 
 /** Why a cell's result is out of date. Null if the result is current, or if the cell has none. */
-export function useReason(chapter: OpenChapter, id: string): Reason | null {
+export function useOutdatedReason(chapter: OpenChapter, id: string): OutdatedReason | null {
   const { freshness } = chapter;
   const reason = useComputed(() => freshness.marks.value.get(id) ?? null).value;
   return reason !== null && freshness.hasResult(id) ? reason : null;
 }
 
-function ReasonText({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX.Element {
+function ReasonText({ chapter, reason }: { chapter: OpenChapter; reason: OutdatedReason }): JSX.Element {
   const goToCell = (cell: string): void => {
-    stepTo(chapter.id, { cell });
+    pushAnchor(chapter.id, { cell });
     chapter.document.select(cell);
   };
   const cellLink = (cell: string, text: JSX.Element | string): JSX.Element => (
@@ -43,7 +43,7 @@ function ReasonText({ chapter, reason }: { chapter: OpenChapter; reason: Reason 
   }
 }
 
-export function OutdatedNote({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX.Element {
+export function OutdatedNote({ chapter, reason }: { chapter: OpenChapter; reason: OutdatedReason }): JSX.Element {
   return (
     <span class="run-note outdated">
       <strong>out of date</strong>: <ReasonText chapter={chapter} reason={reason} />
@@ -52,7 +52,7 @@ export function OutdatedNote({ chapter, reason }: { chapter: OpenChapter; reason
 }
 
 /** The button that runs all out-of-date cells in order. */
-export function RunOutdated({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
+export function RunOutdatedButton({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const { marks } = chapter.freshness;
   const count = useComputed(() => {
     const { cells } = chapter.document.notebook.value;
@@ -64,7 +64,7 @@ export function RunOutdated({ chapter }: { chapter: OpenChapter }): JSX.Element 
       type="button"
       class="small run-outdated"
       title="Run the out-of-date cells in order"
-      onClick={click("toolbar", "start", () => void chapter.runOutdated())}
+      onClick={guardDoubleClick("toolbar", "start", () => void chapter.runOutdated())}
     >
       Run {count} out of date
     </button>

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Heading } from "../../notebook/outline";
 import type { OpenChapter } from "../state/chapter";
-import { noteSections, sectionInView, SectionLink, sectionsOf } from "./sections";
+import { setSidebarSections, sectionInView, SectionLink, sectionsOf } from "./sections";
 
 const headingKey = (heading: Heading): string => `${heading.cellId}/${heading.slug}`;
 
@@ -28,7 +28,7 @@ function headingInView(headings: readonly Heading[]): Heading | null {
 export function Outline({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const headings = useMemo(() => computed(() => sectionsOf(chapter.document.notebook.value)), [chapter]).value;
   const headingKeys = headings.map((heading) => headingKey(heading)).join("\n");
-  useEffect(() => noteSections(headings), [headingKeys]);
+  useEffect(() => setSidebarSections(headings), [headingKeys]);
   useEffect(() => {
     let isFramePending = false;
     const updateSectionInView = (): void => {
@@ -52,7 +52,7 @@ export function Outline({ chapter }: { chapter: OpenChapter }): JSX.Element | nu
         <ol>
           {headings.map((heading) => (
             <li key={headingKey(heading)}>
-              <SectionLink chapter={chapter.id} heading={heading} isHere={heading.slug === sectionInView.value} />
+              <SectionLink chapter={chapter.id} heading={heading} isCurrent={heading.slug === sectionInView.value} />
             </li>
           ))}
         </ol>

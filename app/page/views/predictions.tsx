@@ -1,13 +1,13 @@
 /** The page that lists the reader's predictions, each with the correct answer and its explanation. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { numberOf, settledPredictions, type SettledPrediction } from "../client/course";
+import { chapterNumberOf, settledPredictions, type SettledPrediction } from "../client/course";
 import { reasonOf } from "../model/errors";
-import { Words } from "../output/words";
+import { InlineMarkdown } from "../output/words";
 import { chapterOf } from "../state/course";
 import { addressOf } from "../state/route";
-import { NotLoaded } from "./banners";
-import { CalibrationOf } from "./calibration";
+import { LoadErrorBanner } from "./banners";
+import { CalibrationSection } from "./calibration";
 import { Icon } from "./icons";
 
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;
@@ -21,24 +21,24 @@ function PredictionItem({ answer }: { answer: SettledPrediction }): JSX.Element 
       </span>
       <div>
         <a href={addressOf(chapter, { cell })}>
-          <Words text={question} />
+          <InlineMarkdown text={question} />
         </a>
         <p>
           You said{" "}
           <strong>
-            <Words text={answer.answer} />
+            <InlineMarkdown text={answer.answer} />
           </strong>
           {confidence === null ? "" : `, ${Math.round(confidence * 100)}% sure`}.{" "}
           {isRight ? null : (
             <>
               The answer is{" "}
               <strong>
-                <Words text={right} />
+                <InlineMarkdown text={right} />
               </strong>
               .{" "}
             </>
           )}
-          <Words text={why} />
+          <InlineMarkdown text={why} />
         </p>
       </div>
     </li>
@@ -52,7 +52,7 @@ function PredictionsByChapter({ answers }: { answers: readonly SettledPrediction
       {chapters.map((id) => (
         <section key={id} class="answers">
           <h2>
-            <span class="chapter-number">{numberOf(id)}</span> {chapterOf(id)?.title ?? id}
+            <span class="chapter-number">{chapterNumberOf(id)}</span> {chapterOf(id)?.title ?? id}
           </h2>
           <ol>
             {answers
@@ -84,10 +84,10 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
       </button>
       <h1>Your predictions</h1>
       {result === null ? null : "failed" in result ? (
-        <NotLoaded what="Your predictions" reason={result.failed} load={load} />
+        <LoadErrorBanner subject="Your predictions" reason={result.failed} load={load} />
       ) : (
         <>
-          <CalibrationOf answers={result} />
+          <CalibrationSection answers={result} />
           <PredictionsByChapter answers={result} />
         </>
       )}

@@ -2,16 +2,16 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { questionOf, settlementOf } from "../../notebook/prediction";
-import { stepsOf, type Step } from "../model/steps";
+import { questionOf, predictionSolutionOf } from "../../notebook/prediction";
+import { presentationStepsOf, type PresentationStep } from "../model/steps";
 import type { OpenChapter } from "../state/chapter";
 import { notesAddress } from "../state/address";
-import { elementOf } from "../state/place";
-import { onTheWall, openChannel, present, type Shown } from "../state/presenting";
-import { go, noteSection, route } from "../state/route";
-import { later } from "./later";
+import { findCellElement } from "../state/place";
+import { presentationAddress, openPresentationChannel, setPresenting, type PresentationState } from "../state/presenting";
+import { navigateTo, setSectionInUrl, route } from "../state/route";
+import { lazyComponent } from "./later";
 
-const ClassroomTools = later(async () => (await import("./room")).RoomTools);
+const ClassroomTools = lazyComponent(async () => (await import("./room")).ClassroomTools);
 
 /** The direction in which each navigation key moves. Presentation clickers send PageUp and PageDown. */
 const directionByKey: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
@@ -86,9 +86,9 @@ function scrollWithinSection(direction: number): boolean {
  * in a text cell, the page scrolls to make room for the answer.
  */
 function revealAnswer(chapter: OpenChapter, blockerId: string): void {
-  chapter.heldBack.letGo(blockerId);
+  chapter.hiddenCells.skipQuestionIn(blockerId);
   if (chapter.document.cell(blockerId)?.kind === "markdown")
-    requestAnimationFrame(() => elementOf(blockerId)?.scrollIntoView());
+    requestAnimationFrame(() => findCellElement(blockerId)?.scrollIntoView());
 }
 
 /** Identifies this tab in messages to and from the notes window. */
@@ -98,9 +98,9 @@ const tabId = String(Math.random());
  * The anchors (`section-…`, `cell-…`) from the chapter's start down to the middle of the screen. The notes window uses
  * them to find the current part of the lesson plan.
  */
-function reachedAnchors(steps: readonly Step[], stepIndex: number): readonly string[] {
+function reachedAnchors(steps: readonly PresentationStep[], stepIndex: number): readonly string[] {
   const isReached = (id: string): boolean => {
-    const element = elementOf(id);
+    const element = findCellElement(id);
     return id === route.peek().cell || (element !== null && topOf(element) < innerHeight / 2);
   };
   return steps
@@ -110,7 +110,7 @@ function reachedAnchors(steps: readonly Step[], stepIndex: number): readonly str
     );
 }
 
-function presentationStateOf(chapter: OpenChapter, steps: readonly Step[], stepIndex: number): Shown {
+function presentationStateOf(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): PresentationState {
   const cells = (steps[stepIndex]?.cells ?? []).flatMap((id) => chapter.document.cell(id) ?? []);
   return {
     wall: tabId,
@@ -119,7 +119,7 @@ function presentationStateOf(chapter: OpenChapter, steps: readonly Step[], stepI
     steps: steps.map(({ title }) => title),
     reached: reachedAnchors(steps, stepIndex),
     answers: cells.flatMap((cell) => {
-      const [question, settlement] = [questionOf(cell), settlementOf(cell)];
+      const [question, settlement] = [questionOf(cell), predictionSolutionOf(cell)];
       return question === null || settlement === null
         ? []
         : [{ question: question.question, right: settlement.right, why: settlement.why }];
@@ -128,14 +128,14 @@ function presentationStateOf(chapter: OpenChapter, steps: readonly Step[], stepI
 }
 
 /** Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. */
-function useNotesChannel(chapter: OpenChapter, steps: readonly Step[], stepIndex: number): void {
+function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): void {
   useEffect(() => {
     const sendState = (): void => {
       if (!document.hidden) channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
     };
-    const channel = openChannel((message) => {
+    const channel = openPresentationChannel((message) => {
       if (message.kind === "notes") sendState();
-      if (message.kind === "go" && message.wall === tabId) go(onTheWall(message.chapter, message.place));
+      if (message.kind === "go" && message.wall === tabId) navigateTo(presentationAddress(message.chapter, message.place));
     });
     const events = ["scroll", "focus", "visibilitychange"];
     for (const event of events) addEventListener(event, sendState);
@@ -162,7 +162,7 @@ function usePresentationKeys(advance: (direction: number) => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || isHandledByTarget(event)) return;
-      if (event.key === "Escape") return present(false);
+      if (event.key === "Escape") return setPresenting(false);
       if (/^\d$/.test(event.key)) {
         event.stopPropagation();
         return focusVoteInput(event);
@@ -181,21 +181,21 @@ function usePresentationKeys(advance: (direction: number) => void): void {
 export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const { document: doc } = chapter;
   // Serialised, so that typing in a cell re-renders the toolbar only if the steps change.
-  const stepsJson = useComputed(() => JSON.stringify(stepsOf(doc.notebook.value))).value;
-  const steps = useMemo(() => JSON.parse(stepsJson) as readonly Step[], [stepsJson]);
+  const stepsJson = useComputed(() => JSON.stringify(presentationStepsOf(doc.notebook.value))).value;
+  const steps = useMemo(() => JSON.parse(stepsJson) as readonly PresentationStep[], [stepsJson]);
   const { section, cell } = route.value;
   const routeStepIndex = steps.findIndex(({ slug, cells }) =>
     cell === null ? slug === (section ?? "") : cells.includes(cell),
   );
   const stepIndex = Math.max(0, routeStepIndex);
   const cells = steps[stepIndex]?.cells ?? [];
-  const blockerId = [...chapter.heldBack.holders.value.values()].find((id) => cells.includes(id));
+  const blockerId = [...chapter.hiddenCells.hiddenBy.value.values()].find((id) => cells.includes(id));
   const advance = (direction: number): void => {
     if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;
     if (direction > 0 && blockerId !== undefined) return revealAnswer(chapter, blockerId);
     const step = steps[stepIndex + direction];
     if (step === undefined) return;
-    noteSection(chapter.id, step.slug === "" ? null : step.slug);
+    setSectionInUrl(chapter.id, step.slug === "" ? null : step.slug);
     route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
     scrollTo({ top: 0 });
   };
@@ -219,7 +219,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
       <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
         Notes and clock
       </button>
-      <button type="button" class="small" onClick={() => present(false)}>
+      <button type="button" class="small" onClick={() => setPresenting(false)}>
         End
       </button>
     </div>

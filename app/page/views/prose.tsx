@@ -1,7 +1,7 @@
 /** Renders Markdown, for text cells, outputs and exercises' tasks. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { surroundings } from "../surroundings";
+import { pageEnvironment } from "../surroundings";
 import { renderProse } from "../prose/markdown";
 import type { JsonObject } from "../../notebook/json";
 
@@ -21,7 +21,7 @@ export function Prose({
 }): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const options = { cellId, folder, base: surroundings.base, ...(attachments === undefined ? {} : { attachments }) };
+    const options = { cellId, folder, base: pageEnvironment.base, ...(attachments === undefined ? {} : { attachments }) };
     const fragment = renderProse(source, options);
     if (hideFacts) {
       for (const paragraph of fragment.querySelectorAll<HTMLElement>("p")) {

@@ -1,16 +1,16 @@
 /** The page of all questions that the course answers: each leads to its answer. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { findables, type Findable } from "../client/course";
+import { loadSearchEntries, type SearchIndexEntry } from "../client/course";
 import { reasonOf } from "../model/errors";
-import { countOf, matching, questionsBySubject, type Subject } from "../model/questions";
+import { countQuestions, filterQuestions, questionsBySubject, type Subject } from "../model/questions";
 import { addressOfEntry } from "../state/address";
-import { NotLoaded } from "./banners";
+import { LoadErrorBanner } from "./banners";
 import { PlainPage } from "./plain-page";
 
 type LoadResult = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
 
-const QuestionLink = ({ entry }: { entry: Findable }): JSX.Element => (
+const QuestionLink = ({ entry }: { entry: SearchIndexEntry }): JSX.Element => (
   <a href={addressOfEntry(entry)}>{entry.question}</a>
 );
 
@@ -31,7 +31,7 @@ function SubjectList({
       {subjects.map(({ title, notebooks }) => (
         <details key={title} open={isOpen}>
           <summary>
-            {title} <small>{countOf([{ title, notebooks }])}</small>
+            {title} <small>{countQuestions([{ title, notebooks }])}</small>
           </summary>
           <ul>
             {notebooks.map(({ main, others }) => (
@@ -53,12 +53,12 @@ function SubjectList({
   );
 }
 
-function FilterableQuestions({ all: questions }: { all: ReturnType<typeof questionsBySubject> }): JSX.Element {
+function FilterableQuestions({ questions }: { questions: ReturnType<typeof questionsBySubject> }): JSX.Element {
   const [query, setQuery] = useState(() => String(history.state?.query ?? ""));
   // Store the filter in the history entry, so that the Back button restores it.
   const saveQuery = (): void => history.replaceState({ ...history.state, query }, "");
-  const [shortAnswers, chapters] = [matching(questions.shortAnswers, query), matching(questions.chapters, query)];
-  const [count, isFiltered] = [countOf([...shortAnswers, ...chapters]), query.trim() !== ""];
+  const [shortAnswers, chapters] = [filterQuestions(questions.shortAnswers, query), filterQuestions(questions.chapters, query)];
+  const [count, isFiltered] = [countQuestions([...shortAnswers, ...chapters]), query.trim() !== ""];
   return (
     <>
       <input
@@ -81,7 +81,7 @@ function FilterableQuestions({ all: questions }: { all: ReturnType<typeof questi
 export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
   const [result, setResult] = useState<LoadResult>(null);
   const load = (): void =>
-    void findables().then(
+    void loadSearchEntries().then(
       (entries) => setResult(questionsBySubject(entries)),
       (error: unknown) => setResult({ failed: reasonOf(error) }),
     );
@@ -90,9 +90,9 @@ export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
     <PlainPage name="questions" title="Questions and answers" isBusy={result === null} onMenu={onMenu}>
       <p class="soft">A short answer takes five minutes, and shows its reason in a run that you can change.</p>
       {result === null ? null : "failed" in result ? (
-        <NotLoaded what="The questions" reason={result.failed} load={load} />
+        <LoadErrorBanner subject="The questions" reason={result.failed} load={load} />
       ) : (
-        <FilterableQuestions all={result} />
+        <FilterableQuestions questions={result} />
       )}
     </PlainPage>
   );

@@ -5,13 +5,13 @@
 import type { JSX } from "preact";
 import { isShortAnswer } from "../../course/numbered";
 import type { Chapter } from "../client/course";
-import { aloneWith } from "../state/address";
-import { shortAnswersOf, theCourse } from "../state/course";
+import { standaloneChapterId } from "../state/address";
+import { shortAnswersOf, currentCourse } from "../state/course";
 import { addressOf, questionsAddress } from "../state/route";
 
 export function RelatedAnswers({ chapter: { id } }: { chapter: Chapter }): JSX.Element | null {
-  const answers = shortAnswersOf(theCourse.value).filter(({ prerequisites }) => prerequisites.includes(id));
-  if (aloneWith !== null || (answers.length === 0 && !isShortAnswer(id))) return null;
+  const answers = shortAnswersOf(currentCourse.value).filter(({ prerequisites }) => prerequisites.includes(id));
+  if (standaloneChapterId !== null || (answers.length === 0 && !isShortAnswer(id))) return null;
   return (
     <nav class="related-answers" aria-label="Short answers">
       {answers.length === 0 ? null : (

@@ -8,8 +8,8 @@ import { fingerprintOf } from "../../notebook/needs/fingerprint";
 import { courseText } from "../client/course";
 import { isSite } from "../client/site/site";
 import { readNotebook, type Notebook } from "../../notebook/notebook";
-import { reportText, resultText, type Report } from "../model/report";
-import type { OpenChapter, Reported } from "../state/chapter";
+import { formatProblemReport, resultText, type ProblemReport } from "../model/report";
+import type { OpenChapter, ReportSubject } from "../state/chapter";
 import { chapterOf } from "../state/course";
 import { addressOf } from "../state/route";
 
@@ -19,9 +19,9 @@ declare const courseVersion: string;
 /** Collects the report's facts, code and results. `original` is the unedited chapter, or null if it is unavailable. */
 function collectReportDetails(
   chapter: OpenChapter,
-  { cell: id, answer }: Reported,
+  { cell: id, answer }: ReportSubject,
   original: Notebook | null,
-): Omit<Report, "words"> {
+): Omit<ProblemReport, "words"> {
   const { source = "", outputs = [], kind = "code" } = chapter.document.cell(id) ?? {};
   const fingerprintSuffix =
     original === null ? "" : `, chapter text ${fingerprintOf(original.cells.map((cell) => cell.source).join("\n"))}`;
@@ -45,7 +45,7 @@ function collectReportDetails(
   };
 }
 
-export function ReportDialog({ chapter, about: target }: { chapter: OpenChapter; about: Reported }): JSX.Element {
+export function ReportDialog({ chapter, target }: { chapter: OpenChapter; target: ReportSubject }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const reportTextarea = useRef<HTMLTextAreaElement>(null);
   const [original, setOriginal] = useState<Notebook | null>(null);
@@ -59,7 +59,7 @@ export function ReportDialog({ chapter, about: target }: { chapter: OpenChapter;
       () => {},
     );
   }, []);
-  const text = reportText({ words: description, ...collectReportDetails(chapter, target, original) });
+  const text = formatProblemReport({ words: description, ...collectReportDetails(chapter, target, original) });
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(text);
@@ -74,7 +74,7 @@ export function ReportDialog({ chapter, about: target }: { chapter: OpenChapter;
       ref={dialog}
       class="key-sheet report"
       aria-labelledby="report-title"
-      onClose={() => (chapter.reported.value = null)}
+      onClose={() => (chapter.reportSubject.value = null)}
     >
       <div class="key-sheet-inside">
         <h2 id="report-title">Something wrong here?</h2>

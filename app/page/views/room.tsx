@@ -3,9 +3,9 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { renderSVG } from "uqr";
 import { extraTaskIn, isLessonStart } from "../model/lesson";
-import type { Step } from "../model/steps";
+import type { PresentationStep } from "../model/steps";
 import { publicAddress } from "../state/copy-link";
-import { ownKey } from "../state/own-key";
+import { namespacedKey } from "../state/own-key";
 import { route } from "../state/route";
 
 /** A longer URL makes the QR code too dense to scan from a seat. */
@@ -22,7 +22,7 @@ function QrCode({ address }: { address: string }): JSX.Element {
  * URL, which this browser remembers.
  */
 function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
-  const storageKey = ownKey("room-address");
+  const storageKey = namespacedKey("room-address");
   const [customAddress, setCustomAddress] = useState(() => localStorage.getItem(storageKey) || null);
   const address = (customAddress ?? publicAddress() ?? "").trim();
   const dialog = useRef<HTMLDialogElement>(null);
@@ -68,7 +68,7 @@ function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
 
 /** A countdown timer. Its end time is in session storage, so that it survives a reload or a change of chapter. */
 function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Element {
-  const storageKey = ownKey("countdown-ends");
+  const storageKey = namespacedKey("countdown-ends");
   const [endTime, setEndTime] = useState(() => Number(sessionStorage.getItem(storageKey)));
   const [, forceRender] = useState(0);
   useEffect(() => {
@@ -112,7 +112,7 @@ function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Elemen
   );
 }
 
-export function RoomTools({ chapter, step }: { chapter: string; step: Step }): JSX.Element {
+export function ClassroomTools({ chapter, step }: { chapter: string; step: PresentationStep }): JSX.Element {
   const isAtStart = route.value.cell === null && (step.slug === "" || isLessonStart(chapter, step.slug));
   return (
     <>

@@ -2,25 +2,25 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { letterOf } from "../letter";
+import { latinKeyOf } from "../letter";
 import { isMac } from "../mac";
 import { Icon } from "./icons";
-import { later } from "./later";
+import { lazyComponent } from "./later";
 
 const isSearchOpen = signal(false);
-const SearchDialog = later(async () => (await import("./search")).Search);
+const SearchDialog = lazyComponent(async () => (await import("./search")).SearchDialog);
 
 /** Whether the event's target is an editor or form field. */
 const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(?:INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
 
 function isSearchShortcut(event: KeyboardEvent): boolean {
-  if (letterOf(event).toLowerCase() === "k" && (isMac ? event.metaKey : event.ctrlKey))
+  if (latinKeyOf(event).toLowerCase() === "k" && (isMac ? event.metaKey : event.ctrlKey))
     return !event.shiftKey && !event.altKey;
   return event.key === "/" && !event.ctrlKey && !event.metaKey && !isEditable(event.target);
 }
 
-export function SearchDoor(): JSX.Element | null {
+export function SearchDialogHost(): JSX.Element | null {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       // Ignore the shortcut if an editor has handled the key, or if a dialog is already open.

@@ -3,14 +3,14 @@ import summaries from "built:protocol-summaries";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { isShortAnswer } from "../../course/numbered";
-import { findables, numberOf, type Findable } from "../client/course";
-import { noteOf, search, snippetOf, type Found } from "../model/search";
-import { chapterOf, theCourse } from "../state/course";
+import { loadSearchEntries, chapterNumberOf, type SearchIndexEntry } from "../client/course";
+import { formatSearchNote, search, snippetOf, type SearchOutcome } from "../model/search";
+import { chapterOf, currentCourse } from "../state/course";
 import { addressOfEntry } from "../state/address";
-import { go } from "../state/route";
+import { navigateTo } from "../state/route";
 
 const protocolPrefix = "Read the protocol: ";
-const protocolEntries = Object.entries(summaries).map(([name, detail]): Findable => ({
+const protocolEntries = Object.entries(summaries).map(([name, detail]): SearchIndexEntry => ({
   kind: "protocol",
   name: protocolPrefix + name,
   detail,
@@ -18,13 +18,13 @@ const protocolEntries = Object.entries(summaries).map(([name, detail]): Findable
   cell: null,
 }));
 
-let cachedEntries: Promise<readonly Findable[]> | null = null;
+let cachedEntries: Promise<readonly SearchIndexEntry[]> | null = null;
 
 /** Loads the search entries. Falls back to the chapters' titles if the request fails. */
-function loadEntries(): Promise<readonly Findable[]> {
-  cachedEntries ??= findables().catch(() => {
+function loadEntries(): Promise<readonly SearchIndexEntry[]> {
+  cachedEntries ??= loadSearchEntries().catch(() => {
     cachedEntries = null;
-    const chapters = theCourse.peek()?.map.chapters ?? [];
+    const chapters = currentCourse.peek()?.map.chapters ?? [];
     return chapters.map(({ id, title, question }) => ({
       kind: "chapter" as const,
       name: title,
@@ -36,10 +36,10 @@ function loadEntries(): Promise<readonly Findable[]> {
   return cachedEntries;
 }
 
-function Snippet({ paragraph, words }: { paragraph: string; words: Found["words"] }): JSX.Element {
+function Snippet({ paragraph, words }: { paragraph: string; words: SearchOutcome["words"] }): JSX.Element {
   return (
     <>
-      {snippetOf(paragraph, words).flatMap(({ text, isFound }, index) => [
+      {snippetOf(paragraph, words).flatMap(({ text, isMatch: isFound }, index) => [
         isFound ? <mark key={index}>{text}</mark> : text,
         " ",
       ])}
@@ -51,21 +51,21 @@ function ResultItem({
   entry,
   words,
   id,
-  chosen: isSelected,
+  isSelected,
 }: {
-  entry: Findable;
-  words: Found["words"];
+  entry: SearchIndexEntry;
+  words: SearchOutcome["words"];
   id: string;
-  chosen: boolean;
+  isSelected: boolean;
 }): JSX.Element {
   const { kind, name, detail, chapter } = entry;
   const element = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
   }, [isSelected]);
-  const chapterLabel = isShortAnswer(chapter) ? "short answer" : numberOf(chapter) || chapterOf(chapter)?.title;
+  const chapterLabel = isShortAnswer(chapter) ? "short answer" : chapterNumberOf(chapter) || chapterOf(chapter)?.title;
   const locationLabel =
-    kind === "chapter" ? numberOf(chapter) : kind === "question" ? chapterLabel : `${kind} · ${chapterLabel}`;
+    kind === "chapter" ? chapterNumberOf(chapter) : kind === "question" ? chapterLabel : `${kind} · ${chapterLabel}`;
   return (
     <li ref={element} id={id} role="option" aria-selected={isSelected} data-kind={kind}>
       <span class="found-name">{name}</span>
@@ -80,18 +80,18 @@ function ResultItem({
 }
 
 interface SearchInputProperties {
-  readonly typed: string;
-  readonly found: readonly Findable[];
-  readonly at: number;
+  readonly query: string;
+  readonly results: readonly SearchIndexEntry[];
+  readonly selectedIndex: number;
   readonly onType: (text: string) => void;
   readonly onMove: (newIndex: number) => void;
-  readonly onChoose: (entry: Findable | undefined) => void;
+  readonly onChoose: (entry: SearchIndexEntry | undefined) => void;
 }
 
 function SearchInput({
-  typed: query,
-  found: results,
-  at: selectedIndex,
+  query,
+  results,
+  selectedIndex,
   onType,
   onMove,
   onChoose,
@@ -125,10 +125,10 @@ function SearchInput({
 
 function ResultList({
   words,
-  found: results,
-  at: selectedIndex,
+  results,
+  selectedIndex,
   onChoose,
-}: Pick<SearchInputProperties, "found" | "at" | "onChoose"> & Pick<Found, "words">): JSX.Element {
+}: Pick<SearchInputProperties, "found" | "at" | "onChoose"> & Pick<SearchOutcome, "words">): JSX.Element {
   return (
     <ul
       id="search-found"
@@ -145,16 +145,16 @@ function ResultList({
           entry={entry}
           words={words}
           id={`found-${index}`}
-          chosen={index === selectedIndex}
+          isSelected={index === selectedIndex}
         />
       ))}
     </ul>
   );
 }
 
-export function Search({ onClose }: { onClose: () => void }): JSX.Element {
+export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
-  const [allEntries, setAllEntries] = useState<readonly Findable[] | null>(null);
+  const [allEntries, setAllEntries] = useState<readonly SearchIndexEntry[] | null>(null);
   const [query, setQuery] = useState("");
   const [selectedIndex, setSelectedIndex] = useState(0);
   useEffect(() => {
@@ -163,11 +163,11 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
   }, []);
   const result = useMemo(() => search(allEntries ?? [], query), [allEntries, query]);
   const results = result.entries;
-  const choose = (entry: Findable | undefined): void => {
+  const choose = (entry: SearchIndexEntry | undefined): void => {
     if (entry === undefined) return;
     dialog.current?.close();
-    if (entry.kind !== "protocol") return go(addressOfEntry(entry));
-    void import("../lines/reader").then(({ readNamed }) => readNamed(entry.name.slice(protocolPrefix.length)));
+    if (entry.kind !== "protocol") return navigateTo(addressOfEntry(entry));
+    void import("../lines/reader").then(({ openProtocolByName }) => openProtocolByName(entry.name.slice(protocolPrefix.length)));
   };
   const changeQuery = (text: string): void => {
     setQuery(text);
@@ -185,9 +185,9 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
     >
       <div class="search-head">
         <SearchInput
-          typed={query}
-          found={results}
-          at={selectedIndex}
+          query={query}
+          results={results}
+          selectedIndex={selectedIndex}
           onType={changeQuery}
           onMove={setSelectedIndex}
           onChoose={choose}
@@ -197,9 +197,9 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
         </button>
       </div>
       <p class="search-note" role="status">
-        {allEntries === null ? "" : noteOf(result)}
+        {allEntries === null ? "" : formatSearchNote(result)}
       </p>
-      <ResultList words={result.words} found={results} at={selectedIndex} onChoose={choose} />
+      <ResultList words={result.words} results={results} selectedIndex={selectedIndex} onChoose={choose} />
     </dialog>
   );
 }

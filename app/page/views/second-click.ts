@@ -7,21 +7,21 @@ const doubleClickMs = 500;
 
 type ClickKind = "start" | "stop";
 
-let lastClick: { readonly place: string; readonly kind: ClickKind; readonly at: number } | null = null;
+let lastClick: { readonly buttonId: string; readonly kind: ClickKind; readonly at: number } | null = null;
 
 /**
  * Returns a click handler that ignores "stop" right after "start" on the same button, and the reverse. `buttonId` is
  * shared by the buttons that replace each other: a cell's id, or a toolbar's name.
  */
-export const click = (buttonId: string, kind: ClickKind, action: () => void) => (): void => {
+export const guardDoubleClick = (buttonId: string, kind: ClickKind, action: () => void) => (): void => {
   const time = performance.now();
   if (
     lastClick !== null &&
-    lastClick.place === buttonId &&
+    lastClick.buttonId === buttonId &&
     lastClick.kind !== kind &&
     time - lastClick.at < doubleClickMs
   )
     return;
-  lastClick = { place: buttonId, kind, at: time };
+  lastClick = { buttonId, kind, at: time };
   action();
 };

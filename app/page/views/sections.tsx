@@ -7,7 +7,7 @@ import type { JSX } from "preact";
 import { outline, type Heading } from "../../notebook/outline";
 import { galleryId } from "../../course/numbered";
 import { type Notebook } from "../../notebook/notebook";
-import { addressOf, route, stepTo } from "../state/route";
+import { addressOf, route, pushAnchor } from "../state/route";
 import { goToSection } from "./arrival";
 import { isObject } from "../../notebook/json";
 
@@ -23,24 +23,24 @@ export function sectionsOf(notebook: Notebook): readonly Heading[] {
   return outline(notebook).filter((heading) => heading.level === level);
 }
 
-export function noteSections(headings: readonly Heading[]): void {
+export function setSidebarSections(headings: readonly Heading[]): void {
   sections.value = headings;
 }
 
 interface Properties {
   readonly chapter: string;
   readonly heading: Heading;
-  readonly isHere: boolean;
+  readonly isCurrent: boolean;
 }
 
-export function SectionLink({ chapter, heading: { slug, text }, isHere: isCurrent }: Properties): JSX.Element {
+export function SectionLink({ chapter, heading: { slug, text }, isCurrent }: Properties): JSX.Element {
   return (
     <a
       href={addressOf(chapter, { section: slug })}
       aria-current={isCurrent ? "location" : undefined}
       onClick={(event) => {
         event.preventDefault();
-        stepTo(chapter, { section: slug });
+        pushAnchor(chapter, { section: slug });
         goToSection(slug);
       }}
     >
@@ -58,7 +58,7 @@ export function SectionList(): JSX.Element | null {
       <ol>
         {sections.value.map((heading) => (
           <li key={`${heading.cellId}/${heading.slug}`}>
-            <SectionLink chapter={chapter} heading={heading} isHere={heading.slug === sectionInView.value} />
+            <SectionLink chapter={chapter} heading={heading} isCurrent={heading.slug === sectionInView.value} />
           </li>
         ))}
       </ol>

@@ -1,20 +1,20 @@
 /** The side bar: the chapters, with the reader's progress. On a narrow screen it opens over the page. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { numberOf, type Chapter } from "../client/course";
-import { aloneWith, summariesAddress } from "../state/address";
+import { chapterNumberOf, type Chapter } from "../client/course";
+import { standaloneChapterId, summariesAddress } from "../state/address";
 import {
   chaptersOf,
   galleryOf,
-  notebooksOf,
+  ownNotebooksOf,
   pointsOf,
   progressLabel,
-  shareDone,
+  fractionDone,
   shortAnswersOf,
-  theCourse,
+  currentCourse,
 } from "../state/course";
 import { addressOf, homeAddress, predictionsAddress, questionsAddress, route } from "../state/route";
-import { Ring } from "./icons";
+import { ProgressRing } from "./icons";
 import { SearchButton } from "./search-door";
 import { SectionList } from "./sections";
 import { ThemeSwitch } from "./theme-switch";
@@ -44,7 +44,7 @@ function EarnedPoints({ chapter }: { chapter: Chapter }): JSX.Element | null {
 
 /** The link to the gallery of famous failures, which has no chapter number or progress. */
 function GalleryEntry(): JSX.Element | null {
-  const gallery = galleryOf(theCourse.value);
+  const gallery = galleryOf(currentCourse.value);
   if (gallery === undefined) return null;
   const isCurrent = gallery.id === route.value.chapter;
   return (
@@ -60,7 +60,7 @@ function GalleryEntry(): JSX.Element | null {
 
 /** A link to a course-wide page. Hidden in a single-file export. */
 function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
-  if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
+  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
   return (
     <li>
       <a href={href} aria-current={route.value.view === view ? "page" : undefined}>
@@ -76,14 +76,14 @@ function PersonalLinks(): JSX.Element {
   const { view, chapter: currentChapter } = route.value;
   return (
     <ul class="chapter-list own-list" aria-label="Yours">
-      {theCourse.value?.isCourse === true ? (
+      {currentCourse.value?.isCourse === true ? (
         <li>
           <a href={predictionsAddress} aria-current={view === "predictions" ? "page" : undefined}>
             <span class="chapter-name">Your predictions</span>
           </a>
         </li>
       ) : null}
-      {notebooksOf(theCourse.value).map(({ id, title }) => (
+      {ownNotebooksOf(currentCourse.value).map(({ id, title }) => (
         <li key={id}>
           <a href={addressOf(id)} aria-current={id === currentChapter ? "page" : undefined}>
             <span class="chapter-name">{title}</span>
@@ -124,19 +124,19 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
         <SearchButton onOpen={onClose} />
         <div class="sidebar-lists">
           <ol class="chapter-list">
-            {chaptersOf(theCourse.value).map((chapter) => (
+            {chaptersOf(currentCourse.value).map((chapter) => (
               <li key={chapter.id}>
                 <a href={addressOf(chapter.id)} aria-current={chapter.id === currentChapter ? "page" : undefined}>
-                  <span class="chapter-number">{numberOf(chapter.id)}</span>
+                  <span class="chapter-number">{chapterNumberOf(chapter.id)}</span>
                   <span class="chapter-name">{chapter.title}</span>
                   <EarnedPoints chapter={chapter} />
-                  <Ring share={shareDone(chapter)} label={progressLabel(chapter)} />
+                  <ProgressRing fraction={fractionDone(chapter)} label={progressLabel(chapter)} />
                 </a>
                 {chapter.id === currentChapter ? <SectionList /> : null}
               </li>
             ))}
             <GalleryEntry />
-            {shortAnswersOf(theCourse.value).length === 0 ? null : (
+            {shortAnswersOf(currentCourse.value).length === 0 ? null : (
               <PageEntry view="questions" href={questionsAddress} name="Questions and answers" />
             )}
             <PageEntry view="summaries" href={summariesAddress} name="Summaries" />

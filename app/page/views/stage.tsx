@@ -4,20 +4,20 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Failure } from "../../course/failures";
-import { galleryId, isNumbered, isShortAnswer } from "../../course/numbered";
-import { numberOf } from "../client/course";
+import type { FamousFailure } from "../../course/failures";
+import { galleryId, isNumberedChapter, isShortAnswer } from "../../course/numbered";
+import { chapterNumberOf } from "../client/course";
 import { reasonOf } from "../model/errors";
-import { linkIn } from "../model/link-address";
-import { cellsAlone } from "../model/sent-cells";
-import { aloneWith, hashOf } from "../state/address";
-import { sendFailure } from "../state/copy-link";
+import { parseLinkAddress } from "../model/link-address";
+import { selfContainedCells } from "../model/sent-cells";
+import { standaloneChapterId, currentHash } from "../state/address";
+import { shareFailureLink } from "../state/copy-link";
 import { chapterOf } from "../state/course";
-import { makeNotebook } from "../state/notebooks";
-import { addressOf, go, homeAddress, route } from "../state/route";
+import { createOwnNotebook } from "../state/notebooks";
+import { addressOf, navigateTo, homeAddress, route } from "../state/route";
 import { openStage, type Stage } from "../state/stage";
 import { Icon } from "./icons";
-import { ForeignCode, LinkedOutputs } from "./linked";
+import { LinkedCodeDiff, LinkedOutputs } from "./linked";
 import { Prose } from "./prose";
 import { Brand } from "./sidebar";
 import { withClipboard } from "../state/clipboard";
@@ -26,17 +26,17 @@ const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Elem
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
 );
 
-const titleOf = ({ failure, code: { chapter, linked } }: Stage): string =>
+const titleOf = ({ failure, code: { chapter, link: linked } }: Stage): string =>
   failure?.title ?? linked.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
 
 /** A link to the chapter or page that the run comes from. */
 function SourceLink({ stage: { code } }: { stage: Stage }): JSX.Element {
-  const { chapter, linked } = code;
+  const { chapter, link: linked } = code;
   if (chapter === null) return <a href={homeAddress}>The course</a>;
   if (isShortAnswer(chapter)) return <a href={addressOf(chapter, { cell: "answer" })}>Read the answer</a>;
-  if (!isNumbered(chapter)) return <a href={addressOf(galleryId, { cell: "title" })}>All famous failures</a>;
+  if (!isNumberedChapter(chapter)) return <a href={addressOf(galleryId, { cell: "title" })}>All famous failures</a>;
   const cell = linked.cells.at(-1)!.cell;
-  return <a href={addressOf(chapter, { cell })}>Read chapter {Number(numberOf(chapter))}</a>;
+  return <a href={addressOf(chapter, { cell })}>Read chapter {Number(chapterNumberOf(chapter))}</a>;
 }
 
 function scrollToRun(): void {
@@ -44,10 +44,10 @@ function scrollToRun(): void {
 }
 
 /** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
-function FailureQuestions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.Element {
+function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFailure }): JSX.Element {
   const [revealedAnswers, setRevealedAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
   // Do not replace a run that came from a link.
-  const isFromLink = stage.code.linked.run !== undefined;
+  const isFromLink = stage.code.link.run !== undefined;
   const [fixForThisRun = "", ...furtherRemarks] = failure.rescue;
   const showProblem = (): void => {
     setRevealedAnswers({ ...revealedAnswers, wrong: true });
@@ -58,19 +58,19 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: Failure }
   };
   const showFix = (): void => {
     setRevealedAnswers({ ...revealedAnswers, rescue: true });
-    if (!isFromLink) void stage.rescue().then(scrollToRun);
+    if (!isFromLink) void stage.preventFailure().then(scrollToRun);
   };
   const startReadersTurn = (): void => {
     setRevealedAnswers({});
     stage.whatIf.reset();
-    stage.whatIf.goTo(stage.begin);
+    stage.whatIf.goTo(stage.startTime);
     scrollToRun();
-    void stage.whatIf.offerNow();
+    void stage.whatIf.offerChoices();
   };
   return (
     <div class="stage-turn">
       <div class="stage-answers" aria-live="polite">
-        {revealedAnswers.wrong ? <Paragraphs paragraphs={[`**What goes wrong.** ${failure.wrong}`]} /> : null}
+        {revealedAnswers.wrong ? <Paragraphs paragraphs={[`**What goes wrong.** ${failure.outcome}`]} /> : null}
         {revealedAnswers.rescue ? (
           <Paragraphs paragraphs={[`**What prevents it this time.** ${fixForThisRun}`, ...furtherRemarks]} />
         ) : null}
@@ -96,18 +96,18 @@ function SharedCode({ stage }: { stage: Stage }): JSX.Element {
   const state = stage.state.value;
   const saveAsNotebook = async (): Promise<void> => {
     try {
-      go(addressOf(await makeNotebook(titleOf(stage), cellsAlone(code.document.notebook.peek(), code.id))));
+      navigateTo(addressOf(await createOwnNotebook(titleOf(stage), selfContainedCells(code.document.notebook.peek(), code.id))));
     } catch (error) {
       stage.notify(`The notebook could not be made: ${reasonOf(error)}.`);
     }
   };
-  if (!code.linked.isWhole) {
+  if (!code.link.appliesCleanly) {
     return (
       <div role="alert">
         <p>
           The course has changed since the link was made, so the code no longer fits. The link contains these lines:
         </p>
-        <ForeignCode code={code} />
+        <LinkedCodeDiff code={code} />
       </div>
     );
   }
@@ -123,8 +123,8 @@ function SharedCode({ stage }: { stage: Stage }): JSX.Element {
       ) : null}
       <details>
         <summary>Show the code</summary>
-        <ForeignCode code={code} />
-        {aloneWith === null ? (
+        <LinkedCodeDiff code={code} />
+        {standaloneChapterId === null ? (
           <button
             type="button"
             class="small"
@@ -159,7 +159,7 @@ function NoticeBanner({ stage }: { stage: Stage }): JSX.Element | null {
 
 function RunSection({ stage }: { stage: Stage }): JSX.Element {
   const { code } = stage;
-  const [state, warning, errorMessage] = [stage.state.value, stage.doubt.value, code.fault.value];
+  const [state, warning, errorMessage] = [stage.state.value, stage.mismatchWarning.value, code.errorMessage.value];
   const hasFailed = code.outputs.some(({ kind }) => kind === "error");
   return (
     <section class="stage-run" aria-label="The run" aria-busy={state === "running"}>
@@ -177,14 +177,14 @@ function RunSection({ stage }: { stage: Stage }): JSX.Element {
           </button>
         </p>
       ) : null}
-      {state === "shown" ? <LinkedOutputs code={code} only={hasFailed ? undefined : code.linked.run?.output} /> : null}
+      {state === "shown" ? <LinkedOutputs code={code} outputIndex={hasFailed ? undefined : code.link.run?.output} /> : null}
     </section>
   );
 }
 
 function StageContent({ stage }: { stage: Stage }): JSX.Element {
   const { code, failure } = stage;
-  const [title, isFromLink] = [titleOf(stage), linkIn(hashOf()) !== null];
+  const [title, isFromLink] = [titleOf(stage), parseLinkAddress(currentHash()) !== null];
   const isRunShown = stage.state.value === "shown";
   useEffect(() => void (document.title = `${title} · distlab`), [title]);
   return (
@@ -199,7 +199,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
           <p class="kicker">{isFromLink ? "Sent to you" : "A famous failure"}</p>
           <h1>{title}</h1>
           {failure === undefined || isFromLink ? null : <Paragraphs paragraphs={failure.story} />}
-          {code.foreign.length > 0 || !code.linked.isWhole ? <SharedCode stage={stage} /> : null}
+          {code.changedCells.length > 0 || !code.link.appliesCleanly ? <SharedCode stage={stage} /> : null}
         </div>
         <RunSection stage={stage} />
         {failure === undefined ? null : (
@@ -207,12 +207,12 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
             {isFromLink ? <Paragraphs paragraphs={failure.story} /> : null}
             <details>
               <summary>Show the whole answer</summary>
-              <Paragraphs paragraphs={[failure.wrong, ...failure.rescue]} />
+              <Paragraphs paragraphs={[failure.outcome, ...failure.rescue]} />
             </details>
             <button
               type="button"
               class="small"
-              onClick={() => void withClipboard((copy) => sendFailure(stage, copy, failure.id))}
+              onClick={() => void withClipboard((copy) => shareFailureLink(stage, copy, failure.id))}
             >
               Send this failure
             </button>
@@ -221,7 +221,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
         {failure !== undefined && isRunShown ? <FailureQuestions stage={stage} failure={failure} /> : null}
         {failure === undefined && isRunShown && stage.whatIf.future.value !== null ? (
           <div class="stage-turn stage-buttons">
-            <button type="button" class="primary" onClick={() => void stage.whatIf.offerNow()}>
+            <button type="button" class="primary" onClick={() => void stage.whatIf.offerChoices()}>
               Your turn
             </button>
             <span class="soft">Change this run, and send it back.</span>
@@ -238,7 +238,7 @@ export function StagePage(): JSX.Element | null {
   useEffect(() => {
     if (currentRoute.view !== "stage") return;
     setStage(null);
-    const stagePromise = openStage(currentRoute.chapter, hashOf()).catch((error: unknown) => reasonOf(error));
+    const stagePromise = openStage(currentRoute.chapter, currentHash()).catch((error: unknown) => reasonOf(error));
     void stagePromise.then(setStage);
     return () =>
       void stagePromise.then((previousStage) => typeof previousStage === "string" || previousStage.code.close());

@@ -114,7 +114,7 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
         <LinesPanel
           lines={lines}
           step={step}
-          onGo={(event) => goToStep(steps.findIndex((caseStep) => caseStep.event === event))}
+          onGoToEvent={(event) => goToStep(steps.findIndex((caseStep) => caseStep.event === event))}
         />
         {step.given.length === 0 ? null : (
           <p class="step-given" tabIndex={0}>

@@ -4,15 +4,15 @@
  */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { whenNear } from "../near";
-import { clickAgain, counterpart, focusAgain } from "../state/anew";
-import { elementOf } from "../state/place";
+import { whenNearViewport } from "../near";
+import { replayClick, findCounterpart, restoreFocusTo } from "../state/anew";
+import { findCellElement } from "../state/place";
 
 /** The ids of the cells that are still prerendered HTML. */
-export const stillCells = new Set<string>();
+export const staticCellIds = new Set<string>();
 
 /** A `dangerouslySetInnerHTML` value that makes Preact leave an element's content alone during hydration. */
-export const leftAlone = { __html: "" };
+export const preservedHtml = { __html: "" };
 
 const retryDelayMs = 1000;
 const containsSelection = (element: HTMLElement): boolean => {
@@ -20,21 +20,21 @@ const containsSelection = (element: HTMLElement): boolean => {
   return selection !== null && !selection.isCollapsed && selection.containsNode(element, true);
 };
 
-export function StillCell({ id, onWake: onHydrate }: { id: string; onWake: () => void }): JSX.Element {
+export function StaticCell({ id, onHydrate }: { id: string; onHydrate: () => void }): JSX.Element {
   const element = useRef<HTMLElement>(null);
   const hydrate = (clickEvent?: MouseEvent): void => {
     const staticElement = element.current;
-    if (staticElement === null || !stillCells.delete(id)) return;
+    if (staticElement === null || !staticCellIds.delete(id)) return;
     const { activeElement } = document;
     const hasFocus = staticElement.contains(activeElement);
     onHydrate();
     // Wait until Preact has rendered the live cell, which happens at the end of this task.
     setTimeout(() => {
-      const cell = elementOf(id);
+      const cell = findCellElement(id);
       if (cell === null) return;
-      if (hasFocus) focusAgain(counterpart(activeElement!, staticElement, cell) ?? cell);
-      const target = clickEvent?.target instanceof Element ? counterpart(clickEvent.target, staticElement, cell) : null;
-      if (target !== null) clickAgain(target, clickEvent!);
+      if (hasFocus) restoreFocusTo(findCounterpart(activeElement!, staticElement, cell) ?? cell);
+      const target = clickEvent?.target instanceof Element ? findCounterpart(clickEvent.target, staticElement, cell) : null;
+      if (target !== null) replayClick(target, clickEvent!);
     });
   };
   useLayoutEffect(() => {
@@ -47,7 +47,7 @@ export function StillCell({ id, onWake: onHydrate }: { id: string; onWake: () =>
       else hydrate();
     };
     const scheduleHydration = (): void => {
-      cancel = whenNear(section, tryHydrate);
+      cancel = whenNearViewport(section, tryHydrate);
     };
     scheduleHydration();
     return () => {
@@ -58,7 +58,7 @@ export function StillCell({ id, onWake: onHydrate }: { id: string; onWake: () =>
   return (
     <section
       ref={element}
-      dangerouslySetInnerHTML={leftAlone}
+      dangerouslySetInnerHTML={preservedHtml}
       onPointerEnter={({ buttons }) => buttons === 0 && hydrate()}
       onFocusIn={() => hydrate()}
       onClick={(event) => {

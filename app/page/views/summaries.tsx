@@ -4,14 +4,14 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import type { ChapterSummary } from "../../course/contract";
 import { showsOnlyFigures } from "../../notebook/display";
 import { readNotebook, type Cell } from "../../notebook/notebook";
-import { foldedLine } from "../../notebook/prediction";
+import { foldLabelOf } from "../../notebook/prediction";
 import { spoilerWarning } from "../../notebook/summary";
-import { numberOf, summaries } from "../client/course";
+import { chapterNumberOf, summaries } from "../client/course";
 import { reasonOf } from "../model/errors";
 import { OutputArea } from "../output/area";
-import { MadeAtOnce } from "../output/use-near";
+import { EagerRenderContext } from "../output/use-near";
 import { addressOf } from "../state/address";
-import { NotLoaded } from "./banners";
+import { LoadErrorBanner } from "./banners";
 import { PlainPage } from "./plain-page";
 import { Prose } from "./prose";
 
@@ -30,7 +30,7 @@ function SummaryCell({
   const cellContext = { cellId: `${chapter}-${cell.id}`, folder: "notebooks" };
   if (cell.kind !== "code") return <Prose source={cell.source.replace(/^## Summary\s*/, "")} {...cellContext} />;
   const warning = spoilerWarning(cell);
-  const isMainCode = warning !== null || (foldedLine(cell) === null && !showsOnlyFigures(cell));
+  const isMainCode = warning !== null || (foldLabelOf(cell) === null && !showsOnlyFigures(cell));
   if (isMainCode && code === "none") return null;
   if (warning !== null && code === "safe")
     return (
@@ -43,7 +43,7 @@ function SummaryCell({
       {isMainCode ? <Prose source={`~~~~~~ts\n${cell.source}\n~~~~~~`} {...cellContext} /> : null}
       <OutputArea
         outputs={cell.outputs}
-        context={{ ...cellContext, executionCount: null, settlement: null, onGo: () => {} }}
+        context={{ ...cellContext, executionCount: null, settlement: null, onGoToError: () => {} }}
       />
     </>
   );
@@ -61,7 +61,7 @@ function Summary({
     <section id={`summary-${id}`} tabIndex={-1}>
       <h2>
         <a href={addressOf(id, { section: "summary" })}>
-          {numberOf(id)} · {title}
+          {chapterNumberOf(id)} · {title}
         </a>
       </h2>
       {notebook.cells.map((cell) => (
@@ -78,14 +78,14 @@ function jumpToSummary(event: Event, chapter: string): void {
   section?.scrollIntoView();
 }
 
-function AllSummaries({ all: chapters }: { all: readonly ChapterSummary[] }): JSX.Element {
+function AllSummaries({ chapters }: { chapters: readonly ChapterSummary[] }): JSX.Element {
   const [code, setCode] = useState<CodeVisibility>("safe");
   const hasAnswers = chapters.some(({ cells }) => cells.some((cell) => spoilerWarning(cell) !== null));
   const choices = Object.entries(codeChoices).filter(([value]) => value !== "all" || hasAnswers);
   if (chapters.length === 0) return <p>No chapter of this course has a summary.</p>;
   return (
     // Turn off lazy rendering, since printing needs every drawing, not only those near the viewport.
-    <MadeAtOnce.Provider value>
+    <EagerRenderContext.Provider value>
       <div class="summaries-tools">
         <label>
           Code:{" "}
@@ -104,14 +104,14 @@ function AllSummaries({ all: chapters }: { all: readonly ChapterSummary[] }): JS
       <nav aria-label="Summaries">
         {chapters.map(({ id, title }) => (
           <a key={id} href={addressOf(id, { section: "summary" })} onClick={(event) => jumpToSummary(event, id)}>
-            {numberOf(id)} · {title}
+            {chapterNumberOf(id)} · {title}
           </a>
         ))}
       </nav>
       {chapters.map((summary) => (
         <Summary key={summary.id} summary={summary} code={code} />
       ))}
-    </MadeAtOnce.Provider>
+    </EagerRenderContext.Provider>
   );
 }
 
@@ -125,9 +125,9 @@ export function Summaries({ onMenu }: { onMenu: () => void }): JSX.Element {
         Each chapter's idea, its use and cost, and the correct mechanism. They reveal the answers to predictions.
       </p>
       {result === null ? null : "failed" in result ? (
-        <NotLoaded what="The summaries" reason={result.failed} load={load} />
+        <LoadErrorBanner subject="The summaries" reason={result.failed} load={load} />
       ) : (
-        <AllSummaries all={result} />
+        <AllSummaries chapters={result} />
       )}
     </PlainPage>
   );

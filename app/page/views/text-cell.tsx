@@ -9,7 +9,7 @@ import { setSource } from "../model/operations";
 import type { OpenChapter } from "../state/chapter";
 import { CellFrame } from "./cell-frame";
 import { useFocusRequest } from "./code-editor";
-import { OtherVersion } from "./other-version";
+import { MergeConflict } from "./other-version";
 import { Prose } from "./prose";
 import { useEditor } from "./use-editor";
 
@@ -48,7 +48,7 @@ function MarkdownEditor({ chapter, cell }: { chapter: OpenChapter; cell: Cell })
     hint: "Text, in Markdown",
     keys,
     onChange: (text) => document.change((notebook) => setSource(notebook, cell.id, text)),
-    onFocus: () => document.noteFocus(cell.id, "edit"),
+    onFocus: () => document.selectFocused(cell.id, "edit"),
   });
   const focusRequest = useFocusRequest(chapter, cell.id);
   useLayoutEffect(() => {
@@ -105,7 +105,7 @@ export function TextCell({
           )}
         </div>
       )}
-      {otherVersionOf(cell) === null ? null : <OtherVersion chapter={chapter} cell={cell} />}
+      {otherVersionOf(cell) === null ? null : <MergeConflict chapter={chapter} cell={cell} />}
     </CellFrame>
   );
 }

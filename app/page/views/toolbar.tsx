@@ -2,26 +2,26 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { KernelState } from "../client/kernel";
-import { numberOf } from "../client/course";
+import { chapterNumberOf } from "../client/course";
 import type { OpenChapter } from "../state/chapter";
 import { openSessions, type ExerciseSession } from "../state/exercise-session";
-import { elementOf, putInView } from "../state/place";
-import { codeShown, showCode } from "../state/folding";
-import { outcomesShown, showOutcomes } from "../state/predictions";
-import { present } from "../state/presenting";
-import { rerunByItself, rerunsByItself } from "../state/rerun";
-import { aloneWith } from "../state/address";
+import { findCellElement, scrollBelowToolbar } from "../state/place";
+import { isAllCodeShown, setAllCodeShown } from "../state/folding";
+import { areAllOutcomesShown, setAllOutcomesShown } from "../state/predictions";
+import { setPresenting } from "../state/presenting";
+import { setAutoRerun, isAutoRerunOn } from "../state/rerun";
+import { standaloneChapterId } from "../state/address";
 import { isChapterOfCourse } from "../state/course";
 import { saveChapter } from "../state/save-chapter";
-import { restore } from "../state/restore";
+import { restoreOriginal } from "../state/restore";
 import type { SaveState } from "../state/synced-file";
-import { roughly } from "../state/times";
+import { formatEstimate } from "../state/times";
 import { Icon } from "./icons";
 import { isOnEveningRoute } from "../state/evening";
-import { later } from "./later";
+import { lazyComponent } from "./later";
 import { Menu } from "./menu";
-import { RunOutdated } from "./outdated";
-import { click } from "./second-click";
+import { RunOutdatedButton } from "./outdated";
+import { guardDoubleClick } from "./second-click";
 import { useSlowSave } from "./use-slow-save";
 
 const kernelLabels: Record<KernelState["kind"], string> = {
@@ -48,8 +48,8 @@ function KernelStatus({ state }: { state: KernelState }): JSX.Element {
 }
 
 function scrollToUnsavedAnswer({ cellId }: ExerciseSession): void {
-  const bar = elementOf(cellId)?.querySelector<HTMLElement>(".exercise-bar, .lab-bar");
-  if (bar) putInView(bar);
+  const bar = findCellElement(cellId)?.querySelector<HTMLElement>(".exercise-bar, .lab-bar");
+  if (bar) scrollBelowToolbar(bar);
 }
 
 /** The save status. It says "Saved" only if neither the notebook nor any exercise's answer has failed to save. */
@@ -90,7 +90,7 @@ function RunProgress({ chapter }: { chapter: OpenChapter }): JSX.Element | null 
   if (batch === null) return null;
   const { ids, ended: finishedCount } = batch;
   if (ids.length === 1) return <span class="run-count">running</span>;
-  const remainingTime = chapter.times.of(ids.slice(finishedCount), ids);
+  const remainingTime = chapter.runTimes.estimate(ids.slice(finishedCount), ids);
   return (
     <span
       class="run-count"
@@ -101,14 +101,14 @@ function RunProgress({ chapter }: { chapter: OpenChapter }): JSX.Element | null 
       aria-valuenow={finishedCount}
     >
       {`running ${Math.min(finishedCount + 1, ids.length)} of ${ids.length}`}
-      {remainingTime === null ? "" : `, ${roughly(remainingTime)} left`}
+      {remainingTime === null ? "" : `, ${formatEstimate(remainingTime)} left`}
     </span>
   );
 }
 
 async function openProtocolReader({ document }: OpenChapter): Promise<void> {
-  const { readOfChapter } = await import("../lines/reader");
-  readOfChapter(document.cells.map(({ source }) => source).join("\n"));
+  const { openChapterProtocols } = await import("../lines/reader");
+  openChapterProtocols(document.cells.map(({ source }) => source).join("\n"));
 }
 
 function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
@@ -118,30 +118,30 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
       icon="more"
       items={[
         // "Run all", "Interrupt" and "Run … out of date" are not listed, since they have buttons in the toolbar.
-        { label: "Present", act: () => present(true) },
+        { label: "Present", act: () => setPresenting(true) },
         { label: "Read the protocol", act: () => void openProtocolReader(chapter) },
-        { label: "Keys", keys: "H", act: () => (chapter.keySheetShown.value = true) },
-        { label: "Restart and clear variables", keys: "0 0", act: () => void chapter.restart(), parted: true },
+        { label: "Keys", keys: "H", act: () => (chapter.isShortcutHelpOpen.value = true) },
+        { label: "Restart and clear variables", keys: "0 0", act: () => void chapter.restart(), hasSeparator: true },
         { label: "Restart and run all", act: () => void chapter.restartAndRunAll() },
         { label: "Clear all outputs", act: () => chapter.clearOutputs() },
         {
-          label: outcomesShown.value ? "Hide results until I predict" : "Always show results",
-          act: () => showOutcomes(!outcomesShown.peek()),
-          parted: true,
+          label: areAllOutcomesShown.value ? "Hide results until I predict" : "Always show results",
+          act: () => setAllOutcomesShown(!areAllOutcomesShown.peek()),
+          hasSeparator: true,
         },
         {
-          label: codeShown.value ? "Fold supporting code" : "Show all code",
-          act: () => showCode(!codeShown.peek()),
+          label: isAllCodeShown.value ? "Fold supporting code" : "Show all code",
+          act: () => setAllCodeShown(!isAllCodeShown.peek()),
         },
         {
-          label: rerunsByItself.value ? "Rerun dependent cells only when I ask" : "Rerun dependent cells automatically",
-          act: () => rerunByItself(!rerunsByItself.peek()),
+          label: isAutoRerunOn.value ? "Rerun dependent cells only when I ask" : "Rerun dependent cells automatically",
+          act: () => setAutoRerun(!isAutoRerunOn.peek()),
         },
-        { label: "Save now", keys: "S", act: () => void chapter.saver.saveNow(), parted: true },
+        { label: "Save now", keys: "S", act: () => void chapter.saver.saveNow(), hasSeparator: true },
         ...(isChapterOfCourse(chapter)
-          ? [{ label: "Restore the chapter", act: () => void restore(chapter, "chapter", "") }]
+          ? [{ label: "Restore the chapter", act: () => void restoreOriginal(chapter, "chapter", "") }]
           : []),
-        ...(isChapterOfCourse(chapter) && aloneWith === null
+        ...(isChapterOfCourse(chapter) && standaloneChapterId === null
           ? [{ label: "Save as one file", act: () => void saveChapter(chapter) }]
           : []),
       ]}
@@ -149,7 +149,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
 }
 
-const EveningBadge = later(async () => (await import("./evening")).EveningBadge);
+const EveningBadge = lazyComponent(async () => (await import("./evening")).EveningBadge);
 
 export function Toolbar({
   chapter,
@@ -168,25 +168,25 @@ export function Toolbar({
         <Icon name="menu" />
       </button>
       <span class="toolbar-title">
-        <span class="chapter-number">{numberOf(chapter.id)}</span> {title}
+        <span class="chapter-number">{chapterNumberOf(chapter.id)}</span> {title}
       </span>
       {isOnEveningRoute(chapter.id) ? <EveningBadge /> : null}
       <span class="grow" />
       <RunProgress chapter={chapter} />
       <SaveStatus state={chapter.saver.state.value} onSave={() => void chapter.saver.saveNow()} />
       <KernelStatus state={chapter.kernel.state.value} />
-      {busy ? null : <RunOutdated chapter={chapter} />}
+      {busy ? null : <RunOutdatedButton chapter={chapter} />}
       {busy ? (
         <button
           type="button"
           class="small"
-          onClick={click("toolbar", "stop", () => void runner.interrupt())}
+          onClick={guardDoubleClick("toolbar", "stop", () => void runner.interrupt())}
           title="Interrupt (I I)"
         >
           <Icon name="stop" /> Interrupt
         </button>
       ) : (
-        <button type="button" class="small" onClick={click("toolbar", "start", () => void chapter.runAll())}>
+        <button type="button" class="small" onClick={guardDoubleClick("toolbar", "start", () => void chapter.runAll())}>
           <Icon name="run" /> Run all
         </button>
       )}

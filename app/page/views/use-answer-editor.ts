@@ -3,26 +3,26 @@ import type { Extension } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import type { RefObject } from "preact";
 import { useEffect } from "preact/hooks";
-import { perform, showMarks } from "../editor/editor";
+import { editorCommand, underlineErrors } from "../editor/editor";
 import type { ExerciseSession } from "../state/exercise-session";
 import { useEditor, type LazyEditor } from "./use-editor";
 
 const typeCheckDelayMs = 400;
 
-export type Parts = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
+export type AnswerEditorContext = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
 
 /** Underlines type errors, shortly after the last keystroke. */
-function useTypeDiagnostics(editor: { readonly current: EditorView | null }, { exercise, grading }: Parts): void {
+function useTypeDiagnostics(editor: { readonly current: EditorView | null }, { exercise, grading }: AnswerEditorContext): void {
   const text = exercise.text.value;
   useEffect(() => {
-    const timer = setTimeout(() => void grading.lookAtTypes(text), typeCheckDelayMs);
+    const timer = setTimeout(() => void grading.checkTypes(text), typeCheckDelayMs);
     return () => clearTimeout(timer);
   }, [text]);
-  const diagnostics = grading.faults.value;
+  const diagnostics = grading.typeErrors.value;
   useEffect(() => {
     // Skip diagnostics for an older text, since their positions would be wrong.
     if (editor.current === null || editor.current.state.doc.toString() !== diagnostics.text) return;
-    showMarks(editor.current, diagnostics.marks);
+    underlineErrors(editor.current, diagnostics.marks);
   }, [diagnostics, editor.current]);
 }
 
@@ -35,7 +35,7 @@ interface Options {
 
 export function useAnswerEditor(
   container: RefObject<HTMLDivElement | null>,
-  context: Parts,
+  context: AnswerEditorContext,
   { onCheck, onLeave, extensions = [] }: Options,
 ): LazyEditor {
   const { exercise, grading, chapter } = context;
@@ -48,13 +48,13 @@ export function useAnswerEditor(
     help: chapter.kernel,
     extensions,
     keys: [
-      ...["Shift-Enter", "Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: perform(onCheck) })),
-      { key: "Mod-s", run: perform(() => void exercise.save()) },
-      { key: "Escape", run: perform(onLeave) },
+      ...["Shift-Enter", "Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: editorCommand(onCheck) })),
+      { key: "Mod-s", run: editorCommand(() => void exercise.save()) },
+      { key: "Escape", run: editorCommand(onLeave) },
     ],
     onChange: (text) => exercise.edit(text),
     // Check types on focus too: a static site does not load the compiler until then.
-    onFocus: () => void grading.lookAtTypes(exercise.text.peek()),
+    onFocus: () => void grading.checkTypes(exercise.text.peek()),
   });
   useTypeDiagnostics(editor, context);
   return editor;

@@ -6,8 +6,8 @@ import type { EditorView } from "@codemirror/view";
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { createEditor, replaceText, type EditorOptions } from "../editor/editor";
-import { stillCode } from "../editor/still";
-import { whenNear } from "../near";
+import { createEditorPlaceholder } from "../editor/still";
+import { whenNearViewport } from "../near";
 
 /** A lazily created editor. Its component re-renders when it is created. */
 export interface LazyEditor {
@@ -19,10 +19,10 @@ export interface LazyEditor {
 
 class EditorHandle implements LazyEditor {
   current: EditorView | null = null;
-  make: (() => EditorView) | null = null;
+  create: (() => EditorView) | null = null;
 
   open(): EditorView | null {
-    return this.current ?? this.make?.() ?? null;
+    return this.current ?? this.create?.() ?? null;
   }
 }
 
@@ -43,7 +43,7 @@ export function useEditor(
   useLayoutEffect(() => {
     const parent = container.current;
     if (parent === null) return;
-    const cancelLazyCreation = whenNear(parent, () => void editor.open());
+    const cancelLazyCreation = whenNearViewport(parent, () => void editor.open());
     /** A click on the placeholder creates the editor and places the caret. */
     const openAtPointer = (event: MouseEvent): void => {
       if (event.button !== 0 || editor.current !== null) return;
@@ -54,7 +54,7 @@ export function useEditor(
       view.dispatch({ selection: { anchor: offset } });
       view.focus();
     };
-    editor.make = () => {
+    editor.create = () => {
       cancelLazyCreation();
       parent.replaceChildren();
       editor.current = createEditor({
@@ -73,12 +73,12 @@ export function useEditor(
       cancelLazyCreation();
       parent.removeEventListener("mousedown", openAtPointer);
       editor.current?.destroy();
-      editor.current = editor.make = null;
+      editor.current = editor.create = null;
     };
     // No dependencies: the editor is created once, and the effects below apply later changes of the text.
   }, []);
   useLayoutEffect(() => {
-    if (editor.current === null) container.current?.replaceChildren(stillCode({ ...latestOptions.current, text }));
+    if (editor.current === null) container.current?.replaceChildren(createEditorPlaceholder({ ...latestOptions.current, text }));
   }, [text, options.task]);
   useEffect(() => {
     if (editor.current !== null) replaceText(editor.current, getLatestText());

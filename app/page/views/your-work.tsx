@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { reasonOf } from "../model/errors";
 import { loadCourse } from "../state/course";
-import { canShare, loadWorkState, saveWork, tell, told, workState } from "../state/work-file";
+import { canShare, loadWorkState, exportWorkFile, reportWorkFileStatus, workFileStatus, workState } from "../state/work-file";
 
 /** By how long the browser stores the work: for good, until space runs out, for a week, or until the tab closes. */
 const warningByRetention = {
@@ -18,7 +18,7 @@ const warningByRetention = {
 /** A reminder to export, if the browser will delete the work when the tab closes or after a week. */
 export function SaveReminder(): JSX.Element | null {
   useEffect(() => void loadWorkState().catch(() => undefined), []);
-  const { keptFor: retention, isUnsaved } = workState.value ?? {};
+  const { lifetime: retention, isUnsaved } = workState.value ?? {};
   if (isUnsaved !== true || (retention !== "week" && retention !== "tab")) return null;
   return (
     <div class="banner banner-warn" role="note">
@@ -26,7 +26,7 @@ export function SaveReminder(): JSX.Element | null {
         <strong>Your newest answers and edits are in this browser only.</strong>
         {warningByRetention[retention]}
       </p>
-      <button type="button" class="small" onClick={() => void saveWork(canShare() ? "share" : "download")}>
+      <button type="button" class="small" onClick={() => void exportWorkFile(canShare() ? "share" : "download")}>
         Save them as a file
       </button>
     </div>
@@ -38,20 +38,20 @@ export function YourWork(): JSX.Element {
   const importFile = async (): Promise<void> => {
     const selectedFile = fileInput.current?.files?.[0];
     if (selectedFile === undefined) return;
-    tell(`Loading ${selectedFile.name} … Keep this page open.`);
+    reportWorkFileStatus(`Loading ${selectedFile.name} … Keep this page open.`);
     try {
       const work = await import("../client/site/work");
-      const { count, damaged } = await work.bringIn(await selectedFile.text());
+      const { count, damaged } = await work.importWorkText(await selectedFile.text());
       await Promise.all([loadCourse(), loadWorkState()]);
       const damagedFilesNote = damaged.map((path) => ` Not loaded, because it is damaged: ${path}.`).join("");
-      tell(`Loaded ${count === 1 ? "1 file" : `${count} files`} and your progress.${damagedFilesNote}`);
+      reportWorkFileStatus(`Loaded ${count === 1 ? "1 file" : `${count} files`} and your progress.${damagedFilesNote}`);
     } catch (error) {
-      tell(`The file was not loaded: ${reasonOf(error)}.`);
+      reportWorkFileStatus(`The file was not loaded: ${reasonOf(error)}.`);
     }
     // Otherwise, choosing the same file again would fire no event.
     if (fileInput.current !== null) fileInput.current.value = "";
   };
-  const { keptFor: retention = "good", isUnsaved = false } = workState.value ?? {};
+  const { lifetime: retention = "good", isUnsaved = false } = workState.value ?? {};
   return (
     <section class="notebooks" aria-labelledby="your-work">
       <h2 id="your-work">Your work</h2>
@@ -62,11 +62,11 @@ export function YourWork(): JSX.Element {
       </p>
       {isUnsaved ? <p>You have work that has not been saved to a file yet.</p> : null}
       <p>
-        <button type="button" class="small" onClick={() => void saveWork("download")}>
+        <button type="button" class="small" onClick={() => void exportWorkFile("download")}>
           Save as a file
         </button>{" "}
         {canShare() ? (
-          <button type="button" class="small" onClick={() => void saveWork("share")}>
+          <button type="button" class="small" onClick={() => void exportWorkFile("share")}>
             Send the file
           </button>
         ) : null}{" "}
@@ -82,7 +82,7 @@ export function YourWork(): JSX.Element {
           onChange={() => void importFile()}
         />
       </p>
-      <p role="status">{told.value}</p>
+      <p role="status">{workFileStatus.value}</p>
     </section>
   );
 }

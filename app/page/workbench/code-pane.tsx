@@ -11,8 +11,8 @@ import { milestoneOf } from "../model/checked-versions";
 import type { ExerciseSession } from "../state/exercise-session";
 import { FileBar } from "../views/exercise-file";
 import { useAnswerEditor } from "../views/use-answer-editor";
-import { showStep, workbenchExtensions } from "./editor-extensions";
-import type { ShownStep } from "./step";
+import { highlightStep, workbenchExtensions } from "./editor-extensions";
+import type { HighlightedStep } from "./step";
 
 function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSession }): JSX.Element {
   const { checked: checkHistory = [] } = grading.state.value ?? {};
@@ -43,10 +43,10 @@ const shortcutsHint = `${modifierKey}-Enter checks · F12 or ${modifierKey}-clic
 
 export function CodePane({
   session,
-  shown: selectedStep,
+  selectedStep,
 }: {
   session: ExerciseSession;
-  shown: ReadonlySignal<ShownStep | null>;
+  selectedStep: ReadonlySignal<HighlightedStep | null>;
 }): JSX.Element {
   const editorContainer = useRef<HTMLDivElement>(null);
   const statusElement = useRef<HTMLDivElement>(null);
@@ -60,7 +60,7 @@ export function CodePane({
   useLayoutEffect(() => void editor.open(), []);
   useEffect(() => {
     if (editor.current === null) return;
-    showStep(editor.current, step);
+    highlightStep(editor.current, step);
   }, [step]);
   return (
     <section class="workbench-code" aria-label="Your code">

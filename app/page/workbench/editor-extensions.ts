@@ -8,12 +8,12 @@ import { ChangeSet, StateEffect, StateField, Text, type EditorState, type Extens
 import { Decoration, EditorView, hoverTooltip, keymap, type DecorationSet } from "@codemirror/view";
 import type { Tree } from "@lezer/common";
 import { isMac } from "../mac";
-import { definitionOf, nameAt, valueOf } from "../model/code-names";
-import type { ShownStep } from "./step";
+import { definitionOf, nameAt, describeValueInStep } from "../model/code-names";
+import type { HighlightedStep } from "./step";
 
 /** The highlighted step, the answer's text when it was checked, and the learner's edits since then. */
 interface StepHighlight {
-  readonly step: ShownStep;
+  readonly step: HighlightedStep;
   readonly source: Text;
   readonly edits: ChangeSet;
 }
@@ -35,7 +35,7 @@ function decorationsOf(highlight: StepHighlight | null, doc: Text): DecorationSe
     const className =
       lineMarks.length === 0
         ? "step-ran"
-        : lineMarks.some(({ isBad: isFailure }) => isFailure)
+        : lineMarks.some(({ isFailure }) => isFailure)
           ? "step-line is-bad"
           : "step-line";
     const start = mapLineStart(highlight, doc, lineNumber);
@@ -61,8 +61,8 @@ const highlightField = StateField.define<StepHighlight | null>({
 const linesInView = 24;
 
 /** The line to scroll to: that of an error or a crash, or else the middle of the screenful with the most marks. */
-function centreLineOf({ marks, ran: executedLines }: ShownStep): number | undefined {
-  const errorMark = marks.findLast(({ isBad: isFailure }) => isFailure);
+function centreLineOf({ marks, ran: executedLines }: HighlightedStep): number | undefined {
+  const errorMark = marks.findLast(({ isFailure }) => isFailure);
   if (errorMark !== undefined) return errorMark.line;
   const lines = marks.length > 0 ? marks.map(({ line }) => line) : executedLines.toReversed();
   const groups = lines.map((first) => lines.filter((line) => first <= line && line < first + linesInView));
@@ -71,7 +71,7 @@ function centreLineOf({ marks, ran: executedLines }: ShownStep): number | undefi
 }
 
 /** Marks a step's lines, and scrolls to them. A line that was clicked also gets the caret. */
-export function showStep(view: EditorView, step: ShownStep | null): void {
+export function highlightStep(view: EditorView, step: HighlightedStep | null): void {
   if (step === null) return view.dispatch({ effects: setHighlight.of(null) });
   const { doc } = view.state;
   const [checkedText, currentText] = [step.source ?? doc.toString(), doc.toString()];
@@ -102,7 +102,7 @@ const treeOf = (state: EditorState): Tree => ensureSyntaxTree(state, state.doc.l
 function valueAt(state: EditorState, offset: number): string {
   const values = state.field(highlightField)?.step.values;
   const name = values && nameAt(treeOf(state), offset);
-  return name ? valueOf(treeOf(state), state.doc.toString(), name, values).join("\n") : "";
+  return name ? describeValueInStep(treeOf(state), state.doc.toString(), name, values).join("\n") : "";
 }
 
 const valueTooltip = hoverTooltip(({ state }, offset) => {

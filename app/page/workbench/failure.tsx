@@ -7,26 +7,26 @@ import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../lib/draw/player/model";
 import type { StoryFrame } from "../../../lib/labs/evidence";
-import { Words } from "../output/words";
+import { InlineMarkdown } from "../output/words";
 import { PlayerOutput } from "../player/output";
 import type { ExerciseSession } from "../state/exercise-session";
-import { Failure, Lines, Replay, type Check } from "../views/exercise-outcome";
-import { errorAt, stepOf, type ShownStep } from "./step";
+import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise-outcome";
+import { errorHighlightAt, highlightedStepOf, type HighlightedStep } from "./step";
 import { StoryboardTable } from "./storyboard";
 
 export interface PaneProperties {
   readonly session: ExerciseSession;
   /** The step whose lines the editor highlights. */
-  readonly shown: Signal<ShownStep | null>;
+  readonly selectedStep: Signal<HighlightedStep | null>;
 }
 
 /** A message in which references such as `store.ts:12` and `line 12` are buttons that jump to that line. */
-export function Message({ text, shown: selectedStep }: Pick<PaneProperties, "shown"> & { text: string }): JSX.Element {
+export function MessageWithLineLinks({ text, selectedStep }: Pick<PaneProperties, "shown"> & { text: string }): JSX.Element {
   const parts = text.split(/([\w-]+\.ts:\d+|\bline \d+)/).map((part, index) => {
-    if (index % 2 === 0) return <Words key={index} text={part} />;
+    if (index % 2 === 0) return <InlineMarkdown key={index} text={part} />;
     const goToLine = (): void => {
       const [step, line] = [selectedStep.peek(), Number(/\d+$/.exec(part)![0])];
-      selectedStep.value = step?.values ? { ...step, target: line } : errorAt(line);
+      selectedStep.value = step?.values ? { ...step, target: line } : errorHighlightAt(line);
     };
     return (
       <button key={index} type="button" class="story-line" onClick={goToLine}>
@@ -54,7 +54,7 @@ function WholeRun({
     const initialStep = model.steps.findLastIndex((step) => step.event <= (event ?? Infinity));
     return { ...model, first: Math.max(0, initialStep), whole: true };
   }, [bundle]);
-  const text = <Lines title="The run as text" lines={lines} />;
+  const text = <FailingCaseText title="The run as text" lines={lines} />;
   return playerModel === undefined ? (
     text
   ) : (
@@ -94,7 +94,7 @@ export function StageFailure(properties: FailureProperties): JSX.Element {
     <>
       <h2 class="broken-rule">Broken rule: {check.evidence?.rule ?? check.name}</h2>
       {hasCalls ? (
-        <Failure check={check} chapter={session.chapter} cellId={session.cellId} />
+        <CheckFailure check={check} chapter={session.chapter} cellId={session.cellId} />
       ) : (
         <Evidence {...properties} />
       )}
@@ -103,7 +103,7 @@ export function StageFailure(properties: FailureProperties): JSX.Element {
 }
 
 /** The failure's message, and the run that shows it, as a storyboard or in full. */
-function Evidence({ session, shown: selectedStep, check, source }: FailureProperties): JSX.Element {
+function Evidence({ session, selectedStep, check, source }: FailureProperties): JSX.Element {
   const { evidence, run, stepped, hint, note, replay } = check;
   const storyboard = evidence?.storyboard;
   const frames = [...(storyboard?.frames ?? []), ...(storyboard?.ending?.repeats ?? [])];
@@ -116,7 +116,7 @@ function Evidence({ session, shown: selectedStep, check, source }: FailureProper
     targetLine?: number,
   ): void => {
     if (frame !== undefined) setSelectedFrame(frame);
-    if (source !== undefined) selectedStep.value = { ...stepOf(check, event, frame), source, target: targetLine };
+    if (source !== undefined) selectedStep.value = { ...highlightedStepOf(check, event, frame), source, target: targetLine };
   };
   const selectFrame = (frame: StoryFrame, line?: number): void => selectEvent(frame.event, frame, line);
   useEffect(() => {
@@ -132,10 +132,10 @@ function Evidence({ session, shown: selectedStep, check, source }: FailureProper
   return (
     <>
       <p class={check.message.length > maxHeadlineLength ? "failure-sentence is-long" : "failure-sentence"}>
-        <Message text={check.message} shown={selectedStep} />
+        <MessageWithLineLinks text={check.message} selectedStep={selectedStep} />
       </p>
       {note === undefined ? null : <p class="soft">{note}</p>}
-      {showsWholeRun ? null : <StoryboardTable story={storyboard!} chosen={selectedFrame} onChoose={selectFrame} />}
+      {showsWholeRun ? null : <StoryboardTable story={storyboard!} selectedFrame={selectedFrame} onChoose={selectFrame} />}
       {showsWholeRun && run ? (
         <WholeRun
           check={check}
@@ -143,7 +143,7 @@ function Evidence({ session, shown: selectedStep, check, source }: FailureProper
           onEvent={selectEvent}
         />
       ) : null}
-      {showsWholeRun && replay !== undefined ? <Replay code={replay} {...cellContext} /> : null}
+      {showsWholeRun && replay !== undefined ? <ReplayCode code={replay} {...cellContext} /> : null}
       <div class="story-foot">
         <span class="soft grow">{formatRunFacts(check)}</span>
         {hasStoryboard && run ? (
@@ -154,7 +154,7 @@ function Evidence({ session, shown: selectedStep, check, source }: FailureProper
       </div>
       {hint === undefined ? null : (
         <p class="hints">
-          <b>Hint:</b> <Words text={hint} />
+          <b>Hint:</b> <InlineMarkdown text={hint} />
         </p>
       )}
     </>

@@ -8,18 +8,18 @@ import { wasStopped } from "../../../lib/grade/processes/messages";
 import { isStopped, stageResults, standing, startedFromText, type StageResult } from "../../../lib/grade/stages";
 import type { ExerciseResult } from "../client/course";
 import { hasJustPassed } from "../model/checked-versions";
-import { when } from "../model/dates";
+import { formatDateTime } from "../model/dates";
 import { specificationCells, stageSpecification } from "../model/specification";
-import { Words } from "../output/words";
+import { InlineMarkdown } from "../output/words";
 import type { ExerciseSession } from "../state/exercise-session";
 import { NextLink } from "../views/exercise-check";
 import { Measures } from "../views/exercise-measures";
-import { CheckRow, Remarks } from "../views/exercise-outcome";
+import { CheckRow, TitledTextBlock } from "../views/exercise-outcome";
 import { Prose } from "../views/prose";
-import { Message, StageFailure, type PaneProperties } from "./failure";
+import { MessageWithLineLinks, StageFailure, type PaneProperties } from "./failure";
 
 /** The result of a check, with the answer's text at that time if it is known. */
-export interface Checked {
+export interface CheckedAnswer {
   readonly result: ExerciseResult;
   readonly source: string | undefined;
   /** When the result was stored, if it comes from storage rather than a fresh check. Stored results lack the run. */
@@ -31,11 +31,11 @@ const signByState = { passed: "✓", failed: "✗", stopped: "", ahead: "" } as 
 interface StageTabsProperties {
   readonly titles: readonly string[];
   readonly states: readonly StageResult["state"][];
-  readonly chosen: number;
+  readonly selectedStage: number;
   readonly onChoose: (stage: number) => void;
 }
 
-function StageTabs({ titles, states, chosen: selectedStage, onChoose }: StageTabsProperties): JSX.Element {
+function StageTabs({ titles, states, selectedStage, onChoose }: StageTabsProperties): JSX.Element {
   return (
     <nav class="stage-tabs" aria-label="Stages">
       {titles.map((title, index) => {
@@ -103,21 +103,21 @@ function Specification({
 
 /** Notices about the whole file, whichever stage is selected. */
 function Notices({
-  shown: selectedStep,
-  checked: { result, source, storedAt },
-  passed: passedStage,
-}: PaneProperties & { checked: Checked; passed: number }): JSX.Element {
+  selectedStep,
+  checkedAnswer: { result, source, storedAt },
+  passedStage,
+}: PaneProperties & { checkedAnswer: CheckedAnswer; passedStage: number }): JSX.Element {
   return (
     <>
       {storedAt === undefined ? null : (
         <p class="soft">
-          Last checked on {when(storedAt)}.{source === undefined ? " Your answer has changed since." : ""}
+          Last checked on {formatDateTime(storedAt)}.{source === undefined ? " Your answer has changed since." : ""}
           {result.passed || passedStage > 0 ? "" : " Check again for the whole run and its variables."}
         </p>
       )}
       {result.problems.map((problem) => (
         <p key={problem} class={problem === wasStopped ? "soft" : "bad"}>
-          <Message text={problem} shown={selectedStep} />
+          <MessageWithLineLinks text={problem} selectedStep={selectedStep} />
         </p>
       ))}
       {passedStage === 0 ? null : (
@@ -132,7 +132,7 @@ function Notices({
 
 function ResultSummary({
   session,
-  shown: selectedStep,
+  selectedStep,
   result,
 }: PaneProperties & { result: ExerciseResult }): JSX.Element {
   return (
@@ -140,13 +140,13 @@ function ResultSummary({
       {result.typeErrors.length === 0 ? null : <p class="kicker">TypeScript says</p>}
       {result.typeErrors.map((error, index) => (
         <p key={index}>
-          <Message text={error} shown={selectedStep} />
+          <MessageWithLineLinks text={error} selectedStep={selectedStep} />
         </p>
       ))}
-      <Remarks title="Your code printed" lines={result.printed} />
+      <TitledTextBlock title="Your code printed" lines={result.printed} />
       {result.difference === undefined ? null : (
         <p class="difference">
-          <span class="kicker">How the course's solution works</span> <Words text={result.difference} />
+          <span class="kicker">How the course's solution works</span> <InlineMarkdown text={result.difference} />
         </p>
       )}
       <p class="verdict soft">{[`${standing(result)}.`, ...startedFromText(result)].join(" ")}</p>
@@ -157,10 +157,10 @@ function ResultSummary({
 
 /** The pane is remounted for each new result, so that it opens at the stage that the answer has reached. */
 export function StagePane({
-  checked: checkedAnswer,
+  checkedAnswer,
   children,
   ...paneProperties
-}: PaneProperties & { checked: Checked | undefined; children: ComponentChildren }): JSX.Element {
+}: PaneProperties & { checkedAnswer: CheckedAnswer | undefined; children: ComponentChildren }): JSX.Element {
   const { grading, chapter, cellId } = paneProperties.session;
   const { stage: reachedStage, stageTitles = [], checked: history = [] } = grading.state.value!;
   const result = checkedAnswer?.result;
@@ -184,10 +184,10 @@ export function StagePane({
     result?.passed || (isNewlyReached && selectedStage === currentStage) ? states.lastIndexOf("passed") + 1 : 0;
   return (
     <section class="workbench-stage" aria-label="Task and result">
-      <StageTabs titles={stageTitles} states={states} chosen={selectedStage} onChoose={setSelectedStage} />
+      <StageTabs titles={stageTitles} states={states} selectedStage={selectedStage} onChoose={setSelectedStage} />
       <div class="outcome" key={selectedStage} tabIndex={0} aria-busy={grading.phase.value.kind === "checking"}>
         {children}
-        {checkedAnswer && <Notices {...paneProperties} checked={checkedAnswer} passed={passedStage} />}
+        {checkedAnswer && <Notices {...paneProperties} checkedAnswer={checkedAnswer} passedStage={passedStage} />}
         {isNewlyReached && selectedStage === currentStage ? (
           <p>
             <button type="button" class="small" onClick={() => setNewlyReached(false)}>

@@ -8,10 +8,10 @@ import type { StepValues } from "../model/code-names";
 export interface LineMark {
   readonly line: number;
   readonly label: string;
-  readonly isBad: boolean;
+  readonly isFailure: boolean;
 }
 
-export interface ShownStep {
+export interface HighlightedStep {
   readonly title: string;
   /** Text for the status area: the fields of the message that the step handled, and the lines that it printed. */
   readonly details: readonly string[];
@@ -24,7 +24,7 @@ export interface ShownStep {
   readonly values?: StepValues | undefined;
 }
 
-export const isBad = ({ kind }: StoryAction): boolean => kind === "crash" || kind === "error";
+export const isFailureAction = ({ kind }: StoryAction): boolean => kind === "crash" || kind === "error";
 
 /**
  * Marks the line of each action (a send, a save, …). If that line is in a helper function, the calling line is marked
@@ -36,7 +36,7 @@ function marksOf({ actions }: StoryFrame): readonly LineMark[] {
       action.kind === "error" || actions.some(({ line }) => line === action.calledFrom) ? undefined : action.calledFrom;
     return [action.line ?? [], callerLine ?? []]
       .flat()
-      .map((line) => ({ line, label: action.text, isBad: isBad(action) }));
+      .map((line) => ({ line, label: action.text, isBad: isFailureAction(action) }));
   });
 }
 
@@ -44,7 +44,7 @@ function marksOf({ actions }: StoryFrame): readonly LineMark[] {
  * Builds the step for the event with this index in the run's trace. `frame` is that event's row in the storyboard (the
  * table of the steps that matter to the failure), if it has one.
  */
-export function stepOf({ stepped: recording }: CheckResult, event: number, frame?: StoryFrame): ShownStep {
+export function highlightedStepOf({ stepped: recording }: CheckResult, event: number, frame?: StoryFrame): HighlightedStep {
   const step =
     frame?.step === 0 ? recording?.steps[0] : recording?.steps.find((candidate) => candidate.event === event);
   const files = recording ? [recording.file] : [];
@@ -67,10 +67,10 @@ export function stepOf({ stepped: recording }: CheckResult, event: number, frame
 }
 
 /** A stand-in for a step, which only highlights the line that an error message refers to. */
-export const errorAt = (line: number): ShownStep => ({
+export const errorHighlightAt = (line: number): HighlightedStep => ({
   title: `Line ${line}`,
   details: [],
   ran: [],
-  marks: [{ line, label: "", isBad: true }],
+  marks: [{ line, label: "", isFailure: true }],
   target: line,
 });

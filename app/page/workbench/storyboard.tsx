@@ -4,11 +4,11 @@
  */
 import type { JSX } from "preact";
 import type { Storyboard, StoryBox, StoryCell, StoryColumn, StoryFrame } from "../../../lib/labs/evidence";
-import { isBad } from "./step";
+import { isFailureAction } from "./step";
 
 interface Properties {
   readonly story: Storyboard;
-  readonly chosen: StoryFrame | undefined;
+  readonly selectedFrame: StoryFrame | undefined;
   /** Called when a row is selected. `line` is the number of the source line whose link was clicked, if any. */
   readonly onChoose: (frame: StoryFrame, line?: number) => void;
 }
@@ -17,10 +17,10 @@ const colourOf = (column: number): string => `var(--n${(column % 8) + 1})`;
 
 function StateBox({
   box,
-  before: previous,
+  previous,
 }: {
   box: StoryBox | null;
-  before: StoryBox | null | undefined;
+  previous: StoryBox | null | undefined;
 }): JSX.Element {
   const isChanged =
     previous !== undefined &&
@@ -42,18 +42,18 @@ function StateBox({
 
 function StateCell({
   cell,
-  before: previous,
+  previous,
   column,
 }: {
   cell: StoryCell;
-  before: StoryCell | undefined;
+  previous: StoryCell | undefined;
   column: number;
 }): JSX.Element {
   return (
     <td class="story-cell" data-caption={cell.caption} style={{ "--node": colourOf(column) }}>
       <div>
         {cell.boxes.map((box, index) => (
-          <StateBox key={index} box={box} before={previous && (previous.boxes[index] ?? null)} />
+          <StateBox key={index} box={box} previous={previous && (previous.boxes[index] ?? null)} />
         ))}
       </div>
       {cell.caption}
@@ -71,11 +71,11 @@ function colourNodeNames(text: string, columns: readonly StoryColumn[]): readonl
 
 function FrameRow({
   story,
-  chosen: selectedFrame,
+  selectedFrame,
   onChoose,
   frame,
-  before: previous,
-}: Properties & { frame: StoryFrame; before: StoryFrame | undefined }): JSX.Element {
+  previous,
+}: Properties & { frame: StoryFrame; previous: StoryFrame | undefined }): JSX.Element {
   const isSelected = frame === selectedFrame;
   const lineLink = (word: string, line: number | undefined): JSX.Element | null => {
     const onClick = (event: Event): void => {
@@ -108,7 +108,7 @@ function FrameRow({
           <small>{facts.map((fact) => ` · ${fact}`)}</small>
         </button>
         {frame.actions.map((action, index) => (
-          <div key={index} class={`story-action is-${action.kind}${isBad(action) ? " bad" : ""}`}>
+          <div key={index} class={`story-action is-${action.kind}${isFailureAction(action) ? " bad" : ""}`}>
             <span>{action.text}</span>
             {lineLink("line", action.line)}
             {lineLink("from", action.calledFrom)}
@@ -116,7 +116,7 @@ function FrameRow({
         ))}
       </td>
       {frame.cells.map((cell, index) => (
-        <StateCell key={index} cell={cell} before={previous?.cells[index]} column={index} />
+        <StateCell key={index} cell={cell} previous={previous?.cells[index]} column={index} />
       ))}
     </tr>
   );
@@ -137,7 +137,7 @@ export function StoryboardTable(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
   const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>
     rowFrames.map((frame, index) => (
-      <FrameRow key={index} {...properties} frame={frame} before={rowFrames[index - 1]} />
+      <FrameRow key={index} {...properties} frame={frame} previous={rowFrames[index - 1]} />
     ));
   const noteRow = (content: JSX.Element): JSX.Element => (
     <tr class="story-note">

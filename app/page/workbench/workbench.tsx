@@ -5,26 +5,26 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { progressText } from "../../../lib/grade/stages";
-import { numberOf, titleFromId } from "../client/course";
+import { chapterNumberOf, titleFromId } from "../client/course";
 import { chapterOf } from "../state/course";
 import type { ExerciseSession } from "../state/exercise-session";
 import { addressOf, homeAddress } from "../state/route";
 import { Banners } from "../views/banners";
 import { CheckButton, Points } from "../views/exercise-check";
-import { Help, Solution } from "../views/exercise-outcome";
+import { HintsAndHelp, Solution } from "../views/exercise-outcome";
 import { CodePane } from "./code-pane";
-import { StagePane, type Checked } from "./stage-pane";
-import type { ShownStep } from "./step";
+import { StagePane, type CheckedAnswer } from "./stage-pane";
+import type { HighlightedStep } from "./step";
 import style from "./workbench.css" with { type: "text" };
 
 function Header({
   session,
-  hasHints: showsHints,
-  onHints: onToggleHints,
+  showsHints,
+  onToggleHints,
 }: {
   session: ExerciseSession;
-  hasHints: boolean;
-  onHints: () => void;
+  showsHints: boolean;
+  onToggleHints: () => void;
 }): JSX.Element {
   const { chapter, cellId, exercise, grading } = session;
   const [phase, progress] = [grading.phase.value, grading.progress.value];
@@ -34,7 +34,7 @@ function Header({
       <a class="brand" href={homeAddress}>
         dist<span>lab</span>
       </a>
-      <a href={addressOf(chapter.id, { cell: cellId })}>‹ Chapter {numberOf(chapter.id)}</a>
+      <a href={addressOf(chapter.id, { cell: cellId })}>‹ Chapter {chapterNumberOf(chapter.id)}</a>
       <h1>{title ?? titleFromId(exercise.id.split("/")[1]!)}</h1>
       {phase.kind === "checking" ? (
         <span class="check-progress">
@@ -70,11 +70,11 @@ function Hints({ session: { chapter, cellId, exercise, grading } }: { session: E
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => element.current?.parentElement?.scrollTo(0, 0), []);
   const openReportDialog = (): void => {
-    chapter.reported.value = { cell: cellId, answer: { id: exercise.id, text: exercise.text.peek() } };
+    chapter.reportSubject.value = { cell: cellId, answer: { id: exercise.id, text: exercise.text.peek() } };
   };
   return (
     <div class="workbench-hints" ref={element}>
-      <Help grading={grading} onReport={openReportDialog} />
+      <HintsAndHelp grading={grading} onReport={openReportDialog} />
       <Solution {...{ chapter, cellId, exercise, grading }} />
     </div>
   );
@@ -84,8 +84,8 @@ function Hints({ session: { chapter, cellId, exercise, grading } }: { session: E
  * Returns the latest check's result, even if that check ran in the terminal. The result stays while the next check
  * runs. `key` changes with each new result.
  */
-function useLatestResult({ exercise, grading }: ExerciseSession): (Checked & { readonly key: number }) | undefined {
-  const latestResult = useRef<Checked & { readonly key: number }>(undefined);
+function useLatestResult({ exercise, grading }: ExerciseSession): (CheckedAnswer & { readonly key: number }) | undefined {
+  const latestResult = useRef<CheckedAnswer & { readonly key: number }>(undefined);
   const previousInputs = useRef<{ phase?: object; at?: string | undefined }>({});
   const [phase, storedCheck, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];
   if (phase.kind === "checking") return latestResult.current;
@@ -111,7 +111,7 @@ interface Properties {
 
 function WorkbenchLayout({ session, isOpen }: Properties): JSX.Element {
   const element = useRef<HTMLElement>(null);
-  const selectedStep = useSignal<ShownStep | null>(null);
+  const selectedStep = useSignal<HighlightedStep | null>(null);
   const [showsHints, setShowsHints] = useState(false);
   const checkedAnswer = useLatestResult(session);
   const phase = session.grading.phase.value;
@@ -129,9 +129,9 @@ function WorkbenchLayout({ session, isOpen }: Properties): JSX.Element {
   return (
     <main class="workbench exercise" ref={element} tabIndex={-1} aria-label="Workbench">
       <style>{style}</style>
-      <Header session={session} hasHints={showsHints} onHints={() => setShowsHints(!showsHints)} />
-      <CodePane session={session} shown={selectedStep} />
-      <StagePane key={checkedAnswer?.key} {...{ session, shown: selectedStep, checked: checkedAnswer }}>
+      <Header session={session} showsHints={showsHints} onToggleHints={() => setShowsHints(!showsHints)} />
+      <CodePane session={session} selectedStep={selectedStep} />
+      <StagePane key={checkedAnswer?.key} {...{ session, selectedStep, checkedAnswer }}>
         {isOpen ? <Banners chapter={session.chapter} /> : null}
         {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
         {showsHints ? <Hints session={session} /> : null}

@@ -3,32 +3,32 @@
 // unedited ones are updated when their stubs change.
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { digest, errorCode, exclusively, makeFolder, readIfPresent, writeAtomically } from "./files";
-import type { Places } from "../../course/places";
+import { digest, errorCode, withPathLock, makeFolder, readIfPresent, writeAtomically } from "./files";
+import type { CourseFolders } from "../../course/places";
 import { DiskStore } from "./disk-store";
-import { WorkRecord, type Unsaved } from "../record";
+import { WorkRecord, type SaveErrorHandler } from "../record";
 
 /**
  * The path of the learner's answer, whether or not it exists.
  * @param id `NN-slug/name`
  */
-export const answerPath = ({ learner }: Places, id: string): string => join(learner, "exercises", `${id}.ts`);
+export const answerPath = ({ learner }: CourseFolders, id: string): string => join(learner, "exercises", `${id}.ts`);
 
 /** The path of an answer's initial text: the file in the course's exercises/ if there is one, or else the stub. */
-function initialTextPath({ course }: Places, id: string): string {
+function initialTextPath({ course }: CourseFolders, id: string): string {
   const path = join(course, "exercises", `${id}.ts`);
   return existsSync(path) ? path : join(course, "test", "exercises", `${id}.ts`);
 }
 
 /** The file to grade: the learner's answer if it exists, or else its initial text. */
-export function answerOrStub(folders: Places, id: string): string {
+export function answerOrStubPath(folders: CourseFolders, id: string): string {
   const path = answerPath(folders, id);
   return existsSync(path) ? path : initialTextPath(folders, id);
 }
 
 /** Returns a function that reads an exercise's stub, or gives null if the course has no such exercise. */
-export const stubOf =
-  ({ course }: Pick<Places, "course">) =>
+export const createStubReader =
+  ({ course }: Pick<CourseFolders, "course">) =>
   async (id: string): Promise<string | null> =>
     (await readIfPresent(join(course, "test", "exercises", `${id}.ts`)))?.toString("utf8") ?? null;
 
@@ -37,9 +37,9 @@ export const stubOf =
  * @returns a notice for each edited answer whose stub has changed
  */
 export async function prepareAnswers(
-  folders: Places,
+  folders: CourseFolders,
   ids: readonly string[],
-  onSaveError: Unsaved = () => {},
+  onSaveError: SaveErrorHandler = () => {},
 ): Promise<readonly string[]> {
   if (folders.learner === folders.course) return [];
   const record = new WorkRecord(new DiskStore(folders), ".distlab/stubs.json", onSaveError);
@@ -65,7 +65,7 @@ export async function prepareAnswers(
 
 /** Writes the stub to an answer file. Returns false, without writing, if the learner has edited the file. */
 async function writeStubUnlessEdited(path: string, stub: Buffer, previousStubDigest: unknown): Promise<boolean> {
-  return exclusively(path, async () => {
+  return withPathLock(path, async () => {
     const answer = await readIfPresent(path);
     if (answer !== null && digest(answer) !== previousStubDigest) return answer.equals(stub);
     try {

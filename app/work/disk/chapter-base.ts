@@ -2,14 +2,14 @@
 import { createHash } from "node:crypto";
 import { readNotebook } from "../../notebook/notebook";
 import type { Notebook } from "../../notebook/notebook";
-import { cellMarks } from "../chapter-marks";
-import type { ChapterBase } from "../chapter-marks";
+import { computeCellDigests } from "../chapter-marks";
+import type { ChapterDigests } from "../chapter-marks";
 import { digest } from "./files";
 import { parseNotebook } from "../../notebook/nbformat";
 import { isObject } from "../../notebook/json";
 
 /** A short digest of a cell's text. */
-export const markOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 8);
+export const shortDigest = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 8);
 
 /**
  * Parses a notebook file into the page's model.
@@ -35,6 +35,6 @@ export function isChapter(name: string, file: Uint8Array): boolean {
  * The digests of a chapter file and its cells, which serve as a merge base.
  * @throws Error if the file is not a notebook
  */
-export function baseOf(file: Uint8Array): ChapterBase {
-  return { file: digest(file), cells: cellMarks(parseNotebook(Buffer.from(file).toString()), markOf) };
+export function chapterDigestsOf(file: Uint8Array): ChapterDigests {
+  return { file: digest(file), cells: computeCellDigests(parseNotebook(Buffer.from(file).toString()), shortDigest) };
 }

@@ -3,22 +3,22 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { baseOf, isChapter, markOf } from "./chapter-base";
-import type { ChapterBase } from "../chapter-marks";
-import { digest, exclusively, keepAside, makeFolder, readIfPresent, writeAtomically } from "./files";
-import { copiesFolder, type Places } from "../../course/places";
-import { renewCopy, type ChapterText, type CopyBase, type CopyPlace } from "../renew-copy";
+import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-base";
+import type { ChapterDigests } from "../chapter-marks";
+import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
+import { copiesFolder, type CourseFolders } from "../../course/places";
+import { updateChapterCopy, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../renew-copy";
 import { isObject } from "../../notebook/json";
 
-export class ChapterCopies implements CopyPlace {
-  constructor(private readonly places: Places) {}
+export class ChapterCopies implements ChapterCopyStorage {
+  constructor(private readonly folders: CourseFolders) {}
 
   /**
    * The path of a chapter's copy, whether or not it exists.
    * @param name "05-two-generals.ipynb"
    */
   pathOf(name: string): string {
-    return join(this.places.learner, copiesFolder, name);
+    return join(this.folders.learner, copiesFolder, name);
   }
 
   private basePath(name: string): string {
@@ -27,36 +27,36 @@ export class ChapterCopies implements CopyPlace {
 
   /** The path of the chapter in the course's folder. */
   chapterPath(name: string): string {
-    return join(this.places.course, "notebooks", name);
+    return join(this.folders.course, "notebooks", name);
   }
 
   /** Updates the learner's copy to the current chapter, and returns its path; null if there is no copy. */
-  async find(name: string): Promise<string | null> {
+  async refresh(name: string): Promise<string | null> {
     const path = this.pathOf(name);
     if (!existsSync(path)) return null;
     // A copy that is damaged, or on a disk that cannot be written, is shown as it is.
-    await exclusively(this.places.learner, () => renewCopy(name, this)).catch(() => {});
+    await withPathLock(this.folders.learner, () => updateChapterCopy(name, this)).catch(() => {});
     return path;
   }
 
-  async chapter(name: string): Promise<ChapterText | null> {
+  async readChapter(name: string): Promise<ChapterText | null> {
     const chapter = await readIfPresent(this.chapterPath(name));
     return chapter === null ? null : { text: chapter.toString("utf8"), version: digest(chapter) };
   }
 
-  copy = async (name: string): Promise<string> => readFile(this.pathOf(name), "utf8");
+  readCopy = async (name: string): Promise<string> => readFile(this.pathOf(name), "utf8");
 
   async write(name: string, copy: string | Uint8Array, base: CopyBase): Promise<void> {
     await writeAtomically(this.pathOf(name), copy);
     await this.writeBase(name, base);
   }
 
-  keep = async (name: string): Promise<string | null> =>
-    keepAside(this.places.learner, `notebooks/${name}`, await readFile(this.pathOf(name)), new Date());
+  backUp = async (name: string): Promise<string | null> =>
+    backUpContent(this.folders.learner, `notebooks/${name}`, await readFile(this.pathOf(name)), new Date());
 
-  mark = markOf;
+  digest = shortDigest;
 
-  async base(name: string): Promise<CopyBase | null> {
+  async readBase(name: string): Promise<CopyBase | null> {
     try {
       const value: unknown = JSON.parse((await readFile(this.basePath(name))).toString("utf8"));
       return isObject(value) && isObject(value["cells"]) ? (value as unknown as CopyBase) : null;
@@ -70,21 +70,21 @@ export class ChapterCopies implements CopyPlace {
   }
 
   /** Returns the path of the learner's copy, creating the copy if needed; null if the course has no such chapter. */
-  async make(name: string): Promise<string | null> {
-    const existingPath = await this.find(name);
+  async ensureCopy(name: string): Promise<string | null> {
+    const existingPath = await this.refresh(name);
     if (existingPath !== null) return existingPath;
     const chapter = await readIfPresent(this.chapterPath(name));
     if (chapter === null) return null;
     // In a checkout, notebooks/ also holds the learner's own notebooks, which are saved directly and need no copy.
-    if (this.places.learner === this.places.course && !isChapter(name, chapter)) return null;
-    await this.put(name, chapter, baseOf(chapter));
+    if (this.folders.learner === this.folders.course && !isChapter(name, chapter)) return null;
+    await this.put(name, chapter, chapterDigestsOf(chapter));
     return this.pathOf(name);
   }
 
   /** Writes a copy and its merge base. The base goes first, since a base without a copy is harmless. */
-  async put(name: string, copy: Uint8Array, base: ChapterBase): Promise<void> {
-    await makeFolder(join(this.places.learner, copiesFolder));
-    await exclusively(this.places.learner, async () => {
+  async put(name: string, copy: Uint8Array, base: ChapterDigests): Promise<void> {
+    await makeFolder(join(this.folders.learner, copiesFolder));
+    await withPathLock(this.folders.learner, async () => {
       await this.writeBase(name, base);
       await writeAtomically(this.pathOf(name), copy);
     });

@@ -4,17 +4,17 @@
 import { existsSync } from "node:fs";
 import { realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { digest, exclusively, filesBelow, makeFolder, readIfPresent } from "./files";
-import { withLineEndsOf, writeAtomically } from "./files";
-import type { Places } from "../../course/places";
+import { digest, withPathLock, listFilesBelow, makeFolder, readIfPresent } from "./files";
+import { withLineEndingsOf, writeAtomically } from "./files";
+import type { CourseFolders } from "../../course/places";
 import type { Store, StoredFile } from "../store";
 
 export class DiskStore implements Store {
-  constructor(protected readonly places: Places) {}
+  constructor(protected readonly folders: CourseFolders) {}
 
   /** Resolves a file's real path. Reading a missing answer falls back to the course's exercises/. */
-  protected async place(path: string, access: "read" | "write"): Promise<string> {
-    const { course, learner } = this.places;
+  protected async resolvePath(path: string, access: "read" | "write"): Promise<string> {
+    const { course, learner } = this.folders;
     const [learnerPath, coursePath] = [learner, course].map((folder) => join(folder, ...path.split("/"))) as [
       string,
       string,
@@ -25,7 +25,7 @@ export class DiskStore implements Store {
   }
 
   async read(path: string): Promise<StoredFile | null> {
-    const realPath = await this.place(path, "read");
+    const realPath = await this.resolvePath(path, "read");
     const bytes = await readIfPresent(realPath);
     if (bytes === null) return null;
     return { text: bytes.toString("utf8"), at: (await stat(realPath)).mtime.toISOString(), version: digest(bytes) };
@@ -33,30 +33,30 @@ export class DiskStore implements Store {
 
   /** Writes atomically, preserving a file's Windows line endings. */
   async write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void> {
-    const realPath = await this.place(path, "write");
+    const realPath = await this.resolvePath(path, "write");
     await makeFolder(dirname(realPath));
-    await writeAtomically(realPath, withLineEndsOf(await readIfPresent(realPath), Buffer.from(text)), verify);
+    await writeAtomically(realPath, withLineEndingsOf(await readIfPresent(realPath), Buffer.from(text)), verify);
     // Preserve the modification time, which later decides which of two versions is newer.
     if (at !== undefined) await utimes(realPath, new Date(at), new Date(at));
   }
 
   async copy(from: string, to: string): Promise<void> {
-    const [bytes, realPath] = [await readIfPresent(await this.place(from, "read")), await this.place(to, "write")];
+    const [bytes, realPath] = [await readIfPresent(await this.resolvePath(from, "read")), await this.resolvePath(to, "write")];
     if (bytes === null) return;
     await makeFolder(dirname(realPath));
     await writeAtomically(realPath, bytes);
   }
 
   async remove(path: string): Promise<void> {
-    await unlink(await this.place(path, "write")).catch(() => {});
+    await unlink(await this.resolvePath(path, "write")).catch(() => {});
   }
 
   list(folder: string): Promise<readonly string[]> {
-    return filesBelow(this.places.learner, folder);
+    return listFilesBelow(this.folders.learner, folder);
   }
 
-  inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
-    return exclusively(this.places.learner, change);
+  withLock<Result>(change: () => Promise<Result>): Promise<Result> {
+    return withPathLock(this.folders.learner, change);
   }
 
   versionOf(text: string): string {

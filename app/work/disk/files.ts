@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { mkdir, open, readdir, readFile, stat, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { renameWithPatience } from "../../../lib/real/storage/rename";
-import { isVersionOf, keptPlace } from "../kept";
+import { isBackupOf, backupPathOf } from "../kept";
 import { errorCode } from "../store";
 
 export { errorCode };
@@ -28,11 +28,11 @@ export async function readIfPresent(path: string): Promise<Buffer | null> {
 }
 
 /** Converts CRLF to LF. On Windows git changes line endings, which must not count as the learner's edits. */
-export const unixLines = (content: Buffer): Buffer =>
+export const toUnixLineEndings = (content: Buffer): Buffer =>
   content.includes("\r\n") ? Buffer.from(content.toString("latin1").replaceAll("\r\n", "\n"), "latin1") : content;
 
 /** Converts `text` to CRLF if the old file uses CRLF throughout, so that not every line counts as changed. */
-export function withLineEndsOf(old: Buffer | null, text: Buffer): Buffer {
+export function withLineEndingsOf(old: Buffer | null, text: Buffer): Buffer {
   if (old === null || !old.includes("\r\n") || text.includes("\r\n")) return text;
   if (/(?<!\r)\n/.test(old.toString("latin1"))) return text;
   return Buffer.from(text.toString("latin1").replaceAll("\n", "\r\n"), "latin1");
@@ -41,7 +41,7 @@ export function withLineEndsOf(old: Buffer | null, text: Buffer): Buffer {
 const lastTaskByPath = new Map<string, Promise<unknown>>();
 
 /** A mutex per path: runs `task` after all earlier tasks for that path, so that "compare, then write" is atomic. */
-export async function exclusively<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
+export async function withPathLock<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
   const previousTask = lastTaskByPath.get(path) ?? Promise.resolve();
   const result = previousTask.then(task, task);
   const settled = result.catch(() => {});
@@ -111,11 +111,11 @@ export async function writeAtomically(
 }
 
 /** Removes the temporary files of interrupted atomic writes from `folder`, and `depth` levels of subfolders. */
-export async function sweepTemporaries(folder: string, depth = 1): Promise<void> {
+export async function removeTemporaryFiles(folder: string, depth = 1): Promise<void> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   for (const entry of entries) {
     const path = join(folder, entry.name);
-    if (entry.isDirectory() && depth > 0) await sweepTemporaries(path, depth - 1);
+    if (entry.isDirectory() && depth > 0) await removeTemporaryFiles(path, depth - 1);
     else if (entry.isFile() && temporaryNamePattern.test(entry.name)) await unlink(path).catch(() => {});
   }
 }
@@ -125,17 +125,17 @@ export async function sweepTemporaries(folder: string, depth = 1): Promise<void>
  * backup exists.
  * @returns the backup's path, relative to the learner's folder, with forward slashes
  */
-export async function keepAside(
+export async function backUpContent(
   learnerFolder: string,
   relativePath: string,
   content: Uint8Array,
   now: Date,
 ): Promise<string> {
-  const backupPath = keptPlace(relativePath, now.toISOString());
+  const backupPath = backupPathOf(relativePath, now.toISOString());
   const folder = dirname(join(learnerFolder, backupPath));
   await makeFolder(folder);
   for (const name of await readdir(folder)) {
-    const isBackup = isVersionOf(relativePath, name);
+    const isBackup = isBackupOf(relativePath, name);
     if (isBackup && (await readFile(join(folder, name))).equals(content)) return `${dirname(backupPath)}/${name}`;
   }
   await writeAtomically(join(learnerFolder, backupPath), content);
@@ -143,13 +143,13 @@ export async function keepAside(
 }
 
 /** Lists a folder's files recursively, with forward slashes. Skips hidden files, packages and links to folders. */
-export async function filesBelow(root: string, folder: string): Promise<string[]> {
+export async function listFilesBelow(root: string, folder: string): Promise<string[]> {
   const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(() => []);
   const pathLists = entries
     .filter(({ name }) => !name.startsWith(".") && name !== "node_modules" && name !== "__pycache__")
     .map(async (entry) => {
       const path = `${folder}/${entry.name}`;
-      if (entry.isDirectory()) return filesBelow(root, path);
+      if (entry.isDirectory()) return listFilesBelow(root, path);
       const info = await stat(join(root, path)).catch(() => null);
       return info?.isFile() === true ? [path] : [];
     });

@@ -5,56 +5,56 @@
 import { grading } from "distlab";
 import type { Grader } from "../../course/contract";
 import { Answers } from "../answers";
-import { Attempts, type Checks } from "../attempts";
+import { Attempts, type ExerciseChecker } from "../attempts";
 import { DiskStore } from "./disk-store";
-import type { Unsaved } from "../record";
-import { Records } from "../records";
-import { answerOrStub, answerPath, stubOf } from "./answers";
+import type { SaveErrorHandler } from "../record";
+import { ProgressRecords } from "../records";
+import { answerOrStubPath, answerPath, createStubReader } from "./answers";
 import { readIfPresent } from "./files";
-import type { Places } from "../../course/places";
+import type { CourseFolders } from "../../course/places";
 
-export type How = Pick<
+export type DiskCheckOptions = Pick<
   grading.CheckFileOptions,
   "seedOffset" | "types" | "timeMsMax" | "lines" | "isQuick" | "stage" | "onProgress" | "signal"
 >;
 
 const readText = async (path: string): Promise<string | null> => (await readIfPresent(path))?.toString("utf8") ?? null;
 
-const createChecker = (folders: Places): Checks<How> => ({
-  async about(id) {
+const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions> => ({
+  async metadata(id) {
     const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(folders.course, id);
     return { kind, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages };
   },
   solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),
   stageSolution: (id, stage) => readText(grading.stageSolution(folders.course, id, stage)),
   check: (id, _answer, options, failingRuns) =>
-    grading.checkFile({ root: folders.course, id, path: answerOrStub(folders, id), kept: failingRuns, ...options }),
+    grading.checkFile({ root: folders.course, id, path: answerOrStubPath(folders, id), kept: failingRuns, ...options }),
 });
 
 /** A learner's answers, attempts, progress and predictions. */
 export interface LearnersWork {
   readonly answers: Answers;
-  readonly attempts: Attempts<How>;
-  readonly records: Records;
+  readonly attempts: Attempts<DiskCheckOptions>;
+  readonly records: ProgressRecords;
 }
 
-export function learnersWork(folders: Places, onSaveError?: Unsaved): LearnersWork {
+export function openLearnersWork(folders: CourseFolders, onSaveError?: SaveErrorHandler): LearnersWork {
   const store = new DiskStore(folders);
-  const answers = new Answers(store, stubOf(folders));
+  const answers = new Answers(store, createStubReader(folders));
   const attempts = new Attempts(store, answers, createChecker(folders), onSaveError);
-  return { answers, attempts, records: new Records(store, onSaveError) };
+  return { answers, attempts, records: new ProgressRecords(store, onSaveError) };
 }
 
 /**
  * The grader behind the server's exercise API.
  * @param location the course's and the learner's folders, or one path for both
  */
-export function courseGrader(location: Places | string): Grader {
+export function courseGrader(location: CourseFolders | string): Grader {
   const folders = typeof location === "string" ? { course: location, learner: location } : location;
-  const { attempts } = learnersWork(folders);
+  const { attempts } = openLearnersWork(folders);
   return {
     has: (id) => grading.exerciseIds(folders.course).includes(id),
-    best: () => attempts.all(),
+    bestScores: () => attempts.all(),
     state: (id) => attempts.state(id),
     check: (id, { isThorough = false, ...progressOptions } = {}) =>
       attempts.check(id, { lines: true, isQuick: !isThorough, ...progressOptions }),

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import pLimit from "p-limit";
 import { Checkout } from "../../course/git";
-import { digest, readIfPresent, unixLines, writeAtomically } from "./files";
+import { digest, readIfPresent, toUnixLineEndings, writeAtomically } from "./files";
 
 const manifestName = "handout.json";
 
@@ -44,13 +44,13 @@ export async function readManifest(folder: string): Promise<Manifest | null> {
 
 /** A file's digest. It ignores line endings, which git may convert on Windows. */
 const versionOf = (bytes: Buffer | null | undefined): string | undefined =>
-  bytes ? digest(unixLines(bytes)).slice(0, 16) : undefined;
+  bytes ? digest(toUnixLineEndings(bytes)).slice(0, 16) : undefined;
 
 /**
  * Writes the new files and removes obsolete ones, skipping any that were edited. The manifest is written last, so that
  * a second call finishes an interrupted one.
  */
-export async function replaceFiles(
+export async function replaceHandoutFiles(
   folder: string,
   files: readonly HandoutFile[],
   updatesFrom?: string,
@@ -93,14 +93,14 @@ async function writeHandoutFile(target: string, { bytes, mode }: HandoutFile, is
 export async function updateHandout(folder: string, repository: string): Promise<HandoutChanges> {
   const clone = await mkdtemp(join(tmpdir(), "distlab-update-"));
   try {
-    await new Checkout(folder).text("clone", "--quiet", "--depth", "1", "--", repository, clone);
+    await new Checkout(folder).run("clone", "--quiet", "--depth", "1", "--", repository, clone);
     if ((await readManifest(clone)) === null) throw new Error(`${repository} is no handout: it has no ${manifestName}`);
     const files: HandoutFile[] = [];
-    for (const path of (await new Checkout(clone).text("ls-files", "-z")).split("\0")) {
+    for (const path of (await new Checkout(clone).run("ls-files", "-z")).split("\0")) {
       const entry = await lstat(join(clone, path));
       if (entry.isFile()) files.push({ path, bytes: await readFile(join(clone, path)), mode: entry.mode });
     }
-    return await replaceFiles(folder, files, repository);
+    return await replaceHandoutFiles(folder, files, repository);
   } finally {
     await rm(clone, { recursive: true, force: true, maxRetries: 5 });
   }

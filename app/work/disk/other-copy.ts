@@ -4,17 +4,17 @@
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { baseOf, isChapter } from "./chapter-base";
-import type { ChapterBase } from "../chapter-marks";
+import { chapterDigestsOf, isChapter } from "./chapter-base";
+import type { ChapterDigests } from "../chapter-marks";
 import { ChapterCopies } from "./chapter-copies";
 import { copiesFolder } from "../../course/places";
-import { digest, filesBelow, readIfPresent, unixLines } from "./files";
+import { digest, listFilesBelow, readIfPresent, toUnixLineEndings } from "./files";
 import firstEdition from "./first-edition.json";
 import { Checkout } from "../../course/git";
-import type { Places } from "../../course/places";
+import type { CourseFolders } from "../../course/places";
 
 /** A file that the learner has written. */
-export interface Written {
+export interface LearnerFile {
   /** The target path in the learner's folder: "exercises/05-two-generals/find-disagreement.ts". */
   readonly path: string;
   readonly content: Buffer;
@@ -22,20 +22,20 @@ export interface Written {
 }
 
 /** A chapter that was edited or run, with its merge base. */
-export interface WrittenChapter extends Written {
-  readonly base: ChapterBase;
+export interface LearnerChapter extends LearnerFile {
+  readonly base: ChapterDigests;
 }
 
-export interface Work {
-  readonly chapters: readonly WrittenChapter[];
+export interface ImportableWork {
+  readonly chapters: readonly LearnerChapter[];
   /** Answers, and everything else in exercises/ and notebooks/ that is not the course's. */
-  readonly files: readonly Written[];
+  readonly files: readonly LearnerFile[];
 }
 
 const firstEditionStubs: { readonly [id: string]: string } = firstEdition.stubs;
-const firstEditionChapters: { readonly [name: string]: ChapterBase } = firstEdition.chapters;
+const firstEditionChapters: { readonly [name: string]: ChapterDigests } = firstEdition.chapters;
 
-export async function read(root: string, path: string, targetPath = path): Promise<Written> {
+export async function readLearnerFile(root: string, path: string, targetPath = path): Promise<LearnerFile> {
   const absolute = join(root, path);
   const [content, { mtime }] = await Promise.all([readFile(absolute), stat(absolute)]);
   return { path: targetPath, content, changedAt: mtime };
@@ -43,17 +43,17 @@ export async function read(root: string, path: string, targetPath = path): Promi
 
 /** Whether an answer equals an unedited stub: the first edition's, or that of a course in one of the `roots`. */
 export async function isStub(roots: readonly string[], path: string, content: Buffer): Promise<boolean> {
-  const text = unixLines(content);
+  const text = toUnixLineEndings(content);
   const id = path.replace(/^exercises\//, "").replace(/\.ts$/, "");
   if (firstEditionStubs[id] !== undefined && digest(text).startsWith(firstEditionStubs[id])) return true;
   const stubs = await Promise.all(roots.map((root) => readIfPresent(join(root, "test", path)).catch(() => null)));
-  return stubs.some((stub) => stub !== null && unixLines(stub).equals(text));
+  return stubs.some((stub) => stub !== null && toUnixLineEndings(stub).equals(text));
 }
 
 /** A chapter version's digests, as a list of one. Empty if the file is missing or damaged. */
-function digestsIfValid(file: Buffer | null): ChapterBase[] {
+function digestsIfValid(file: Buffer | null): ChapterDigests[] {
   try {
-    return file === null ? [] : [baseOf(unixLines(file))];
+    return file === null ? [] : [chapterDigestsOf(toUnixLineEndings(file))];
   } catch {
     return [];
   }
@@ -73,23 +73,23 @@ const maxVersions = 40;
  * course's, but this course's history has every published version.
  */
 class MergeBaseFinder {
-  private readonly there: Promise<Checkout | null>;
-  private readonly here: Promise<Checkout | null>;
+  private readonly otherCheckout: Promise<Checkout | null>;
+  private readonly courseCheckout: Promise<Checkout | null>;
 
   constructor(
     folder: string,
     private readonly course: string,
   ) {
-    this.there = checkoutAt(folder);
-    this.here = checkoutAt(course).then(async (checkout) => {
-      const isShallow = (await checkout?.ask("rev-parse", "--is-shallow-repository")) === "true";
+    this.otherCheckout = checkoutAt(folder);
+    this.courseCheckout = checkoutAt(course).then(async (checkout) => {
+      const isShallow = (await checkout?.tryRun("rev-parse", "--is-shallow-repository")) === "true";
       return isShallow ? null : checkout;
     });
   }
 
   /** The blob ids of all the course's versions of a file, newest first; null without the git history. */
   private async versions(path: string): Promise<readonly string[] | null> {
-    const log = await (await this.here)?.ask("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
+    const log = await (await this.courseCheckout)?.tryRun("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
     return log === null || log === undefined ? null : log.split("\n").flatMap((line) => line.split(" ")[3] ?? []);
   }
 
@@ -97,35 +97,35 @@ class MergeBaseFinder {
    * The version that the copy last got from upstream. The learner's own commits are skipped, since a fork's upstream
    * may contain them.
    */
-  private async fetched(path: string): Promise<Buffer | null> {
-    const otherCheckout = await this.there;
-    const upstreamCommit = (await otherCheckout?.ask("merge-base", "HEAD", "@{upstream}")) ?? null;
+  private async upstreamVersion(path: string): Promise<Buffer | null> {
+    const otherCheckout = await this.otherCheckout;
+    const upstreamCommit = (await otherCheckout?.tryRun("merge-base", "HEAD", "@{upstream}")) ?? null;
     if (otherCheckout === null || upstreamCommit === null) return null;
-    const learnerEmail = await otherCheckout.ask("config", "user.email");
+    const learnerEmail = await otherCheckout.tryRun("config", "user.email");
     const log =
-      learnerEmail === null ? null : await otherCheckout.ask("log", "--format=%H %ae", upstreamCommit, "--", path);
+      learnerEmail === null ? null : await otherCheckout.tryRun("log", "--format=%H %ae", upstreamCommit, "--", path);
     const lastCourseCommit = log?.split("\n").find((line) => line !== "" && !line.endsWith(` ${learnerEmail}`));
     return otherCheckout.fileAt(lastCourseCommit?.split(" ")[0] ?? upstreamCommit, path);
   }
 
   /** An edited chapter's merge base: the version that shares the most cells with it. Null if it is not edited. */
-  async of(name: string, content: Buffer): Promise<ChapterBase | null> {
+  async find(name: string, content: Buffer): Promise<ChapterDigests | null> {
     const path = `notebooks/${name}`;
-    const digests = baseOf(content);
+    const digests = chapterDigestsOf(content);
     const firstEditionDigests = firstEditionChapters[name];
     const currentDigests = digestsIfValid(await readIfPresent(join(this.course, path)));
     const candidates = [...(firstEditionDigests === undefined ? [] : [firstEditionDigests]), ...currentDigests];
     const versions = await this.versions(path);
-    if (versions === null) candidates.unshift(...digestsIfValid(await this.fetched(path)));
+    if (versions === null) candidates.unshift(...digestsIfValid(await this.upstreamVersion(path)));
     if (candidates.some(({ file }) => file === digests.file) || versions?.includes(blobIdOf(content)) === true)
       return null;
-    const courseCheckout = await this.here;
+    const courseCheckout = await this.courseCheckout;
     for (const blob of versions?.slice(0, maxVersions) ?? []) {
       candidates.push(
-        ...digestsIfValid((await courseCheckout?.bytes("cat-file", "blob", blob).catch(() => null)) ?? null),
+        ...digestsIfValid((await courseCheckout?.runForBytes("cat-file", "blob", blob).catch(() => null)) ?? null),
       );
     }
-    const countSharedCells = (base: ChapterBase): number =>
+    const countSharedCells = (base: ChapterDigests): number =>
       Object.keys(base.cells).filter((id) => base.cells[id] === digests.cells[id]).length;
     return (
       candidates.toSorted((left, right) => countSharedCells(right) - countSharedCells(left))[0] ?? {
@@ -138,35 +138,35 @@ class MergeBaseFinder {
 
 async function checkoutAt(folder: string): Promise<Checkout | null> {
   const checkout = new Checkout(folder);
-  return (await checkout.isTop()) ? checkout : null;
+  return (await checkout.isTopLevel()) ? checkout : null;
 }
 
 /**
  * @param folder the other copy's folder
  * @param course this course's folder, whose chapters and stubs also count as unedited
  */
-export async function findWork(folder: string, course: string): Promise<Work> {
-  const chapters: WrittenChapter[] = [];
-  const files: Written[] = [];
-  for (const path of await filesBelow(folder, "exercises")) {
-    const file = await read(folder, path);
+export async function findWork(folder: string, course: string): Promise<ImportableWork> {
+  const chapters: LearnerChapter[] = [];
+  const files: LearnerFile[] = [];
+  for (const path of await listFilesBelow(folder, "exercises")) {
+    const file = await readLearnerFile(folder, path);
     if (!(await isStub([folder, course], path, file.content))) files.push(file);
   }
-  const folders: Places = { course: folder, learner: folder };
+  const folders: CourseFolders = { course: folder, learner: folder };
   const copies = new ChapterCopies(folders);
   const baseFinder = new MergeBaseFinder(folder, course);
-  for (const path of await filesBelow(folder, copiesFolder)) {
+  for (const path of await listFilesBelow(folder, copiesFolder)) {
     const name = path.slice(copiesFolder.length + 1);
-    const base = name.endsWith(".ipynb") ? await copies.base(name) : null;
-    if (base !== null) chapters.push({ ...(await read(folder, path, `notebooks/${name}`)), base });
+    const base = name.endsWith(".ipynb") ? await copies.readBase(name) : null;
+    if (base !== null) chapters.push({ ...(await readLearnerFile(folder, path, `notebooks/${name}`)), base });
   }
-  for (const path of await filesBelow(folder, "notebooks")) {
-    const file = await read(folder, path);
+  for (const path of await listFilesBelow(folder, "notebooks")) {
+    const file = await readLearnerFile(folder, path);
     const name = path.slice("notebooks/".length);
     if (!isChapter(name, file.content)) files.push(file);
     else {
-      const content = unixLines(file.content);
-      const base = await baseFinder.of(name, content);
+      const content = toUnixLineEndings(file.content);
+      const base = await baseFinder.find(name, content);
       if (base !== null) chapters.push({ ...file, content, base });
     }
   }

@@ -3,50 +3,50 @@
 import { existsSync } from "node:fs";
 import { readFile, stat, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { baseOf } from "./chapter-base";
+import { chapterDigestsOf } from "./chapter-base";
 import { ChapterCopies } from "./chapter-copies";
-import { changesSince } from "../chapter-marks";
-import { filesBelow, keepAside, makeFolder, readIfPresent, writeAtomically } from "./files";
+import { changedCellsSince } from "../chapter-marks";
+import { listFilesBelow, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
 import { mergeRecords, type MergedRecords } from "../merge-records";
 import { findWork, isStub } from "./other-copy";
-import type { Written, WrittenChapter } from "./other-copy";
-import type { Places } from "../../course/places";
+import type { LearnerFile, LearnerChapter } from "./other-copy";
+import type { CourseFolders } from "../../course/places";
 import { DiskStore } from "./disk-store";
 
-export interface TakenOver {
+export interface ImportReport {
   /** The imported answers and other files. */
   readonly files: string[];
   /** The imported chapters, with the number of edited cells. */
   readonly chapters: { readonly path: string; readonly edited: number }[];
   /** The conflicts: which copy won, and the path of the other version's backup. */
-  readonly both: { readonly path: string; readonly counts: "this" | "other"; readonly kept: string }[];
+  readonly both: { readonly path: string; readonly winner: "this" | "other"; readonly kept: string }[];
   /** The numbers of run cells, predictions and exercises in the other copy's records. */
-  readonly known: MergedRecords["known"];
+  readonly recordCounts: MergedRecords["counts"];
   /** The paths of the other copy's record files (progress, predictions, points) that cannot be parsed. */
   readonly unreadable: readonly string[];
 }
 
-type FileReport = Omit<TakenOver, "known" | "unreadable">;
+type FileReport = Omit<ImportReport, "known" | "unreadable">;
 
 /** @param from the other copy's folder */
-export async function takeOver(from: string, folders: Places): Promise<TakenOver> {
+export async function importLearnerWork(from: string, folders: CourseFolders): Promise<ImportReport> {
   const report: FileReport = { files: [], chapters: [], both: [] };
   const { chapters, files } = await findWork(from, folders.course);
   for (const file of files) await importFile(file, folders, report);
   for (const chapter of chapters) await importChapter(chapter, folders, report);
   const otherStore = new DiskStore({ course: from, learner: from });
   const {
-    known: recordCounts,
-    older: superseded,
-    damaged: damagedPaths,
+    counts: recordCounts,
+    superseded,
+    damagedPaths,
   } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
   if (superseded !== null)
-    report.both.push({ path: `${superseded.count} predictions`, counts: "other", kept: superseded.kept });
-  for (const path of await filesBelow(from, ".distlab/kept")) {
+    report.both.push({ path: `${superseded.count} predictions`, winner: "other", kept: superseded.kept });
+  for (const path of await listFilesBelow(from, ".distlab/kept")) {
     const targetPath = join(folders.learner, ...path.split("/"));
     if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());
   }
-  return { ...report, known: recordCounts, unreadable: damagedPaths };
+  return { ...report, recordCounts, unreadable: damagedPaths };
 }
 
 async function writeWithTime(targetPath: string, content: Buffer, changedAt: Date): Promise<void> {
@@ -61,21 +61,21 @@ async function writeWithTime(targetPath: string, content: Buffer, changedAt: Dat
  * @param mine the current content of `targetPath`; null if it holds none of the learner's work
  */
 async function resolveConflict(
-  theirs: Written,
+  theirs: LearnerFile,
   targetPath: string,
   mine: Buffer | null,
-  { learner }: Places,
+  { learner }: CourseFolders,
   { both: conflicts }: FileReport,
 ) {
   if (mine === null) return true;
   if (mine.equals(theirs.content)) return false;
   const isNewer = theirs.changedAt > (await stat(targetPath)).mtime;
-  const backupPath = await keepAside(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
-  conflicts.push({ path: theirs.path, counts: isNewer ? "other" : "this", kept: backupPath });
+  const backupPath = await backUpContent(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
+  conflicts.push({ path: theirs.path, winner: isNewer ? "other" : "this", kept: backupPath });
   return isNewer;
 }
 
-async function importFile(theirs: Written, folders: Places, report: FileReport): Promise<void> {
+async function importFile(theirs: LearnerFile, folders: CourseFolders, report: FileReport): Promise<void> {
   const targetPath = join(folders.learner, ...theirs.path.split("/"));
   const current = await readIfPresent(targetPath);
   const mine = current !== null && (await isStub([folders.course], theirs.path, current)) ? null : current;
@@ -84,16 +84,16 @@ async function importFile(theirs: Written, folders: Places, report: FileReport):
   report.files.push(theirs.path);
 }
 
-async function importChapter(theirs: WrittenChapter, folders: Places, report: FileReport): Promise<void> {
+async function importChapter(theirs: LearnerChapter, folders: CourseFolders, report: FileReport): Promise<void> {
   const copies = new ChapterCopies(folders);
   const name = theirs.path.slice("notebooks/".length);
   const targetPath = copies.pathOf(name);
-  const [current, base] = await Promise.all([readIfPresent(targetPath), copies.base(name)]);
+  const [current, base] = await Promise.all([readIfPresent(targetPath), copies.readBase(name)]);
   // An unchanged copy holds none of the learner's work.
-  const mine = current !== null && base !== null && baseOf(current).file === base.file ? null : current;
+  const mine = current !== null && base !== null && chapterDigestsOf(current).file === base.file ? null : current;
   if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
   await copies.put(name, theirs.content, theirs.base);
   await utimes(targetPath, theirs.changedAt, theirs.changedAt);
-  const { edited } = changesSince(theirs.base, baseOf(theirs.content));
+  const { edited } = changedCellsSince(theirs.base, chapterDigestsOf(theirs.content));
   report.chapters.push({ path: theirs.path, edited: edited.length });
 }

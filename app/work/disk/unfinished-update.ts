@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { keepAside, makeFolder, readIfPresent, unixLines, writeAtomically } from "./files";
+import { backUpContent, makeFolder, readIfPresent, toUnixLineEndings, writeAtomically } from "./files";
 import { Checkout } from "../../course/git";
 
 const updateFolder = ".distlab/update";
@@ -68,7 +68,7 @@ export async function endUpdate(course: string): Promise<readonly Returned[] | n
   if (journal.pid !== process.pid && age < maxUpdateMs && isRunning(journal.pid)) return null;
   const git = new Checkout(course);
   await clearIndexLock(git);
-  const isMerged = (await git.text("rev-parse", "HEAD")) === journal.to;
+  const isMerged = (await git.run("rev-parse", "HEAD")) === journal.to;
   const outcomes: Returned[] = [];
   // Restore the answers before the rollback, since renaming works even on a full disk.
   for (const path of journal.moved) {
@@ -97,7 +97,7 @@ export async function repair(course: string): Promise<void> {
 
 /** Waits up to five seconds for a running git to release index.lock, then removes the lock as stale. */
 async function clearIndexLock(git: Checkout): Promise<void> {
-  const lock = resolve(git.folder, await git.text("rev-parse", "--git-path", "index.lock"));
+  const lock = resolve(git.folder, await git.run("rev-parse", "--git-path", "index.lock"));
   for (let polls = 0; existsSync(lock) && polls < 50; polls += 1) await delay(100);
   await rm(lock, { force: true });
 }
@@ -112,7 +112,7 @@ async function restoreFile(path: string, journal: Journal, isMerged: boolean, gi
   const current = await readIfPresent(originalPath);
   const isRemovedFromCourse = isMerged && versions[1] === null;
   if (isRemovedFromCourse || (current !== null && !isCourseVersion(current, versions))) {
-    return { path, kept: await keepAside(git.folder, path, await readFile(asidePath), new Date()) };
+    return { path, kept: await backUpContent(git.folder, path, await readFile(asidePath), new Date()) };
   }
   await makeFolder(dirname(originalPath));
   await rename(asidePath, originalPath);
@@ -121,17 +121,17 @@ async function restoreFile(path: string, journal: Journal, isMerged: boolean, gi
 
 /** Whether a file is one of the course's versions, or as much of it as git had written when it was killed. */
 function isCourseVersion(file: Buffer, versions: readonly (Buffer | null)[]): boolean {
-  const text = unixLines(file);
-  return versions.some((version) => version !== null && unixLines(version).subarray(0, text.length).equals(text));
+  const text = toUnixLineEndings(file);
+  return versions.some((version) => version !== null && toUnixLineEndings(version).subarray(0, text.length).equals(text));
 }
 
 /** Rolls back the files that an interrupted git merge wrote. */
 async function rollBackMerge({ from, to, moved, changed }: Journal, git: Checkout): Promise<void> {
-  if ((await git.text("rev-parse", "HEAD")) !== from) return;
-  await git.text("reset", "--quiet");
+  if ((await git.run("rev-parse", "HEAD")) !== from) return;
+  await git.run("reset", "--quiet");
   const learnerPaths = new Set([...moved, ...changed]);
   const diffPaths = async (filter: string): Promise<string[]> => {
-    const output = await git.text("diff", "--name-only", "--no-renames", "-z", `--diff-filter=${filter}`, from, to);
+    const output = await git.run("diff", "--name-only", "--no-renames", "-z", `--diff-filter=${filter}`, from, to);
     return output.split("\0").filter((path) => path !== "" && !learnerPaths.has(path));
   };
   for (const path of await diffPaths("A")) await rm(join(git.folder, path), { force: true });
@@ -139,5 +139,5 @@ async function rollBackMerge({ from, to, moved, changed }: Journal, git: Checkou
   if (pathsToRestore.length === 0) return;
   const pathspecFile = join(git.folder, updateFolder, "paths");
   await writeFile(pathspecFile, pathsToRestore.join("\0"));
-  await git.text("checkout", "HEAD", "--pathspec-from-file", pathspecFile, "--pathspec-file-nul");
+  await git.run("checkout", "HEAD", "--pathspec-from-file", pathspecFile, "--pathspec-file-nul");
 }

@@ -4,15 +4,15 @@ import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { DiskStore } from "./disk-store";
-import { moveKeptAnswers } from "../kept-answers";
-import { readWork } from "../work-file";
+import { migrateLegacyBackups } from "../kept-answers";
+import { parseWorkFile } from "../work-file";
 
 /**
  * Calls `callback` with the unpacked folder, and then removes the folder.
  * @throws Error if the file is not a work file, or is damaged
  */
 export async function unpackWork(path: string, callback: (folder: string) => Promise<void>): Promise<void> {
-  const { files } = readWork(await readFile(path, "utf8"));
+  const { files } = parseWorkFile(await readFile(path, "utf8"));
   const folder = await mkdtemp(join(tmpdir(), "distlab-work-"));
   try {
     for (const [name, { text, at }] of Object.entries(files)) {
@@ -23,7 +23,7 @@ export async function unpackWork(path: string, callback: (folder: string) => Pro
       await utimes(targetPath, new Date(at), new Date(at));
     }
     await mkdir(join(folder, "exercises"), { recursive: true });
-    await moveKeptAnswers(new DiskStore({ course: folder, learner: folder }));
+    await migrateLegacyBackups(new DiskStore({ course: folder, learner: folder }));
     await callback(folder);
   } finally {
     await rm(folder, { recursive: true, maxRetries: 5 });

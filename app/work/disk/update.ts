@@ -4,9 +4,9 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { baseOf, isChapter } from "./chapter-base";
+import { chapterDigestsOf, isChapter } from "./chapter-base";
 import { ChapterCopies } from "./chapter-copies";
-import { digest, keepAside } from "./files";
+import { digest, backUpContent } from "./files";
 import { Checkout } from "../../course/git";
 import { endUpdate, moveAway } from "./unfinished-update";
 import type { Returned } from "./unfinished-update";
@@ -22,7 +22,7 @@ export class UpdateError extends Error {
   }
 }
 
-export interface Updated {
+export interface CourseUpdateResult {
   /** The number of new commits; 0 if the course was up to date. */
   readonly commits: number;
   /** Answers whose stubs have changed. */
@@ -40,14 +40,14 @@ const recloneAdvice =
  * @param course the checkout's folder
  * @throws UpdateError before anything has changed, or after the changes have been rolled back
  */
-export async function updateCourse(course: string): Promise<Updated> {
+export async function updateCourse(course: string): Promise<CourseUpdateResult> {
   const git = new Checkout(course);
   await endUpdate(course);
   const { from, to } = await fetchUpstream(git);
-  if ((await git.ask("merge-base", "--is-ancestor", to, from)) !== null) {
+  if ((await git.tryRun("merge-base", "--is-ancestor", to, from)) !== null) {
     return { commits: 0, answers: [], chapters: [], branch: null };
   }
-  if ((await git.ask("merge-base", "--is-ancestor", from, to)) !== null) {
+  if ((await git.tryRun("merge-base", "--is-ancestor", from, to)) !== null) {
     return { ...(await fastForward(git, from, to)), branch: null };
   }
   const { base, branch } = await moveCommitsToBranch(git, from, to);
@@ -55,9 +55,9 @@ export async function updateCourse(course: string): Promise<Updated> {
     return { ...(await fastForward(git, base, to)), branch };
   } catch (error) {
     // Restore the learner's commits only if the fast-forward did not happen. Otherwise they stay on their branch.
-    if ((await git.text("rev-parse", "HEAD")) === base) {
-      await git.text("reset", "--quiet", from);
-      await git.text("branch", "--quiet", "--delete", "--force", branch);
+    if ((await git.run("rev-parse", "HEAD")) === base) {
+      await git.run("reset", "--quiet", from);
+      await git.run("branch", "--quiet", "--delete", "--force", branch);
     }
     throw error;
   }
@@ -73,8 +73,8 @@ async function moveCommitsToBranch(
   from: string,
   to: string,
 ): Promise<{ readonly base: string; readonly branch: string }> {
-  const base = await git.text("merge-base", from, to);
-  const learnerPaths = (await git.text("diff", "--name-only", "--no-renames", "-z", base, from))
+  const base = await git.run("merge-base", from, to);
+  const learnerPaths = (await git.run("diff", "--name-only", "--no-renames", "-z", base, from))
     .split("\0")
     .filter(Boolean);
   const coursePaths = learnerPaths.filter((path) => !/^(?:exercises|notebooks)\//.test(path));
@@ -86,16 +86,16 @@ async function moveCommitsToBranch(
     );
   }
   let branch = "my-work";
-  for (let number = 2; (await git.ask("rev-parse", "--verify", `refs/heads/${branch}`)) !== null; number += 1) {
+  for (let number = 2; (await git.tryRun("rev-parse", "--verify", `refs/heads/${branch}`)) !== null; number += 1) {
     branch = `my-work-${number}`;
   }
-  await git.text("branch", "--no-track", branch, from);
-  await git.text("reset", "--quiet", base);
+  await git.run("branch", "--no-track", branch, from);
+  await git.run("reset", "--quiet", base);
   return { base, branch };
 }
 
 /** Fast-forwards a checkout that has no commits of its own. */
-async function fastForward(git: Checkout, from: string, to: string): Promise<Omit<Updated, "branch">> {
+async function fastForward(git: Checkout, from: string, to: string): Promise<Omit<CourseUpdateResult, "branch">> {
   const course = git.folder;
   const { moved, changed, staged } = await classifyLocalChanges(git, from, to);
   const chapters = moved.filter((path) => path.startsWith("notebooks/"));
@@ -103,8 +103,8 @@ async function fastForward(git: Checkout, from: string, to: string): Promise<Omi
   await moveAway(course, { pid: process.pid, from, to, moved, changed });
   let mergeError: unknown;
   try {
-    if (staged.length > 0) await git.text("reset", "--quiet", "--", ...staged);
-    await git.text("merge", "--ff-only", "--quiet", to);
+    if (staged.length > 0) await git.run("reset", "--quiet", "--", ...staged);
+    await git.run("merge", "--ff-only", "--quiet", to);
   } catch (error) {
     mergeError = error;
   }
@@ -113,25 +113,25 @@ async function fastForward(git: Checkout, from: string, to: string): Promise<Omi
     const message = mergeError instanceof Error ? mergeError.message : String(mergeError);
     throw new UpdateError(`git could not update the course: ${message}`, "Everything is as it was before.");
   }
-  const commits = Number(await git.text("rev-list", "--count", `${from}..${to}`));
+  const commits = Number(await git.run("rev-list", "--count", `${from}..${to}`));
   return { commits, answers, chapters };
 }
 
 /** Fetches, and returns the commits of HEAD and its upstream. */
 async function fetchUpstream(git: Checkout): Promise<{ readonly from: string; readonly to: string }> {
-  if (!(await git.isTop())) {
+  if (!(await git.isTopLevel())) {
     throw new UpdateError(
       "this copy of the course was not made with git clone, so git cannot update it",
       `To update, ${recloneAdvice}`,
     );
   }
-  const upstream = await git.ask("rev-parse", "--symbolic-full-name", "@{upstream}");
+  const upstream = await git.tryRun("rev-parse", "--symbolic-full-name", "@{upstream}");
   if (upstream === null) {
     const remedy = "Choose the branch that you got with git clone: git switch main";
     throw new UpdateError("git does not know where newer versions of this branch come from", remedy);
   }
   try {
-    await git.text("fetch", "--quiet");
+    await git.run("fetch", "--quiet");
   } catch (error) {
     const message = error instanceof Error ? error.message.split("\n").at(-1) : "";
     throw new UpdateError(
@@ -139,7 +139,7 @@ async function fetchUpstream(git: Checkout): Promise<{ readonly from: string; re
       "Nothing has changed. Try again later.",
     );
   }
-  return { from: await git.text("rev-parse", "HEAD"), to: await git.text("rev-parse", "@{upstream}") };
+  return { from: await git.run("rev-parse", "HEAD"), to: await git.run("rev-parse", "@{upstream}") };
 }
 
 interface LocalChanges {
@@ -156,8 +156,8 @@ interface LocalChanges {
  * @throws UpdateError if the update would overwrite changed files other than answers, notebooks and the lock file
  */
 async function classifyLocalChanges(git: Checkout, from: string, to: string): Promise<LocalChanges> {
-  const incomingPaths = new Set((await git.text("diff", "--name-only", "--no-renames", "-z", from, to)).split("\0"));
-  const status = await git.bytes("status", "--porcelain", "--no-renames", "--untracked-files=all", "-z");
+  const incomingPaths = new Set((await git.run("diff", "--name-only", "--no-renames", "-z", from, to)).split("\0"));
+  const status = await git.runForBytes("status", "--porcelain", "--no-renames", "--untracked-files=all", "-z");
   const entries = status.toString().split("\0").filter(Boolean);
   const learnerPaths = entries.map((entry) => entry.slice(3)).filter((path) => existsSync(join(git.folder, path)));
   const moved = learnerPaths.filter((path) => incomingPaths.has(path));
@@ -183,12 +183,12 @@ async function moveEditsToCopy(path: string, from: string, git: Checkout): Promi
   const name = path.slice("notebooks/".length);
   const original = await git.fileAt(from, path);
   if (original === null || !isChapter(name, content)) {
-    await keepAside(git.folder, path, content, new Date());
+    await backUpContent(git.folder, path, content, new Date());
     return;
   }
   const copies = new ChapterCopies({ course: git.folder, learner: git.folder });
   // If a copy exists, `refresh` merges the edits into it, as it would merge a newer chapter.
-  if ((await copies.find(name)) === null) await copies.put(name, content, baseOf(original));
-  else if ((await copies.base(name))?.file === digest(content)) await copies.writeBase(name, baseOf(original));
-  else await keepAside(git.folder, path, content, new Date());
+  if ((await copies.refresh(name)) === null) await copies.put(name, content, chapterDigestsOf(original));
+  else if ((await copies.readBase(name))?.file === digest(content)) await copies.writeBase(name, chapterDigestsOf(original));
+  else await backUpContent(git.folder, path, content, new Date());
 }

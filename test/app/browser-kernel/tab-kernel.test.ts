@@ -157,7 +157,7 @@ test("the solutions are fetched for a call of capstone alone, and once for each 
   };
   const fresh = new TabKernel({ ...builtFiles, text });
   const fetched = async (code: string): Promise<number> => {
-    expect(await fresh.prepare(code)).toBe(true);
+    expect(await fresh.executeSilently(code)).toBe(true);
     return asked.filter((name) => name === "solutions.json").length;
   };
   expect(await fetched('"20-capstone/shard-router"; // for the capstone')).toBe(0);
@@ -170,7 +170,7 @@ test("the solutions are fetched for a call of capstone alone, and once for each 
 
 test("an exercise can be played before any cell has run", async () => {
   const fresh = new TabKernel(builtFiles);
-  await fresh.prepare('import "distlab";');
+  await fresh.executeSilently('import "distlab";');
   const answer = await fresh.ask("distlab.begin-exercise", { exercise: "13-paxos/forgetful-acceptor" });
   fresh.close();
   expect(answer).toMatchObject({ kind: "changed" });
@@ -197,7 +197,7 @@ test.each(["exercises.json", "compile.js"])(
 
 test("TypeScript's objections to an answer are told, but not those that a newer compiler would not have", async () => {
   const faultsIn = async (content: string) => {
-    const faults = await compiler.typeFaults({ path: "/course/exercises/05-two-generals/mine.ts", content });
+    const faults = await compiler.findTypeErrors({ path: "/course/exercises/05-two-generals/mine.ts", content });
     return faults.map(({ line, message }) => `${line} ${message}`);
   };
   const wrong = 'import type { Data } from "distlab";\nconst data: Data = 1;\nconst text: string = data.length;\ntexd;';

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCluster } from "../../../app/cli/cluster/run";
 import type { Context } from "../../../app/cli/context";
 import { Writer } from "../../../app/cli/terminal";
-import { protocolNamed } from "../../../app/cluster/catalogue";
+import { findProtocol } from "../../../app/cluster/catalogue";
 import { bundled } from "../cluster/bundled";
 import type { Bundled } from "../cluster/bundled";
 import { commandLine, TextSink } from "./fakes";
@@ -57,7 +57,7 @@ async function run(
   writeFileSync(join(folder, "script"), script.join("\n"));
   const all = { fsync: "batched", script: "script", ...flags } as const;
   try {
-    const exitCode = await runCluster(protocolNamed(protocol), all, context, program.entry);
+    const exitCode = await runCluster(findProtocol(protocol), all, context, program.entry);
     return { exitCode, out: out.text, error: error.text, left: existsSync(join(folder, ".distlab/clusters")) };
   } finally {
     if (!flags.keep) rmSync(folder, { recursive: true, force: true });

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Context, Kernel } from "../../../app/cli/context";
-import { doctor } from "../../../app/cli/doctor/doctor";
+import { runDoctor } from "../../../app/cli/doctor/doctor";
 import type { Finding } from "../../../app/cli/doctor/findings";
-import { thisMachine } from "../../../app/cli/doctor/machine";
+import { localMachine } from "../../../app/cli/doctor/machine";
 import { findChromium } from "../../../app/cli/doctor/optional";
 import type { Machine } from "../../../app/cli/doctor/machine";
 import { Writer } from "../../../app/cli/terminal";
@@ -23,7 +23,7 @@ const complete: Machine = {
   nodeVersion: "20.19.0",
   platform: "linux",
   find: (program) => (programs.includes(program) ? `/usr/bin/${program}` : undefined),
-  ask: () => "",
+  run: () => "",
   // Installed with npm, not with another package manager.
   exists: (path) => !/\.(?:modules\.yaml|yarn-integrity)$/.test(path),
   read(path) {
@@ -63,10 +63,10 @@ async function examine(
     onInterrupt: () => () => {},
   };
   const machine = { ...complete, ...changes };
-  const exitCode = await doctor(true, context, machine);
+  const exitCode = await runDoctor(true, context, machine);
   const findings = JSON.parse(out.text) as Finding[];
   out.text = "";
-  await doctor(false, context, machine);
+  await runDoctor(false, context, machine);
   return { exitCode, findings, table: out.text, bad: findings.filter(({ status }) => status !== "ok") };
 }
 
@@ -101,7 +101,7 @@ describe("what the course needs: a cross, a remedy and exit code 1", () => {
     ],
     [
       "a stale build",
-      { ask: (_: string, args: readonly string[]) => (args.includes("--stale") ? "page" : "") },
+      { run: (_: string, args: readonly string[]) => (args.includes("--stale") ? "page" : "") },
       "build",
       "older than the source",
       "npm run build",
@@ -183,7 +183,7 @@ describe("what is optional: a dash, what needs it, and exit code 0", () => {
     ],
     [
       "no nbclient",
-      { ask: (_program, args) => (args[1] === "import nbclient" ? undefined : "") },
+      { run: (_program, args) => (args[1] === "import nbclient" ? undefined : "") },
       "nbclient",
       "test:jupyter",
       "python3-nbclient",
@@ -198,7 +198,7 @@ describe("what is optional: a dash, what needs it, and exit code 0", () => {
     ["no bubblewrap", lacking("bwrap"), "sandbox", "unshare works", "bubblewrap"],
     [
       "bubblewrap that may not",
-      { ask: (program) => (program.endsWith("bwrap") ? undefined : "") },
+      { run: (program) => (program.endsWith("bwrap") ? undefined : "") },
       "sandbox",
       "does not let it",
       "namespaces",
@@ -206,7 +206,7 @@ describe("what is optional: a dash, what needs it, and exit code 0", () => {
     [
       "bubblewrap on Ubuntu 24.04",
       {
-        ask: (program) => (program.endsWith("bwrap") ? undefined : ""),
+        run: (program) => (program.endsWith("bwrap") ? undefined : ""),
         read: (path) => (path.endsWith("apparmor_restrict_unprivileged_userns") ? "1\n" : complete.read(path)),
       },
       "sandbox",
@@ -216,7 +216,7 @@ describe("what is optional: a dash, what needs it, and exit code 0", () => {
     ["no etcd", lacking("etcd"), "etcd", "etcd", "etcd-server"],
     [
       "an old etcd",
-      { ask: (program) => (program.endsWith("etcd") ? "etcd Version: 3.2.17\nGit SHA: x" : "") },
+      { run: (program) => (program.endsWith("etcd") ? "etcd Version: 3.2.17\nGit SHA: x" : "") },
       "etcd",
       "3.2.17 at /usr/bin/etcd; 3.3 or newer",
       "etcd-server",
@@ -261,11 +261,11 @@ test.each([
 });
 
 test("this machine: programs are found on PATH, folders and ports are tried", async () => {
-  const machine = thisMachine(process.env);
+  const machine = localMachine(process.env);
   expect(machine.find("node")).toBeDefined();
   expect(machine.find("no-such-program-here")).toBeUndefined();
-  expect(machine.ask(process.execPath, ["-p", "1 + 1"])).toBe("2");
-  expect(machine.ask(process.execPath, ["-e", "process.exit(3)"])).toBeUndefined();
+  expect(machine.run(process.execPath, ["-p", "1 + 1"])).toBe("2");
+  expect(machine.run(process.execPath, ["-e", "process.exit(3)"])).toBeUndefined();
   expect(machine.whyUnwritable("/no/such/folder")).toContain("ENOENT");
   const { createServer } = await import("node:net");
   const server = createServer();

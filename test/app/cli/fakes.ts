@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Context, Kernel, KernelWanted } from "../../../app/cli/context";
+import type { Context, Kernel, KernelRequest } from "../../../app/cli/context";
 import { runCommandLine } from "../../../app/cli/program";
 import { Writer } from "../../../app/cli/terminal";
 import type { Environment, Sink } from "../../../app/cli/terminal";
@@ -61,7 +61,7 @@ export interface CommandLineOptions {
   /** The learner's folder, relative to the course. Default: the course itself. */
   readonly learner?: string;
   /** Default: a `FakeKernel`. */
-  readonly startKernel?: (wanted: KernelWanted) => Promise<Kernel>;
+  readonly startKernel?: (wanted: KernelRequest) => Promise<Kernel>;
 }
 
 /** A course of its own and a way to type commands in it. */
@@ -75,7 +75,7 @@ export function commandLine(options: CommandLineOptions = {}) {
     writeFileSync(path(name), formatNotebook(fromText(text)));
   }
   const kernels: FakeKernel[] = [];
-  const wanted: KernelWanted[] = [];
+  const wanted: KernelRequest[] = [];
   /** For a command that goes on until Ctrl-C. */
   const start = (...args: string[]) => {
     let interrupt = () => {};

@@ -20,7 +20,7 @@ import { Writer } from "../../../app/cli/terminal";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { digest } from "../../../app/work/disk/files";
 import { DiskStore } from "../../../app/work/disk/disk-store";
-import { keptTexts } from "../../../app/work/kept";
+import { readBackups } from "../../../app/work/kept";
 import { TextSink } from "./fakes";
 
 const repository = join(import.meta.dirname, "../../..");
@@ -83,7 +83,7 @@ describe("a copy of the first edition, without its history", () => {
   test("the chapter is today's, with the learner's text and what it showed", async () => {
     await type("import", sample);
     const places = { course: repository, learner };
-    const copy = readFileSync((await new ChapterCopies(places).find("09-sharding.ipynb"))!, "utf8");
+    const copy = readFileSync((await new ChapterCopies(places).refresh("09-sharding.ipynb"))!, "utf8");
     expect(copy).toContain(String.raw`console.log(\"my own line\");`);
     expect(copy).toContain('"my own line\\n"');
     const chapter = JSON.parse(readFileSync(join(repository, "notebooks/09-sharding.ipynb"), "utf8")) as {
@@ -287,7 +287,7 @@ describe("a file of saved work, from the course in a browser", () => {
     const former = { [id]: [{ at, content: "export const first = 1;\n" }], "../../x": [{ at, content: "" }] };
     write("work.json", work({ ".distlab/kept-answers.json": JSON.stringify(former) }));
     expect((await type("import", "work.json")).exitCode).toBe(0);
-    const kept = await keptTexts(new DiskStore({ course, learner }), `exercises/${id}.ts`);
+    const kept = await readBackups(new DiskStore({ course, learner }), `exercises/${id}.ts`);
     const texts = kept.map((one) => [one.at, one.content]);
     expect(texts).toEqual([[at, "export const first = 1;\n"]]);
   });
@@ -298,7 +298,7 @@ describe("a file of saved work, from the course in a browser", () => {
       0,
       expect.stringContaining("Progress: 2 cells run, 1 prediction, points of 1 ex"),
     ]);
-    const known = await keptTexts(new DiskStore({ course, learner }), "exercises/05-two-generals/find-disagreement.ts");
+    const known = await readBackups(new DiskStore({ course, learner }), "exercises/05-two-generals/find-disagreement.ts");
     expect(known.map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
     expect(mine("exercises/05-two-generals/find-disagreement.ts")).toBe("export const second = 2;\n");
     expect(mine("notebooks/my-notes.ipynb")).toContain("'my own'");

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { progressInLines } from "../../../app/cli/own/run";
+import { createProgressLogger } from "../../../app/cli/own/run";
 import { Writer } from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 
@@ -72,7 +72,7 @@ describe("a handler that never returns is named, with its line", () => {
 
 test("a long search writes a line now and then where there is no terminal, and the advice once", () => {
   const sink = new TextSink(false, 80);
-  const tell = progressInLines({ error: new Writer(sink, {}) });
+  const tell = createProgressLogger({ error: new Writer(sink, {}) });
   for (const milliseconds of [4000, 5000, 6000, 21_000])
     tell({ distinct: milliseconds, generated: 0, waiting: 1, depth: 2, milliseconds });
   expect(sink.text).toMatch(/^exploring: 5,000 states.*\n.*firings.*\nexploring: 21,000 states.*\n$/);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { describeResult } from "../../../app/cli/run/report";
 import { Writer } from "../../../app/cli/terminal";
-import { baseOf } from "../../../app/work/disk/chapter-base";
+import { chapterDigestsOf } from "../../../app/work/disk/chapter-base";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import { fromText } from "../../../app/notebook/text-form";
@@ -88,7 +88,7 @@ describe("a chapter that the learner has edited", () => {
     const line = commandLine({ chapters: { "05-two-generals": good } });
     const copy = Buffer.from(formatNotebook(fromText(good.replace("print 2", "print mine"))));
     const copies = new ChapterCopies({ course: line.root, learner: line.root });
-    await copies.put("05-two-generals.ipynb", copy, baseOf(readFileSync(line.path("05-two-generals"))));
+    await copies.put("05-two-generals.ipynb", copy, chapterDigestsOf(readFileSync(line.path("05-two-generals"))));
     return line;
   };
 

@@ -98,7 +98,7 @@ test("the mutants runner judges the solution of each stage by the stages up to i
   const { root, write, read } = learner();
   write(read(`test/exercises/${id}.ts`), `solutions/${id}.stage-2.ts`);
   const { right, stub } = await examine(root, id);
-  expect([stub, ...right].map(({ fault }) => fault?.slice(0, 13))).toEqual([
+  expect([stub, ...right].map(({ problem: fault }) => fault?.slice(0, 13))).toEqual([
     undefined,
     undefined,
     undefined,

@@ -1,6 +1,6 @@
 /** The terminal's helpers: widths, columns, times, the line that is written over. */
 import { describe, expect, test } from "vitest";
-import { bar, columns, counted, duration, StatusLine, truncate, Writer } from "../../../app/cli/terminal";
+import { formatProgressBar, alignColumns, formatCount, formatDuration, StatusLine, truncate, Writer } from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 
 test.each([
@@ -12,7 +12,7 @@ test.each([
   [72_400, "72 s"],
   [303_000, "5 min 3 s"],
 ])("%d ms is told as %s", (milliseconds, told) => {
-  expect(duration(milliseconds)).toBe(told);
+  expect(formatDuration(milliseconds)).toBe(told);
 });
 
 test("columns are padded by what is seen, so colours do not push them", () => {
@@ -20,12 +20,12 @@ test("columns are padded by what is seen, so colours do not push them", () => {
     ["a", "\u001B[31mred\u001B[39m", "x"],
     ["bbb", "r", ""],
   ];
-  expect(columns(rows)).toEqual(["a    \u001B[31mred\u001B[39m  x", "bbb  r"]);
+  expect(alignColumns(rows)).toEqual(["a    \u001B[31mred\u001B[39m  x", "bbb  r"]);
 });
 
 test("a bar is always as wide", () => {
-  expect([-1, 0, 0.5, 1, 2].map((share) => bar(share).length)).toEqual([22, 22, 22, 22, 22]);
-  expect(bar(0.5)).toBe("[██████████░░░░░░░░░░]");
+  expect([-1, 0, 0.5, 1, 2].map((share) => formatProgressBar(share).length)).toEqual([22, 22, 22, 22, 22]);
+  expect(formatProgressBar(0.5)).toBe("[██████████░░░░░░░░░░]");
 });
 
 test("truncate keeps short texts as they are and cuts by letters", () => {
@@ -34,7 +34,7 @@ test("truncate keeps short texts as they are and cuts by letters", () => {
 });
 
 test("counted says one or many", () => {
-  expect([counted(1, "cell"), counted(2, "cell"), counted(0, "cell")]).toEqual(["1 cell", "2 cells", "0 cells"]);
+  expect([formatCount(1, "cell"), formatCount(2, "cell"), formatCount(0, "cell")]).toEqual(["1 cell", "2 cells", "0 cells"]);
 });
 
 describe("the status line", () => {

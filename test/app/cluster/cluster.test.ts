@@ -5,7 +5,7 @@ import { spaceTime } from "distlab";
 import { snapshots } from "../../../lib/trace/replay";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Cluster } from "../../../app/cluster/cluster";
-import { judge } from "../../../app/cluster/verdict";
+import { judgeClientHistory } from "../../../app/cluster/verdict";
 import { bundled } from "./bundled";
 import type { Bundled } from "./bundled";
 import { isAlive } from "../processes";
@@ -27,7 +27,7 @@ async function start(protocol: string, nodes: number, news: string[] = []): Prom
     nodes,
     folder,
     entry: program.entry,
-    onNews: (text) => news.push(text),
+    onFailure: (text) => news.push(text),
   });
   clusters.push(cluster);
   return cluster;
@@ -35,7 +35,7 @@ async function start(protocol: string, nodes: number, news: string[] = []): Prom
 
 async function until(cluster: Cluster, condition: () => boolean): Promise<void> {
   const deadline = cluster.nowMs + 60_000;
-  for (await cluster.look(); !condition(); await cluster.look()) {
+  for (await cluster.refreshStatus(); !condition(); await cluster.refreshStatus()) {
     if (cluster.nowMs > deadline) throw new Error(`never: ${condition.toString()}`);
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
@@ -55,19 +55,19 @@ test("a leader is killed under load, comes back, and one trace tells all of it",
   const cluster = await start("raft", 3);
   await until(cluster, () => leader(cluster) !== undefined);
   await cluster.startLoad(load);
-  await until(cluster, () => cluster.completed >= 30);
+  await until(cluster, () => cluster.completedOperations >= 30);
   const first = leader(cluster)!;
   await cluster.crash(first);
   await until(cluster, () => leader(cluster) !== undefined && leader(cluster) !== first);
-  const before = cluster.completed;
+  const before = cluster.completedOperations;
   await cluster.restart(first);
-  await until(cluster, () => cluster.completed >= before + 30);
+  await until(cluster, () => cluster.completedOperations >= before + 30);
   // The others call it again after a while, and then it hears of the new term.
   await until(cluster, () => Number(cluster.member(first)!.status?.nodes[first]?.view.fields?.["term"]) > 1);
   await cluster.stopLoad();
   await cluster.end(true);
 
-  const run = await cluster.merged();
+  const run = await cluster.mergedTrace();
   const { events } = run.trace;
   const crash = events.findIndex((event) => event.kind === "crash");
   const again = events.findIndex((event) => event.kind === "start" && event.node === first && event.saved !== null);
@@ -75,7 +75,7 @@ test("a leader is killed under load, comes back, and one trace tells all of it",
   expect(again).toBeGreaterThan(crash);
   const between = events.slice(crash + 1, again).filter((event) => "node" in event && event.node === first);
   expect(between).toEqual([]);
-  expect(judge(run.trace)).toMatchObject({ holds: true });
+  expect(judgeClientHistory(run.trace)).toMatchObject({ holds: true });
   // Everything replays: every handler was given what the trace says.
   const terms = snapshots(run).filter(({ node }) => node === first);
   expect((terms.at(-1)!.state as { currentTerm: number }).currentTerm).toBeGreaterThan(1);
@@ -86,7 +86,7 @@ test("nobody hears what the trace of a killed sender does not tell", async () =>
   const cluster = await start("raft", 3);
   await cluster.startLoad(load);
   for (let round = 1; round <= 3; round++) {
-    await until(cluster, () => cluster.completed >= round * 20 && leader(cluster) !== undefined);
+    await until(cluster, () => cluster.completedOperations >= round * 20 && leader(cluster) !== undefined);
     const node = leader(cluster)!;
     await cluster.crash(node);
     await cluster.restart(node);
@@ -127,7 +127,7 @@ test.each([
     await until(cluster, () => term() > old);
     expect(() => cluster.resume(first)).toThrow(`${first} is not paused`);
     await cluster.end(true);
-    const kinds = (await cluster.merged()).trace.events.map(({ kind }) => kind);
+    const kinds = (await cluster.mergedTrace()).trace.events.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind === "pause" || kind === "resume")).toEqual(["pause", "resume"]);
   },
   120_000,
@@ -146,7 +146,7 @@ test("a cut keeps servers apart until it is mended, and a slow link slows", asyn
   cluster.slow(others[0]!, others[1]!, 30);
   await new Promise((resolve) => setTimeout(resolve, 300));
   await cluster.end(true);
-  const { events } = (await cluster.merged()).trace;
+  const { events } = (await cluster.mergedTrace()).trace;
   const [from, to] = [events.findIndex(({ kind }) => kind === "cut"), events.findIndex(({ kind }) => kind === "heal")];
   expect(events.slice(from, to).some((event) => event.kind === "lose" && event.why === "cut")).toBe(true);
   const crossed = events
@@ -167,7 +167,7 @@ test("a cut keeps servers apart until it is mended, and a slow link slows", asyn
 
 test("when it ends, no process is left, paused ones neither", async () => {
   const cluster = await start("bully", 3);
-  const pids = cluster.all.map(({ pid }) => pid);
+  const pids = cluster.processes.map(({ pid }) => pid);
   cluster.pause("B");
   expect(pids.map(isAlive)).toEqual([true, true, true]);
   await cluster.end(false);
@@ -180,7 +180,7 @@ test("a server whose disk lost what it had confirmed does not come back, and say
   const cluster = await start("raft", 3);
   await until(cluster, () => leader(cluster) !== undefined);
   await cluster.startLoad(load);
-  await until(cluster, () => cluster.completed >= 20);
+  await until(cluster, () => cluster.completedOperations >= 20);
   await cluster.crash("A");
   const path = join(cluster.options.folder, "A.save");
   const bytes = readFileSync(path);
@@ -189,14 +189,14 @@ test("a server whose disk lost what it had confirmed does not come back, and say
   await expect(cluster.restart("A")).rejects.toThrow(
     /A could not start: .*A\.save: the save file is damaged at byte \d+/,
   );
-  const before = cluster.completed;
-  await until(cluster, () => cluster.completed > before + 20);
+  const before = cluster.completedOperations;
+  await until(cluster, () => cluster.completedOperations > before + 20);
 }, 120_000);
 
 test("a torn end of a save file is cut off, and the server catches up", async () => {
   const cluster = await start("raft", 3);
   await cluster.startLoad(load);
-  await until(cluster, () => cluster.completed >= 20);
+  await until(cluster, () => cluster.completedOperations >= 20);
   await cluster.crash("A");
   writeFileSync(join(cluster.options.folder, "A.save"), Buffer.alloc(777, 0xa5), { flag: "a" });
   await cluster.restart("A");
@@ -205,9 +205,9 @@ test("a torn end of a save file is cut off, and the server catches up", async ()
   await until(cluster, () => committed("A") >= 20);
   await cluster.stopLoad();
   await cluster.end(true);
-  const run = await cluster.merged();
+  const run = await cluster.mergedTrace();
   expect(run.trace.events.some((event) => event.kind === "condition" && /cuts 777 bytes/.test(event.what))).toBe(true);
-  expect(judge(run.trace).holds).toBe(true);
+  expect(judgeClientHistory(run.trace).holds).toBe(true);
 }, 120_000);
 
 test("what cannot be done is refused, and nothing happens", async () => {

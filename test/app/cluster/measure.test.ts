@@ -1,7 +1,7 @@
 /** Real processes, measured: killed leaders are followed by others, and the figures are those that the simulator knows. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { measureCluster, measureEtcd } from "distlab";
-import { measure } from "../../../app/cluster/measure";
+import { measureFailover } from "../../../app/cluster/measure";
 import { bundled } from "./bundled";
 import type { Bundled } from "./bundled";
 
@@ -10,7 +10,7 @@ beforeAll(async () => void (program = await bundled()));
 afterAll(() => program.remove());
 
 test("each killed leader is followed by another, after its timeout; operations take the messages that they must", async () => {
-  const figures = await measure({ nodes: 5, clients: 2, failOvers: 2, seconds: 20, seed: 1 }, program.entry);
+  const figures = await measureFailover({ nodes: 5, clients: 2, failOvers: 2, seconds: 20, seed: 1 }, program.entry);
   expect(figures.failOvers).toHaveLength(2);
   for (const { from, to, leaderMs } of figures.failOvers) {
     expect(to).not.toBe(from);

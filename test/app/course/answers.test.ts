@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { answerOrStub, prepareAnswers } from "../../../app/work/disk/answers";
-import type { Places } from "../../../app/course/places";
+import { answerOrStubPath, prepareAnswers } from "../../../app/work/disk/answers";
+import type { CourseFolders } from "../../../app/course/places";
 
 const ids = ["05-x/edited", "05-x/untouched"];
-let places: Places;
+let places: CourseFolders;
 beforeEach(() => {
   const top = mkdtempSync(join(tmpdir(), "distlab-answers-"));
   places = { course: join(top, "course"), learner: join(top, "mine") };
@@ -44,7 +44,7 @@ test("a newer course renews stubs that were never edited, leaves answers, and sa
 test("answers that somebody put into a course that can only be read are what is judged", async () => {
   const solved = join(places.course, "exercises", `${ids[0]}.ts`);
   write(solved, "solved there");
-  expect(answerOrStub(places, ids[0]!)).toBe(solved);
+  expect(answerOrStubPath(places, ids[0]!)).toBe(solved);
   await prepareAnswers(places, ids);
   expect(texts()).toEqual(["solved there", "old"]);
 });

@@ -1,20 +1,20 @@
 /** "When you say 80% sure, how often are you right?", told fairly. */
 import { expect, test } from "vitest";
-import { calibrationInWords, calibrationOf, percentsFor } from "../../../app/course/calibration";
+import { describeCalibration, calibrationOf, confidencePercentsFor } from "../../../app/course/calibration";
 
 const answers = (confidence: number | null, right: number, all: number) =>
   Array.from({ length: all }, (_, at) => ({ confidence, isRight: at < right }));
 
 test("the scale begins with a guess, which is not counted as an even chance", () => {
-  expect(percentsFor(4)).toEqual([25, 50, 60, 70, 80, 90, 99]);
-  expect(percentsFor(2)).toEqual([50, 60, 70, 80, 90, 99]);
+  expect(confidencePercentsFor(4)).toEqual([25, 50, 60, 70, 80, 90, 99]);
+  expect(confidencePercentsFor(2)).toEqual([50, 60, 70, 80, 90, 99]);
   const { levels } = calibrationOf([...answers(0.25, 1, 4), ...answers(0.5, 1, 2)]);
-  expect(levels.map(({ sure }) => sure)).toEqual([0.25, 0.5]);
+  expect(levels.map(({ confidence: sure }) => sure)).toEqual([0.25, 0.5]);
 });
 
 test("counts by how sure one was, also for answers between the page's steps", () => {
   const { levels } = calibrationOf([...answers(0.8, 3, 4), ...answers(0.78, 0, 1), ...answers(1, 2, 2)]);
-  expect(levels.map(({ sure, answers: all, right }) => [sure, right, all])).toEqual([
+  expect(levels.map(({ confidence: sure, answers: all, right }) => [sure, right, all])).toEqual([
     [0.8, 3, 5],
     [0.99, 2, 2],
   ]);
@@ -23,10 +23,10 @@ test("counts by how sure one was, also for answers between the page's steps", ()
 test("no verdict from few answers, and no curve from two points", () => {
   const few = calibrationOf(answers(0.9, 0, 9));
   expect(few.verdict).toBe("too few");
-  expect(calibrationInWords(few)).toContain("0 of 9 answers were right");
+  expect(describeCalibration(few)).toContain("0 of 9 answers were right");
   expect(calibrationOf([...answers(0.8, 30, 40), ...answers(0.9, 30, 40)]).curve).toEqual([]);
   const three = [...answers(0.5, 3, 5), ...answers(0.8, 4, 5), ...answers(0.9, 4, 5), ...answers(0.7, 1, 4)];
-  expect(calibrationOf(three).curve.map(({ sure }) => sure)).toEqual([0.5, 0.8, 0.9]);
+  expect(calibrationOf(three).curve.map(({ confidence: sure }) => sure)).toEqual([0.5, 0.8, 0.9]);
 });
 
 test("a verdict only where the difference is more than chance", () => {

@@ -2,30 +2,30 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { evening, hasEvening } from "../../../app/course/evening";
+import { eveningTour, hasEveningTour } from "../../../app/course/evening";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { outline } from "../../../app/notebook/outline";
-import { withChapters } from "../../../app/site/pages";
+import { withChapterList } from "../../../app/site/pages";
 import { exerciseIds } from "../../../lib/grade/loader";
 import { minutesOf } from "../../chapters/parts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 const notebookOf = (chapter: string) => readNotebook(JSON.parse(read(`notebooks/${chapter}.ipynb`)));
-const links = [...evening.stops, ...evening.next];
-const exercises = evening.stops.filter(({ until }) => until === null);
+const links = [...eveningTour.stops, ...eveningTour.next];
+const exercises = eveningTour.stops.filter(({ until }) => until === null);
 
-test.each(links)("$title: the link leads somewhere", ({ chapter, place }) => {
+test.each(links)("$title: the link leads somewhere", ({ chapter, target: place }) => {
   const notebook = notebookOf(chapter);
   const sections = outline(notebook).map(({ slug }) => ({ section: slug }));
   expect([null, ...sections, ...notebook.cells.map(({ id }) => ({ cell: id }))]).toContainEqual(place);
 });
 
-test.each(evening.stops.filter(({ until }) => until !== null))(
+test.each(eveningTour.stops.filter(({ until }) => until !== null))(
   "$title: the minutes up to its last heading follow the formula",
-  ({ chapter, place, until, minutes }) => {
+  ({ chapter, target: place, until, minutes }) => {
     const notebook = notebookOf(chapter);
     const headings = outline(notebook);
     const [from, to] = [
@@ -38,7 +38,7 @@ test.each(evening.stops.filter(({ until }) => until !== null))(
   },
 );
 
-test.each(exercises)("$title: it exists, and has the time that teachers allow", ({ chapter, place, minutes }) => {
+test.each(exercises)("$title: it exists, and has the time that teachers allow", ({ chapter, target: place, minutes }) => {
   const { cells } = notebookOf(chapter);
   const task = cells.findIndex(({ id }) => place !== null && "cell" in place && id === place.cell);
   const exercise = exerciseOf(cells[task + 1]!);
@@ -47,7 +47,7 @@ test.each(exercises)("$title: it exists, and has the time that teachers allow", 
 });
 
 test("it takes two and a half hours, with two exercises", () => {
-  const minutes = evening.stops.reduce((sum, stop) => sum + stop.minutes, 0);
+  const minutes = eveningTour.stops.reduce((sum, stop) => sum + stop.minutes, 0);
   expect(Math.abs(minutes - 150)).toBeLessThanOrEqual(5);
   expect(exercises).toHaveLength(2);
 });
@@ -55,13 +55,13 @@ test("it takes two and a half hours, with two exercises", () => {
 test("a site shows it without scripts, unless one of its chapters is missing", () => {
   const all = [...new Set(links.map(({ chapter }) => chapter))].map((id) => ({ id, title: id }));
   const pageWith = (chapters: typeof all): string =>
-    withChapters(read("app/page/index.html"), {
+    withChapterList(read("app/page/index.html"), {
       course: { map: { title: "A course", chapters } },
       descriptions: new Map(),
     } as never);
   expect(pageWith(all)).toContain('<a href="05-two-generals.html#section-one-row">');
   expect(pageWith(all)).toContain('<a href="14-raft-election.html#cell-task-two-leaders">');
-  expect(pageWith(all)).toContain(evening.ending);
-  expect(hasEvening(all.slice(1))).toBe(false);
-  expect(pageWith(all.slice(1))).not.toContain(evening.title);
+  expect(pageWith(all)).toContain(eveningTour.ending);
+  expect(hasEveningTour(all.slice(1))).toBe(false);
+  expect(pageWith(all.slice(1))).not.toContain(eveningTour.title);
 });

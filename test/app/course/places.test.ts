@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 import { beforeEach, expect, test } from "vitest";
-import { findPlaces } from "../../../app/course/places";
+import { findCourseFolders } from "../../../app/course/places";
 
 let base: string;
 beforeEach(() => {
@@ -21,7 +21,7 @@ function folder(...names: string[]): string {
 }
 
 const find = (course: string, cwd: string, environment = {}) =>
-  findPlaces({ course, cwd, environment, home: join(base, "home") });
+  findCourseFolders({ course, cwd, environment, home: join(base, "home") });
 
 test("in a checkout, the learner's folder is the checkout, wherever the person is", () => {
   const course = folder("clone");

@@ -1,6 +1,6 @@
 /** The predictions of chapters: what was answered, beside what was right; nothing of what was not. */
 import { expect, test } from "vitest";
-import { answeredOf, questionsIn, settledPredictions } from "../../../app/course/questions";
+import { answerStatusOf, questionsIn, settledPredictions } from "../../../app/course/questions";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 
 const about = { right: "yes", why: "It is.", formerly: { sure: "yes", gone: null } };
@@ -55,12 +55,12 @@ test("a site, which has the questions as JSON, settles them as the course's serv
 
 test("a question without an answer is not settled", () => {
   expect(settledPredictions(chapter(cell()), [])).toEqual([]);
-  expect(answeredOf(questionsIn(notebook(cell())), [])).toEqual([{ id: "05-two-generals/one", answered: false }]);
+  expect(answerStatusOf(questionsIn(notebook(cell())), [])).toEqual([{ id: "05-two-generals/one", answered: false }]);
 });
 
 test("an answer in the cell's code counts as one in the page does", () => {
   expect(settledPredictions(chapter(cell("no", 0.6)), [])[0]).toMatchObject({ confidence: 0.6, isRight: false });
-  expect(answeredOf(questionsIn(notebook(cell("no"))), [])[0]).toMatchObject({ answered: true });
+  expect(answerStatusOf(questionsIn(notebook(cell("no"))), [])[0]).toMatchObject({ answered: true });
 });
 
 test("a question is also known when its cell has no output", () => {

@@ -1,6 +1,6 @@
 /** The order in which chapters are read, and the parts that they belong to. */
 import { expect, test } from "vitest";
-import { inReadingOrder, partOf } from "../../../app/course/reading-order";
+import { inReadingOrder, partTitleOf } from "../../../app/course/reading-order";
 
 test("chapters and their exercises stand in the order of their numbers, and then of their names", () => {
   const ids = ["17-two-and-three-phase-commit/participant", "21-isolation/b", "21-isolation/a", "05-two-generals/z"];
@@ -14,7 +14,7 @@ test("notebooks without a number come last, and the list that was given stays as
 });
 
 test("a chapter belongs to the last part that has begun", () => {
-  expect(["04-a", "20-a", "21-a", "42-new", "notes"].map(partOf)).toEqual([
+  expect(["04-a", "20-a", "21-a", "42-new", "notes"].map(partTitleOf)).toEqual([
     "Why distribute, and what goes wrong",
     "In practice",
     "Further subjects",

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isSamePlace } from "../../../app/course/same-place";
+import { isSamePath } from "../../../app/course/same-place";
 
 /**
  * A system that takes `course` for `Course`, as Windows does. Its own function tells how the folder is written; Node's keeps
@@ -26,14 +26,14 @@ function folderWithLink(): readonly [folder: string, link: string] {
 
 test("a link and its folder are one place, a folder and its neighbour are not", () => {
   const [folder, link] = folderWithLink();
-  expect(isSamePlace(folder, link)).toBe(true);
-  expect(isSamePlace(folder, join(folder, ".."))).toBe(false);
-  expect(isSamePlace(join(folder, "missing"), folder)).toBe(false);
+  expect(isSamePath(folder, link)).toBe(true);
+  expect(isSamePath(folder, join(folder, ".."))).toBe(false);
+  expect(isSamePath(join(folder, "missing"), folder)).toBe(false);
 });
 
 test("on Windows a name may be typed in other letters than it has", () => {
   const [folder] = folderWithLink();
   const typed = join(folder, "../course");
   expect(realpathSync.native(typed)).toBe(realpathSync.native(folder));
-  expect(isSamePlace(typed, folder)).toBe(true);
+  expect(isSamePath(typed, folder)).toBe(true);
 });

@@ -2,20 +2,20 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findables } from "../../../app/course/find";
+import { buildSearchIndex } from "../../../app/course/find";
 import { CourseReader } from "../../../app/course/map";
-import { isNumbered, isShortAnswer } from "../../../app/course/numbered";
+import { isNumberedChapter, isShortAnswer } from "../../../app/course/numbered";
 import { questionsBySubject } from "../../../app/page/model/questions";
 import { search } from "../../../app/page/model/search";
-import { progressAfter } from "../../../app/work/progress";
+import { applyProgressChange } from "../../../app/work/progress";
 import { commandLine } from "../cli/fakes";
 
 const root = join(import.meta.dirname, "../../..");
 const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
 const ofCourse = notebooks.filter(({ own }) => !own);
-const chapters = ofCourse.filter(({ id }) => isNumbered(id));
+const chapters = ofCourse.filter(({ id }) => isNumberedChapter(id));
 const answers = ofCourse.filter(({ id }) => isShortAnswer(id));
-const entries = await findables(ofCourse, join(root, "lib/dist"));
+const entries = await buildSearchIndex(ofCourse, join(root, "lib/dist"));
 
 test.each(answers)("$id builds on chapters, and is the first result for each of its questions", (answer) => {
   expect(chapters.map(({ id }) => id)).toEqual(expect.arrayContaining([...answer.prerequisites]));
@@ -52,8 +52,8 @@ test.each(chapters)(
 );
 
 test("reading one does not move the reader's place in the course", () => {
-  const inChapter = progressAfter({ chapters: {}, leftOff: null }, "05-two-generals", { cell: "bob" }, "2026-01-01");
-  expect(progressAfter(inChapter, "q-canary", { cell: "why" }, "2026-01-02").leftOff).toEqual(inChapter.leftOff);
+  const inChapter = applyProgressChange({ chapters: {}, leftOff: null }, "05-two-generals", { cell: "bob" }, "2026-01-01");
+  expect(applyProgressChange(inChapter, "q-canary", { cell: "why" }, "2026-01-02").leftOff).toEqual(inChapter.leftOff);
 });
 
 test("distlab list leaves them out", async () => {

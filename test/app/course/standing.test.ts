@@ -1,6 +1,6 @@
 /** When a chapter is done, and in which words the page and the command line say it. */
 import { expect, test } from "vitest";
-import { standingInWords, standingOf } from "../../../app/course/standing";
+import { formatCompletion, chapterCompletionOf } from "../../../app/course/standing";
 
 const exercise = (best: number, points: number | null = 10) => ({ best, points });
 const answered = { answered: true };
@@ -8,7 +8,7 @@ const open = { answered: false };
 
 test("a chapter is done when its exercises have passed and its predictions are answered", () => {
   const done = (exercises: ReturnType<typeof exercise>[], predictions: { answered: boolean }[]) =>
-    standingOf({ exercises, predictions }).done;
+    chapterCompletionOf({ exercises, predictions }).done;
   expect(done([exercise(10)], [answered])).toBe(true);
   expect(done([exercise(9)], [answered])).toBe(false);
   expect(done([exercise(10)], [answered, open])).toBe(false);
@@ -18,7 +18,7 @@ test("a chapter is done when its exercises have passed and its predictions are a
 });
 
 test("a file that nothing checks does not keep a chapter from being done", () => {
-  expect(standingOf({ exercises: [exercise(10), exercise(0, null)], predictions: [] })).toMatchObject({
+  expect(chapterCompletionOf({ exercises: [exercise(10), exercise(0, null)], predictions: [] })).toMatchObject({
     passed: 1,
     exercises: 1,
     done: true,
@@ -28,7 +28,7 @@ test("a file that nothing checks does not keep a chapter from being done", () =>
 test("in words", () => {
   const words = (share: number, begun: boolean) => {
     const predictions = Array.from({ length: 300 }, (_, at) => ({ answered: at < share * 300 }));
-    return standingInWords(standingOf({ exercises: [], predictions }), begun);
+    return formatCompletion(chapterCompletionOf({ exercises: [], predictions }), begun);
   };
   expect([words(0, false), words(0, true), words(0.4, true), words(1, true)]).toEqual([
     "not begun",

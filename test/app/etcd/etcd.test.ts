@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkLinearizable, models } from "distlab";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { carryOut, NobodyListens, statusOf } from "../../../app/etcd/gateway";
+import { executeOperation, NobodyListens, statusOf } from "../../../app/etcd/gateway";
 import { runEtcd } from "../../../app/etcd/run";
-import { apiOf, etcdEnvironment, etcdVersion } from "../../../app/etcd/servers";
+import { apiPrefixOf, etcdEnvironment, etcdVersion } from "../../../app/etcd/servers";
 
 let folder: string;
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), "distlab-test-etcd-"))));
@@ -21,8 +21,8 @@ test("etcd gets no settings of another one, and on arm64 the word without which 
 });
 
 test("each version is asked where it has its keys, and one that is too old is named", () => {
-  expect(["3.3.25", "3.4.23", "3.6.0", "4.0.0"].map(apiOf)).toEqual(["/v3beta", "/v3", "/v3", "/v3"]);
-  expect(() => apiOf("3.2.17")).toThrow("etcd 3.2.17 is installed here; 3.3 or newer is needed");
+  expect(["3.3.25", "3.4.23", "3.6.0", "4.0.0"].map(apiPrefixOf)).toEqual(["/v3beta", "/v3", "/v3", "/v3"]);
+  expect(() => apiPrefixOf("3.2.17")).toThrow("etcd 3.2.17 is installed here; 3.3 or newer is needed");
 });
 
 const version = etcdVersion() ?? "";
@@ -73,7 +73,7 @@ describe("the gateway", () => {
   afterAll(() => new Promise((resolve) => void server.close(resolve)));
 
   test("says keys and values in base64, and gives what the key-value model calls a result", async () => {
-    const ask = (operation: Parameters<typeof carryOut>[1]) => carryOut(address, operation, "linearizable", 5000);
+    const ask = (operation: Parameters<typeof executeOperation>[1]) => executeOperation(address, operation, "linearizable", 5000);
     expect(await ask({ kind: "get", key: "k" })).toBe("ä");
     expect(await ask({ kind: "put", key: "k", value: "ä" })).toBe(null);
     expect(await ask({ kind: "compareAndSet", key: "k", expected: "a", value: "b" })).toBe(true);
@@ -87,7 +87,7 @@ describe("the gateway", () => {
     ]);
     expect(await statusOf(address)).toEqual({ version: "3.4", leads: true });
     const older = address.replace("/v3", "/v3beta");
-    expect(await carryOut(older, { kind: "get", key: "k" }, "linearizable", 5000)).toBe("old");
+    expect(await executeOperation(older, { kind: "get", key: "k" }, "linearizable", 5000)).toBe("old");
   });
 
   test("tells a call that was never sent from one that nobody knows about", async () => {
@@ -95,11 +95,11 @@ describe("the gateway", () => {
     await new Promise<void>((resolve) => void gone.listen(0, "127.0.0.1", resolve));
     const { port } = gone.address() as AddressInfo;
     await new Promise((resolve) => void gone.close(resolve));
-    const call = carryOut(`http://127.0.0.1:${port}`, { kind: "get", key: "k" }, "linearizable", 5000);
+    const call = executeOperation(`http://127.0.0.1:${port}`, { kind: "get", key: "k" }, "linearizable", 5000);
     await expect(call).rejects.toBeInstanceOf(NobodyListens);
     const deaf = createServer(() => undefined);
     await new Promise<void>((resolve) => void deaf.listen(0, "127.0.0.1", resolve));
-    const late = carryOut(
+    const late = executeOperation(
       `http://127.0.0.1:${(deaf.address() as AddressInfo).port}`,
       { kind: "get", key: "k" },
       "linearizable",

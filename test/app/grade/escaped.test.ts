@@ -20,7 +20,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { makeJudge } from "../../../app/grade/entry";
 import { judgeAnswer } from "../../../app/grade/judge";
 import { runJudge } from "../../../app/grade/process";
-import type { Judged } from "../../../app/grade/process";
+import type { JudgeOutput } from "../../../app/grade/process";
 import { defaultLimits, findSandbox } from "../../../app/grade/sandbox";
 import type { Sandbox } from "../../../app/grade/sandbox";
 import { seccompFilter } from "../../../app/grade/seccomp";
@@ -46,7 +46,7 @@ const bare: Sandbox = {
   },
 };
 
-async function run(program: string, within: Sandbox = sandbox): Promise<Judged> {
+async function run(program: string, within: Sandbox = sandbox): Promise<JudgeOutput> {
   programs += 1;
   const entry = join(scratch, `program-${programs}.cjs`);
   const head = `const fs = require("node:fs"); const say = (word) => fs.writeSync(3, String(word) + "\\n");\n`;

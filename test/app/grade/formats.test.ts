@@ -5,7 +5,7 @@
 import MarkdownIt from "markdown-it";
 import { describe, expect, test } from "vitest";
 import { grading } from "distlab";
-import { classroom50, classroomRun, gradescope, junit, withoutPictures } from "../../../app/grade/reports/formats";
+import { classroom50Report, classroomRun, gradescopeReport, junitReport, withoutPictures } from "../../../app/grade/reports/formats";
 import { feedbackHtml, feedbackMarkdown } from "../../../app/grade/reports/feedback";
 import { classSummary } from "../../../app/grade/reports/summary";
 import { summaryHtml, summaryMarkdown } from "../../../app/grade/reports/summary-pages";
@@ -43,8 +43,8 @@ const sandbox = { level: "bubblewrap", description: "its own namespaces" };
 const written: { readonly [schema in SchemaName]?: readonly unknown[] } = {
   results: [{ sandbox, submissions: results.map(withoutPictures) }],
   summary: [classSummary(results, new Map([[greeter.id, [{ mistake: "None.", failing: "", found: "" }]]]))],
-  gradescope: results.map(gradescope),
-  classroom50: results.map((result) => classroom50(result, classroomRun({}, new Date(0)))),
+  gradescope: results.map(gradescopeReport),
+  classroom50: results.map((result) => classroom50Report(result, classroomRun({}, new Date(0)))),
 };
 
 describe.each(Object.entries(written) as [SchemaName, readonly unknown[]][])("%s", (name, values) => {
@@ -70,16 +70,16 @@ describe.each(Object.entries(written) as [SchemaName, readonly unknown[]][])("%s
 
 test("Gradescope's scores add up, and Classroom 50's tests have names of their own", () => {
   for (const result of results) {
-    const { score, tests } = gradescope(result) as { score: number; tests: { score: number }[] };
+    const { score, tests } = gradescopeReport(result) as { score: number; tests: { score: number }[] };
     expect(tests.reduce((sum, one) => sum + one.score, 0)).toBe(score);
-    const names = (classroom50(result, classroomRun({}, new Date(0))) as { tests: { "test-name": string }[] }).tests;
+    const names = (classroom50Report(result, classroomRun({}, new Date(0))) as { tests: { "test-name": string }[] }).tests;
     expect(new Set(names.map((one) => one["test-name"])).size).toBe(names.length);
   }
 });
 
 describe("JUnit", () => {
   test("is what Jenkins' schema allows, and counts what it holds", () => {
-    const xml = junit(results);
+    const xml = junitReport(results);
     expect(junitFaults(xml)).toEqual([]);
     const failures = xml.match(/<failure /g)!.length;
     expect(xml).toContain(`<testsuites name="distlab" tests="9" failures="${failures}" errors="0">`);
@@ -94,7 +94,7 @@ describe("JUnit", () => {
     [/ time="1.234"/, ' time="1 s"', "the time 1 s"],
     [/<properties>/, "& so on<properties>", "an & in & so on"],
   ])("would be refused with %s as %s", (from, to, fault) => {
-    const faults = junitFaults(junit(results).replace(from, to)).map((told) => told.replaceAll(/\s+/g, " "));
+    const faults = junitFaults(junitReport(results).replace(from, to)).map((told) => told.replaceAll(/\s+/g, " "));
     expect(faults).toContain(fault);
   });
 });

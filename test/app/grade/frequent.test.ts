@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { grading } from "distlab";
 import { frequentMistakes } from "../../../app/grade/reports/frequent";
-import { unchangedFile } from "../../../app/grade/submissions/answers";
+import { unchangedStubMessage } from "../../../app/grade/submissions/answers";
 import greeter from "../../hostile/greeter.checks";
 
 test("a mistake that is named for a check is shown with that check, not with another one that has a shorter run", () => {
@@ -17,6 +17,6 @@ test("a mistake that is named for a check is shown with that check, not with ano
 });
 
 test("a file that was handed in as it was handed out is no mistake to talk about", () => {
-  const exercise = grading.exerciseResult(greeter, [], { problems: [unchangedFile] });
+  const exercise = grading.exerciseResult(greeter, [], { problems: [unchangedStubMessage] });
   expect(frequentMistakes([{ learner: "ada", exercise }], () => [])).toEqual([]);
 });

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { changed } from "../../../app/grade/mutants/change";
+import { applyDiff } from "../../../app/grade/mutants/change";
 import { isCaughtBy } from "../../../app/grade/mutants/examine";
-import { follow } from "../../../app/grade/mutants/follow";
+import { updateDerivedFiles } from "../../../app/grade/mutants/follow";
 import { readMutants } from "../../../app/grade/mutants/read";
-import { typeFaults } from "../../../app/grade/mutants/types";
+import { typeCheckMutants } from "../../../app/grade/mutants/types";
 import { main } from "../../../app/grade/mutants-main";
 
 const solution = `export function add(left: number, right: number): number {
@@ -24,10 +24,10 @@ export function twice(number: number): number {
 describe("a change", () => {
   test("replaces, removes and adds lines, at the indentation that they have there", () => {
     const diff = ["- return sum;", "+ if (sum > 9)", "+   return 9;", "+ return sum;"].join("\n");
-    expect(changed(solution, diff)).toBe(
+    expect(applyDiff(solution, diff)).toBe(
       solution.replace("  return sum;\n", "  if (sum > 9)\n    return 9;\n  return sum;\n"),
     );
-    expect(changed(solution, "- const sum = left + right;")).toBe(
+    expect(applyDiff(solution, "- const sum = left + right;")).toBe(
       solution.replace("  const sum = left + right;\n", ""),
     );
   });
@@ -37,7 +37,7 @@ describe("a change", () => {
       "  return sum;\n  }\n\n+ // two\n  export function twice(number: number): number {\n@@\n- const sum = left + right;\n+ const sum = left;";
     // The first line of a place is indented more than the others.
     const indented = diff.replace("  return sum;", "    return sum;");
-    expect(changed(solution, indented)).toBe(
+    expect(applyDiff(solution, indented)).toBe(
       solution.replace("left + right", "left").replace("export function twice", "// two\nexport function twice"),
     );
   });
@@ -60,7 +60,7 @@ index 3ef0d2a..b1d3b64 100644
 +  return 2;
  }
 `;
-    expect(changed(solution, printed)).toBe(
+    expect(applyDiff(solution, printed)).toBe(
       solution.replace("left + right", "left - right").replace("add(number, number)", "2"),
     );
   });
@@ -78,7 +78,7 @@ index 3ef0d2a..b1d3b64 100644
     ["+ return 1;", "nothing says where"],
     ["return 1;", 'each line of a change begins with "-", "+" or a space; this one does not:\nreturn 1;'],
   ])("that does not apply says why: %s", (diff, message) => {
-    expect(() => changed(solution, diff)).toThrow(message);
+    expect(() => applyDiff(solution, diff)).toThrow(message);
   });
 });
 
@@ -115,9 +115,9 @@ describe("a course's wrong answers", () => {
 
   test("in a folder may have errors in types, as they always could; a compiler that does not run is told", async () => {
     put("test/mutants/01-sums/untyped/left.ts", "// Wrong.\n// caught by: it\nexport const add: string = 1;\n");
-    expect(await typeFaults(root, ["01-sums/untyped"])).toEqual(new Map());
+    expect(await typeCheckMutants(root, ["01-sums/untyped"])).toEqual(new Map());
     put("test/mutants/01-sums/typed.md", section("short", "```ts\nexport const add = 1;\n```"));
-    await expect(typeFaults(root, ["01-sums/typed"])).rejects.toThrow("the wrong answers could not be compiled");
+    await expect(typeCheckMutants(root, ["01-sums/typed"])).rejects.toThrow("the wrong answers could not be compiled");
   });
 
   test("may name the checks of a prediction as they were called before", () => {
@@ -135,7 +135,7 @@ describe("a course's wrong answers", () => {
       "test/mutants/01-sums/add.md",
       section("stale", change) + section("good", good) + section("good", good) + "## bare\n",
     );
-    const { mutants, faults } = readMutants(root, "01-sums/add");
+    const { mutants, errors: faults } = readMutants(root, "01-sums/add");
     expect(mutants.map(({ name }) => name)).toEqual(["good"]);
     expect(faults).toEqual([
       '01-sums/add, wrong answer "stale": this is not in the solution; copy the lines from there:\n  const product = 1;',
@@ -151,9 +151,9 @@ describe("a course's wrong answers", () => {
 
   test("a stub that was changed before it was committed says that the learner's copy is another, and replaces nothing", async () => {
     put("test/exercises/03-new/one.ts", "/** New. */\n");
-    expect((await follow(root, "03-new/one"))[0]).toBe("exercises/03-new/one.ts is the new stub");
+    expect((await updateDerivedFiles(root, "03-new/one"))[0]).toBe("exercises/03-new/one.ts is the new stub");
     put("test/exercises/03-new/one.ts", "/** Newer. */\n");
-    expect((await follow(root, "03-new/one"))[0]).toMatch(/run npx distlab reset 03-new\/one$/);
+    expect((await updateDerivedFiles(root, "03-new/one"))[0]).toMatch(/run npx distlab reset 03-new\/one$/);
     expect(readFileSync(join(root, "exercises/03-new/one.ts"), "utf8")).toBe("/** New. */\n");
   });
 

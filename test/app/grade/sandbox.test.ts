@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { howToGetBubblewrap } from "../../../app/grade/namespaces";
-import { bubblewrap, defaultLimits, findSandbox, works } from "../../../app/grade/sandbox";
+import { bubblewrap, defaultLimits, findSandbox, sandboxWorks } from "../../../app/grade/sandbox";
 
 /** What an older bubblewrap does with an option that it does not know. */
 const without = (option: string): string => `#!/bin/sh
@@ -25,11 +25,11 @@ test.for([
   const folder = mkdtempSync(join(tmpdir(), "distlab-sandbox-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const newer = bubblewrap(folder);
-  if (newer === null || !works(newer, folder)) skip("bubblewrap does not work here");
+  if (newer === null || !sandboxWorks(newer, folder)) skip("bubblewrap does not work here");
   const path = join(folder, "bwrap");
   writeFileSync(path, without(option).replaceAll(/\bbwrap (?=--help|"\$@")/g, "/usr/bin/bwrap "));
   chmodSync(path, 0o755);
-  expect(works(bubblewrap(folder, path)!, folder)).toBe(true);
+  expect(sandboxWorks(bubblewrap(folder, path)!, folder)).toBe(true);
 });
 
 const machineWith =

@@ -1,7 +1,7 @@
 /** The table of scores, as programs read it and as a spreadsheet shows it. LibreOffice 7.4 and Excel show the value of a formula such as ="00123". */
 import { expect, test } from "vitest";
 import { grading } from "distlab";
-import { shownText } from "../../../app/grade/reports/csv";
+import { unescapeCell } from "../../../app/grade/reports/csv";
 import { scoresFiles } from "../../../app/grade/reports/scores";
 import greeter from "../../hostile/greeter.checks";
 
@@ -56,7 +56,7 @@ test("what a spreadsheet would take for a number, a date or a formula is shown a
   const cells = rows.map(([learner = ""]) => learner);
   expect(cells.slice(changed.length)).toEqual(kept);
   expect(cells.slice(0, changed.length).filter((cell) => !/^="([^"]|"")*"$/.test(cell))).toEqual([]);
-  expect(cells.map(shownText)).toEqual([...changed, ...kept]);
+  expect(cells.map(unescapeCell)).toEqual([...changed, ...kept]);
 });
 
 test("programs read plain texts from the first byte; only what would run as a formula has an apostrophe", () => {

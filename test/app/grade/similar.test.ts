@@ -1,19 +1,19 @@
 /** Answers that are alike, beyond what the exercise makes alike. */
 import { expect, test } from "vitest";
 import { oncePerGroup, similarAnswers, similarHtml } from "../../../app/grade/reports/similar";
-import type { Pair } from "../../../app/grade/reports/similar";
+import type { SimilarPair } from "../../../app/grade/reports/similar";
 import { latestAnswers } from "../../../app/grade/roster/attempts";
 import { readMutants } from "../../../app/grade/mutants/read";
 import { id, right, root, stub } from "./submissions/class";
 
-const pairsIn = (answers: Readonly<Record<string, string>>): readonly Pair[] =>
+const pairsIn = (answers: Readonly<Record<string, string>>): readonly SimilarPair[] =>
   similarAnswers(
     new Map(
       Object.entries(answers).map(([learner, text]) => [learner, [{ id, name: "a.ts", source: Buffer.from(text) }]]),
     ),
     () => stub,
   );
-const names = (pairs: readonly Pair[]): readonly string[] =>
+const names = (pairs: readonly SimilarPair[]): readonly string[] =>
   pairs.map(({ sides }) => sides.map(({ learner }) => learner).join("+"));
 
 /** Another way to the same end. */
@@ -36,7 +36,7 @@ test("a copy with other names, comments and form is found, an answer of one's ow
     .replaceAll("\n", "\n\n");
   const found = pairsIn({ ada: right, bob: `// All mine.\n${renamed}`, cy: own, dan: stub, eve: stub });
   expect(names(found)).toEqual(["ada+bob"]);
-  expect(found[0]!.share).toBeGreaterThan(0.9);
+  expect(found[0]!.similarity).toBeGreaterThan(0.9);
   const html = similarHtml(found);
   expect(html).toContain("<h3>ada</h3>");
   expect(html.match(/<mark>/g)!.length).toBeGreaterThan(4);

@@ -25,7 +25,7 @@ describe("a converter that breaks", () => {
       libraryFolder: "",
       nodeTypesFolder: "",
       loadTslab(overrides) {
-        (overrides as CompilerOverrides).takeFailure = () => hidden.shift();
+        (overrides as CompilerOverrides).takeRebuildError = () => hidden.shift();
         return { createConverter, getCodeMetadata: () => ({ module: "mine" }) } as never;
       },
     });

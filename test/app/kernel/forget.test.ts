@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { Compiler } from "../../../app/kernel/compiler";
-import { installedParts } from "../../../app/kernel/tslab";
+import { nodeCompilerDependencies } from "../../../app/kernel/tslab";
 
-const compiler = new Compiler(join(import.meta.dirname, "../../.."), installedParts());
+const compiler = new Compiler(join(import.meta.dirname, "../../.."), nodeCompilerDependencies());
 afterAll(() => compiler.close());
 
 const code = `import { slider as knob, simulate } from "distlab";
@@ -31,7 +31,7 @@ test("each kind of declaration can be forgotten, and the others stay", () => {
     T: "0 as unknown as T;",
   };
   const names = Object.keys(uses);
-  const left = compiler.without(names, cell.declarations);
+  const left = compiler.removeDeclarations(names, cell.declarations);
   for (const use of Object.values(uses)) {
     expect([use, compiler.prepare(use, cell.declarations).kind]).toEqual([use, "code"]);
     expect([use, compiler.prepare(use, left).kind]).toEqual([use, "diagnostics"]);

@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { Compiler } from "../../../app/kernel/compiler";
-import { installedParts } from "../../../app/kernel/tslab";
+import { nodeCompilerDependencies } from "../../../app/kernel/tslab";
 
 const [before, root] = [process.cwd(), mkdtempSync(join(tmpdir(), "distlab-objections-"))];
 writeFileSync(join(root, "own.ts"), "export const three = 3;\n");
 // The compiler looks for files in the current folder.
 process.chdir(root);
-const compiler = new Compiler(root, installedParts());
+const compiler = new Compiler(root, nodeCompilerDependencies());
 afterAll(() => {
   compiler.close();
   process.chdir(before);
@@ -19,17 +19,17 @@ afterAll(() => {
 
 test("the imports of other cells count, and do not move the lines", () => {
   const imports = 'import {\n  three,\n} from "./own";';
-  expect(compiler.objections({ code: "three;\nthree.length;", imports }, "")).toMatchObject([
+  expect(compiler.diagnose({ code: "three;\nthree.length;", imports }, "")).toMatchObject([
     { line: 2, column: 7, isSyntax: false },
   ]);
 });
 
 test("a line for the shell is no error", () => {
-  expect(compiler.objections({ code: "!npm --version", imports: "" }, "")).toEqual([]);
+  expect(compiler.diagnose({ code: "!npm --version", imports: "" }, "")).toEqual([]);
 });
 
 test("a file that the cell imports is still handed over when the cell runs", () => {
   const code = 'import { three } from "./own";\nthree;';
-  expect(compiler.objections({ code, imports: "" }, "")).toEqual([]);
+  expect(compiler.diagnose({ code, imports: "" }, "")).toEqual([]);
   expect(compiler.compile(code, "")).toMatchObject({ sideOutputs: [{ data: expect.stringContaining("three") }] });
 });

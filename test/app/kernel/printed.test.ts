@@ -1,11 +1,11 @@
 /** The bound on what a cell prints: what is kept, what is said about the rest, and that everything stays responsive. */
 import { describe, expect, test } from "vitest";
-import { Printed, cut, megabytes, outputBytesMax } from "../../../app/kernel/printed";
+import { PrintBuffer, truncateToBytes, formatMegabytes, readOutputLimit } from "../../../app/kernel/printed";
 import { printed, useKernel, valueText, whenReady } from "./support";
 
 function collect(bytesMax: number) {
   const sent: { name: string; text: string }[] = [];
-  const output = new Printed({ bytesMax, send: (name, text) => sent.push({ name, text }) });
+  const output = new PrintBuffer({ maxBytes: bytesMax, send: (name, text) => sent.push({ name, text }) });
   return { output, text: () => sent.map(({ text }) => text).join(""), sent };
 }
 
@@ -54,20 +54,20 @@ describe("what a cell prints", () => {
 });
 
 test("a text is cut between characters", () => {
-  expect(cut("aé🗳️", 3)).toBe("aé");
-  expect(cut("aé🗳️", 6)).toBe("aé");
-  expect(cut("aé", 3)).toBe("aé");
+  expect(truncateToBytes("aé🗳️", 3)).toBe("aé");
+  expect(truncateToBytes("aé🗳️", 6)).toBe("aé");
+  expect(truncateToBytes("aé", 3)).toBe("aé");
 });
 
 test("the bound comes from the environment", () => {
-  expect(outputBytesMax({})).toBe(1_000_000);
-  expect(outputBytesMax({ DISTLAB_OUTPUT_MB: "2.5" })).toBe(2_500_000);
+  expect(readOutputLimit({})).toBe(1_000_000);
+  expect(readOutputLimit({ DISTLAB_OUTPUT_MB: "2.5" })).toBe(2_500_000);
   for (const wrong of ["0", "-1", "many", "NaN"]) {
-    expect(() => outputBytesMax({ DISTLAB_OUTPUT_MB: wrong })).toThrow(
+    expect(() => readOutputLimit({ DISTLAB_OUTPUT_MB: wrong })).toThrow(
       /DISTLAB_OUTPUT_MB is ".*"; it must be a number/,
     );
   }
-  expect([1_000_000, 1_500_000, 49_000_000].map(megabytes)).toEqual(["1 MB", "1.5 MB", "49 MB"]);
+  expect([1_000_000, 1_500_000, 49_000_000].map(formatMegabytes)).toEqual(["1 MB", "1.5 MB", "49 MB"]);
 });
 
 describe("a cell that prints 50 MB", () => {

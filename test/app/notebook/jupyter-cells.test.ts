@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { formatNotebook, parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { fromText } from "../../../app/notebook/text-form";
-import { cellMarks } from "../../../app/work/chapter-marks";
+import { computeCellDigests } from "../../../app/work/chapter-marks";
 
 const question = (id: string): string => `%% ts ${id} {"distlab":{"prediction":{"right":"One","why":"No other."}}}
 predict({ id: "05-two-generals/${id}", question: "How many?", choices: ["One", "Two"] });
@@ -47,7 +47,7 @@ test("a link to the exercise's file precedes its check", () => {
 test("reading drops these cells, so a merge finds no change against a file without them", () => {
   expect(parseNotebook(file)).toEqual(notebook);
   expect(readNotebook(JSON.parse(file))).toEqual(readNotebook(notebook));
-  expect(cellMarks(parseNotebook(file), String)).toEqual(cellMarks(notebook, String));
+  expect(computeCellDigests(parseNotebook(file), String)).toEqual(computeCellDigests(notebook, String));
   expect(formatNotebook(JSON.parse(file) as Notebook)).toBe(file);
 });
 

@@ -5,15 +5,15 @@ import { parseNotebook } from "../../../app/notebook/nbformat";
 import type { Cell } from "../../../app/notebook/nbformat";
 import {
   dependents,
-  nothingRun,
-  outdated,
+  emptyKernelValues,
+  outdatedReasonOf,
   planOf,
-  run,
-  runFailed,
-  seenBy,
+  simulateCell,
+  simulateFailedCell,
+  fingerprintsOf,
   snapshots,
 } from "../../../app/notebook/needs/needs";
-import type { CellCode, Memory } from "../../../app/notebook/needs/needs";
+import type { CellCode, MutableKernelValues } from "../../../app/notebook/needs/needs";
 
 /** Cells A, B, C … in page order. */
 const notebook = (...sources: string[]): CellCode[] =>
@@ -21,10 +21,10 @@ const notebook = (...sources: string[]): CellCode[] =>
 const edited = (cells: CellCode[], id: string, source: string) =>
   cells.map((cell) => (cell.id === id ? { ...cell, source } : cell));
 /** What a kernel holds after these cells have run in this order. */
-function kernel(cells: CellCode[], order = cells.map(({ id }) => id).join("")): Memory {
-  const values: Memory = new Map();
+function kernel(cells: CellCode[], order = cells.map(({ id }) => id).join("")): MutableKernelValues {
+  const values: MutableKernelValues = new Map();
   for (const id of order)
-    run(
+    simulateCell(
       values,
       cells.find((cell) => cell.id === id)!,
     );
@@ -32,7 +32,7 @@ function kernel(cells: CellCode[], order = cells.map(({ id }) => id).join("")): 
 }
 
 /** What runs when one presses Run, on a fresh kernel if none is given. */
-const runs = (cells: CellCode[], id: string, values = nothingRun) => planOf(cells, values, [id]).cells.join("");
+const runs = (cells: CellCode[], id: string, values = emptyKernelValues) => planOf(cells, values, [id]).cells.join("");
 const depend = (cells: CellCode[], id: string) => dependents(cells, id).join("");
 
 test.each([
@@ -177,8 +177,8 @@ test("a cell of which only an import is needed does not run for it", () => {
     'import * as os from "node:os";',
     'import type { Stats } from "node:fs";',
   ];
-  expect(planOf(cells, nothingRun, ["C"])).toEqual({ imports: imports.join("\n"), cells: ["C"], gone: [] });
-  expect(planOf(cells, nothingRun, ["D"])).toEqual({ imports: "", cells: ["B", "D"], gone: [] });
+  expect(planOf(cells, emptyKernelValues, ["C"])).toEqual({ imports: imports.join("\n"), cells: ["C"], gone: [] });
+  expect(planOf(cells, emptyKernelValues, ["D"])).toEqual({ imports: "", cells: ["B", "D"], gone: [] });
   expect(planOf(cells, kernel(cells, "AB"), ["C"])).toEqual({ imports: "", cells: ["C"], gone: [] });
 });
 
@@ -188,7 +188,7 @@ test("a function's names must exist where it is declared, though their values co
   expect(marks(cells, edited(cells, "A", "let rate = 3"))).toBe("AC");
   expect(runs(edited(cells, "A", "let rate = 3"), "B", kernel(cells))).toBe("B");
   const imports = notebook('import { join } from "node:path"; slow()', 'const path = () => join("a")');
-  expect(planOf(imports, nothingRun, ["B"])).toEqual({
+  expect(planOf(imports, emptyKernelValues, ["B"])).toEqual({
     imports: 'import { join } from "node:path";',
     cells: ["B"],
     gone: [],
@@ -232,9 +232,9 @@ test("another value of a control marks what depends on it, and not the rest of i
 
 test("a mark says why", () => {
   const cells = notebook("let a = 1", "const b = a", "b", "console.log(0)");
-  const seen = new Map([...snapshots(cells)].map(([id, snapshot]) => [id, seenBy(snapshot)]));
+  const seen = new Map([...snapshots(cells)].map(([id, snapshot]) => [id, fingerprintsOf(snapshot)]));
   const now = snapshots(edited(cells, "A", "let a = 2"));
-  const reasons = [..."ABCD"].map((id) => outdated(seen.get(id)!, now.get(id)!));
+  const reasons = [..."ABCD"].map((id) => outdatedReasonOf(seen.get(id)!, now.get(id)!));
   expect(reasons).toEqual([
     { kind: "edited" },
     { kind: "changed", name: "a", cell: "A" },
@@ -242,14 +242,14 @@ test("a mark says why", () => {
     null,
   ]);
   const early = notebook("late", "const late = 1");
-  const snapshot = run(kernel(early, "B"), early[0]!);
-  expect(outdated(seenBy(snapshot), snapshots(early).get("A")!)).toEqual({ kind: "not above", name: "late" });
+  const snapshot = simulateCell(kernel(early, "B"), early[0]!);
+  expect(outdatedReasonOf(fingerprintsOf(snapshot), snapshots(early).get("A")!)).toEqual({ kind: "not above", name: "late" });
 });
 
 test("a cell that failed has declared nothing, and may have changed what it uses", () => {
   const cells = notebook("const n = 1; const v = [n]", "v.push(2); const n = f()", "n", "v");
   const values = kernel(cells, "A");
-  runFailed(values, cells[1]!);
+  simulateFailedCell(values, cells[1]!);
   const onlyAbove = cells.filter(({ id }) => id !== "B");
   expect(runs(onlyAbove, "C", values)).toBe("C");
   expect(runs(onlyAbove, "D", values)).toBe("AD");
@@ -292,7 +292,7 @@ test("every chapter is read, and no cell needs one below it", { tags: "long" }, 
     }
     expect(snapshots(code).size).toBe(code.length);
     const last = code.at(-1)!.id;
-    expect(planOf(code, nothingRun, [last]).cells.at(-1)).toBe(last);
+    expect(planOf(code, emptyKernelValues, [last]).cells.at(-1)).toBe(last);
   }
 });
 
@@ -311,5 +311,5 @@ test("a name that nobody declares any more is gone, with what uses it; others st
 
 test("a value that was changed through another name still needs the cell that declares it", () => {
   const cells = notebook("const list = [1];", "const holder = { list };", "list.push(2);", "console.log(holder);");
-  expect(planOf(cells, nothingRun, ["D"]).cells).toEqual(["A", "B", "C", "D"]);
+  expect(planOf(cells, emptyKernelValues, ["D"]).cells).toEqual(["A", "B", "C", "D"]);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import { compareOutputs } from "../../../app/notebook/compare";
 import { pathCleaner } from "../../../app/notebook/normalise";
-import { keepUnchanged, runNotebook } from "../../../app/notebook/run";
+import { reuseUnchangedOutputs, runNotebook } from "../../../app/notebook/run";
 import type { CellResult, Progress } from "../../../app/notebook/run";
 import { fromText } from "../../../app/notebook/text-form";
 import type { Json } from "../../../app/notebook/json";
@@ -108,7 +108,7 @@ describe("the executed copy", () => {
     const notebook = chapter("%% ts a\nprint took 3 ms", "%% ts b\nprint 1");
     const { executed } = await runNotebook(notebook, fakeKernel());
     const later = await runNotebook(chapter("%% ts a\nprint took 4 ms", "%% ts b\nprint 2"), fakeKernel());
-    const kept = keepUnchanged(executed, later.executed, cleanPaths);
+    const kept = reuseUnchangedOutputs(executed, later.executed, cleanPaths);
     expect(kept.cells.map((cell) => cell["outputs"])).toEqual([[stdout("took 3 ms\n")], [stdout("2\n")]]);
   });
 });
@@ -126,10 +126,10 @@ test("what an exercise's check shows is not compared, and yet is written when it
   });
   const [old, fresh] = [showing("0 of 4, and why"), showing("0 of 4, and why, in better words")];
   expect(compareOutputs([shown("a")], [shown("b")], { mode: "exact", cleanPaths })).toBeUndefined();
-  expect(keepUnchanged(old, fresh, cleanPaths).cells[0]!["outputs"]).toEqual([
+  expect(reuseUnchangedOutputs(old, fresh, cleanPaths).cells[0]!["outputs"]).toEqual([
     shown("0 of 4, and why, in better words"),
   ]);
-  expect(keepUnchanged(old, old, cleanPaths).cells[0]!["outputs"]).toEqual([shown("0 of 4, and why")]);
+  expect(reuseUnchangedOutputs(old, old, cleanPaths).cells[0]!["outputs"]).toEqual([shown("0 of 4, and why")]);
 });
 
 describe("comparing", () => {

@@ -1,11 +1,11 @@
 /** Controls in a chapter: what their outputs hold, what stays while a cell is redrawn, and how many redraws there are. */
 import { describe, expect, test, vi } from "vitest";
-import { controlAt, controlsIn, redrawn, withMovesOf, withValue } from "../../../app/page/model/control";
+import { controlAt, controlsIn, mergeRerunOutputs, mergeControlChanges, withControlValue } from "../../../app/page/model/control";
 import { controlMime } from "../../../app/notebook/display";
 import { merge } from "../../../app/notebook/merge";
 import type { Cell, Output } from "../../../app/notebook/notebook";
 import { ChapterDocument } from "../../../app/page/state/document";
-import { Redraw } from "../../../app/page/state/redraw";
+import { RedrawScheduler } from "../../../app/page/state/redraw";
 import type { Json } from "../../../app/notebook/json";
 
 const slider = (value: number, more: Record<string, Json> = {}): Output => ({
@@ -44,7 +44,7 @@ describe("a merge of two tabs' results", () => {
     ["keeps my value where both have moved one control", cell(4, 3, "mine"), cell(5, 3, "theirs"), cell(4, 3, "mine")],
     ["keeps a move beside an edit", cell(4, 3, "mine"), cell(3, 3, "theirs", "new"), cell(4, 3, "theirs", "new")],
   ])("%s", (_what, mine, theirs, merged) => {
-    expect(merge([cell(3, 3, "old")], notebook(mine), notebook(theirs), withMovesOf).notebook.cells).toEqual([merged]);
+    expect(merge([cell(3, 3, "old")], notebook(mine), notebook(theirs), mergeControlChanges).notebook.cells).toEqual([merged]);
   });
 });
 
@@ -52,26 +52,26 @@ describe("what a cell shows while it runs again", () => {
   const shown = [slider(5), text("old"), text("rest")];
 
   test("old outputs stay until new ones take their places", () => {
-    expect(redrawn(shown, [])).toEqual(shown);
-    expect(redrawn(shown, [slider(5), text("new")])).toEqual([slider(5), text("new"), text("rest")]);
+    expect(mergeRerunOutputs(shown, [])).toEqual(shown);
+    expect(mergeRerunOutputs(shown, [slider(5), text("new")])).toEqual([slider(5), text("new"), text("rest")]);
   });
 
   test("a control keeps the reader's value, and its place in memory; another control is another one", () => {
     const given = [slider(4)];
-    expect(redrawn(shown, [slider(4)], given)[0]).toBe(shown[0]);
-    expect(redrawn(shown, [slider(4, { max: 20 })])[0]).toEqual(slider(4, { max: 20 }));
+    expect(mergeRerunOutputs(shown, [slider(4)], given)[0]).toBe(shown[0]);
+    expect(mergeRerunOutputs(shown, [slider(4, { max: 20 })])[0]).toEqual(slider(4, { max: 20 }));
   });
 
   test("a control from a saved notebook is known again, though its fields have another order there", () => {
     const { data } = slider(7) as Extract<Output, { kind: "display" }>;
     const fields = Object.entries(data[controlMime] as object).toReversed();
     const saved: Output = { kind: "display", data: { [controlMime]: Object.fromEntries(fields) }, metadata: {} };
-    expect(redrawn([saved], [slider(4)], [slider(4)])[0]).toBe(saved);
+    expect(mergeRerunOutputs([saved], [slider(4)], [slider(4)])[0]).toBe(saved);
   });
 });
 
 test("where a kernel does not know controls, they show the value that it ran with", () => {
-  expect(redrawn([slider(5)], [slider(3)])).toEqual([slider(3)]);
+  expect(mergeRerunOutputs([slider(5)], [slider(3)])).toEqual([slider(3)]);
 });
 
 describe("redraws", () => {
@@ -90,23 +90,23 @@ describe("redraws", () => {
       ends.at(-1)!();
       await new Promise((resolve) => setTimeout(resolve));
     };
-    return { redraw: new Redraw(document, { run, end, rest: () => undefined }), seen, next, end };
+    return { redraw: new RedrawScheduler(document, { run, abortDependent: end, onSettled: () => undefined }), seen, next, end };
   };
 
   test("at most one waits, and it has the newest value", async () => {
     const { redraw, seen, next } = make();
-    for (const value of [4, 5, 6, 7]) redraw.move("k", 0, value, true);
+    for (const value of [4, 5, 6, 7]) redraw.setControl("k", 0, value, true);
     await next();
-    redraw.move("k", 0, 7, false);
+    redraw.setControl("k", 0, 7, false);
     await next();
     expect(seen).toEqual([4, 7]);
   });
 
   test("a control for slow cells waits until it is let go", async () => {
     const { redraw, seen, next } = make({ onRelease: true });
-    for (const value of [4, 5]) redraw.move("k", 0, value, true);
+    for (const value of [4, 5]) redraw.setControl("k", 0, value, true);
     expect(seen).toEqual([]);
-    redraw.move("k", 0, 5, false);
+    redraw.setControl("k", 0, 5, false);
     await next();
     expect(seen).toEqual([5]);
   });
@@ -114,10 +114,10 @@ describe("redraws", () => {
   test("one that never ends is ended for a newer value, and only then", async () => {
     vi.useFakeTimers();
     const { redraw, seen, end } = make();
-    redraw.move("k", 0, 4, false);
+    redraw.setControl("k", 0, 4, false);
     await vi.advanceTimersByTimeAsync(5000);
     expect(end).not.toHaveBeenCalled();
-    redraw.move("k", 0, 5, false);
+    redraw.setControl("k", 0, 5, false);
     await vi.advanceTimersByTimeAsync(10);
     expect(end).toHaveBeenCalledOnce();
     expect(seen).toEqual([4, 5]);
@@ -126,10 +126,10 @@ describe("redraws", () => {
 
   test("a control that is gone, or has its value already, starts nothing", () => {
     const { redraw, seen } = make();
-    redraw.move("k", 0, 3, false);
-    redraw.move("k", 1, 4, false);
-    redraw.move("gone", 0, 4, false);
+    redraw.setControl("k", 0, 3, false);
+    redraw.setControl("k", 1, 4, false);
+    redraw.setControl("gone", 0, 4, false);
     expect(seen).toEqual([]);
-    expect(withValue([text("a")], 0, 4)).toEqual([text("a")]);
+    expect(withControlValue([text("a")], 0, 4)).toEqual([text("a")]);
   });
 });

@@ -1,9 +1,9 @@
 /** Jupyter's keys: what each press means. */
 import { describe, expect, test } from "vitest";
-import { bindings, nameOf, press, type Press } from "../../../app/page/keys";
+import { keyBindings, formatKeyPress, resolveKeyPress, type KeyPress } from "../../../app/page/keys";
 
-const key = (name: string, held: Partial<Press> = {}): string =>
-  nameOf({ key: name, shift: false, mod: false, alt: false, ...held });
+const key = (name: string, held: Partial<KeyPress> = {}): string =>
+  formatKeyPress({ key: name, shift: false, mod: false, alt: false, ...held });
 
 describe("keys", () => {
   test("are named alike, whatever the caps lock does", () => {
@@ -16,16 +16,16 @@ describe("keys", () => {
   });
 
   test("that act twice need both presses in a row", () => {
-    const first = press(null, "d");
+    const first = resolveKeyPress(null, "d");
     expect(first).toEqual({ command: null, pending: "d" });
-    expect(press(first.pending, "d")).toEqual({ command: "delete", pending: null });
-    expect(press(first.pending, "j")).toEqual({ command: "next", pending: null });
-    expect(press(first.pending, "0")).toEqual({ command: null, pending: "0" });
+    expect(resolveKeyPress(first.pending, "d")).toEqual({ command: "delete", pending: null });
+    expect(resolveKeyPress(first.pending, "j")).toEqual({ command: "next", pending: null });
+    expect(resolveKeyPress(first.pending, "0")).toEqual({ command: null, pending: "0" });
   });
 
   test("that mean nothing do nothing", () => {
-    expect(press(null, "q")).toEqual({ command: null, pending: null });
-    expect(press(null, "Mod-c")).toEqual({ command: null, pending: null });
+    expect(resolveKeyPress(null, "q")).toEqual({ command: null, pending: null });
+    expect(resolveKeyPress(null, "Mod-c")).toEqual({ command: null, pending: null });
   });
 
   test("do Jupyter's things", () => {
@@ -45,19 +45,19 @@ describe("keys", () => {
       c: "copy",
       v: "paste-below",
     };
-    for (const [name, command] of Object.entries(jupyter)) expect(press(null, name).command).toBe(command);
+    for (const [name, command] of Object.entries(jupyter)) expect(resolveKeyPress(null, name).command).toBe(command);
     for (const [name, command] of [
       ["i", "interrupt"],
       ["0", "restart"],
       ["d", "delete"],
     ] as const) {
-      expect(press(name, name).command).toBe(command);
+      expect(resolveKeyPress(name, name).command).toBe(command);
     }
   });
 
   test("are each bound once, and each is explained", () => {
-    const all = bindings.flatMap(({ keys }) => keys);
+    const all = keyBindings.flatMap(({ keys }) => keys);
     expect(new Set(all).size).toBe(all.length);
-    for (const { does } of bindings) expect(does).not.toBe("");
+    for (const { description: does } of keyBindings) expect(does).not.toBe("");
   });
 });

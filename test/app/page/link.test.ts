@@ -1,8 +1,8 @@
 /** Links that carry a cell's code: short, of harmless letters, and readable for ever. */
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { linkTo, readLink } from "../../../app/page/model/link";
-import { linkIn } from "../../../app/page/model/link-address";
+import { encodeLink, decodeLink } from "../../../app/page/model/link";
+import { parseLinkAddress } from "../../../app/page/model/link-address";
 
 const original = Array.from({ length: 30 }, (_, at) => `const line${at} = simulate({ seed: ${at} });`).join("\n");
 const edited = original
@@ -11,7 +11,7 @@ const edited = original
 const seed = { control: "slider", label: "seed", initial: 1, value: 417 };
 
 const read = (hash: string, text: string | undefined) =>
-  readLink(linkIn(hash)!, () => (text === undefined ? [] : [text]));
+  decodeLink(parseLinkAddress(hash)!, () => (text === undefined ? [] : [text]));
 
 const byHand = (content: unknown): string => `run-4-a_${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
 
@@ -22,7 +22,7 @@ test.each([
   ["one that the course does not have", "", "const mine = 1;\n\nmine"],
   ["one that was written anew", original, "const mine = 1;"],
 ])("%s comes out as it went in, with its controls", async (_, course, source) => {
-  const hash = await linkTo({ cells: [{ cell: "two-bobs", original: course, source, controls: [seed] }] });
+  const hash = await encodeLink({ cells: [{ cell: "two-bobs", original: course, source, controls: [seed] }] });
   expect(hash).toMatch(/^[A-Za-z0-9_-]+$/);
   expect(await read(`#${hash}`, course)).toEqual({
     cells: [{ cell: "two-bobs", original: course, source, controls: [seed] }],
@@ -31,7 +31,7 @@ test.each([
 });
 
 test("only the difference is sent", async () => {
-  const hash = await linkTo({ cells: [{ cell: "two-bobs", original, source: edited, controls: [] }] });
+  const hash = await encodeLink({ cells: [{ cell: "two-bobs", original, source: edited, controls: [] }] });
   expect(hash.length).toBeLessThan(200);
 });
 
@@ -40,14 +40,14 @@ test("a link of the first version still opens, also where the course has changed
   expect(await read(hash, "const a = 1;\nconst b = 2;")).toMatchObject({
     cells: [{ cell: "two-bobs", source: "const a = 1;\nconst b = 3;" }],
   });
-  const renewed = await readLink(linkIn(hash)!, () => ["const all = 0;", "const a = 1;\nconst b = 2;"]);
+  const renewed = await decodeLink(parseLinkAddress(hash)!, () => ["const all = 0;", "const a = 1;\nconst b = 2;"]);
   expect(renewed).toMatchObject({ isWhole: true, cells: [{ source: "const a = 1;\nconst b = 3;" }] });
 });
 
 test("when the course has changed the cell, what was written can still be read", async () => {
-  const hash = await linkTo({ cells: [{ cell: "two-bobs", original, source: edited, controls: [seed] }] });
+  const hash = await encodeLink({ cells: [{ cell: "two-bobs", original, source: edited, controls: [seed] }] });
   for (const text of [original.replace("line7", "another"), undefined]) {
-    const { isWhole, cells } = await read(hash, text);
+    const { appliesCleanly: isWhole, cells } = await read(hash, text);
     const { source, controls } = cells[0]!;
     expect({ isWhole, controls }).toEqual({ isWhole: false, controls: [] });
     expect(source).toBe(
@@ -61,13 +61,13 @@ test.each([
   ["without any code", (hash: string) => hash.replace(/_.*/, "_"), "part of it is missing or damaged"],
   ["from the future", (hash: string) => hash.replace("code-4", "code-5"), "made by a newer version"],
 ])("a link %s says so", async (_, change, why) => {
-  const hash = await linkTo({ cells: [{ cell: "two-bobs", original, source: edited, controls: [] }] });
+  const hash = await encodeLink({ cells: [{ cell: "two-bobs", original, source: edited, controls: [] }] });
   await expect(read(change(hash), original)).rejects.toThrow(why);
 });
 
 test("more code than any notebook has is neither sent nor unpacked", async () => {
   const source = "x".repeat(5_000_000);
-  const sent = linkTo({ cells: [{ cell: "two-bobs", original: "", source, controls: [] }] });
+  const sent = encodeLink({ cells: [{ cell: "two-bobs", original: "", source, controls: [] }] });
   await expect(sent).rejects.toThrow("a link can hold 200,000");
   await expect(read(byHand({ cells: [["two-bobs", "", [[0, 0, [source]]]]] }), original)).rejects.toThrow("damaged");
 });
@@ -82,7 +82,7 @@ test.each([
 
 test("a run of the course's own cell is plain data, and opens whatever the cell's text is by now", async () => {
   const run = { output: 0, changes: [{ at: 301, kind: "crash", node: "C" }], checksum: "abcde" } as const;
-  const hash = await linkTo({ cells: [{ cell: "cut", original, source: original, controls: [] }], run });
+  const hash = await encodeLink({ cells: [{ cell: "cut", original, source: original, controls: [] }], run });
   expect(hash).toMatch(/^run-4-cut_[\w-]{100,160}$/);
   expect(await read(hash, edited)).toEqual({
     cells: [{ cell: "cut", original: edited, source: edited, controls: [] }],
@@ -93,5 +93,5 @@ test("a run of the course's own cell is plain data, and opens whatever the cell'
 
 test.each(["#cell-two-bobs", "#section-one-row", "#/05-two-generals", "", "#code-1-two-bobs", "#code-1-a_b%20c"])(
   "%j is no code",
-  (hash) => expect(linkIn(hash)).toBeNull(),
+  (hash) => expect(parseLinkAddress(hash)).toBeNull(),
 );

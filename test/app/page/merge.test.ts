@@ -1,14 +1,14 @@
 /** Bringing two versions of a notebook together, and drafts: nothing written is lost. */
 import { assert, constantFrom, property, tuple, uniqueArray } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { applyDraft, draftOf, isSpent, readDraft } from "../../../app/page/model/draft";
+import { applyDraft, draftOf, isDraftRedundant, readDraft } from "../../../app/page/model/draft";
 import {
   merge,
   otherVersionOf,
-  rejectedOf,
+  rejectedTextOf,
   reopenRejected,
-  withoutMark,
-  withRejected,
+  withoutConflictMark,
+  withRejectedText,
 } from "../../../app/notebook/merge";
 import type { Cell, Notebook, Output } from "../../../app/notebook/notebook";
 
@@ -39,7 +39,7 @@ describe("a merge", () => {
     expect(merged.conflicts).toEqual(["b-other"]);
     const other = merged.notebook.cells[2]!;
     expect(otherVersionOf(other)).toBe("b");
-    expect(withoutMark(other).metadata).toEqual({});
+    expect(withoutConflictMark(other).metadata).toEqual({});
   });
 
   test("of the same change on both sides is that change", () => {
@@ -127,9 +127,9 @@ describe("a draft", () => {
   });
 
   test("is spent when the file already has its texts, or when it changes nothing", () => {
-    expect(isSpent(draftOf(saved.cells, edited), saved)).toBe(false);
-    expect(isSpent(draftOf(saved.cells, edited), edited)).toBe(true);
-    expect(isSpent(draftOf(saved.cells, saved), edited)).toBe(true);
+    expect(isDraftRedundant(draftOf(saved.cells, edited), saved)).toBe(false);
+    expect(isDraftRedundant(draftOf(saved.cells, edited), edited)).toBe(true);
+    expect(isDraftRedundant(draftOf(saved.cells, saved), edited)).toBe(true);
   });
 
   test.for([null, "", "{", "[]", "{}", '{"base":[],"cells":[{}]}', '{"base":3,"cells":[]}'])(
@@ -142,17 +142,17 @@ describe("a draft", () => {
 
 describe("the version of a cell that was not chosen", () => {
   test("can be opened again below the cell, and is chosen there like any other version", () => {
-    const kept = notebook(a, withRejected(b, "theirs"), c);
-    expect(rejectedOf(kept.cells[1]!)).toBe("theirs");
+    const kept = notebook(a, withRejectedText(b, "theirs"), c);
+    expect(rejectedTextOf(kept.cells[1]!)).toBe("theirs");
     const opened = reopenRejected(kept, "b");
     expect(sources(opened)).toEqual(["a", "b", "theirs", "c"]);
     expect(otherVersionOf(opened.cells[2]!)).toBe("b");
-    expect(rejectedOf(opened.cells[2]!)).toBeNull();
+    expect(rejectedTextOf(opened.cells[2]!)).toBeNull();
   });
 
   test("is none where nothing was chosen, or where the texts are the same again", () => {
-    expect(rejectedOf(a)).toBeNull();
-    expect(rejectedOf(withRejected(b, "b"))).toBeNull();
+    expect(rejectedTextOf(a)).toBeNull();
+    expect(rejectedTextOf(withRejectedText(b, "b"))).toBeNull();
     expect(reopenRejected(notebook(a, b), "b")).toEqual(notebook(a, b));
   });
 });

@@ -1,6 +1,6 @@
 /** Which prerequisites the course map draws. */
 import { expect, test } from "vitest";
-import { allNeeds, nearestNeeds } from "../../../app/page/model/needs";
+import { allPrerequisites, nearestPrerequisites } from "../../../app/page/model/needs";
 
 const chapter = (id: string, ...prerequisites: string[]) => ({ id, prerequisites });
 const course = [
@@ -11,7 +11,7 @@ const course = [
   chapter("11", "06", "02", "10"),
 ];
 const nearest = (id: string): readonly string[] =>
-  nearestNeeds(
+  nearestPrerequisites(
     course.find((one) => one.id === id)!,
     course,
   );
@@ -25,7 +25,7 @@ test("a prerequisite that is no chapter of this course stays", () => {
 });
 
 test("what a chapter needs by way of others is found, itself never, even in a ring", () => {
-  expect([...allNeeds("11", course)].toSorted()).toEqual(["01", "02", "06", "08", "10"]);
+  expect([...allPrerequisites("11", course)].toSorted()).toEqual(["01", "02", "06", "08", "10"]);
   const ring = [chapter("a", "b"), chapter("b", "a")];
-  expect([...allNeeds("a", ring)]).toEqual(["b"]);
+  expect([...allPrerequisites("a", ring)]).toEqual(["b"]);
 });

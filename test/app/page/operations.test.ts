@@ -1,9 +1,9 @@
 /** What one does to cells, and the way back. */
 import { describe, expect, test } from "vitest";
-import { emptyHistory, redo, remember, undo } from "../../../app/page/model/history";
+import { emptyHistory, redo, pushSnapshot, undo } from "../../../app/page/model/history";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import {
-  change,
+  updateCell,
   changeKind,
   clearOutputs,
   insertAt,
@@ -44,7 +44,7 @@ describe("cells", () => {
   });
 
   test("that become text lose their outputs", () => {
-    const ran = change(notebook, "a", { outputs: [{ kind: "stream", name: "stdout", text: "x" }], executionCount: 1 });
+    const ran = updateCell(notebook, "a", { outputs: [{ kind: "stream", name: "stdout", text: "x" }], executionCount: 1 });
     expect(changeKind(ran, "a", "markdown").cells[0]).toMatchObject({
       kind: "markdown",
       outputs: [],
@@ -62,7 +62,7 @@ describe("cells", () => {
 
 describe("undo", () => {
   test("brings a deleted cell back, with what was typed elsewhere since", () => {
-    const history = remember(emptyHistory, notebook.cells);
+    const history = pushSnapshot(emptyHistory, notebook.cells);
     const deleted = setSource(remove(notebook, "b"), "a", "typed since");
     const back = undo(history, deleted.cells)!;
     const restored = restore(deleted, back.shape);
@@ -72,7 +72,7 @@ describe("undo", () => {
   });
 
   test("brings back the order and the kind", () => {
-    const history = remember(emptyHistory, notebook.cells);
+    const history = pushSnapshot(emptyHistory, notebook.cells);
     const changed = changeKind(moveBy(notebook, "a", 1), "b", "markdown");
     const restored = restore(changed, undo(history, changed.cells)!.shape);
     expect(restored).toEqual(notebook);
@@ -80,13 +80,13 @@ describe("undo", () => {
 
   test("has an end, and forgets what was undone once something new is done", () => {
     expect(undo(emptyHistory, notebook.cells)).toBeNull();
-    const undone = undo(remember(emptyHistory, notebook.cells), [])!.history;
-    expect(redo(remember(undone, notebook.cells), [])).toBeNull();
+    const undone = undo(pushSnapshot(emptyHistory, notebook.cells), [])!.history;
+    expect(redo(pushSnapshot(undone, notebook.cells), [])).toBeNull();
   });
 
   test("keeps a hundred steps", () => {
     let history = emptyHistory;
-    for (let step = 0; step < 150; step += 1) history = remember(history, notebook.cells);
+    for (let step = 0; step < 150; step += 1) history = pushSnapshot(history, notebook.cells);
     expect(history.past).toHaveLength(100);
   });
 });

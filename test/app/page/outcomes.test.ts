@@ -1,8 +1,8 @@
 /** What a chapter holds back until its reader has predicted it. */
 import { describe, expect, test } from "vitest";
-import { heldBack } from "../../../app/page/model/outcomes";
+import { findHiddenCells } from "../../../app/page/model/outcomes";
 import type { Cell } from "../../../app/notebook/notebook";
-import { settlementOf, todaysWords } from "../../../app/notebook/prediction";
+import { predictionSolutionOf, currentChoiceText } from "../../../app/notebook/prediction";
 
 const text = (id: string, source = "Some words."): Cell => ({ ...code(id), kind: "markdown", source });
 
@@ -22,7 +22,7 @@ function code(id: string, asks?: string, mine?: string): Cell {
 const exercise = (id: string): Cell => ({ ...code(id), metadata: { distlab: { exercise: "05-two-generals/x" } } });
 
 const held = (cells: readonly Cell[], answered: readonly string[] = []): Record<string, string> =>
-  Object.fromEntries(heldBack(cells, (question) => question.mine === null && !answered.includes(question.id)));
+  Object.fromEntries(findHiddenCells(cells, (question) => question.mine === null && !answered.includes(question.id)));
 
 const chapter = [
   text("head", "## A section"),
@@ -57,17 +57,17 @@ describe("a prediction is settled", () => {
   const settlement = { right: "b", why: "So it is.", formerly: { bee: "b", gone: null } };
   const asks = (id: string): Cell => ({ ...code(id, id), metadata: { distlab: { prediction: settlement } } });
   test("in today's words, also where the answer was given in older ones", () => {
-    const known = settlementOf(asks("ask"));
-    expect(["a", "b", "bee", "gone"].map((answer) => todaysWords(answer, known))).toEqual(["a", "b", "b", "gone"]);
+    const known = predictionSolutionOf(asks("ask"));
+    expect(["a", "b", "bee", "gone"].map((answer) => currentChoiceText(answer, known))).toEqual(["a", "b", "b", "gone"]);
   });
 
   test("whether the answer or the reader's copy of the chapter says 20% or 20 %", () => {
     const about = (right: string, old = "A fifth: 20 %") => ({ right, why: "", formerly: { [old]: right } });
-    expect(todaysWords("20 %", about("20%"))).toBe("20%");
-    expect(todaysWords("20%", about("20 %"))).toBe("20 %");
-    expect(todaysWords("A fifth: 20 %", about("20%", "A fifth: 20%"))).toBe("20%");
-    expect(todaysWords("30 %", about("20%"))).toBe("30%");
-    expect(todaysWords("30 %", null)).toBe("30%");
+    expect(currentChoiceText("20 %", about("20%"))).toBe("20%");
+    expect(currentChoiceText("20%", about("20 %"))).toBe("20 %");
+    expect(currentChoiceText("A fifth: 20 %", about("20%", "A fifth: 20%"))).toBe("20%");
+    expect(currentChoiceText("30 %", about("20%"))).toBe("30%");
+    expect(currentChoiceText("30 %", null)).toBe("30%");
   });
 });
 
@@ -75,7 +75,7 @@ test("in front of a room, a text that ends with a question holds back the result
   const result: Cell = { ...code("result"), outputs: [{ kind: "stream", name: "stdout", text: "Bob, Bob" }] };
   const cells = [text("asks", "What is stored?"), result, text("why"), text("leads", "How often?"), code("ask", "one")];
   const heldOn = (isWall: boolean): readonly string[] => [
-    ...heldBack(
+    ...findHiddenCells(
       cells,
       () => false,
       () => isWall,

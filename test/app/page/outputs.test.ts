@@ -1,10 +1,10 @@
 /** How outputs grow, which type is shown, and how long texts are cut. */
 import { describe, expect, test } from "vitest";
-import { clip, displayOrder, preferred, wholeUpTo } from "../../../app/notebook/display";
+import { clip, displayOrder, preferredMime, clipThreshold } from "../../../app/notebook/display";
 import type { Notebook } from "../../../app/notebook/notebook";
 import {
   noOutputs,
-  receive,
+  applyOutputMessage,
   updateDisplay,
   type OutputMessage,
   type OutputState,
@@ -21,7 +21,7 @@ const display = (text: string, id?: string): OutputMessage => ({
 });
 const after = (...messages: OutputMessage[]): OutputState => {
   let state = noOutputs;
-  for (const message of messages) state = receive(state, message);
+  for (const message of messages) state = applyOutputMessage(state, message);
   return state;
 };
 
@@ -46,8 +46,8 @@ describe("a cell's outputs", () => {
 
   test("ignore messages that are no output", () => {
     const state = after(stream("a"));
-    expect(receive(state, { type: "status", content: { execution_state: "busy" } })).toBe(state);
-    expect(receive(state, { type: "execute_input", content: null })).toBe(state);
+    expect(applyOutputMessage(state, { type: "status", content: { execution_state: "busy" } })).toBe(state);
+    expect(applyOutputMessage(state, { type: "execute_input", content: null })).toBe(state);
   });
 
   test("keep an error's name, text and trace", () => {
@@ -71,11 +71,11 @@ describe("a cell's outputs", () => {
 
 describe("of a bundle's types", () => {
   test("a chart goes before its picture, a picture before text", () => {
-    expect(preferred({ "text/plain": "", "image/svg+xml": "", "application/vnd.vegalite.v5+json": {} })).toBe(
+    expect(preferredMime({ "text/plain": "", "image/svg+xml": "", "application/vnd.vegalite.v5+json": {} })).toBe(
       "application/vnd.vegalite.v5+json",
     );
-    expect(preferred({ "text/plain": "", "image/svg+xml": "" })).toBe("image/svg+xml");
-    expect(preferred({ "application/javascript": "alert(1)" })).toBeNull();
+    expect(preferredMime({ "text/plain": "", "image/svg+xml": "" })).toBe("image/svg+xml");
+    expect(preferredMime({ "application/javascript": "alert(1)" })).toBeNull();
   });
 
   test("none is one that runs as a script", () => {
@@ -94,12 +94,12 @@ describe("a long text", () => {
   });
 
   test("that is not long is whole", () => {
-    expect(clip(lines(wholeUpTo.lines))).toMatchObject({ head: lines(wholeUpTo.lines), hidden: 0 });
+    expect(clip(lines(clipThreshold.lines))).toMatchObject({ head: lines(clipThreshold.lines), hidden: 0 });
   });
 
   test("of one endless line is cut as well", () => {
     const { head, tail, hidden } = clip("x".repeat(1_000_000));
-    expect(head.length + tail.length).toBeLessThan(2 * wholeUpTo.characters);
+    expect(head.length + tail.length).toBeLessThan(2 * clipThreshold.characters);
     expect(hidden).toBeGreaterThan(0);
   });
 });

@@ -2,15 +2,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { anchorOf, endOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
+import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { stepsOf, type Step } from "../../../app/page/model/steps";
+import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/steps";
 import { exerciseIds } from "../../../lib/grade/loader";
 import { linksIn, planOf, rowsOf } from "./plans";
 
 const root = join(import.meta.dirname, "../../..");
-const stepsIn = (chapter: string): readonly Step[] =>
-  stepsOf(readNotebook(JSON.parse(readFileSync(join(root, `notebooks/${chapter}.ipynb`), "utf8"))));
+const stepsIn = (chapter: string): readonly PresentationStep[] =>
+  presentationStepsOf(readNotebook(JSON.parse(readFileSync(join(root, `notebooks/${chapter}.ipynb`), "utf8"))));
 
 function minutesOf(number: string): number {
   const name = readdirSync(join(root, "notebooks")).find((one) => one.startsWith(number) && one.endsWith(".ipynb"))!;
@@ -53,8 +53,8 @@ test("ninety minutes have no gap, and each part but the break is a link", () => 
 test("the presenter's notes have the same ninety minutes", () => {
   const inGuide = rowsOf(planOf("Ninety minutes")).map(([minutes, what = ""]) => [minutes, linksIn(what)[0]?.address]);
   const inNotes = lesson.map((part) => [
-    `${part.from}–${endOf(part)}`,
-    part.at && `${part.at.chapter}.html?present#${anchorOf(part.at.place)}`,
+    `${part.from}–${endMinuteOf(part)}`,
+    part.at && `${part.at.chapter}.html?present#${formatLessonAnchor(part.at.place)}`,
   ]);
   expect(inNotes).toEqual(inGuide);
 });

@@ -1,11 +1,11 @@
 /** The page's part of the player, without a browser: what was clicked, what folds, and a future as a cell. */
 import { describe, expect, test } from "vitest";
-import { cellWith } from "../../../app/page/player/as-cell";
-import { changeFor, nameOf, verbsOf } from "../../../app/page/player/choices";
-import { folded } from "../../../app/page/player/folding";
-import { withWidth } from "../../../app/page/player/fit";
-import { movesIn } from "../../../app/page/player/answer-moves";
-import { boxOf, thingAt } from "../../../app/page/player/things";
+import { generateChangedCell } from "../../../app/page/player/as-cell";
+import { interventionFor, menuTitleOf, menuLabelsOf } from "../../../app/page/player/choices";
+import { foldRepetitions } from "../../../app/page/player/folding";
+import { fitModelToWidth } from "../../../app/page/player/fit";
+import { parseAnswerMoves } from "../../../app/page/player/answer-moves";
+import { labelBoxOf, hitTest } from "../../../app/page/player/things";
 import { overlaps } from "../../../lib/draw/space/labels";
 import { playerModel } from "../../../lib/draw/player";
 import { raft } from "../../../lib/protocols/raft/complete";
@@ -21,22 +21,22 @@ describe("what lies under a click", () => {
   const [a, b, c] = lanes.map(({ x }) => x) as [number, number, number];
 
   test("a node, a message on its way, and the links between two nodes", () => {
-    expect(thingAt(model, a + 3, 80)?.thing).toEqual({ kind: "node", lane: 0 });
+    expect(hitTest(model, a + 3, 80)?.target).toEqual({ kind: "node", lane: 0 });
     const arrow = arrows.find(({ from, to, end }) => from === 0 && to === 1 && end === "head")!;
-    const found = thingAt(model, (arrow.x1 + arrow.x2) / 2, (arrow.y1 + arrow.y2) / 2 + 2)!;
-    expect(found.thing).toEqual({ kind: "message", arrow });
-    expect(nameOf(model, found.thing)).toMatch(/^\w+ · A → B$/);
+    const found = hitTest(model, (arrow.x1 + arrow.x2) / 2, (arrow.y1 + arrow.y2) / 2 + 2)!;
+    expect(found.target).toEqual({ kind: "message", arrow });
+    expect(menuTitleOf(model, found.target)).toMatch(/^\w+ · A → B$/);
     // Clicked near its head, it is still on its way.
-    const late = thingAt(model, arrow.x2 - 12, arrow.y2 - 1)!;
-    expect([late.thing.kind, late.index < arrow.ended]).toEqual(["message", true]);
-    expect(thingAt(model, 3, 80)).toBeUndefined();
+    const late = hitTest(model, arrow.x2 - 12, arrow.y2 - 1)!;
+    expect([late.target.kind, late.index < arrow.ended]).toEqual(["message", true]);
+    expect(hitTest(model, 3, 80)).toBeUndefined();
   });
 
   test("cut links can be repaired, and others are cut on both sides of the click", () => {
     const { y } = model.steps.find(({ at }) => at === 20)!;
-    const cut = thingAt(model, (b + c) / 2 + 12, y + 12)!;
-    expect(cut.thing).toEqual({ kind: "links", lane: 1 });
-    expect(verbsOf(model, cut)[0]).toBe("are repaired");
+    const cut = hitTest(model, (b + c) / 2 + 12, y + 12)!;
+    expect(cut.target).toEqual({ kind: "links", lane: 1 });
+    expect(menuLabelsOf(model, cut)[0]).toBe("are repaired");
     const possible: Possibilities = {
       kind: "possible",
       atMs: 21,
@@ -44,9 +44,9 @@ describe("what lies under a click", () => {
       messages: [],
       cuts: [{ id: 0, ids: [0], text: "A B ‖ C", words: "between A B and C" }],
     };
-    expect(changeFor(model, cut, "are repaired", possible)).toEqual({ kind: "heal", cut: 0 });
+    expect(interventionFor(model, cut, "are repaired", possible)).toEqual({ kind: "heal", cut: 0 });
     const links = { thing: { kind: "links", lane: 0 }, index: 0 } as const;
-    expect(changeFor(model, links, "lose what goes left", possible)).toEqual({
+    expect(interventionFor(model, links, "lose what goes left", possible)).toEqual({
       kind: "cut",
       from: ["B", "C"],
       to: ["A"],
@@ -57,7 +57,7 @@ describe("what lies under a click", () => {
 describe("rounds that only repeat what was seen", () => {
   const faults = [crash("A", { atMs: 900 })];
   const model = playerModel(simulate({ protocol: cluster, network: { latencyMs: 10 }, untilMs: 1500, faults }));
-  const { model: short, bands } = folded(model);
+  const { model: short, bands } = foldRepetitions(model);
 
   test("become one band each, and what matters stays in view", () => {
     expect(bands.length).toBeGreaterThan(0);
@@ -82,7 +82,7 @@ describe("rounds that only repeat what was seen", () => {
   });
 
   test("are all there again when they are opened", () => {
-    expect(folded(model, { opened: new Set(bands.map(({ at }) => at)) })).toEqual({ model, bands: [] });
+    expect(foldRepetitions(model, { expandedTimes: new Set(bands.map(({ at }) => at)) })).toEqual({ model, bands: [] });
   });
 });
 
@@ -93,7 +93,7 @@ describe("another future as a cell", () => {
   };
 
   test("the run's variable, or its whole expression, gets the new faults", () => {
-    expect(cellWith("show(player(train, { window: { fromMs: 95 } }));", changed, 161)).toBe(
+    expect(generateChangedCell("show(player(train, { window: { fromMs: 95 } }));", changed, 161)).toBe(
       `import { crash, simulate } from "distlab";
 // What if A crashes at 161 ms?
 show(player(simulate({
@@ -104,15 +104,15 @@ show(player(simulate({
 }), { begin: 161, window: { fromMs: 95 } }));`,
     );
     const whole = `import { crash, player, simulate } from "distlab";\nplayer(simulate({ label: "(" /* ) */ }));`;
-    expect(cellWith(whole, changed, 161)).toContain('...(simulate({ label: "(" /* ) */ })).options,');
+    expect(generateChangedCell(whole, changed, 161)).toContain('...(simulate({ label: "(" /* ) */ })).options,');
   });
 
   test("begins at the moment that the reader sees, and not at that of the original", () => {
-    expect(cellWith("player(run, { begin: 139 });", changed, 170.5)).toContain("}), { begin: 170.5 });");
-    expect(cellWith('player(run, { begin: "end", nodes: ["A"] });', changed, 5)).toContain(
+    expect(generateChangedCell("player(run, { begin: 139 });", changed, 170.5)).toContain("}), { begin: 170.5 });");
+    expect(generateChangedCell('player(run, { begin: "end", nodes: ["A"] });', changed, 5)).toContain(
       '{ begin: 5, nodes: ["A"] }',
     );
-    expect(cellWith("player(run, shown);", changed, 5)).toContain("}), { ...shown, begin: 5 });");
+    expect(generateChangedCell("player(run, shown);", changed, 5)).toContain("}), { ...shown, begin: 5 });");
   });
 
   test("a run that was played by hand is its original with the reader's moves", () => {
@@ -123,22 +123,22 @@ show(player(simulate({
       ["show(player(playSchedule({ protocol }, { moves: [] })));", "{ protocol }"],
     ] as const;
     for (const [source, original] of cells) {
-      const cell = cellWith(source, played, 1);
+      const cell = generateChangedCell(source, played, 1);
       expect(cell).toBe(`import { playSchedule } from "distlab";\nshow(player(playSchedule(${original}, ${moves}));`);
     }
   });
 
   test("a cell without a player of its own has none", () => {
-    expect(cellWith("failure({ protocol }, 139);", changed, 139)).toBeNull();
+    expect(generateChangedCell("failure({ protocol }, 139);", changed, 139)).toBeNull();
   });
 });
 
 test("a narrow drawing has all its lanes, and its labels lie neither on each other nor beyond its edge", () => {
   const wide = playerModel(simulate({ protocol: raft({ members: 7 }), network: { latencyMs: 10 }, untilMs: 400 }));
-  const { lanes, labels, width } = withWidth(wide, 350).layout;
+  const { lanes, labels, width } = fitModelToWidth(wide, 350).layout;
   expect([width, lanes.length, lanes.at(-1)!.x < 335]).toEqual([350, 7, true]);
   expect(labels.length).toBeGreaterThan(wide.layout.labels.length * 0.7);
-  const boxes = labels.map(boxOf);
+  const boxes = labels.map(labelBoxOf);
   expect(
     boxes.filter((box, at) => box.x + box.width > 350 || boxes.slice(at + 1).some((other) => overlaps(box, other))),
   ).toEqual([]);
@@ -146,9 +146,9 @@ test("a narrow drawing has all its lanes, and its labels lie neither on each oth
 
 test("the moves of an answer are read from its file, if they are plain data", () => {
   const file = (list: string): string => `// a: [\nexport const schedule: Move[] = ${list};\n`;
-  expect(movesIn(file("[]"))).toEqual([]);
-  expect(movesIn(file(`[\n  { kind: 'timer', node: "A", timer: "a: //" }, // A's timer: it fires\n]`))).toEqual([
+  expect(parseAnswerMoves(file("[]"))).toEqual([]);
+  expect(parseAnswerMoves(file(`[\n  { kind: 'timer', node: "A", timer: "a: //" }, // A's timer: it fires\n]`))).toEqual([
     { kind: "timer", node: "A", timer: "a: //" },
   ]);
-  expect(movesIn(file('[fire("A")]'))).toBeNull();
+  expect(parseAnswerMoves(file('[fire("A")]'))).toBeNull();
 });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type * as distlab from "distlab";
 import { expect, test } from "vitest";
 import { taskOf } from "../../../app/course/task";
-import { predictedIn, taskForButtons, withPredicted } from "../../../app/page/model/predicted";
+import { parsePredictionAnswer, taskForButtons, withPredictionField } from "../../../app/page/model/predicted";
 
 const root = join(import.meta.dirname, "../../..");
 /** The built library, which the checks load too. */
@@ -18,8 +18,8 @@ test("each prediction of the course has buttons, and its solution is the right c
   expect(predictions.length).toBeGreaterThan(10);
   for (const id of predictions) {
     const { choices = [], right } = loadExercise(root, id);
-    expect(predictedIn(stubOf(id)), id).toEqual({ prediction: "", confidence: 0, because: "" });
-    expect(predictedIn(readFileSync(exerciseFiles(root, id).solution, "utf8"))?.prediction ?? right, id).toBe(right);
+    expect(parsePredictionAnswer(stubOf(id)), id).toEqual({ prediction: "", confidence: 0, because: "" });
+    expect(parsePredictionAnswer(readFileSync(exerciseFiles(root, id).solution, "utf8"))?.prediction ?? right, id).toBe(right);
     expect(choices, id).toContain(right);
     const task = taskForButtons(taskOf(stubOf(id))!);
     expect(task, id).toContain("?");
@@ -30,14 +30,14 @@ test("each prediction of the course has buttons, and its solution is the right c
 test("any reason stays text, and the rest of the file stays as it is", () => {
   const file = `${stubOf(predictions[0]!)}// my note\n`;
   for (const because of ['a "quote" and a \\ and $& $1', "ends with a space ", '";\nexport const confidence = 7;']) {
-    const written = withPredicted(file, "because", because);
-    expect(predictedIn(written)).toEqual({ prediction: "", confidence: 0, because });
-    expect(withPredicted(written, "because", "")).toBe(file);
+    const written = withPredictionField(file, "because", because);
+    expect(parsePredictionAnswer(written)).toEqual({ prediction: "", confidence: 0, because });
+    expect(withPredictionField(written, "because", "")).toBe(file);
   }
 });
 
 test("a value that is computed is left to the editor", () => {
   const file = stubOf(predictions[0]!);
-  expect(predictedIn(file.replace("= 0;", "= 100 / 4;"))).toBeNull();
-  expect(predictedIn(file.replace('= "";', '= "a" + "b";'))).toBeNull();
+  expect(parsePredictionAnswer(file.replace("= 0;", "= 100 / 4;"))).toBeNull();
+  expect(parsePredictionAnswer(file.replace('= "";', '= "a" + "b";'))).toBeNull();
 });

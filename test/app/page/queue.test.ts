@@ -1,16 +1,16 @@
 /** The queue of runs: what is added, what an error stops, and what the reader is shown of it. */
 import { expect, test } from "vitest";
-import { batchOf, emptyQueue, nothing, queueAfter, type QueueEvent } from "../../../app/page/model/queue";
+import { batchOf, emptyQueue, emptyPreamble, reduceQueue, type QueueEvent } from "../../../app/page/model/queue";
 
 /** Capital letters are cells that the reader asks for, small ones those that a control redraws. */
-const add = (cells: string, beforehand = nothing): QueueEvent => ({
+const add = (cells: string, beforehand = emptyPreamble): QueueEvent => ({
   kind: "add",
   ids: cells.toLowerCase().split(""),
   isRedraw: cells === cells.toLowerCase(),
-  beforehand,
+  preamble: beforehand,
 });
 const next: QueueEvent = { kind: "next" };
-const after = (...events: QueueEvent[]) => events.reduce((queue, event) => queueAfter(queue, event), emptyQueue);
+const after = (...events: QueueEvent[]) => events.reduce((queue, event) => reduceQueue(queue, event), emptyQueue);
 
 test.each<[string, QueueEvent[], string]>([
   ["asking twice adds nothing", [add("AB"), add("BC")], "ABC"],
@@ -31,7 +31,7 @@ test.each<[string, QueueEvent[], string]>([
 test("the kernel gets its imports before the first cell that is added", () => {
   const imports = { imports: "import", gone: [] };
   const { waiting } = after(add("A"), add("ABC", imports));
-  expect(waiting.map(({ beforehand }) => beforehand)).toEqual([nothing, imports, nothing]);
+  expect(waiting.map(({ preamble: beforehand }) => beforehand)).toEqual([emptyPreamble, imports, emptyPreamble]);
 });
 
 test("the count is of the reader's own cells, until the queue is empty", () => {

@@ -1,7 +1,7 @@
 /** Going back to the course's text: a cell, a section, or all of it. */
 import { expect, test } from "vitest";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
-import { restored, type Extent } from "../../../app/page/model/restore";
+import { withOriginalRestored, type RestoreExtent } from "../../../app/page/model/restore";
 
 const code = (id: string, source = id): Cell => ({
   id,
@@ -15,8 +15,8 @@ const head = (id: string): Cell => ({ ...code(id, `## ${id}`), kind: "markdown" 
 const notebook = (...cells: Cell[]): Notebook => ({ cells, metadata: {}, formatMinor: 5 });
 const course = notebook(code("a"), head("One"), code("b"), code("c"), head("Two"), code("d"));
 
-const texts = (mine: Notebook, extent: Extent, id: string): string[] | null =>
-  restored(mine, course, extent, id)?.cells.map(({ source }) => source) ?? null;
+const texts = (mine: Notebook, extent: RestoreExtent, id: string): string[] | null =>
+  withOriginalRestored(mine, course, extent, id)?.cells.map(({ source }) => source) ?? null;
 
 test("one cell, and only that", () => {
   const mine = notebook(code("a", "x"), head("One"), code("b", "y"), code("own"));

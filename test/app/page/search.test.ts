@@ -1,13 +1,13 @@
 /** What the search finds, and what it puts first. */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { findables, placesIn } from "../../../app/course/find";
+import { buildSearchIndex, searchEntriesIn } from "../../../app/course/find";
 import { CourseReader } from "../../../app/course/map";
 import type { Cell } from "../../../app/notebook/notebook";
-import { noteOf, search, snippetOf } from "../../../app/page/model/search";
-import type { Findable } from "../../../app/course/contract";
+import { formatSearchNote, search, snippetOf } from "../../../app/page/model/search";
+import type { SearchIndexEntry } from "../../../app/course/contract";
 
-const entry = (kind: Findable["kind"], name: string, detail = ""): Findable => ({
+const entry = (kind: SearchIndexEntry["kind"], name: string, detail = ""): SearchIndexEntry => ({
   kind,
   name,
   detail,
@@ -37,14 +37,14 @@ test("words in any order, also with hyphens, in either spelling, and from the mi
 
 test("a typo is forgiven, and nothing is found for nonsense", () => {
   expect(names("qourum")[0]).toBe("quorum");
-  expect(noteOf(search(all, "qourum"))).toBe("Showing results for “quorum”.");
+  expect(formatSearchNote(search(all, "qourum"))).toBe("Showing results for “quorum”.");
   expect(names("zzzzzzzz")).toEqual([]);
-  expect(noteOf(search(all, "zzzzzzzz"))).toBe("The search does not know “zzzzzzzz”.");
+  expect(formatSearchNote(search(all, "zzzzzzzz"))).toBe("The search does not know “zzzzzzzz”.");
 });
 
 test("an unknown word is named, and the others are found", () => {
   expect(names("quorum giraffe")).toEqual(names("quorum"));
-  expect(noteOf(search(all, "quorum giraffe"))).toMatch(/“giraffe”\. These results are for the other words\.$/);
+  expect(formatSearchNote(search(all, "quorum giraffe"))).toMatch(/“giraffe”\. These results are for the other words\.$/);
 });
 
 test("with nothing typed yet one sees the chapters", () => {
@@ -66,7 +66,7 @@ test("a notebook gives its sections, exercises, terms and the functions that it 
     cell("run", "code", "const run = simulate({ protocol });"),
     cell("exercise", "code", 'check("12-leader-election/fencing");'),
   ];
-  const found = placesIn({ cells, metadata: {}, formatMinor: 5 });
+  const found = searchEntriesIn({ cells, metadata: {}, formatMinor: 5 });
   expect(found.map(({ kind, name, cell: at }) => [kind, name, at])).toEqual([
     ["section", "How a lease ends", "text"],
     ["exercise", "12-leader-election/fencing", "exercise"],
@@ -80,13 +80,13 @@ test("a notebook gives its sections, exercises, terms and the functions that it 
 describe("in the course itself", async () => {
   const root = join(import.meta.dirname, "../../..");
   const chapters = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
-  const course = await findables(chapters, join(root, "lib/dist"));
-  const found = (typed: string): readonly Findable[] => search(course, typed).entries;
+  const course = await buildSearchIndex(chapters, join(root, "lib/dist"));
+  const found = (typed: string): readonly SearchIndexEntry[] => search(course, typed).entries;
 
   test("a word that only the text has is found, with the words around it", () => {
     const { detail } = found("kubernetes").find(({ chapter }) => chapter === "01-why-distribute")!;
     const snippet = snippetOf(detail, search(course, "kubernetes").words);
-    expect(snippet.filter(({ isFound }) => isFound).map(({ text }) => text)).toEqual(["Kubernetes"]);
+    expect(snippet.filter(({ isMatch: isFound }) => isFound).map(({ text }) => text)).toEqual(["Kubernetes"]);
     expect(snippet.length).toBeGreaterThan(10);
   });
 

@@ -1,11 +1,11 @@
 /** A link holds every cell that makes its receiver's result the sender's, and no other. */
 import { expect, test } from "vitest";
 import type { Notebook } from "../../../app/notebook/notebook";
-import { linkTo, readLink } from "../../../app/page/model/link";
-import { linkIn } from "../../../app/page/model/link-address";
-import { codeOf } from "../../../app/page/model/cell-code";
-import { cellsToSend, notCarried, receivedIn, textsOf } from "../../../app/page/model/sent-cells";
-import { nothingRun, planOf } from "../../../app/notebook/needs/needs";
+import { encodeLink, decodeLink } from "../../../app/page/model/link";
+import { parseLinkAddress } from "../../../app/page/model/link-address";
+import { codeCellsOf } from "../../../app/page/model/cell-code";
+import { buildLinkPayload, unshareableDependencies, rebuildNotebook, sourceVersionsOf } from "../../../app/page/model/sent-cells";
+import { emptyKernelValues, planOf } from "../../../app/notebook/needs/needs";
 
 const notebookOf = (code: Record<string, string>): Notebook => ({
   cells: Object.entries(code).map(([id, source]) => {
@@ -20,9 +20,9 @@ const course = notebookOf({ seed, twice, other, shown });
 
 /** What the receiver's cells hand to `result`, and the code that the link has brought. */
 async function received(chapter: Notebook | null, mine: Notebook, id: string) {
-  const linked = await readLink(linkIn(await linkTo(cellsToSend(chapter, mine, id)))!, (one) => textsOf(chapter, one));
-  const { notebook, id: target } = receivedIn(chapter, linked);
-  const { cells } = planOf(codeOf(notebook), nothingRun, [target]);
+  const linked = await decodeLink(parseLinkAddress(await encodeLink(buildLinkPayload(chapter, mine, id)))!, (one) => sourceVersionsOf(chapter, one));
+  const { notebook, id: target } = rebuildNotebook(chapter, linked);
+  const { cells } = planOf(codeCellsOf(notebook), emptyKernelValues, [target]);
   const code = notebook.cells.flatMap((cell) => (cells.includes(cell.id) ? cell.source : []));
   let result: unknown;
   new Function("result", code.join("\n"))((value: unknown) => (result = value));
@@ -51,5 +51,5 @@ test.each([
   ['import { seed } from "./mine";', ["files or programs on your computer"]],
   ['const seed = await check("05-two-generals/x");', ["your answer to an exercise"]],
 ])("of %s a link cannot carry %j", (first, missing) => {
-  expect(notCarried(notebookOf({ first, unused: "const now = new Date();", shown }), "shown")).toEqual(missing);
+  expect(unshareableDependencies(notebookOf({ first, unused: "const now = new Date();", shown }), "shown")).toEqual(missing);
 });

@@ -1,7 +1,7 @@
 /** Terminal text, errors, exercises, outlines and predictions: the small readers of text. */
 import { describe, expect, test } from "vitest";
-import { parseAnsi, settle, stripAnsi } from "../../../app/notebook/ansi";
-import { marksOf, reasonOf, type ErrorValue } from "../../../app/page/model/errors";
+import { parseAnsi, applyControlCharacters, stripAnsi } from "../../../app/notebook/ansi";
+import { errorMarksOf, reasonOf, type ErrorValue } from "../../../app/page/model/errors";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import type { Cell } from "../../../app/notebook/notebook";
 import { fileNameFor, outline, slug } from "../../../app/notebook/outline";
@@ -34,9 +34,9 @@ describe("terminal text", () => {
   });
 
   test("lets carriage returns and backspaces rewrite the line", () => {
-    expect(settle("10%\r20%\r100%\ndone")).toBe("100%\ndone");
-    expect(settle("long\rab")).toBe("abng");
-    expect(settle("ab\b\bcd\r\n")).toBe("cd\n");
+    expect(applyControlCharacters("10%\r20%\r100%\ndone")).toBe("100%\ndone");
+    expect(applyControlCharacters("long\rab")).toBe("abng");
+    expect(applyControlCharacters("ab\b\bcd\r\n")).toBe("cd\n");
   });
 
   test("that was made to harm ends", () => {
@@ -57,7 +57,7 @@ describe("an error's lines", () => {
   });
 
   test("come from the compiler's messages, all of them", () => {
-    expect(marksOf(error("3:15 - Property 'x' does not exist.\n7:1 - Cannot find name 'y'."), 4)).toEqual([
+    expect(errorMarksOf(error("3:15 - Property 'x' does not exist.\n7:1 - Cannot find name 'y'."), 4)).toEqual([
       { line: 3, column: 15, message: "Property 'x' does not exist." },
       { line: 7, column: 1, message: "Cannot find name 'y'." },
     ]);
@@ -70,17 +70,17 @@ describe("an error's lines", () => {
       "    at lead (cell [5]:2:23)",
       "    at cell [5]:6:1",
     ];
-    expect(marksOf(error("far", trace), 5)).toEqual([{ line: 2, column: 23, message: "RangeError: far" }]);
+    expect(errorMarksOf(error("far", trace), 5)).toEqual([{ line: 2, column: 23, message: "RangeError: far" }]);
   });
 
   test("are found in an unchanged tslab's trace, with colours around them", () => {
-    expect(marksOf(error("x", [`${escape}31mat evalmachine.<anonymous>:4:7${escape}39m`]), 1)).toMatchObject([
+    expect(errorMarksOf(error("x", [`${escape}31mat evalmachine.<anonymous>:4:7${escape}39m`]), 1)).toMatchObject([
       { line: 4, column: 7 },
     ]);
   });
 
   test("are none where the error does not say", () => {
-    expect(marksOf(error("x", ["at node:fs:1:2"]), 1)).toEqual([]);
+    expect(errorMarksOf(error("x", ["at node:fs:1:2"]), 1)).toEqual([]);
   });
 });
 

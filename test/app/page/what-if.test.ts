@@ -19,16 +19,16 @@ async function offered(seed: number) {
     if (request.change) changes.push(request);
     return Promise.resolve(answerRequest(request));
   });
-  whatIf.noteRun(/data-distlab-player="(\w+)"/.exec(bundle["text/html"] as string)![1]!);
-  whatIf.noteMoment(12, 0);
-  await whatIf.offerNow();
+  whatIf.setRun(/data-distlab-player="(\w+)"/.exec(bundle["text/html"] as string)![1]!);
+  whatIf.setPosition(12, 0);
+  await whatIf.offerChoices();
   return { whatIf, changes };
 }
 
 test("a click on what was pointed at asks nothing more, and its future can be changed again", async () => {
   const { whatIf, changes } = await offered(1);
-  whatIf.prepare(crashOf("C"));
-  whatIf.prepare(crashOf("A"));
+  whatIf.prefetch(crashOf("C"));
+  whatIf.prefetch(crashOf("A"));
   await vi.runAllTimersAsync();
   expect(whatIf.future.value).toBeNull();
   await whatIf.change(crashOf("A"));
@@ -42,7 +42,7 @@ test("a click on what was pointed at asks nothing more, and its future can be ch
 
 test("a click on something else gets its own future", async () => {
   const { whatIf } = await offered(2);
-  whatIf.prepare(crashOf("A"));
+  whatIf.prefetch(crashOf("A"));
   await vi.runAllTimersAsync();
   await whatIf.change(crashOf("B"));
   expect(whatIf.future.value!.changes).toMatchObject([crashOf("B")]);
@@ -50,9 +50,9 @@ test("a click on something else gets its own future", async () => {
 
 test("a future is worked out anew after the cell has run again", async () => {
   const { whatIf, changes } = await offered(3);
-  whatIf.prepare(crashOf("A"));
+  whatIf.prefetch(crashOf("A"));
   await vi.runAllTimersAsync();
-  whatIf.noteRun(whatIf.momentAt().player);
+  whatIf.setRun(whatIf.momentAt().player);
   await whatIf.change(crashOf("A"));
   expect(changes).toHaveLength(2);
 });
@@ -64,6 +64,6 @@ test("only the click on Show code runs the cell for the lines of a run that the 
     return Promise.resolve({ kind: "unknown" });
   });
   whatIf.showCode(true);
-  expect([await whatIf.lines(0), await whatIf.lines(0)]).toEqual([{ kind: "unknown" }, { kind: "unknown" }]);
+  expect([await whatIf.fetchLines(0), await whatIf.fetchLines(0)]).toEqual([{ kind: "unknown" }, { kind: "unknown" }]);
   expect(mayRun).toEqual([true, false]);
 });

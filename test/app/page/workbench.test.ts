@@ -6,7 +6,7 @@ import { exerciseOf } from "../../../app/notebook/exercise";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { attemptsChart } from "../../../app/page/model/attempts-chart";
 import { hasJustPassed, milestoneOf } from "../../../app/page/model/checked-versions";
-import { definitionOf, nameAt, valueOf } from "../../../app/page/model/code-names";
+import { definitionOf, nameAt, describeValueInStep } from "../../../app/page/model/code-names";
 import { specificationCells, stageSpecification } from "../../../app/page/model/specification";
 import { grading } from "../../grade/both-ways";
 
@@ -118,5 +118,5 @@ test.each([
     state: ["commit = 1", "log = []"],
     changes: [{ field: "commit", before: "1", after: "2" }],
   };
-  expect(valueOf(tree, code, nameBefore(text), step)).toEqual(expected);
+  expect(describeValueInStep(tree, code, nameBefore(text), step)).toEqual(expected);
 });

@@ -92,11 +92,11 @@ test("nothing of a notebook can act in it", async () => {
 test("a page that was written already needs no notebook, unless something has changed", async () => {
   const cells: readonly Cell[] = [["markdown", "Written once"]];
   const known = { chapter: id, version: JSON.stringify(cells), map, predictions: [], exercises: [] };
-  expect(await writer.keptPage(index, known)).toBeNull();
-  expect(await writer.keptPage(index, { ...known, version: "other" })).toBeNull();
+  expect(await writer.cachedPage(index, known)).toBeNull();
+  expect(await writer.cachedPage(index, { ...known, version: "other" })).toBeNull();
   const page = await pageOf(cells);
-  expect(await writer.keptPage(index, known)).toBe(page);
-  expect(await writer.keptPage(index, { ...known, version: "other" })).toBeNull();
+  expect(await writer.cachedPage(index, known)).toBe(page);
+  expect(await writer.cachedPage(index, { ...known, version: "other" })).toBeNull();
 });
 
 test.each(readdirSync(join(courseRoot(), "notebooks")).filter((name) => name.endsWith(".ipynb")))(

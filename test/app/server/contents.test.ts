@@ -4,7 +4,7 @@ import { Contents, Drive, ServerConnection } from "@jupyterlab/services";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
-import { digest, exclusively, sweepTemporaries, writeAtomically } from "../../../app/work/disk/files";
+import { digest, withPathLock, removeTemporaryFiles, writeAtomically } from "../../../app/work/disk/files";
 import type { ContentsConflict } from "../../../app/course/contract";
 import type { CourseServer } from "../../../app/server/main";
 import { ask, chapter, makeCourse, serve } from "./sample-course";
@@ -279,20 +279,20 @@ describe("an atomic write", () => {
     course.write("notebooks/.distlab-0123456789ab.tmp", "half");
     course.write("exercises/05-two-generals/.distlab-0123456789ab.tmp", "half");
     course.write("notebooks/.distlab-mine.tmp", "mine");
-    await sweepTemporaries(course.path("notebooks"));
-    await sweepTemporaries(course.path("exercises"));
+    await removeTemporaryFiles(course.path("notebooks"));
+    await removeTemporaryFiles(course.path("exercises"));
     expect(readdirSync(course.path("notebooks")).filter((name) => name.startsWith("."))).toEqual([".distlab-mine.tmp"]);
     expect(readdirSync(course.path("exercises/05-two-generals"))).toEqual(["find-disagreement.ts"]);
   });
 
   it("waits for the one before it, also when that fails", async () => {
     const order: string[] = [];
-    const first = exclusively("x", async () => {
+    const first = withPathLock("x", async () => {
       await new Promise((resolve) => setTimeout(resolve, 20));
       order.push("first");
       throw new Error("failed");
     });
-    const second = exclusively("x", async () => order.push("second"));
+    const second = withPathLock("x", async () => order.push("second"));
     await expect(first).rejects.toThrow("failed");
     await second;
     expect(order).toEqual(["first", "second"]);

@@ -13,9 +13,9 @@ import type {
   ExerciseResult,
   ExerciseState,
   Grader,
-  KeptText,
-  ShownSolution,
-  TypeFault,
+  AnswerBackup,
+  ReferenceSolution,
+  AnswerTypeError,
 } from "../../../app/course/contract";
 import type { CourseServer, StartServerOptions } from "../../../app/server/main";
 import { ask, makeCourse, secret, serve, stub } from "./sample-course";
@@ -60,7 +60,7 @@ const state: ExerciseState = {
 function grader(parts: Partial<Grader> = {}): Grader {
   return {
     has: () => true,
-    best: () => Promise.resolve({ [id]: { best: 7 } }),
+    bestScores: () => Promise.resolve({ [id]: { best: 7 } }),
     state: () => Promise.resolve(state),
     check: (exercise) => Promise.resolve(resultOf(exercise, 3)),
     hint: () => Promise.resolve({ ...state, hints: ["Look."] }),
@@ -272,7 +272,7 @@ describe("the course's own grader", () => {
     const refused = await ask(server, "POST", `${at}/solution`);
     expect(refused.status).toBe(403);
     expect((await stateNow()).solutionShown).toBe(false);
-    const shown = (await ask(server, "POST", `${at}/solution`, { show: true })).json as ShownSolution;
+    const shown = (await ask(server, "POST", `${at}/solution`, { show: true })).json as ReferenceSolution;
     expect(shown.content).toBe(readFileSync(`${repository}/solutions/${real}.ts`, "utf8"));
     expect((await stateNow()).solutionShown).toBe(true);
   });
@@ -280,7 +280,7 @@ describe("the course's own grader", () => {
   it("says what TypeScript objects to in a text that is not saved, and where", async () => {
     const before = readFileSync(course.path("exercises", `${real}.ts`), "utf8");
     const content = `${before}\nconst wrong: number = "text";\n`;
-    const faults = (await ask(server, "POST", `${at}/types`, { content })).json as TypeFault[];
+    const faults = (await ask(server, "POST", `${at}/types`, { content })).json as AnswerTypeError[];
     expect(faults).toHaveLength(1);
     expect(content.slice(faults[0]!.from, faults[0]!.to)).toBe("wrong");
     expect((await ask(server, "POST", `${at}/types`, { content: before })).json).toEqual([]);
@@ -304,7 +304,7 @@ describe("the course's own grader", () => {
     for (const content of ["// first\r\n", "// second\n", "// first\r\n"]) {
       expect((await ask(server, "POST", `${at}/kept`, { content })).status).toBe(200);
     }
-    const kept = (await ask(server, "GET", `${at}/kept`)).json as KeptText[];
+    const kept = (await ask(server, "GET", `${at}/kept`)).json as AnswerBackup[];
     expect(kept.map(({ content }) => content)).toEqual(["// second\n", "// first\r\n"]);
     for (const one of kept) expect(Date.now() - Date.parse(one.at)).toBeLessThan(60_000);
     expect(((await ask(server, "GET", at)).json as ExerciseFile).keptCount).toBe(2);

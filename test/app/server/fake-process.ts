@@ -1,15 +1,15 @@
 // A kernel's process that does exactly what the test says.
 import { createMessage } from "../../../app/kernel/messages";
 import type { Channel, Message } from "../../../app/kernel/messages";
-import type { Ending } from "../../../app/kernel/process";
-import type { SparableKernel } from "../../../app/server/kernels";
+import type { KernelExit } from "../../../app/kernel/process";
+import type { PooledKernelProcess } from "../../../app/server/kernels";
 
 /** Lets everything that waits for a settled promise go on. */
 export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 let nextPid = 0;
 
-export class FakeProcess implements SparableKernel {
+export class FakeProcess implements PooledKernelProcess {
   readonly pid = (nextPid += 1);
   readonly received: Message[] = [];
   stopped = false;
@@ -17,9 +17,9 @@ export class FakeProcess implements SparableKernel {
   interrupted = 0;
   becomeReady: () => void = () => {};
   failToStart: (error: Error) => void = () => {};
-  end: (ending: Partial<Ending>) => void = () => {};
+  end: (ending: Partial<KernelExit>) => void = () => {};
   readonly ready: Promise<void>;
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<KernelExit>;
   private listener: (channel: Channel, message: Message) => void = () => {};
 
   constructor(readonly session: string) {
@@ -30,7 +30,7 @@ export class FakeProcess implements SparableKernel {
     this.ended = new Promise((resolve) => {
       this.end = (ending) => {
         this.isAlive = false;
-        resolve({ code: null, signal: null, lastWords: "", ...ending });
+        resolve({ code: null, signal: null, stderrTail: "", ...ending });
       };
     });
   }

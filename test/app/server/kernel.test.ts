@@ -239,7 +239,7 @@ describe("a kernel that dies", () => {
   it("is not started again by itself, but by a restart, under the same id", async () => {
     const { kernel, process, processes } = await scene();
     const page = new Page(kernel, "a").connect();
-    process.end({ code: 1, lastWords: "out of memory" });
+    process.end({ code: 1, stderrTail: "out of memory" });
     await settle();
     page.run("ignored");
     expect([kernel.isDead, processes.length]).toEqual([true, 1]);
@@ -270,12 +270,12 @@ describe("a kernel that dies", () => {
     const { kernel, process, processes } = await scene();
     process.end({ signal: "SIGSEGV" });
     await settle();
-    const revived = [kernel.revive(), kernel.revive(), kernel.revive()];
+    const revived = [kernel.restartIfDead(), kernel.restartIfDead(), kernel.restartIfDead()];
     await settle();
     processes[1]!.becomeReady();
     await Promise.all(revived);
     expect(processes).toHaveLength(2);
-    await kernel.revive();
+    await kernel.restartIfDead();
     expect(processes).toHaveLength(2);
   });
 });

@@ -3,7 +3,7 @@ import { symlinkSync } from "node:fs";
 import { createConnection } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CourseServer } from "../../../app/server/main";
-import { allowed, CoursePaths } from "../../../app/server/paths";
+import { isAccessAllowed, CoursePaths } from "../../../app/server/paths";
 import { ask, link, makeCourse, secret, serve } from "./sample-course";
 import type { Course } from "./sample-course";
 
@@ -65,27 +65,27 @@ const inside = [
 
 describe("the rules", () => {
   it.each([...outside, ...inside])("refuse %j", (path) => {
-    expect(allowed(path, "read")).toBe(false);
-    expect(allowed(path, "write")).toBe(false);
+    expect(isAccessAllowed(path, "read")).toBe(false);
+    expect(isAccessAllowed(path, "write")).toBe(false);
   });
 
   it.each(["notebooks/05-two-generals.ipynb", "exercises/05-x/y.ts", "Notebooks/Übung 1.ipynb"])(
     "let %j be written",
     (path) => {
-      expect(allowed(path, "write")).toBe(true);
+      expect(isAccessAllowed(path, "write")).toBe(true);
     },
   );
 
   it("let a name have any sign that the system allows", () => {
     const names = ["notebooks/What is 50 % of 3?.ipynb", 'notebooks/"a": b*.ipynb'];
-    expect(names.map((name) => allowed(name, "write"))).toEqual(names.map(() => process.platform !== "win32"));
+    expect(names.map((name) => isAccessAllowed(name, "write"))).toEqual(names.map(() => process.platform !== "win32"));
   });
 
   it.each(["", "README.md", "docs/instructor.md", "lib/protocol.ts", "notebooks"])(
     "let %j be read, not written",
     (path) => {
-      expect(allowed(path, "read")).toBe(true);
-      expect(allowed(path, "write")).toBe(false);
+      expect(isAccessAllowed(path, "read")).toBe(true);
+      expect(isAccessAllowed(path, "write")).toBe(false);
     },
   );
 });

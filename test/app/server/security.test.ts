@@ -4,7 +4,7 @@ import { WebSocket } from "ws";
 import { startServer } from "../../../app/server/main";
 import type { CourseServer } from "../../../app/server/main";
 import { isLoopback, Security } from "../../../app/server/security";
-import type { RequestFacts } from "../../../app/server/security";
+import type { RequestDetails } from "../../../app/server/security";
 import { ask, makeCourse, serve } from "./sample-course";
 import type { Course } from "./sample-course";
 
@@ -13,13 +13,13 @@ const secret = "a".repeat(64);
 const local = new Security({ host: "127.0.0.1", port: 8800, token, secret, origins: [] });
 const open = new Security({ host: "0.0.0.0", port: 8800, token, secret, origins: ["https://hub.example"] });
 
-function facts(headers: RequestFacts["headers"], method = "GET", queryToken: string | null = null): RequestFacts {
+function facts(headers: RequestDetails["headers"], method = "GET", queryToken: string | null = null): RequestDetails {
   return { method, headers: { host: "127.0.0.1:8800", ...headers }, queryToken };
 }
 
 describe("the Host header", () => {
   it.each(["127.0.0.1:8800", "localhost:8800", "[::1]:8800", "LOCALHOST", "127.0.0.1"])("may be %s", (host) => {
-    expect(local.refusal(facts({ host }))).toBeNull();
+    expect(local.rejectionReason(facts({ host }))).toBeNull();
   });
 
   const rebound = [
@@ -32,27 +32,27 @@ describe("the Host header", () => {
     "localhost:8800/x",
   ];
   it.each(rebound)("may not be %j: a name can be made to point here", (host) => {
-    expect(local.refusal(facts({ host }))).toMatch(/does not answer to the name/);
+    expect(local.rejectionReason(facts({ host }))).toMatch(/does not answer to the name/);
   });
 
   it("may be any address, but not any name, when the server is open to the network", () => {
-    expect(open.refusal(facts({ host: "192.168.1.7:8800" }))).toBeNull();
-    expect(open.refusal(facts({ host: "[fe80::1]:8800" }))).toBeNull();
-    expect(open.refusal(facts({ host: "hub.example" }))).toBeNull();
-    expect(open.refusal(facts({ host: "evil.example:8800" }))).not.toBeNull();
+    expect(open.rejectionReason(facts({ host: "192.168.1.7:8800" }))).toBeNull();
+    expect(open.rejectionReason(facts({ host: "[fe80::1]:8800" }))).toBeNull();
+    expect(open.rejectionReason(facts({ host: "hub.example" }))).toBeNull();
+    expect(open.rejectionReason(facts({ host: "evil.example:8800" }))).not.toBeNull();
   });
 });
 
 describe("the Origin header", () => {
   it("may be absent (programs send none) or the page's own", () => {
-    expect(local.refusal(facts({}, "PUT"))).toBeNull();
-    expect(local.refusal(facts({ origin: "http://127.0.0.1:8800" }, "PUT"))).toBeNull();
-    expect(open.refusal(facts({ host: "hub.example", origin: "https://hub.example" }))).toBeNull();
+    expect(local.rejectionReason(facts({}, "PUT"))).toBeNull();
+    expect(local.rejectionReason(facts({ origin: "http://127.0.0.1:8800" }, "PUT"))).toBeNull();
+    expect(open.rejectionReason(facts({ host: "hub.example", origin: "https://hub.example" }))).toBeNull();
   });
 
   const foreign = ["http://evil.example", "null", "http://127.0.0.1:9999", "http://localhost:8800", "file://", ""];
   it.each(foreign)("may not be %j", (origin) => {
-    expect(local.refusal(facts({ origin }))).toMatch(/not accepted/);
+    expect(local.rejectionReason(facts({ origin }))).toMatch(/not accepted/);
   });
 });
 
@@ -61,10 +61,10 @@ describe("what browsers say about where a request comes from", () => {
     const image = { "sec-fetch-site": site, "sec-fetch-mode": "no-cors", "sec-fetch-dest": "image" };
     const frame = { "sec-fetch-site": site, "sec-fetch-mode": "navigate", "sec-fetch-dest": "iframe" };
     const form = { "sec-fetch-site": site, "sec-fetch-mode": "navigate", "sec-fetch-dest": "document" };
-    expect(local.refusal(facts(image))).not.toBeNull();
-    expect(local.refusal(facts(frame))).not.toBeNull();
-    expect(local.refusal(facts(form, "POST"))).not.toBeNull();
-    expect(local.refusal(facts(form, "GET"))).toBeNull();
+    expect(local.rejectionReason(facts(image))).not.toBeNull();
+    expect(local.rejectionReason(facts(frame))).not.toBeNull();
+    expect(local.rejectionReason(facts(form, "POST"))).not.toBeNull();
+    expect(local.rejectionReason(facts(form, "GET"))).toBeNull();
   });
 });
 

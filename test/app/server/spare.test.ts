@@ -26,8 +26,8 @@ const outlet = { send: () => {}, close: () => {} };
 describe("the spare kernel", () => {
   it("is started once, taken by the first chapter that is opened, and replaced", async () => {
     const { kernels, processes } = scene();
-    kernels.prepare();
-    kernels.prepare();
+    kernels.startSpare();
+    kernels.startSpare();
     await settle();
     expect(processes).toHaveLength(1);
     const { id } = kernels.start();
@@ -52,7 +52,7 @@ describe("the spare kernel", () => {
 
   it("that has died in reserve is not given to anybody", async () => {
     const { kernels, processes } = scene();
-    kernels.prepare();
+    kernels.startSpare();
     await settle();
     processes[0]!.end({ signal: "SIGKILL" });
     await settle();
@@ -65,7 +65,7 @@ describe("the spare kernel", () => {
   it("that cannot be started is no kernel's fault but the next one's", async () => {
     const failing = (): Promise<never> => Promise.reject(new Error("the kernel is not built"));
     const kernels = new Kernels({ start: failing, spare: true, spareDelayMs: 1 });
-    kernels.prepare();
+    kernels.startSpare();
     await settle();
     expect(kernels.start().isDead).toBe(false);
     await settle();
@@ -75,7 +75,7 @@ describe("the spare kernel", () => {
 
   it("is not kept when that is not wanted", async () => {
     const { kernels, processes } = scene({ spare: false });
-    kernels.prepare();
+    kernels.startSpare();
     kernels.start();
     await new Promise((resolve) => setTimeout(resolve, 20));
     expect(processes).toHaveLength(1);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFailurePages } from "../../../app/site/failure-pages";
-import { withChapters } from "../../../app/site/pages";
+import { withChapterList } from "../../../app/site/pages";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -39,7 +39,7 @@ test(
 test("the first page has a complete preview, with its own address", () => {
   const index = '<head><meta name="description" content="" /><title>distlab</title></head><noscript></noscript>';
   const course = { map: { title: 'A "course"', chapters: [], homepage: "https://course.example/distlab/" } };
-  const page = withChapters(index, { course, descriptions: new Map() } as never);
+  const page = withChapterList(index, { course, descriptions: new Map() } as never);
   expect(page).toContain('<meta property="og:title" content="A &quot;course&quot;" />');
   expect(page).toContain('<meta property="og:url" content="https://course.example/distlab/" />');
   expect(page).toContain('<meta property="og:image" content="https://course.example/distlab/preview.png" />');

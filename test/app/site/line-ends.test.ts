@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { wholeCourse } from "../../../app/site/course";
+import { collectCourseData } from "../../../app/site/course";
 
 // The built library: exercises are loaded with it.
 vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
@@ -31,7 +31,7 @@ function courseWith(lineEnd: string): string {
 }
 
 test("stubs, tasks and solutions have the line ends of a browser", async () => {
-  const [unix, windows] = await Promise.all(["\n", "\r\n"].map((lineEnd) => wholeCourse(courseWith(lineEnd), true)));
+  const [unix, windows] = await Promise.all(["\n", "\r\n"].map((lineEnd) => collectCourseData(courseWith(lineEnd), true)));
   expect(Object.keys(unix!.exercises).length).toBeGreaterThan(2);
   expect(windows!.exercises).toEqual(unix!.exercises);
 });

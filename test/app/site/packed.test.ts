@@ -1,12 +1,12 @@
 /** What one file carries is the same on every system. */
 import { gunzipSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
-import { carrying } from "../../../app/site/one-file";
+import { embedFile } from "../../../app/site/one-file";
 
 afterEach(() => void vi.unstubAllGlobals());
 
 test("packed on Windows, a file has the same bytes", async () => {
-  const here = await carrying("a.txt", "text");
+  const here = await embedFile("a.txt", "text");
   const Real = CompressionStream;
   /** Writes Windows' number into gzip's header, as zlib does there. */
   function OnWindows(): object {
@@ -20,7 +20,7 @@ test("packed on Windows, a file has the same bytes", async () => {
     return { writable, readable: readable.pipeThrough(new TransformStream({ transform })) };
   }
   vi.stubGlobal("CompressionStream", OnWindows);
-  expect(await carrying("a.txt", "text")).toBe(here);
+  expect(await embedFile("a.txt", "text")).toBe(here);
   const [, packed = ""] = />([^<]+)</.exec(here) ?? [];
   expect(gunzipSync(Buffer.from(packed, "base64")).toString()).toBe("text");
 });

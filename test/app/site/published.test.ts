@@ -1,7 +1,7 @@
 /** Unedited cells run as they were compiled for the site; an edited one needs the compiler, and so may those after it. */
 import { expect, test } from "vitest";
-import { publishedCells } from "../../../app/page/client/site/published";
-import { differenceOf } from "../../../app/site/contents";
+import { createPrecompiledLookup } from "../../../app/page/client/site/published";
+import { textDiffOf } from "../../../app/site/contents";
 import { compileChapter, type Compile } from "../../../app/site/compile";
 
 /** Declares what each cell's code says. */
@@ -31,13 +31,13 @@ test("what differs between two texts is enough to make the second of the first",
     ["same", "same"],
     ["abc", ""],
   ] as const) {
-    const { head, text, tail } = differenceOf(before, after);
+    const { head, text, tail } = textDiffOf(before, after);
     expect(before.slice(0, head) + text + before.slice(before.length - tail)).toBe(after);
   }
 });
 
 test("a cell is found after any of the chapter's own states, and declares what the chapter has by then", async () => {
-  const cells = publishedCells(async () => chapter);
+  const cells = createPrecompiledLookup(async () => chapter);
   expect(await cells.find("a", "")).toMatchObject({
     cell: { output: "exports.a = 1;", declarations: declaredAfter("a") },
   });
@@ -51,13 +51,13 @@ test("a cell is found after any of the chapter's own states, and declares what t
 });
 
 test("an edited cell is not found, nor an unedited one after something else was declared", async () => {
-  const cells = publishedCells(async () => chapter);
+  const cells = createPrecompiledLookup(async () => chapter);
   expect(await cells.find("a + 1", "")).toBeUndefined();
   expect(await cells.find("b", "declare const a: string;\n")).toBeUndefined();
 });
 
 test("a cell that needs processes shows what it gave elsewhere", async () => {
   const outputs = [{ output_type: "stream", name: "stdout", text: "5 leaders" }];
-  const cells = publishedCells(async () => compileChapter(compile, [{ code: "measureCluster", outputs }]));
+  const cells = createPrecompiledLookup(async () => compileChapter(compile, [{ code: "measureCluster", outputs }]));
   expect(await cells.find("measureCluster", "")).toMatchObject({ recorded: outputs });
 });

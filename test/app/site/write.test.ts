@@ -3,15 +3,15 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { contentsInWords, removeSolutions, siteIndex } from "../../../app/cli/site/write";
+import { describeContents, removeSolutions, adaptIndexForSite } from "../../../app/cli/site/write";
 import { commandLine } from "../cli/fakes";
 
 test("the gallery and short answers are not counted as chapters", () => {
   const [one, other, gallery] = ["05-two-generals", "06-failure-detection", "famous-failures"];
-  expect(contentsInWords([one, other, gallery])).toBe("2 chapters and the gallery");
-  expect(contentsInWords([one])).toBe("1 chapter");
-  expect(contentsInWords([gallery])).toBe("the gallery");
-  expect(contentsInWords([one, gallery, "q-canary"])).toBe("1 chapter, 1 short answer and the gallery");
+  expect(describeContents([one, other, gallery])).toBe("2 chapters and the gallery");
+  expect(describeContents([one])).toBe("1 chapter");
+  expect(describeContents([gallery])).toBe("the gallery");
+  expect(describeContents([one, gallery, "q-canary"])).toBe("1 chapter, 1 short answer and the gallery");
 });
 
 test("the earlier solutions are removed, and other parts stay for pages that are open", async () => {
@@ -29,10 +29,10 @@ test("the earlier solutions are removed, and other parts stay for pages that are
 
 test("a site can have a name, which its pages know", async () => {
   const index = '<meta name="referrer" content="no-referrer" />';
-  expect(siteIndex(index, "parts/list.json", "spring-2027")).toContain(
+  expect(adaptIndexForSite(index, "parts/list.json", "spring-2027")).toContain(
     'content="parts/list.json" data-name="spring-2027"',
   );
-  expect(siteIndex(index, "parts/list.json", undefined)).not.toContain("data-name");
+  expect(adaptIndexForSite(index, "parts/list.json", undefined)).not.toContain("data-name");
   const { exitCode, error } = await commandLine().type("site", "--out", "out", "--name", 'Spring "27"');
   expect([exitCode, error]).toEqual([2, expect.stringContaining("Allowed are up to 40 small letters")]);
 });

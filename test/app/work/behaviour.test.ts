@@ -1,66 +1,66 @@
 /** What happens to the reader's work is the same on a disk and in a browser. */
 import { describe, expect, test } from "vitest";
-import { Missing } from "../../../app/work/store";
+import { NotFoundError } from "../../../app/work/store";
 import { course, id, path, places, stub, workIn } from "./stores";
 
 describe.each(Object.entries(places))("in %s", (_where, open) => {
   test("an answer is saved over the version that it is based on, and over no other", async () => {
     const { store, again } = await open();
     const { answers } = workIn(store);
-    const first = await answers.file(id);
+    const first = await answers.read(id);
     expect(first).toMatchObject({ content: stub, pristine: true, task: "Say who differs.", keptCount: 0, path });
-    expect(await answers.started(id)).toBe(false);
+    expect(await answers.isStarted(id)).toBe(false);
     const saves = await Promise.all(["a", "b", "c"].map((text) => answers.save(id, text, first.version)));
     expect(saves.map(({ kind }) => kind).toSorted()).toEqual(["newer", "newer", "saved"]);
     const { file } = saves.find(({ kind }) => kind === "saved")!;
-    expect(await workIn(await again()).answers.file(id)).toEqual(file);
-    expect(await answers.started(id)).toBe(true);
+    expect(await workIn(await again()).answers.read(id)).toEqual(file);
+    expect(await answers.isStarted(id)).toBe(true);
   });
 
   test("a reset keeps the answer, each text once, and the newest comes first", async () => {
     const { answers } = workIn((await open()).store);
     for (const text of ["one", "two", "one"]) {
-      await answers.save(id, text, (await answers.file(id)).version);
+      await answers.save(id, text, (await answers.read(id)).version);
       expect(await answers.reset(id)).toMatchObject({ content: stub, pristine: true });
     }
     expect((await answers.reset(id)).kept).toBeNull();
-    await answers.keep(id, "three");
-    const kept = await answers.kept(id);
+    await answers.backUp(id, "three");
+    const kept = await answers.backups(id);
     expect(kept.map(({ content }) => content)).toEqual(["three", "two", "one"]);
-    expect((await answers.file(id)).keptCount).toBe(3);
+    expect((await answers.read(id)).keptCount).toBe(3);
     expect(Date.now() - Date.parse(kept[0]!.at)).toBeLessThan(60_000);
   });
 
   test.each(["05-two-generals/nothing", "../x", "05-two-generals/../../x", "x"])("%s is no exercise", async (name) => {
     const { answers } = workIn((await open()).store);
     for (const ask of [
-      () => answers.file(name),
+      () => answers.read(name),
       () => answers.save(name, "", ""),
       () => answers.reset(name),
-      () => answers.kept(name),
-      () => answers.keep(name, ""),
+      () => answers.backups(name),
+      () => answers.backUp(name, ""),
     ]) {
-      await expect(ask()).rejects.toThrow(Missing);
+      await expect(ask()).rejects.toThrow(NotFoundError);
     }
-    expect(await answers.started(name)).toBeNull();
+    expect(await answers.isStarted(name)).toBeNull();
   });
 
   test("a check is noted with the text that was checked, and the most points stay", async () => {
     const { store, again } = await open();
     const { answers, attempts } = workIn(store);
     for (const text of ["!!!", "!"]) {
-      await answers.save(id, text, (await answers.file(id)).version);
+      await answers.save(id, text, (await answers.read(id)).version);
       await attempts.check(id);
     }
     const state = await workIn(await again()).attempts.state(id);
     expect(state).toMatchObject({ best: 3, maxScore: 4, passed: false, last: { result: { score: 1 } } });
-    expect(state.last?.version).toBe((await answers.file(id)).version);
+    expect(state.last?.version).toBe((await answers.read(id)).version);
   });
 
   test("an exercise is passed no more when an update adds a check, and the solution waits again", async () => {
     const { store } = await open();
     const before = workIn(store);
-    await before.answers.save(id, "!!!!", (await before.answers.file(id)).version);
+    await before.answers.save(id, "!!!!", (await before.answers.read(id)).version);
     await before.attempts.check(id);
     expect((await before.attempts.state(id)).passed).toBe(true);
     expect(await before.attempts.solution(id, false)).toMatchObject({ content: "the solution" });
@@ -78,7 +78,7 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
     await attempts.solution(id, true);
     expect((await attempts.state(id)).solutionShown).toBe(true);
     const without = workIn((await open()).store, course({ solution: null })).attempts;
-    await expect(without.solution(id, true)).rejects.toThrow(Missing);
+    await expect(without.solution(id, true)).rejects.toThrow(NotFoundError);
     expect((await without.state(id)).solutionShown).toBe(false);
   });
 
@@ -90,7 +90,7 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
     expect((await records.progress()).chapters["05-two-generals"]?.ran).toEqual(cells);
     const made = ["a", "b"].map((answer) => records.predict("05-two-generals/x", { answer, confidence: 0.5 }));
     expect((await Promise.all(made)).map(({ answer }) => answer)).toEqual(["a", "a"]);
-    expect(await records.forgetPredictions(() => true)).toHaveLength(1);
+    expect(await records.deletePredictions(() => true)).toHaveLength(1);
     expect(await records.predictions()).toEqual([]);
   });
 
@@ -108,12 +108,12 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
     const { store, fill, again } = await open();
     const unsaved: string[] = [];
     const { answers, attempts } = workIn(store, course(), (file, code) => void unsaved.push(`${file} ${code}`));
-    await answers.save(id, "!!!!", (await answers.file(id)).version);
-    const { version } = await answers.file(id);
+    await answers.save(id, "!!!!", (await answers.read(id)).version);
+    const { version } = await answers.read(id);
     fill();
     await expect(answers.save(id, "lost", version)).rejects.toMatchObject({ code: "ENOSPC" });
     await expect(answers.reset(id)).rejects.toMatchObject({ code: "ENOSPC" });
-    expect(await workIn(await again()).answers.file(id)).toMatchObject({ content: "!!!!", version });
+    expect(await workIn(await again()).answers.read(id)).toMatchObject({ content: "!!!!", version });
     expect((await attempts.check(id)).passed).toBe(true);
     expect((await attempts.state(id)).passed).toBe(true);
     expect(unsaved).toEqual([".distlab/exercises.json ENOSPC"]);

@@ -25,11 +25,11 @@ test.each([
 ])("%s: answers, earlier versions, points, hints, progress and predictions", async (_what, sample) => {
   const learner = copyOf(sample);
   const { answers, attempts, records } = workIn(new DiskStore({ course: learner, learner }));
-  expect(await answers.file(id)).toMatchObject({ content: "export const second = 2;\n", pristine: false, path });
-  expect((await answers.kept(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
+  expect(await answers.read(id)).toMatchObject({ content: "export const second = 2;\n", pristine: false, path });
+  expect((await answers.backups(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
   const state = await attempts.state(id);
   expect(state).toMatchObject({ best: 10, passed: true, hints: ["Look."], solutionShown: true });
-  if (state.last) expect(state.last.version).toBe((await answers.file(id)).version);
+  if (state.last) expect(state.last.version).toBe((await answers.read(id)).version);
   const { chapters, leftOff } = await records.progress();
   expect(chapters["05-two-generals"]).toMatchObject({ cell: "second", ran: ["first-run", "second"] });
   expect(leftOff?.chapter).toBe("05-two-generals");
@@ -42,7 +42,7 @@ test.each([2, 3, 4])(
     const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];
     const chapter = join(course, "notebooks/05-two-generals.ipynb");
     writeFileSync(chapter, readFileSync(chapter, "utf8").replace("2 + 2", "2 + 3"));
-    const copy = await new ChapterCopies({ course, learner }).find("05-two-generals.ipynb");
+    const copy = await new ChapterCopies({ course, learner }).refresh("05-two-generals.ipynb");
     const text = readFileSync(copy!, "utf8");
     expect([text.includes("1 + 1 // mine"), text.includes("2 + 3"), text.includes("2 + 2")]).toEqual([
       true,

@@ -7,8 +7,8 @@ import type { ExerciseResult } from "../../../app/course/contract";
 import { Answers } from "../../../app/work/answers";
 import { Attempts } from "../../../app/work/attempts";
 import { DiskStore } from "../../../app/work/disk/disk-store";
-import type { Unsaved } from "../../../app/work/record";
-import { Records } from "../../../app/work/records";
+import type { SaveErrorHandler } from "../../../app/work/record";
+import { ProgressRecords } from "../../../app/work/records";
 import type { Store } from "../../../app/work/store";
 import { keepFiles } from "../site/reader/databases";
 
@@ -74,7 +74,7 @@ export const course = (changes: { readonly maxScore?: number; readonly solution?
   };
 };
 
-export function workIn(store: Store, checks = course(), unsaved?: Unsaved) {
+export function workIn(store: Store, checks = course(), unsaved?: SaveErrorHandler) {
   const answers = new Answers(store, async (which) => (which === id ? stub : null));
-  return { answers, attempts: new Attempts(store, answers, checks, unsaved), records: new Records(store, unsaved) };
+  return { answers, attempts: new Attempts(store, answers, checks, unsaved), records: new ProgressRecords(store, unsaved) };
 }

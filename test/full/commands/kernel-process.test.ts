@@ -134,7 +134,7 @@ describe("starting", () => {
     const connection = await createConnection();
     const file = await writeConnectionFile({ ...connection, iopub_port: connection.shell_port });
     const kernel = new KernelProcess({ kernel: "course", root: courseRoot(), connectionFile: file.path });
-    expect((await kernel.ended).lastWords).toContain("Address already in use");
+    expect((await kernel.ended).stderrTail).toContain("Address already in use");
     await file.remove();
   });
 

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nemesis, nemesisPlan } from "../../../app/cluster/nemesis";
+import { runNemesis, nemesisPlan } from "../../../app/cluster/nemesis";
 import type { NemesisResult } from "../../../app/cluster/nemesis";
 import { bundled } from "../../app/cluster/bundled";
 import type { Bundled } from "../../app/cluster/bundled";
@@ -14,7 +14,7 @@ afterAll(() => program.remove());
 function run(protocol: string, seed: number, seconds: number): Promise<NemesisResult> {
   const folder = join(program.folder, `${protocol}-${seed}`);
   const { entry } = program;
-  return nemesis({
+  return runNemesis({
     protocol,
     nodes: 5,
     seed,
@@ -23,7 +23,7 @@ function run(protocol: string, seed: number, seconds: number): Promise<NemesisRe
     folder,
     entry,
     trace: "history",
-    onNews: () => undefined,
+    onLog: () => undefined,
   });
 }
 
@@ -39,7 +39,7 @@ test("Raft is linearizable and loses nothing that it acknowledged, whatever happ
 test("the same run catches a Raft that commits before a majority has saved", async () => {
   // Seeds that often leave the leader with a minority. One of them may be lucky all the same.
   const isolations = (seed: number): number =>
-    nemesisPlan(seed, 6, ["A", "B", "C", "D", "E"]).filter(({ blow }) => blow.kind === "isolate").length;
+    nemesisPlan(seed, 6, ["A", "B", "C", "D", "E"]).filter(({ fault: blow }) => blow.kind === "isolate").length;
   const seeds = Array.from({ length: 300 }, (_, index) => index + 1).filter((seed) => isolations(seed) >= 3);
   let caught = false;
   for (const seed of seeds.slice(0, 8)) {
@@ -54,6 +54,6 @@ test("the same seed plans the same blows, another seed others, and all of them e
   const nodes = ["A", "B", "C", "D", "E"];
   expect(nemesisPlan(7, 20, nodes)).toEqual(nemesisPlan(7, 20, nodes));
   expect(nemesisPlan(7, 20, nodes)).not.toEqual(nemesisPlan(8, 20, nodes));
-  for (const { atMs, blow } of nemesisPlan(7, 20, nodes)) expect(atMs + blow.forMs).toBeLessThanOrEqual(20_001);
+  for (const { atMs, fault: blow } of nemesisPlan(7, 20, nodes)) expect(atMs + blow.forMs).toBeLessThanOrEqual(20_001);
   expect(readdirSync(program.folder).length).toBeGreaterThan(0);
 });

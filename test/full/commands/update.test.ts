@@ -121,7 +121,7 @@ test("a chapter that was edited in its place becomes the learner's copy, which f
   expect(run("update").out).toContain("notebooks/05-x.ipynb: what you had edited there is in your own copy");
   expect(read("clone/notebooks/05-x.ipynb")).toBe(read("origin/notebooks/05-x.ipynb"));
   const places = { course: at("clone"), learner: at("clone") };
-  const copy = readFileSync((await new ChapterCopies(places).find("05-x.ipynb"))!, "utf8");
+  const copy = readFileSync((await new ChapterCopies(places).refresh("05-x.ipynb"))!, "utf8");
   const { cells } = JSON.parse(copy) as { cells: { source: string[] }[] };
   expect(cells.map(({ source: text }) => text.join(""))).toEqual(["new", "mine"]);
 });

@@ -4,12 +4,12 @@ import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { Compiler } from "../../../app/kernel/compiler";
-import { installedParts } from "../../../app/kernel/tslab";
-import { nothingRun, planOf } from "../../../app/notebook/needs/needs";
+import { nodeCompilerDependencies } from "../../../app/kernel/tslab";
+import { emptyKernelValues, planOf } from "../../../app/notebook/needs/needs";
 import { chaptersOfTheCourse } from "../../browser/course";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-const compiler = new Compiler(root, installedParts());
+const compiler = new Compiler(root, nodeCompilerDependencies());
 afterAll(() => compiler.close());
 
 /** What is declared after these codes, or what the compiler objects to; what was compiled before is remembered. */
@@ -35,7 +35,7 @@ test.each(chaptersOfTheCourse())("%s", (chapter) => {
   );
   const known = new Map<string, string>();
   const faults = cells.map(({ id }) => {
-    const plan = planOf(cells, nothingRun, [id]);
+    const plan = planOf(cells, emptyKernelValues, [id]);
     const needed = cells.filter((cell) => plan.cells.includes(cell.id));
     return declarationsAfter([plan.imports, ...needed.map(({ source }) => source)], known);
   });

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { linkTo } from "../../../app/page/model/link";
+import { encodeLink } from "../../../app/page/model/link";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
 import {
   cellOf,
@@ -32,7 +32,7 @@ const notebook = JSON.parse(readFileSync(join(repository, `notebooks/${chapter}.
 };
 const original = [notebook.cells.find(({ id }) => id === "two-bobs")!.source].flat().join("");
 const linkWith = (source: string): Promise<string> =>
-  linkTo({ cells: [{ cell: "two-bobs", original, source, controls: [] }] });
+  encodeLink({ cells: [{ cell: "two-bobs", original, source, controls: [] }] });
 
 const folder = mkdtempSync(join(tmpdir(), "distlab-links-"));
 let browser: Browser;

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { linkTo } from "../../../app/page/model/link";
+import { encodeLink } from "../../../app/page/model/link";
 import { cellOf, scrollTo } from "../../browser/harness";
 import {
   button,
@@ -51,7 +51,7 @@ test("a receiver is told when the run is not the one that was sent", { timeout: 
   const cells = [{ cell: "lock-run", original: "as it was", source: "as it was", controls: [] }];
   const changes = [{ at: 206, kind: "crash", node: "A" }] as const;
   const page = await opened(
-    `${homepage}failure-lock.html#${await linkTo({ cells, run: { output: 0, changes, checksum: "other" } })}`,
+    `${homepage}failure-lock.html#${await encodeLink({ cells, run: { output: 0, changes, checksum: "other" } })}`,
   );
   await page.getByText("This run does not go as it did for the sender").waitFor(slowly);
   await page.evaluate("location.hash = location.hash.slice(0, -20)");

@@ -1,12 +1,12 @@
 /** The route "One evening" leads through its steps in one tab, and remembers how far the reader is. */
 import { expect, onTestFinished, test } from "vitest";
-import { evening } from "../../../app/course/evening";
+import { eveningTour } from "../../../app/course/evening";
 import { copyOfTheCourse } from "../../browser/course";
 import { launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
 import { isInWindow } from "../../browser/player-parts";
 
 test("on a phone, from the first screen to the last step", async () => {
-  const { stops, next } = evening;
+  const { stops, next } = eveningTour;
   const course = copyOfTheCourse(
     "committed",
     [...stops, ...next].map(({ chapter }) => chapter),

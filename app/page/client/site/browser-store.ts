@@ -27,7 +27,7 @@ class BrowserStore extends TextStore {
   }
 
   /** Resolves when the transaction commits. Until then the browser may abort it, for example for lack of space. */
-  private done<Value>(
+  private transact<Value>(
     mode: IDBTransactionMode,
     makeRequest: (files: IDBObjectStore) => IDBRequest<Value>,
   ): Promise<Value> {
@@ -40,26 +40,26 @@ class BrowserStore extends TextStore {
   }
 
   protected get(path: string): Promise<TextFile | undefined> {
-    return this.done("readonly", (files) => files.get(path) as IDBRequest<TextFile | undefined>);
+    return this.transact("readonly", (files) => files.get(path) as IDBRequest<TextFile | undefined>);
   }
 
   async writeAll(newFiles: ReadonlyMap<string, TextFile>): Promise<void> {
     if (newFiles.size === 0) return;
-    await this.done("readwrite", (files) => [...newFiles].map(([path, file]) => files.put(file, path)).at(-1)!);
+    await this.transact("readwrite", (files) => [...newFiles].map(([path, file]) => files.put(file, path)).at(-1)!);
   }
 
   protected async paths(): Promise<readonly string[]> {
-    return (await this.done("readonly", (files) => files.getAllKeys())).map(String);
+    return (await this.transact("readonly", (files) => files.getAllKeys())).map(String);
   }
 
   async remove(path: string): Promise<void> {
-    await this.done("readwrite", (files) => files.delete(path));
+    await this.transact("readwrite", (files) => files.delete(path));
   }
 
   /** Serializes changes across all tabs. Web Locks are available only in a secure context. */
-  override inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
+  override withLock<Result>(change: () => Promise<Result>): Promise<Result> {
     const locks = navigator.locks as LockManager | undefined;
-    return super.inTurn(async () => (locks === undefined ? change() : await locks.request("distlab:changes", change)));
+    return super.withLock(async () => (locks === undefined ? change() : await locks.request("distlab:changes", change)));
   }
 }
 
@@ -81,4 +81,4 @@ export async function openStore(id: string): Promise<TextStore> {
   }
 }
 
-export const isKept = (store: TextStore): boolean => store instanceof BrowserStore;
+export const isPersistentStore = (store: TextStore): boolean => store instanceof BrowserStore;

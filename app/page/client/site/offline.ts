@@ -1,13 +1,13 @@
 /** Makes the site work without a connection from the next visit on, where the browser allows it. */
-import type { SiteList } from "../../../site/contents";
-import { listAddress, siteCourse, siteList } from "./site";
+import type { SiteManifest } from "../../../site/contents";
+import { fileListAddress, siteCourse, siteFileList } from "./site";
 
 /** Large files that only a few cells, or only a page on a server, need. They are cached on first use. */
 const rarelyNeededPattern = /pglite|initdb|own-vega|one-file/;
 
 /** All files of the site, starting with those that the open chapter needs offline. */
 async function filesInOrder(): Promise<readonly string[]> {
-  const { files, page } = await siteList();
+  const { files, page } = await siteFileList();
   const chapters = (await siteCourse()).map.chapters.map(({ id }) => `${id}.html`);
   const openChapter = document.documentElement.dataset["chapter"] ?? null;
   const isOfOtherChapter = (name: string): boolean =>
@@ -20,7 +20,7 @@ async function filesInOrder(): Promise<readonly string[]> {
     ...new Set([
       ".",
       "index.html",
-      listAddress ?? ".",
+      fileListAddress ?? ".",
       "frame.html",
       ...currentFiles!,
       ...page,
@@ -50,15 +50,15 @@ async function filesUsedByOpenTabs(cache: Cache): Promise<readonly string[]> {
   );
   const filesPerVersion = lists.map(async (list) => {
     const response = await cache.match(list);
-    const { files, page } = response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteList);
+    const { files, page } = response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteManifest);
     return [list, ...page, ...Object.values(files)];
   });
   return (await Promise.all(filesPerVersion)).flat();
 }
 
-export async function workOffline(): Promise<void> {
+export async function enableOfflineUse(): Promise<void> {
   const locks = navigator.locks as LockManager | undefined;
-  void locks?.request(lockPrefix + pathOf(listAddress!), { mode: "shared" }, () => new Promise(() => {}));
+  void locks?.request(lockPrefix + pathOf(fileListAddress!), { mode: "shared" }, () => new Promise(() => {}));
   // Service workers are unavailable in a private window, in some iframes, and without HTTPS.
   const container = "serviceWorker" in navigator ? navigator.serviceWorker : null;
   if (container === null) return;
@@ -82,7 +82,7 @@ export async function workOffline(): Promise<void> {
 async function evictUnusedFiles(cache: Cache, addresses: readonly string[]): Promise<void> {
   const index = await (await cache.match(new URL(".", document.baseURI)))?.text();
   // A newer version was published while this page was open. Its files are needed, so leave eviction to the next page.
-  if (listAddress === null || index?.includes(listAddress) !== true) return;
+  if (fileListAddress === null || index?.includes(fileListAddress) !== true) return;
   const usedPaths = new Set([...addresses, ...(await filesUsedByOpenTabs(cache))].map((address) => pathOf(address)));
   for (const request of await cache.keys()) {
     const { pathname } = new URL(request.url);

@@ -1,8 +1,8 @@
 /** A chapter's cells as they were compiled when the site was made: an unedited cell runs without the compiler. */
-import type { CompiledChapter, PublishedCells } from "../../../site/contents";
+import type { CompiledChapter, PrecompiledCells } from "../../../site/contents";
 
 /** @param load reads the chapter's compiled cells; it is called once */
-export function publishedCells(load: () => Promise<CompiledChapter>): PublishedCells {
+export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): PrecompiledCells {
   const buildIndex = async () => {
     const { cells } = await load();
     /** The declarations after each cell. Index 0 is the empty state before the first. */
@@ -14,7 +14,7 @@ export function publishedCells(load: () => Promise<CompiledChapter>): PublishedC
     }
     return {
       cells,
-      declared: declarationsAfter,
+      declarationsAfter,
       places: new Map(declarationsAfter.map((text, index) => [text, index])),
     };
   };
@@ -22,7 +22,7 @@ export function publishedCells(load: () => Promise<CompiledChapter>): PublishedC
   return {
     async find(code, declarations) {
       cachedIndex ??= buildIndex();
-      const { cells, declared: declarationsAfter, places: indexByDeclarations } = await cachedIndex;
+      const { cells, declarationsAfter, places: indexByDeclarations } = await cachedIndex;
       // If an edited cell has changed the declarations, the cell must be compiled again.
       const stateIndex = indexByDeclarations.get(declarations);
       const index = cells.findIndex((candidate) => candidate.code === code);

@@ -1,28 +1,28 @@
 /** A static site's backend: implements the API for progress, answers and notebooks over browser storage. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
-import type { CheckRequest, CourseMap, ExerciseResult, KnownChapter, TypeFault } from "../../../course/contract";
+import type { CheckRequest, CourseMap, ExerciseResult, ChapterHydrationData, AnswerTypeError } from "../../../course/contract";
 import type { SiteCourse, SiteExercise } from "../../../site/contents";
 import { Answers, exercisePath } from "../../../work/answers";
-import { Attempts, type Checks } from "../../../work/attempts";
-import { readersMap } from "../../../work/course-map";
+import { Attempts, type ExerciseChecker } from "../../../work/attempts";
+import { courseMapWithProgress } from "../../../work/course-map";
 import type { NotebookModel, ReadersWork } from "../../../work/readers-work";
-import { keepText } from "../../../work/kept";
-import { Records } from "../../../work/records";
-import { Missing, type StoredFile } from "../../../work/store";
+import { backUpText } from "../../../work/kept";
+import { ProgressRecords } from "../../../work/records";
+import { NotFoundError, type StoredFile } from "../../../work/store";
 import { hasUnsavedRecords } from "../../state/unsaved-records";
 import { checkInTab } from "../grader";
 import { chapterCompiler } from "./compiler";
-import { keepNotebook, notebookIn, ownNotebooks, titleOf } from "./kept-notebooks";
-import { askToKeep, once, readersStore, siteCourse, siteExercise, siteFiles, siteFindables, siteText } from "./site";
+import { backUpNotebook, tryParseNotebook, ownNotebooks, titleOf } from "./kept-notebooks";
+import { requestPersistentStorage, once, readersStore, siteCourse, siteExercise, siteFiles, loadSiteSearchEntries, siteText } from "./site";
 
 async function requireExercise(id: string): Promise<SiteExercise> {
   const entry = await siteExercise(id);
-  if (entry === undefined) throw new Missing(`There is no exercise "${id}" here.`);
+  if (entry === undefined) throw new NotFoundError(`There is no exercise "${id}" here.`);
   return entry;
 }
 
-const checks: Checks<CheckRequest & { readonly lines?: boolean }> = {
-  about: requireExercise,
+const checks: ExerciseChecker<CheckRequest & { readonly lines?: boolean }> = {
+  metadata: requireExercise,
   solution: async (id) => (await requireExercise(id)).solution,
   stageSolution: async (id, stage) => (await requireExercise(id)).stageSolutions?.[stage - 1] ?? null,
   check: (id, answer, { isThorough = false, ...watchOptions }, kept) =>
@@ -34,7 +34,7 @@ const openWork = once(async () => {
   const answers = new Answers(store, async (id) => (await siteExercise(id))?.stub ?? null);
   const onSaveFailed = (): void => void (hasUnsavedRecords.value = true);
   const attempts = new Attempts(store, answers, checks, onSaveFailed);
-  return { store, answers, attempts, records: new Records(store, onSaveFailed) };
+  return { store, answers, attempts, records: new ProgressRecords(store, onSaveFailed) };
 });
 
 /** Checks the reader's answer for a cell that calls `check`, and records the points. Null if the answer is unedited. */
@@ -54,7 +54,7 @@ async function loadQuestions(): Promise<SiteCourse["chapters"]> {
   const [{ chapters }, store] = await Promise.all([siteCourse(), readersStore()]);
   const answeredChapters = chapters.map(async ({ id, questions }) => {
     const copy = questions.length === 0 ? null : await store.read(`.distlab/notebooks/${id}.ipynb`);
-    const notebook = copy === null ? null : notebookIn(copy.text);
+    const notebook = copy === null ? null : tryParseNotebook(copy.text);
     return { id, questions: notebook === null ? questions : withAnswersOf(questionsIn(notebook), questions) };
   });
   return Promise.all(answeredChapters);
@@ -70,7 +70,7 @@ async function courseMap(): Promise<CourseMap> {
     ...chapter,
     questions: chapters.find(({ id }) => id === chapter.id)?.questions ?? [],
   }));
-  const mapWithProgress = await readersMap(map, infos, { answers, records, earned: await attempts.all() });
+  const mapWithProgress = await courseMapWithProgress(map, infos, { answers, records, scores: await attempts.all() });
   return { ...mapWithProgress, chapters: [...mapWithProgress.chapters, ...(await listOwnNotebooks())] };
 }
 
@@ -87,7 +87,7 @@ async function readNotebookFile(path: string): Promise<StoredFile> {
   const copy = await store.read(await storePathOf(path));
   if (copy !== null) return copy;
   const text = await siteText(path).catch(() => null);
-  if (text === null) throw new Missing(`There is no "${path}" here.`);
+  if (text === null) throw new NotFoundError(`There is no "${path}" here.`);
   return { text, at: new Date(0).toISOString(), version: store.versionOf(text) };
 }
 
@@ -103,7 +103,7 @@ async function loadNotebook(path: string): Promise<NotebookModel> {
   const [store, storePath] = [await readersStore(), await storePathOf(path)];
   if (storePath !== path && (await store.read(storePath)) !== null) {
     // Without a connection the copy is shown as it is.
-    await store.inTurn(async () => (await import("./chapters")).renew(fileNameOf(path))).catch(() => undefined);
+    await store.withLock(async () => (await import("./chapters")).updateBrowserCopy(fileNameOf(path))).catch(() => undefined);
   }
   return modelOf(await readNotebookFile(path));
 }
@@ -114,12 +114,12 @@ async function saveNotebook(
   base: string | null | undefined,
 ): Promise<NotebookModel | null> {
   const [store, storePath] = [await readersStore(), await storePathOf(path)];
-  return store.inTurn(async () => {
+  return store.withLock(async () => {
     const before = await readNotebookFile(path).catch(() => null);
     if (base !== undefined && base !== (before?.version ?? null)) return null;
     if (storePath !== path && (await store.read(storePath)) === null) {
       // Save even if recording the merge base fails: a copy without one can still be updated.
-      await import("./chapters").then(({ noteBase }) => noteBase(fileNameOf(path))).catch(() => undefined);
+      await import("./chapters").then(({ recordMergeBase }) => recordMergeBase(fileNameOf(path))).catch(() => undefined);
     }
     await store.write(storePath, JSON.stringify(content));
     return modelOf(await readNotebookFile(path));
@@ -133,12 +133,12 @@ const latestContents = new Map<string, string>();
 let lastTypeCheck: Promise<unknown> = Promise.resolve();
 
 /** An answer's type errors. Empty until the compiler is loaded, which reading alone does not trigger. */
-async function findTypeErrors(id: string, content: string): Promise<readonly TypeFault[]> {
-  if (!chapterCompiler.isThere || content === (await requireExercise(id)).stub) return [];
+async function findTypeErrors(id: string, content: string): Promise<readonly AnswerTypeError[]> {
+  if (!chapterCompiler.isStarted || content === (await requireExercise(id)).stub) return [];
   latestContents.set(id, content);
   const errors = lastTypeCheck.then(() =>
     latestContents.get(id) === content
-      ? chapterCompiler.typeFaults({ path: `/course/${exercisePath(id)}`, content })
+      ? chapterCompiler.findTypeErrors({ path: `/course/${exercisePath(id)}`, content })
       : [],
   );
   lastTypeCheck = errors.catch(() => undefined);
@@ -147,7 +147,7 @@ async function findTypeErrors(id: string, content: string): Promise<readonly Typ
 
 /** Requests persistent storage after a write, and passes the result through. */
 function withPersistence<Result>(result: Promise<Result>): Promise<Result> {
-  void askToKeep().catch(() => undefined);
+  void requestPersistentStorage().catch(() => undefined);
   return result;
 }
 
@@ -156,18 +156,18 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
   return {
     loadMap: async () => ({ map: await courseMap(), isCourse: true }),
     summaries: async () => JSON.parse(await siteFiles.text("summaries.json")),
-    findables: siteFindables,
+    findables: loadSiteSearchEntries,
     changeProgress: (chapter, change) => records.changeProgress(chapter, change),
 
     predictions: () => records.predictions(),
     settledPredictions: async () => settledPredictions(await loadQuestions(), await records.predictions()),
     predict: (id, prediction) => withPersistence(records.predict(id, prediction)),
 
-    loadExercise: (id) => answers.file(id),
+    loadExercise: (id) => answers.read(id),
     saveExercise: (id, content, base) => withPersistence(answers.save(id, content, base)),
     resetExercise: (id) => answers.reset(id),
-    keptTexts: (id) => answers.kept(id),
-    keepText: (id, content) => answers.keep(id, content),
+    keptTexts: (id) => answers.backups(id),
+    keepText: (id, content) => answers.backUp(id, content),
 
     exerciseState: (id) => attempts.state(id),
     checkExercise: (id, request = {}) => attempts.check(id, request),
@@ -178,13 +178,13 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     async originalChapter(id) {
       const path = `notebooks/${id}.ipynb`;
       const [notebook, readerCopy] = [await courseText(id), await store.read(await storePathOf(path))];
-      return { notebook, kept: readerCopy === null ? null : await store.inTurn(() => keepNotebook(path, readerCopy)) };
+      return { notebook, kept: readerCopy === null ? null : await store.withLock(() => backUpNotebook(path, readerCopy)) };
     },
     courseText,
     loadNotebook,
     deleteNotebook: (path) =>
-      store.inTurn(async () => {
-        await keepText(store, path, (await readNotebookFile(path)).text);
+      store.withLock(async () => {
+        await backUpText(store, path, (await readNotebookFile(path)).text);
         await store.remove(path);
       }),
     saveNotebook: (path, content, base) => withPersistence(saveNotebook(path, content, base)),
@@ -192,10 +192,10 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
 });
 
 /** Replaces the stubs in a prerendered chapter's data with the reader's answers. */
-export async function withAnswers(hydrationData: KnownChapter): Promise<KnownChapter> {
+export async function withAnswers(hydrationData: ChapterHydrationData): Promise<ChapterHydrationData> {
   const [store, { answers }] = await Promise.all([readersStore(), openWork()]);
   const exercises = hydrationData.exercises.map(async (entry) =>
-    (await store.read(entry.file.path)) === null ? entry : { ...entry, file: await answers.file(entry.file.id) },
+    (await store.read(entry.file.path)) === null ? entry : { ...entry, file: await answers.read(entry.file.id) },
   );
   return { ...hydrationData, exercises: await Promise.all(exercises) };
 }

@@ -2,27 +2,27 @@
 import {
   exercisesFile,
   type CompiledChapter,
-  type PublishedCells,
+  type PrecompiledCells,
   type SiteCourse,
   type SiteExercise,
   type SiteExercises,
-  type SiteFindables,
-  type SiteList,
+  type SiteSearchIndex,
+  type SiteManifest,
 } from "../../../site/contents";
-import { startApart } from "../frame-worker";
+import { startIsolatedWorker } from "../frame-worker";
 import type { KernelFiles } from "../worker";
-import type { Fields } from "../../../work/fields";
-import { moveKeptAnswers } from "../../../work/kept-answers";
-import { fieldsIn } from "../../../work/record";
+import type { JsonFields } from "../../../work/fields";
+import { migrateLegacyBackups } from "../../../work/kept-answers";
+import { parseJsonFields } from "../../../work/record";
 import type { TextStore } from "../../../work/text-store";
 import { isConnected } from "../connected";
-import { isKept, openStore } from "./browser-store";
-import { publishedCells } from "./published";
+import { isPersistentStore, openStore } from "./browser-store";
+import { createPrecompiledLookup } from "./published";
 
 /** The URL of the site's file list; null if the page comes from a server. */
-export const listAddress = document.querySelector<HTMLMetaElement>('meta[name="distlab-site"]')?.content ?? null;
+export const fileListAddress = document.querySelector<HTMLMetaElement>('meta[name="distlab-site"]')?.content ?? null;
 
-export const isSite: boolean = listAddress !== null;
+export const isSite: boolean = fileListAddress !== null;
 
 function throwOffline(): never {
   throw new Error("there is no connection to the course's website; try again when you are online");
@@ -75,10 +75,10 @@ export function once<Value>(load: () => Promise<Value>): () => Promise<Value> {
 
 const asText = (response: Response): Promise<string> => response.text();
 
-export const siteList = once(async () => JSON.parse(await fetchFile(listAddress!, asText)) as SiteList);
+export const siteFileList = once(async () => JSON.parse(await fetchFile(fileListAddress!, asText)) as SiteManifest);
 
 async function loadSiteFile<Content>(name: string, read: (response: Response) => Promise<Content>): Promise<Content> {
-  const address = (await siteList()).files[name];
+  const address = (await siteFileList()).files[name];
   if (address === undefined) throw new Error(`this site has no ${name}`);
   return fetchFile(address, read, name.endsWith(".js") ? "low" : "auto");
 }
@@ -96,37 +96,37 @@ function loadText(name: string): Promise<string> {
 export const siteFiles: KernelFiles = {
   text: loadText,
   bytes: (name) => loadSiteFile(name, (response) => response.arrayBuffer()),
-  startJudge: startApart,
+  startJudge: startIsolatedWorker,
 };
 
 export const siteText = loadText;
 
 export const siteCourse = once(async () => JSON.parse(await loadText("course.json")) as SiteCourse);
 
-export const siteFindables = async (): Promise<SiteFindables> => JSON.parse(await loadText("findables.json"));
+export const loadSiteSearchEntries = async (): Promise<SiteSearchIndex> => JSON.parse(await loadText("findables.json"));
 
 /** Undefined for an exercise that this site does not have. */
 export async function siteExercise(id: string): Promise<SiteExercise | undefined> {
   const name = exercisesFile(id.replace(/\/.*/, ""));
-  if ((await siteList()).files[name] === undefined) return undefined;
+  if ((await siteFileList()).files[name] === undefined) return undefined;
   return (JSON.parse(await loadText(name)) as SiteExercises)[id];
 }
 
 export const readersStore = once(async (): Promise<TextStore> => {
-  const store = await openStore((await siteList()).id);
+  const store = await openStore((await siteFileList()).id);
   // If the migration fails for lack of space, the next visit tries again.
-  await store.inTurn(() => moveKeptAnswers(store)).catch(() => undefined);
+  await store.withLock(() => migrateLegacyBackups(store)).catch(() => undefined);
   return store;
 });
 
 /** Requests persistent storage, so that the reader's files are not evicted. Some browsers prompt the reader. */
-export const askToKeep = once(async (): Promise<void> => {
-  if (isKept(await readersStore())) await (navigator.storage as StorageManager | undefined)?.persist();
+export const requestPersistentStorage = once(async (): Promise<void> => {
+  if (isPersistentStore(await readersStore())) await (navigator.storage as StorageManager | undefined)?.persist();
 });
 
 /** Reads a JSON object from one of the reader's files; an empty object if the file is missing or damaged. */
-export const readFields = async (path: string): Promise<Fields> =>
-  fieldsIn((await (await readersStore()).read(path))?.text) ?? {};
+export const readFields = async (path: string): Promise<JsonFields> =>
+  parseJsonFields((await (await readersStore()).read(path))?.text) ?? {};
 
 export const writeFields = async (path: string, fields: object): Promise<void> =>
   (await readersStore()).write(path, `${JSON.stringify(fields, null, 2)}\n`);
@@ -135,7 +135,7 @@ export const writeFields = async (path: string, fields: object): Promise<void> =
  * A chapter's precompiled cells.
  * @param path "notebooks/05-two-generals.ipynb"
  */
-export function compiledCells(path: string): PublishedCells {
+export function compiledCells(path: string): PrecompiledCells {
   const name = path.replace(/\.ipynb$/, ".cells.json");
-  return publishedCells(async () => JSON.parse(await loadText(name).catch(() => '{"cells":[]}')) as CompiledChapter);
+  return createPrecompiledLookup(async () => JSON.parse(await loadText(name).catch(() => '{"cells":[]}')) as CompiledChapter);
 }

@@ -1,24 +1,24 @@
 /** Exports and imports the reader's work as one file: a backup, or a transfer to another browser or installation. */
-import type { Fields } from "../../../work/fields";
-import { keepText, keptFrom, keptPlace } from "../../../work/kept";
-import { moveKeptAnswers } from "../../../work/kept-answers";
+import type { JsonFields } from "../../../work/fields";
+import { backUpText, originalPathOf, backupPathOf } from "../../../work/kept";
+import { migrateLegacyBackups } from "../../../work/kept-answers";
 import { mergeRecords } from "../../../work/merge-records";
-import { fieldsIn } from "../../../work/record";
+import { parseJsonFields } from "../../../work/record";
 import { progressPath } from "../../../work/records";
 import type { Store } from "../../../work/store";
 import { MemoryStore, type TextFile } from "../../../work/text-store";
-import { readWork, type WorkFile } from "../../../work/work-file";
+import { parseWorkFile, type WorkFile } from "../../../work/work-file";
 import { allDrafts } from "../../state/drafts";
 import { readDraft } from "../../model/answer-draft";
-import { isKept } from "./browser-store";
+import { isPersistentStore } from "./browser-store";
 import { writeCopies } from "./chapters";
-import { basesPath, keepNotebook } from "./kept-notebooks";
-import { askToKeep, readersStore, readFields, siteExercise, writeFields } from "./site";
+import { mergeBasesPath, backUpNotebook } from "./kept-notebooks";
+import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
 
 /** The file that records when the reader last exported their work. */
 const lastExportPath = ".distlab/saved-file.json";
 /** Whether a file is only bookkeeping, with nothing that the reader wrote. */
-const isBookkeeping = (path: string): boolean => [lastExportPath, progressPath, basesPath].includes(path);
+const isBookkeeping = (path: string): boolean => [lastExportPath, progressPath, mergeBasesPath].includes(path);
 
 /**
  * The answers that exist only as drafts, because of a conflict or a full disk. Each gets the path of a backup, so that
@@ -28,11 +28,11 @@ export function unsavedAnswers(): readonly (readonly [path: string, file: TextFi
   return allDrafts().flatMap(({ path, stored }, index) => {
     const text = exerciseIdOf(path) === null ? undefined : readDraft(stored)?.text;
     const at = new Date(Date.now() + index).toISOString();
-    return text === undefined ? [] : [[keptPlace(path, at), { text, at }] as const];
+    return text === undefined ? [] : [[backupPathOf(path, at), { text, at }] as const];
   });
 }
 
-export async function saveWork(): Promise<Blob> {
+export async function createWorkFile(): Promise<Blob> {
   const store = await readersStore();
   const files = (await store.list("")).map(async (path) => {
     const { text, at } = (await store.read(path))!;
@@ -49,10 +49,10 @@ export async function saveWork(): Promise<Blob> {
  * Records an export. Call it once the reader has the file.
  * @param at when the file was made
  */
-export const noteSaved = async (at = new Date().toISOString()): Promise<void> => writeFields(lastExportPath, { at });
+export const recordExport = async (at = new Date().toISOString()): Promise<void> => writeFields(lastExportPath, { at });
 
 /** Whether the reader has written something since the work was last saved as a file. */
-export async function isUnsaved(): Promise<boolean> {
+export async function hasUnexportedWork(): Promise<boolean> {
   const store = await readersStore();
   const { at: exportedAt = "" } = await readFields(lastExportPath);
   const paths = (await store.list("")).filter((path) => !isBookkeeping(path));
@@ -61,7 +61,7 @@ export async function isUnsaved(): Promise<boolean> {
 }
 
 /** The result of an import. */
-export interface BroughtIn {
+export interface WorkImportResult {
   /** How many answers and chapters came from the file. */
   readonly count: number;
   /** Records in the file that are damaged, and were left out. */
@@ -72,15 +72,15 @@ export interface BroughtIn {
  * Imports a work file. Of two versions of an answer or notebook, the newer wins and the older is backed up: an answer
  * among the exercise's earlier versions, a notebook among the reader's own.
  */
-export async function bringIn(text: string): Promise<BroughtIn> {
-  const source = new MemoryStore(readWork(text).files);
-  await moveKeptAnswers(source);
-  void askToKeep().catch(() => undefined);
-  const [store, wasExported] = [await readersStore(), !(await isUnsaved())];
-  const bases = fieldsIn((await source.read(basesPath))?.text) ?? {};
-  const importedPaths = await store.inTurn(() => importFiles(source, store, bases));
-  const { damaged } = await mergeRecords(source, store, importedPaths);
-  if (wasExported) await noteSaved();
+export async function importWorkText(text: string): Promise<WorkImportResult> {
+  const source = new MemoryStore(parseWorkFile(text).files);
+  await migrateLegacyBackups(source);
+  void requestPersistentStorage().catch(() => undefined);
+  const [store, wasExported] = [await readersStore(), !(await hasUnexportedWork())];
+  const bases = parseJsonFields((await source.read(mergeBasesPath))?.text) ?? {};
+  const importedPaths = await store.withLock(() => importFiles(source, store, bases));
+  const { damagedPaths: damaged } = await mergeRecords(source, store, importedPaths);
+  if (wasExported) await recordExport();
   return { count: [...importedPaths].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
 }
 
@@ -91,7 +91,7 @@ const exerciseIdOf = (path: string): string | null => /^exercises\/(.+)\.ts$/.ex
  * @param bases the merge bases of the imported chapter copies
  * @returns the paths of the files that were imported
  */
-async function importFiles(source: Store, store: Store, bases: Fields): Promise<ReadonlySet<string>> {
+async function importFiles(source: Store, store: Store, bases: JsonFields): Promise<ReadonlySet<string>> {
   const importedPaths = new Set<string>();
   const copies = new Map<string, TextFile>();
   for (const path of await source.list("")) {
@@ -101,7 +101,7 @@ async function importFiles(source: Store, store: Store, bases: Fields): Promise<
     const stub = id === null ? undefined : (await siteExercise(id))?.stub;
     const existing = await store.read(path);
     if (existing !== null && path.startsWith(".distlab/kept/")) {
-      if (existing.text !== file.text) await keepText(store, keptFrom(path), file.text, file.at);
+      if (existing.text !== file.text) await backUpText(store, originalPathOf(path), file.text, file.at);
       continue;
     }
     // An unchanged stub does not count as an answer.
@@ -110,8 +110,8 @@ async function importFiles(source: Store, store: Store, bases: Fields): Promise<
     const isNewer = localFile === null || file.at > localFile.at;
     const older = isNewer ? localFile : file;
     if (older !== null) {
-      if (id === null) await keepNotebook(path.replace(/^\.distlab\//, ""), older, isNewer ? undefined : bases);
-      else await keepText(store, path, older.text, older.at);
+      if (id === null) await backUpNotebook(path.replace(/^\.distlab\//, ""), older, isNewer ? undefined : bases);
+      else await backUpText(store, path, older.text, older.at);
     }
     if (!isNewer) continue;
     if (path.startsWith(".distlab/notebooks/")) copies.set(path, { text: file.text, at: file.at });
@@ -126,8 +126,8 @@ async function importFiles(source: Store, store: Store, bases: Fields): Promise<
  * How long this browser keeps what is written: "good" is until the reader deletes it, "space" while the disk has space,
  * "week" until seven days of use without a visit, "tab" until the tab is closed.
  */
-export async function keptFor(): Promise<"good" | "space" | "week" | "tab"> {
-  if (!isKept(await readersStore())) return "tab";
+export async function storageLifetime(): Promise<"good" | "space" | "week" | "tab"> {
+  if (!isPersistentStore(await readersStore())) return "tab";
   const storage = navigator.storage as StorageManager | undefined;
   if ((await storage?.persisted()) === true) return "good";
   // Safari, and every browser on an iPhone or iPad.

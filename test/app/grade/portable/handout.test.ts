@@ -16,7 +16,7 @@ import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeHandout } from "../../../../app/grade/portable/handout";
 import { parseNotebook } from "../../../../app/notebook/nbformat";
-import { answeredBy } from "../../../../app/notebook/summary";
+import { exercisesAnsweredBy } from "../../../../app/notebook/summary";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { right, root } from "../submissions/class";
 
@@ -55,7 +55,7 @@ test("its chapters have every cell but those that answer an exercise", () => {
       .filter((name) => name.endsWith(".ipynb"))
       .flatMap((name) => parseNotebook(readFileSync(join(course, "notebooks", name), "utf8")).cells);
   const all = cellsIn(root);
-  const others = all.filter((cell) => answeredBy(cell).length === 0);
+  const others = all.filter((cell) => exercisesAnsweredBy(cell).length === 0);
   expect(others.length).toBeLessThan(all.length);
   expect(cellsIn(out).map(({ source }) => source)).toEqual(others.map(({ source }) => source));
 });

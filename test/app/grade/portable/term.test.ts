@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { rehearsalTraces } from "../../../../app/course/rehearsal";
+import { findChapterLeftovers } from "../../../../app/course/rehearsal";
 import { writeHandout } from "../../../../app/grade/portable/handout";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { predictMime } from "../../../../app/notebook/display";
@@ -71,11 +71,11 @@ test("a rehearsal is found, also after a commit, and the course's chapters show 
   commit("rehearsed");
   save("a", 9, cell("scratch", {}));
   const found = "notebooks/01-x.ipynb: an answered prediction (cell ask), points for an exercise (cell check)";
-  expect(await rehearsalTraces(at("rehearsed"))).toEqual([`${found}, an edit that is not committed (cell scratch)`]);
+  expect(await findChapterLeftovers(at("rehearsed"))).toEqual([`${found}, an edit that is not committed (cell scratch)`]);
   commit("rehearsed");
-  expect(await rehearsalTraces(at("rehearsed"))).toEqual([found]);
+  expect(await findChapterLeftovers(at("rehearsed"))).toEqual([found]);
   cpSync(join(root, "notebooks"), at("clean/notebooks"), { recursive: true });
-  expect(await rehearsalTraces(at("clean"))).toEqual([]);
+  expect(await findChapterLeftovers(at("clean"))).toEqual([]);
 });
 
 test("what nbgrader collected has the time of its own assignment", async () => {

@@ -6,9 +6,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { grading } from "distlab";
 import type { Batch } from "../../../../app/grade/batch";
 import { writeReports } from "../../../../app/grade/reports/write";
-import { addLearners, byHandFile, marksNow, readMarks } from "../../../../app/grade/roster/by-hand";
+import { addLearners, byHandFile, reloadMarks, readMarks } from "../../../../app/grade/roster/by-hand";
 import type { Mark } from "../../../../app/grade/roster/by-hand";
-import { deadlineOf, withKnown } from "../../../../app/grade/roster/class";
+import { parseDeadline, applyTeacherInputs } from "../../../../app/grade/roster/class";
 import { readRoster } from "../../../../app/grade/roster/people";
 import greeter from "../../../hostile/greeter.checks";
 import { schemaFaults } from "../formats/schemas";
@@ -25,7 +25,7 @@ const sandbox = { level: "bubblewrap", description: "tight", command: () => ({ f
 const batchOf = (...results: grading.SubmissionResult[]): Batch => ({
   sandbox: sandbox as Batch["sandbox"],
   results,
-  resemblance: new Map(),
+  knownMistakes: new Map(),
   remarks: [],
   missing: 1,
   ungraded: ["bob"],
@@ -37,7 +37,7 @@ const batchOf = (...results: grading.SubmissionResult[]): Batch => ({
 const roster = readRoster(Buffer.from("name,id\nAda Lovelace,1\nBob,2\nCy Young,3\n"));
 
 test("the class is complete: also those who handed in nothing, and nobody who only was not graded yet", () => {
-  const { results, remarks } = withKnown(batchOf(result("ada lovelace", 8), result("Dan", 3)), { roster, marks: [] });
+  const { results, remarks } = applyTeacherInputs(batchOf(result("ada lovelace", 8), result("Dan", 3)), { roster, marks: [] });
   const rows = results.map(({ learner, name, id, score, exercises }) => [
     learner,
     name,
@@ -55,12 +55,12 @@ test("the class is complete: also those who handed in nothing, and nobody who on
 
 test("of several attempts the latest counts, and the others are told", () => {
   const attempts = batchOf(result("ada lovelace", 8, time - 1000), result("1", 5), result("Lovelace, Ada", 9, 1));
-  const [ada] = withKnown(attempts, { roster, marks: [] }).results.filter(({ id }) => id === "1");
+  const [ada] = applyTeacherInputs(attempts, { roster, marks: [] }).results.filter(({ id }) => id === "1");
   expect([ada!.learner, ada!.score]).toEqual(["1", 5]);
   const told = "ada lovelace (8 of 10 points), Lovelace, Ada (9 of 10 points)";
   expect(ada!.remarks).toEqual([`The latest of 3 attempts counts: 1. Not counted: ${told}`]);
   const marks = [{ learner: "ada lovelace", points: 2, comment: "" }];
-  const [marked] = withKnown(attempts, { roster, marks }).results.filter(({ id }) => id === "1");
+  const [marked] = applyTeacherInputs(attempts, { roster, marks }).results.filter(({ id }) => id === "1");
   expect(marked!.byHand?.points).toBe(2);
 });
 
@@ -74,7 +74,7 @@ test("answers to different exercises are no attempts of one another", () => {
     return { ...common, exercises, score: scores.reduce<number>((sum, score) => sum + (score ?? 0), 0), maxScore: 30 };
   };
   const batch = batchOf(weeks("ada lovelace", [8, 3, undefined]), weeks("ada lovelace (2)", [undefined, 5, undefined]));
-  const [ada] = withKnown(batch, { roster, marks: [] }).results.filter(({ id }) => id === "1");
+  const [ada] = applyTeacherInputs(batch, { roster, marks: [] }).results.filter(({ id }) => id === "1");
   expect([ada!.score, ada!.maxScore, ada!.exercises.map(({ score }) => score)]).toEqual([13, 30, [8, 5, 0]]);
   expect(ada!.remarks).toEqual([
     "Combined from ada lovelace (2) and ada lovelace: the latest answer to each exercise counts. " +
@@ -87,7 +87,7 @@ test("a learner keeps the name of the first download, so that reports and points
   onTestFinished(() => rmSync(out, { recursive: true, force: true }));
   const [first, second] = [result("lovelaceada_1", 5, time), result("lovelaceada_1 (2)", 8, time + 1000)];
   const grade = async (...results: grading.SubmissionResult[]): Promise<string> => {
-    await writeReports(out, withKnown(batchOf(...results), { roster, marks: [] }), {}, new Date(0));
+    await writeReports(out, applyTeacherInputs(batchOf(...results), { roster, marks: [] }), {}, new Date(0));
     return readFileSync(join(out, "learners/lovelaceada_1/feedback.md"), "utf8");
   };
   expect(await grade(first)).toContain("Ada Lovelace: 5 of 10 points");
@@ -98,7 +98,7 @@ test("a learner keeps the name of the first download, so that reports and points
 
 test("a submission that could be from two people makes neither of them absent", () => {
   const twins = readRoster(Buffer.from("name,id\nAnna Smith,100\nAnna Smith,200\nCy Young,300\n"));
-  const { results, remarks } = withKnown(batchOf(result("Anna Smith", 8)), { roster: twins, marks: [] });
+  const { results, remarks } = applyTeacherInputs(batchOf(result("Anna Smith", 8)), { roster: twins, marks: [] });
   expect(results.map(({ learner }) => learner)).toEqual(["300", "Anna Smith"]);
   expect(remarks).toEqual([
     "Handed in nothing: Cy Young",
@@ -109,24 +109,24 @@ test("a submission that could be from two people makes neither of them absent", 
 test("who was found by an id beside another name is told", () => {
   const people = readRoster(Buffer.from("name,id\nAda Lovelace,100\nZoë Müller,200\nCy Young,300\n"));
   const batch = batchOf(result("alovelace_100", 8), result("mueller_200", 3), result("boolegeorge_300", 5));
-  const { remarks } = withKnown(batch, { roster: people, marks: [] });
+  const { remarks } = applyTeacherInputs(batch, { roster: people, marks: [] });
   expect(remarks).toEqual(["Matched only by their id (please check): boolegeorge_300 (Cy Young)"]);
 });
 
 test("points by hand that fit nobody are named, and ids that lost their zeros are found", () => {
   const mark = (learner: string): Mark => ({ learner, points: 2, comment: "" });
   const marks = ["123", "Zoe", "bob"].map(mark);
-  const { results, remarks } = withKnown(batchOf(result("00123", 8), result("Zoë", 3)), { marks });
+  const { results, remarks } = applyTeacherInputs(batchOf(result("00123", 8), result("Zoë", 3)), { marks });
   expect(results.map(({ byHand }) => byHand?.points)).toEqual([2, undefined]);
   // Bob was not graded yet.
   expect(remarks).toEqual([expect.stringMatching(/^Not used from by-hand.csv: Zoe\. /)]);
-  const twice = withKnown(batchOf(result("ada lovelace", 8)), { roster, marks: ["1", "ada lovelace"].map(mark) });
+  const twice = applyTeacherInputs(batchOf(result("ada lovelace", 8)), { roster, marks: ["1", "ada lovelace"].map(mark) });
   expect(twice.remarks[0]).toMatch(/^Not used from by-hand.csv: 1\. /);
 });
 
 test("a deadline is not applied where nothing says when it was handed in", () => {
   const { handedIn: _, ...ada } = result("lovelaceada_123", 8);
-  const { results, remarks } = withKnown(batchOf(ada, result("bob", 1)), { marks: [], deadline: time });
+  const { results, remarks } = applyTeacherInputs(batchOf(ada, result("bob", 1)), { marks: [], deadline: time });
   expect(results.map(({ late }) => late)).toEqual([undefined, undefined]);
   expect(remarks.slice(1)).toEqual([expect.stringMatching(/^The deadline was not applied to lovelaceada_123: /)]);
 });
@@ -137,13 +137,13 @@ test("what a teacher writes into by-hand.csv while grading runs is kept, with co
   const path = join(out, byHandFile);
   const before = [{ learner: "Zoë", points: 1, comment: "" }];
   writeFileSync(path, "learner,oral exam,points,comment\nZoë,good,3,Well done\n");
-  const { marks } = await marksNow(out, before);
-  await writeReports(out, withKnown(batchOf(result("Zoë", 3), result("new", 1)), { marks }), {}, new Date(0));
+  const { marks } = await reloadMarks(out, before);
+  await writeReports(out, applyTeacherInputs(batchOf(result("Zoë", 3), result("new", 1)), { marks }), {}, new Date(0));
   expect(readFileSync(path, "utf8")).toBe(
     "\uFEFFlearner,oral exam,points,comment\nZoë,good,3,Well done\nnew,,,\nbob,,,\n",
   );
   writeFileSync(path, "learner,points\nZoë,two\n");
-  const { marks: kept, remarks } = await marksNow(out, before);
+  const { marks: kept, remarks } = await reloadMarks(out, before);
   expect([kept, remarks]).toEqual([before, [expect.stringContaining('"two" is not a number')]]);
 });
 
@@ -178,7 +178,7 @@ test("a learner whose id lost its zeros in a spreadsheet gets no second row", as
 
 test("the time zone of the deadline is named, and how long after it something came is exact", () => {
   for (const deadline of [Date.UTC(2026, 0, 15, 17), Date.UTC(2026, 6, 15, 17)]) {
-    const { results, remarks } = withKnown(batchOf(result("a", 1, deadline + 90 * 60_000)), { marks: [], deadline });
+    const { results, remarks } = applyTeacherInputs(batchOf(result("a", 1, deadline + 90 * 60_000)), { marks: [], deadline });
     expect(results[0]!.late).toBe("1 h 30 min");
     const [, day, hour, zone] = /^The deadline is (\S+) (\S+) \([A-Za-z/_]+, UTC([+-]\d\d:\d\d)\)/.exec(remarks[0]!)!;
     expect(Date.parse(`${day}T${hour}${zone}`)).toBe(deadline);
@@ -187,7 +187,7 @@ test("the time zone of the deadline is named, and how long after it something ca
 
 test("what came after the deadline is marked, by the files' time or by Canvas", () => {
   const late = (one: grading.SubmissionResult, deadline?: number): string | undefined =>
-    withKnown(batchOf(one), { marks: [], ...(deadline === undefined ? {} : { deadline }) }).results[0]!.late;
+    applyTeacherInputs(batchOf(one), { marks: [], ...(deadline === undefined ? {} : { deadline }) }).results[0]!.late;
   expect([0, 1, -59_000, -7_200_000, -3 * 86_400_000].map((after) => late(result("a", 1), time + after))).toEqual([
     undefined,
     undefined,
@@ -196,9 +196,9 @@ test("what came after the deadline is marked, by the files' time or by Canvas", 
     "3 days",
   ]);
   expect(late({ ...result("a", 1), late: "yes" })).toBe("yes");
-  expect(deadlineOf("2026-03-01")).toBe(new Date(2026, 2, 1, 23, 59, 59).getTime());
-  expect(deadlineOf("2026-03-01 18:00Z")).toBe(Date.UTC(2026, 2, 1, 18));
-  expect([deadlineOf("1.3.2026"), deadlineOf("2026-13-01")]).toEqual([undefined, undefined]);
+  expect(parseDeadline("2026-03-01")).toBe(new Date(2026, 2, 1, 23, 59, 59).getTime());
+  expect(parseDeadline("2026-03-01 18:00Z")).toBe(Date.UTC(2026, 2, 1, 18));
+  expect([parseDeadline("1.3.2026"), parseDeadline("2026-13-01")]).toEqual([undefined, undefined]);
 });
 
 test("points and comments by hand survive a regrade, also when a spreadsheet has saved them", async () => {
@@ -207,7 +207,7 @@ test("points and comments by hand survive a regrade, also when a spreadsheet has
   const path = join(out, byHandFile);
   const grade = async (...results: grading.SubmissionResult[]): Promise<void> => {
     const marks = await readMarks(path);
-    await writeReports(out, withKnown(batchOf(...results), { marks }), {}, new Date(0));
+    await writeReports(out, applyTeacherInputs(batchOf(...results), { marks }), {}, new Date(0));
   };
   await grade(result("00123", 8), result("Zoë", 3));
   writeFileSync(
@@ -237,7 +237,7 @@ test("an extension moves one learner's deadline, also past a platform's mark, an
     { learner: "2", deadline: time - 60_000 },
     { learner: "Zed", deadline: time },
   ];
-  const { results, remarks } = withKnown(batch, { roster, marks: [], deadline: time - 3_600_000, extensions });
+  const { results, remarks } = applyTeacherInputs(batch, { roster, marks: [], deadline: time - 3_600_000, extensions });
   expect(results.map(({ late }) => late)).toEqual([undefined, "1 min", "1 h"]);
   expect(remarks[0]).toContain("not used for Zed");
 });
@@ -245,7 +245,7 @@ test("an extension moves one learner's deadline, also past a platform's mark, an
 test.each(["name,id\nAda,1002.0", "name;id\nAda;1002,00", "```csv\nname,id\nAda,1002\n```\n", "~~~\nAda,1002\n~~~"])(
   "the class list %j has one learner, with the id 1002",
   (text) => {
-    const { results } = withKnown(batchOf(result("1002", 8)), { roster: readRoster(Buffer.from(text)), marks: [] });
+    const { results } = applyTeacherInputs(batchOf(result("1002", 8)), { roster: readRoster(Buffer.from(text)), marks: [] });
     expect(results.map(({ name, score }) => [name, score])).toEqual([["Ada", 8]]);
   },
 );

@@ -7,9 +7,9 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Batch } from "../../../../app/grade/batch";
 import { writeReports } from "../../../../app/grade/reports/write";
 import { addLearners, allMarks } from "../../../../app/grade/roster/by-hand";
-import { withKnown } from "../../../../app/grade/roster/class";
-import type { Known } from "../../../../app/grade/roster/class";
-import { addUnclear, readCorrections, unclearIn } from "../../../../app/grade/roster/corrections";
+import { applyTeacherInputs } from "../../../../app/grade/roster/class";
+import type { TeacherInputs } from "../../../../app/grade/roster/class";
+import { appendUnclearItems, readCorrections, unclearItemsOf } from "../../../../app/grade/roster/corrections";
 import { readRoster, withGroups } from "../../../../app/grade/roster/people";
 import { writeForUpload } from "../../../../app/grade/roster/upload";
 import { archiveSource } from "../../../../app/grade/submissions/archive";
@@ -33,9 +33,9 @@ const batchOf = (scores: Readonly<Record<string, number>>): Batch =>
     ungraded: [],
     answers: new Map(),
   }) as never;
-const scoresBy = (scores: Readonly<Record<string, number>>, known: Known): Readonly<Record<string, number>> =>
+const scoresBy = (scores: Readonly<Record<string, number>>, known: TeacherInputs): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    withKnown(batchOf(scores), known).results.map(({ name, learner, score }) => [name ?? learner, score]),
+    applyTeacherInputs(batchOf(scores), known).results.map(({ name, learner, score }) => [name ?? learner, score]),
   );
 
 const moodle = readRoster(
@@ -70,7 +70,7 @@ test.each([
   ["Team 3-Lena Vogt_4710", ["Lena Vogt_4710", "Tom Ritter_4711"]],
 ])("the grade and feedback of %s reach each member in Moodle", async (group, receivers) => {
   const out = folder();
-  const batch = withKnown(batchOf({ [group]: 8 }), {
+  const batch = applyTeacherInputs(batchOf({ [group]: 8 }), {
     roster: moodle,
     marks: [{ learner: group, points: 1, comment: "" }],
   });
@@ -103,7 +103,7 @@ test("Canvas names a group and one member; its list of groups names the others",
   const out = folder();
   const paths = ["team3_11_458_x.ts", "rothina_12_459_x.ts"].map((name) => join(out, name));
   for (const path of paths) writeFileSync(path, "");
-  const remarks = await writeForUpload(out, withKnown(batchOf({ team3_11: 8, rothina_12: 5 }), known), { paths });
+  const remarks = await writeForUpload(out, applyTeacherInputs(batchOf({ team3_11: 8, rothina_12: 5 }), known), { paths });
   const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
   // Canvas gives the comment to the whole group.
   expect([remarks, files.map(({ name }) => name).toSorted()]).toEqual([
@@ -130,7 +130,7 @@ test.each([
   ["meier-schulze", "Ute Meier-Schulze"],
   ["Roth Abgabe 1", "Ina Roth"],
 ])("%s is recognised", (learner, names) => {
-  const { results } = withKnown(batchOf({ [learner]: 8 }), { roster: office, marks: [] });
+  const { results } = applyTeacherInputs(batchOf({ [learner]: 8 }), { roster: office, marks: [] });
   const graded = results.filter(({ score }) => score === 8).map(({ name }) => name);
   expect(graded.toSorted().join(", ")).toBe(names);
   expect(results).toHaveLength(5);
@@ -140,16 +140,16 @@ test("what is unclear is not guessed, and one file settles it", async () => {
   const path = join(folder(), "corrections.csv");
   // Two Meiers; and Ina Roth has handed in already.
   const scores = { "01_Meier": 8, "Ina Roth": 5, "roth (neu)": 6, test: 1, xyz: 7 };
-  const before = withKnown(batchOf(scores), { roster: office, marks: [] });
+  const before = applyTeacherInputs(batchOf(scores), { roster: office, marks: [] });
   expect(before.results.filter(({ name }) => name === undefined).map(({ learner }) => learner)).toEqual([
     "01_Meier",
     "roth (neu)",
     "test",
     "xyz",
   ]);
-  await addUnclear(
+  await appendUnclearItems(
     path,
-    unclearIn({ ...before, unclear: [{ learner: "xyz", name: "a.ts", perhaps: ["04-x/a", "05-x/b"] }] }),
+    unclearItemsOf({ ...before, unclear: [{ learner: "xyz", name: "a.ts", perhaps: ["04-x/a", "05-x/b"] }] }),
     ";",
   );
   expect(readFileSync(path, "utf8")).toBe(
@@ -167,7 +167,7 @@ test("what is unclear is not guessed, and one file settles it", async () => {
   const corrections = await readCorrections(path, ids, office.people);
   expect(corrections.exerciseOf("xyz", "week 1/a.ts")).toBeUndefined();
   expect(corrections.exerciseOf("xyz", "a.ts")).toBe(ids[0]);
-  const after = withKnown(batchOf(scores), { roster: office, corrections, marks: [] });
+  const after = applyTeacherInputs(batchOf(scores), { roster: office, corrections, marks: [] });
   expect(after.results.map(({ name, score }) => [name, score]).toSorted()).toEqual([
     ["Anna Sommer", 7],
     ["Ben Winter", 7],
@@ -175,7 +175,7 @@ test("what is unclear is not guessed, and one file settles it", async () => {
     ["Ina Roth", 6],
     ["Ute Meier-Schulze", 0],
   ]);
-  expect(unclearIn(after)).toEqual([]);
+  expect(unclearItemsOf(after)).toEqual([]);
   write("xyz;Horst Maier");
   await expect(readCorrections(path, ids, office.people)).rejects.toThrow(
     `${path}, line 2: "Horst Maier" is neither an exercise nor on the roster. Write a learner, several with + between them`,
@@ -196,14 +196,14 @@ test("a match that the teacher wrote down is not questioned", async () => {
   const path = join(folder(), "corrections.csv");
   writeFileSync(path, "found,is\nnight_owl,Ina Roth\n");
   const corrections = await readCorrections(path, [], office.people);
-  const { remarks } = withKnown(batchOf({ night_owl: 8 }), { roster: office, corrections, marks: [] });
+  const { remarks } = applyTeacherInputs(batchOf({ night_owl: 8 }), { roster: office, corrections, marks: [] });
   expect(remarks.join("\n")).not.toContain("please check");
 });
 
 test("learners of one name are offered by their ids, which can be written as the correction", async () => {
   const roster = readRoster(Buffer.from("name,id\nJo Müller,2001\nJo Mueller,2002\n"));
-  const batch = withKnown(batchOf({ "Jo Mueller": 8 }), { roster, marks: [] });
-  expect(unclearIn(batch)).toEqual([{ found: "Jo Mueller", perhaps: "2001 or 2002" }]);
+  const batch = applyTeacherInputs(batchOf({ "Jo Mueller": 8 }), { roster, marks: [] });
+  expect(unclearItemsOf(batch)).toEqual([{ found: "Jo Mueller", perhaps: "2001 or 2002" }]);
   const path = join(folder(), "corrections.csv");
   writeFileSync(path, "found,is\nJo Mueller,2001\n");
   const corrections = await readCorrections(path, [], roster.people);
@@ -217,7 +217,7 @@ test("after a late answer or a correction, each learner has one page; the teache
   const out = folder();
   const write = (scores: Readonly<Record<string, number>>): Promise<void> => {
     const batch = { ...batchOf(scores), resemblance: new Map(), stubOf: () => "" };
-    return writeReports(out, withKnown(batch, { roster: office, marks: [] }), {}, new Date(0));
+    return writeReports(out, applyTeacherInputs(batch, { roster: office, marks: [] }), {}, new Date(0));
   };
   await write({ "Ina Roth": 5, xyz: 7 });
   writeFileSync(join(out, "learners/xyz/notes.txt"), "ask who this is");

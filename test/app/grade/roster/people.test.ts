@@ -2,7 +2,7 @@
 import { dsvFormat } from "d3-dsv";
 import { expect, test } from "vitest";
 import { gradebookOf } from "../../../../app/grade/roster/gradebook";
-import { finderOf, readRoster } from "../../../../app/grade/roster/people";
+import { createPersonFinder, readRoster } from "../../../../app/grade/roster/people";
 import type { Person } from "../../../../app/grade/roster/people";
 
 const peopleIn = (text: string | Buffer): readonly Person[] => readRoster(Buffer.from(text)).people;
@@ -91,7 +91,7 @@ test.each(Object.entries(worksheets))("Moodle's worksheet is read in %s", (_, [h
   const roster = readRoster(Buffer.from(`\uFEFF${head}\n${row}\n`));
   const [person] = roster.people;
   expect([person!.name, person!.handedIn]).toEqual(["Ada Lovelace", new Date(2026, 2, 1, 18, 5).getTime()]);
-  expect(finderOf(roster.people).find("Anonymous_4711")).toEqual([person]);
+  expect(createPersonFinder(roster.people).find("Anonymous_4711")).toEqual([person]);
   const result = { learner: "a", score: 5, maxScore: 10, exercises: [{ checks: [], problems: [] }], problems: [] };
   const { platform, text } = gradebookOf(roster, new Map([[2, result as never]]))!;
   const filled = dsvFormat(",").parseRows(text)[1]!;
@@ -138,6 +138,6 @@ test.each([
   ["mueller_5", ""],
   ["homework_00123", "00123"],
 ])("%s is found", (learner, ids) => {
-  const found = finderOf(people).find(learner);
+  const found = createPersonFinder(people).find(learner);
   expect(found.map(({ id }) => id).join(" ")).toBe(ids);
 });

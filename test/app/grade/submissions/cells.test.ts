@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bundleAnswer } from "../../../../lib/grade/compiler/bundle";
-import { fileOfCells } from "../../../../app/notebook/answer-cells";
+import { extractAnswerSource } from "../../../../app/notebook/answer-cells";
 import { realmAnswer } from "../../../../lib/grade/realm/realm";
 
 const root = join(import.meta.dirname, "../../../..");
@@ -10,7 +10,7 @@ const root = join(import.meta.dirname, "../../../..");
 /** What `double(3)` gives. Cells that begin with a star are the answer's. */
 async function doubled(...cells: readonly string[]): Promise<unknown> {
   const marked = cells.map((text) => ({ source: text.replace(/^\*/, ""), isAnswer: text.startsWith("*") }));
-  const source = fileOfCells(marked, ["double"]);
+  const source = extractAnswerSource(marked, ["double"]);
   const bundled = await bundleAnswer({ source, name: "the cells", root, exports: ["double"] });
   if (bundled.kind === "refused") return bundled.problems.join("; ");
   return realmAnswer(bundled.script).call("double", 3);

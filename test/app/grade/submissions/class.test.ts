@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { gradeBatch } from "../../../../app/grade/batch";
 import type { Batch } from "../../../../app/grade/batch";
 import { writeReports } from "../../../../app/grade/reports/write";
-import { unchangedFile } from "../../../../app/grade/submissions/answers";
+import { unchangedStubMessage } from "../../../../app/grade/submissions/answers";
 import { tar } from "../../../hostile/tar";
 import { schemaFaults } from "../formats/schemas";
 import { half, id, notebookOf, right, root, stub, write, zipOf } from "./class";
@@ -109,7 +109,7 @@ test("whoever got no points for their work is told why, and the summary names wh
     expect(problems.join()).toMatch(/Hand in find-disagreement.ts/);
   }
   const unchanged = batch.results.flatMap(({ learner, exercises }) =>
-    exercises[0]!.problems.includes(unchangedFile) ? [learner] : [],
+    exercises[0]!.problems.includes(unchangedStubMessage) ? [learner] : [],
   );
   expect(unchanged).toEqual(["len", "silvio"]);
   for (const name of ["summary.md", "summary.html", "summary.json"]) {

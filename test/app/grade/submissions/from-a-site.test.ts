@@ -1,7 +1,7 @@
 // Learners who use the course as a website hand in the file in which its page saves their work.
 import { expect, test } from "vitest";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
-import type { HandedIn } from "../../../../app/grade/submissions/read";
+import type { ClassSubmissions } from "../../../../app/grade/submissions/read";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { half, handedIn, id, notebookOf, right, root, stub, zipOf } from "./class";
 
@@ -12,8 +12,8 @@ const work = (files: Readonly<Record<string, readonly [text: string, at: string]
     distlabWork: 1,
     files: Object.fromEntries(Object.entries(files).map(([path, [text, time]]) => [path, { text, at: time }])),
   });
-const read = (folder: string): Promise<HandedIn> => readSubmissions([folder], { root, ids: exerciseIds(root) });
-const answers = ({ submissions }: HandedIn) =>
+const read = (folder: string): Promise<ClassSubmissions> => readSubmissions([folder], { root, ids: exerciseIds(root) });
+const answers = ({ submissions }: ClassSubmissions) =>
   submissions.map(({ learner, answers: [answer], handedIn: time }) => [learner, String(answer?.source), time]);
 
 test("a class: one file for each learner, as a platform, a mail or the learner has named it", async () => {

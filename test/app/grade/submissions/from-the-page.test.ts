@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
-import type { HandedIn } from "../../../../app/grade/submissions/read";
+import type { ClassSubmissions } from "../../../../app/grade/submissions/read";
 import { formatNotebook } from "../../../../app/notebook/nbformat";
 import { ask, chapter, makeCourse, serve } from "../../server/sample-course";
 import type { Course } from "../../server/sample-course";
@@ -47,8 +47,8 @@ async function used(): Promise<Course> {
   return course;
 }
 
-const read = (folder: string): Promise<HandedIn> => readSubmissions([folder], { root, ids });
-const answerOf = ({ submissions }: HandedIn): string => submissions[0]!.answers[0]!.name;
+const read = (folder: string): Promise<ClassSubmissions> => readSubmissions([folder], { root, ids });
+const answerOf = ({ submissions }: ClassSubmissions): string => submissions[0]!.answers[0]!.name;
 
 test.each([
   ["a checkout", []],

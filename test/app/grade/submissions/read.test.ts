@@ -6,26 +6,26 @@ import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
-import type { HandedIn } from "../../../../app/grade/submissions/read";
+import type { ClassSubmissions } from "../../../../app/grade/submissions/read";
 import { tar } from "../../../hostile/tar";
 import { half, handedIn, id, notebookOf, right, root, stub, zipOf } from "./class";
 import type { Files } from "./class";
 
 const other = "05-two-generals/idempotent-receiver";
-const read = (paths: readonly string[], exercises?: readonly string[]): Promise<HandedIn> =>
+const read = (paths: readonly string[], exercises?: readonly string[]): Promise<ClassSubmissions> =>
   readSubmissions(paths, { root, ids: exerciseIds(root), ...(exercises === undefined ? {} : { exercises }) });
 const plain = (text: string): string => text.replaceAll("export ", "").trim();
 const known = new Map([right, half, stub].map((text, index) => [plain(text), ["right", "half", "stub"][index]]));
 
 /** By learner, what counts as the answer. */
-const answersOf = ({ submissions }: HandedIn): Readonly<Record<string, string>> =>
+const answersOf = ({ submissions }: ClassSubmissions): Readonly<Record<string, string>> =>
   Object.fromEntries(
     submissions.map(({ learner, answers }) => {
       const text = answers.find((answer) => answer.id === id)?.source;
       return [learner, text === undefined ? "none" : (known.get(plain(Buffer.from(text).toString())) ?? "another")];
     }),
   );
-const wordsOf = ({ submissions, remarks }: HandedIn): string =>
+const wordsOf = ({ submissions, remarks }: ClassSubmissions): string =>
   [...remarks, ...submissions.flatMap((one) => [...one.problems, ...one.remarks])].join("\n");
 
 const file = "find-disagreement.ts";

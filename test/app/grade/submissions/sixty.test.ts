@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { grading } from "distlab";
 import { expect, onTestFinished, test } from "vitest";
 import type { Batch } from "../../../../app/grade/batch";
-import { withKnown } from "../../../../app/grade/roster/class";
-import type { Known } from "../../../../app/grade/roster/class";
-import { readCorrections, unclearIn } from "../../../../app/grade/roster/corrections";
-import { ownersAmong } from "../../../../app/grade/roster/owners";
+import { applyTeacherInputs } from "../../../../app/grade/roster/class";
+import type { TeacherInputs } from "../../../../app/grade/roster/class";
+import { readCorrections, unclearItemsOf } from "../../../../app/grade/roster/corrections";
+import { createOwnerFinder } from "../../../../app/grade/roster/owners";
 import { readRoster } from "../../../../app/grade/roster/people";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { root } from "./class";
@@ -36,9 +36,9 @@ test("everybody in a class of sixty has the answers that they handed in, once th
   const path = join(folder, "corrections.csv");
   const points = { right: 2, half: 1, none: 0 };
 
-  const grade = async (): Promise<ReturnType<typeof withKnown>> => {
+  const grade = async (): Promise<ReturnType<typeof applyTeacherInputs>> => {
     const corrections = await readCorrections(path, all, roster.people);
-    const ownersOf = ownersAmong(roster.people);
+    const ownersOf = createOwnerFinder(roster.people);
     const isLearner = (name: string): boolean => ["known", "guessed"].includes(ownersOf(name).kind);
     const read = await readSubmissions([submissions], {
       root,
@@ -59,9 +59,9 @@ test("everybody in a class of sixty has the answers that they handed in, once th
     const unclear = read.submissions.flatMap((one) => one.unclear.map((file) => ({ learner: one.learner, ...file })));
     const answers = new Map(read.submissions.map((one) => [one.learner, one.answers]));
     const batch = { results, answers, unclear, ungraded: [], remarks: [], sandbox: { level: "none" } };
-    return withKnown(batch as unknown as Batch, { roster, corrections, marks: [] } satisfies Known);
+    return applyTeacherInputs(batch as unknown as Batch, { roster, corrections, marks: [] } satisfies TeacherInputs);
   };
-  const scoresIn = ({ results }: ReturnType<typeof withKnown>) =>
+  const scoresIn = ({ results }: ReturnType<typeof applyTeacherInputs>) =>
     new Map(
       results.map(({ name, learner, exercises }) => [name ?? `? ${learner}`, exercises.map(({ score }) => score)]),
     );
@@ -78,7 +78,7 @@ test("everybody in a class of sixty has the answers that they handed in, once th
     "Yara Baumann",
     "Ali Dietrich",
   ]);
-  const listed = unclearIn(first).map(({ found }) => found);
+  const listed = unclearItemsOf(first).map(({ found }) => found);
   for (const found of Object.keys(settled)) expect(listed).toContain(found);
 
   writeFileSync(path, ["found;is", ...Object.entries(settled).map((row) => row.join(";"))].join("\r\n"));

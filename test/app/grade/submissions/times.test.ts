@@ -3,10 +3,10 @@ import { readdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { grading } from "distlab";
-import { described } from "../../../../app/grade/batch";
+import { withSubmissionDetails } from "../../../../app/grade/batch";
 import type { Batch } from "../../../../app/grade/batch";
 import { oncePerGroup } from "../../../../app/grade/reports/similar";
-import { withKnown } from "../../../../app/grade/roster/class";
+import { applyTeacherInputs } from "../../../../app/grade/roster/class";
 import { readRoster } from "../../../../app/grade/roster/people";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { handedIn, half, id, right, root, zipOf } from "./class";
@@ -35,7 +35,7 @@ async function batchOf(paths: readonly string[], scoreOf: (source: string) => nu
     const score = scoreOf(Buffer.from(answers[0]!.source).toString());
     const exercise = { ...grading.exerciseResult({ id, title: "", checks: [] } as never, []), score };
     const common = { learner, score, maxScore: 11, exercises: [exercise], problems, remarks: told, milliseconds: 1 };
-    return described({ ...common, sandbox: "none" }, submission);
+    return withSubmissionDetails({ ...common, sandbox: "none" }, submission);
   });
   const answers = new Map(submissions.map((one) => [one.learner, one.answers]));
   const rest = { resemblance: new Map(), missing: 0, ungraded: [], stubOf: () => "", milliseconds: 1 };
@@ -57,7 +57,7 @@ test("of two downloads of one assignment the newer counts, in whatever order the
     [newer, older],
   ]) {
     const batch = await batchOf(paths, (source) => (source === right ? 11 : 5));
-    const { results } = withKnown(batch, { roster, marks: [], deadline: 1 });
+    const { results } = applyTeacherInputs(batch, { roster, marks: [], deadline: 1 });
     // Nothing is late: these times are those of the downloads.
     expect(results.map(({ score, late }) => [score, late])).toEqual([
       [11, undefined],
@@ -76,7 +76,7 @@ test("an archive is as new as its download, whenever the files in it were edited
   const archive = { "lovelaceada_123_459_work.zip": zipOf({ "find-disagreement.ts": right }) };
   for (const files of [archive, { ...archive, "lovelaceada_123_460_notes.md": "" }]) {
     const batch = await batchOf([older, downloaded(files, 1_700_090_000)], (source) => (source === right ? 11 : 5));
-    const { results } = withKnown(batch, { roster, marks: [] });
+    const { results } = applyTeacherInputs(batch, { roster, marks: [] });
     expect(results.find(({ id: number }) => number === "123")?.score).toBe(11);
   }
 });
@@ -92,7 +92,7 @@ test("a group's work is compared once, and each member's own work always", async
     "submission_metadata.yml": `submission_2:\n  :submitters:\n${ada}submission_3:\n  :submitters:\n${george}`,
   };
   const compared = async (files: Parameters<typeof handedIn>[0]): Promise<unknown> => {
-    const { answers } = withKnown(await batchOf([handedIn(files)], () => 1), { roster, marks: [] });
+    const { answers } = applyTeacherInputs(await batchOf([handedIn(files)], () => 1), { roster, marks: [] });
     return [...oncePerGroup(answers)].map(([learner, given]) => [learner, given.length]);
   };
   expect(await compared(group)).toEqual([
@@ -114,7 +114,7 @@ test("what Canvas marked as late is late, also in an archive", async () => {
   const batch = await batchOf([handedIn(files)], () => 1);
   // An archive tells when its files were edited, which may be long before it was handed in.
   for (const known of [{}, { deadline: Date.UTC(2026, 0, 1) }]) {
-    const { results } = withKnown(batch, { marks: [], ...known });
+    const { results } = applyTeacherInputs(batch, { marks: [], ...known });
     expect(results.map(({ late }) => late)).toEqual(["yes", "yes", undefined]);
   }
 });

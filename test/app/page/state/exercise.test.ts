@@ -110,8 +110,8 @@ test("unsaved text for an older file waits for the reader's choice, also after a
 });
 
 test.each<[string, (exercise: OpenExercise) => Promise<unknown>, object | null]>([
-  ["an earlier version is restored", (exercise) => exercise.goBackTo("old"), null],
-  ["the saved file is chosen", (exercise) => exercise.resolve("theirs"), { text: "unsaved", base: "0" }],
+  ["an earlier version is restored", (exercise) => exercise.restoreVersion("old"), null],
+  ["the saved file is chosen", (exercise) => exercise.resolveConflict("theirs"), { text: "unsaved", base: "0" }],
   ["the file is reset", (exercise) => exercise.reset(), null],
 ])("text that is typed while %s becomes an earlier version", async (_name, replace, draft) => {
   Object.assign(server, { texts: ["first", "newer"], kept: [], travel: () => Promise.resolve(), draft });
@@ -131,8 +131,8 @@ test("a first load that fails says why, and the next try brings the file and its
   Object.assign(server, { texts: ["first"], travel: () => Promise.reject(new Error("no connection")), draft });
   const exercise = new OpenExercise("05/x");
   await exercise.open();
-  expect(exercise.trouble.peek()).toContain("no connection");
+  expect(exercise.errorMessage.peek()).toContain("no connection");
   server.travel = () => Promise.resolve();
   await exercise.pull();
-  expect([exercise.text.peek(), exercise.trouble.peek()]).toEqual(["unsaved", null]);
+  expect([exercise.text.peek(), exercise.errorMessage.peek()]).toEqual(["unsaved", null]);
 });

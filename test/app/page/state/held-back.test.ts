@@ -2,10 +2,10 @@
 import { signal } from "@preact/signals";
 import { expect, test, vi } from "vitest";
 import { predictMime } from "../../../../app/notebook/display";
-import { loadCourse, theCourse } from "../../../../app/page/state/course";
+import { loadCourse, currentCourse } from "../../../../app/page/state/course";
 import { ChapterDocument } from "../../../../app/page/state/document";
-import { HeldBackCells } from "../../../../app/page/state/held-back";
-import { loadPredictions, notePrediction, predictionsMade } from "../../../../app/page/state/predictions";
+import { HiddenCells } from "../../../../app/page/state/held-back";
+import { loadPredictions, recordPrediction, predictionsMade } from "../../../../app/page/state/predictions";
 
 vi.hoisted(() => vi.stubGlobal("localStorage", { getItem: () => null }));
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
@@ -28,14 +28,14 @@ function opened(name: string) {
   const document = new ChapterDocument();
   document.notebook.value = { cells, metadata: {}, formatMinor: 5 } as never;
   document.select("first");
-  const held = new HeldBackCells(document, true);
+  const held = new HiddenCells(document, true);
   held.followSelection();
-  return { document, held, hidden: () => [...held.holders.value.keys()] };
+  return { document, held, hidden: () => [...held.hiddenBy.value.keys()] };
 }
 
 test("the keys walk past what is held back, and it stays so", () => {
   const { document, held, hidden } = opened("walk");
-  const stops = ([1, 1, 1, -1, -1, -1] as const).map((step) => [held.walk(step), document.selected.value].join(" "));
+  const stops = ([1, 1, 1, -1, -1, -1] as const).map((step) => [held.selectAdjacent(step), document.selected.value].join(" "));
   expect(stops).toEqual(["true heading", "true third", "true third", "true heading", "true first", "false first"]);
   expect(hidden()).toEqual(["one", "second", "two", "three"]);
 });
@@ -48,8 +48,8 @@ test("a cell that is selected from elsewhere is shown at once, also behind two q
 
 test("an answer outlasts the loads that began before it", async () => {
   const loads = Promise.all([loadCourse(), loadPredictions()]);
-  notePrediction({ id: "05/early", answer: "yes", confidence: 0.5 } as never);
+  recordPrediction({ id: "05/early", answer: "yes", confidence: 0.5 } as never);
   await loads;
   expect(predictionsMade.value.has("05/early")).toBe(true);
-  expect(theCourse.value!.map.chapters[0]!.predictions).toEqual([{ id: "05/early", answered: true }]);
+  expect(currentCourse.value!.map.chapters[0]!.predictions).toEqual([{ id: "05/early", answered: true }]);
 });

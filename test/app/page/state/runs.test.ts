@@ -16,7 +16,7 @@ async function played(steps: readonly Step[], kernel: StubKernel) {
   for (const step of steps) {
     await vi.advanceTimersByTimeAsync(step.after);
     if ("run" in step) chapter.run(step.run);
-    else chapter.redraw.move(step.move, 0, step.to, false);
+    else chapter.redraw.setControl(step.move, 0, step.to, false);
   }
   await settle();
   await chapter.close();

@@ -6,9 +6,9 @@ import { signal } from "@preact/signals";
 import { afterAll, beforeAll, vi } from "vitest";
 import { controlMime } from "../../../../app/notebook/display";
 import { writeNotebook, type Cell } from "../../../../app/notebook/notebook";
-import type { ChapterKernel, Given, Message, RunOutcome } from "../../../../app/page/client/kernel";
+import type { ChapterKernel, RunInputs, Message, RunOutcome } from "../../../../app/page/client/kernel";
 import { OpenChapter } from "../../../../app/page/state/chapter";
-import { renderIn, type Surroundings } from "../../../../app/page/surroundings";
+import { setPageEnvironment, type PageEnvironment } from "../../../../app/page/surroundings";
 
 const { server, sleep } = vi.hoisted(() => ({
   server: {
@@ -189,13 +189,13 @@ export class StubKernel {
   prepare = () => sleep(this.arrivesIn).then(() => true);
   close() {}
 
-  execute(code: string, id: string, say: (message: Message) => void, given: Given) {
+  execute(code: string, id: string, say: (message: Message) => void, given: RunInputs) {
     const ended = this.#last.then(() => this.#run(code, id, say, given));
     this.#last = ended;
     return ended;
   }
 
-  async #run(code: string, id: string, say: (message: Message) => void, { controls }: Given) {
+  async #run(code: string, id: string, say: (message: Message) => void, { controls }: RunInputs) {
     if (this.arrivesIn > 0) await sleep(this.arrivesIn);
     const isStopped = await new Promise((resolve) => {
       this.#running = { id, stop: () => resolve(true) };
@@ -236,7 +236,7 @@ export class StubKernel {
 }
 
 export async function openTab(kernel: StubKernel): Promise<OpenChapter> {
-  renderIn({ openKernel: () => kernel as unknown as ChapterKernel } as Partial<Surroundings> as Surroundings);
+  setPageEnvironment({ openKernel: () => kernel as unknown as ChapterKernel } as Partial<PageEnvironment> as PageEnvironment);
   const chapter = new OpenChapter("x", "x.ipynb", false);
   await awaited(chapter.open());
   await chapter.freshness.load();

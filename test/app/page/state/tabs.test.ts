@@ -60,7 +60,7 @@ async function played({ steps, isShared, kernel, network }: Evening) {
       tab.document.change((notebook) => setSource(notebook, cell, sourceOf(cell, last[cell])));
     } else if (act === "move") {
       last[slider] = 10 + at;
-      tab.redraw.move(slider, 0, last[slider], false);
+      tab.redraw.setControl(slider, 0, last[slider], false);
     } else if (act === "reload") {
       await awaited(tab.close());
       tabs[which] = await open();
@@ -142,17 +142,17 @@ test("a result that a tab has only listened to, without the run's number, holds 
 });
 
 test("a run's note comes back when another tab has written what it assumed at the same moment", async () => {
-  const { Origins } = await import("../../../../app/page/state/origins");
+  const { ProvenanceStore } = await import("../../../../app/page/state/origins");
   const { tabs } = await played({
     steps: [{ after: 0, tab: 0, act: "edit" }],
     isShared: true,
     kernel: [5],
     network: [1],
   });
-  const old = new Origins("x.ipynb").of(tabs[0]!.document.cell("other")!)!;
+  const old = new ProvenanceStore("x.ipynb").get(tabs[0]!.document.cell("other")!)!;
   tabs[0]!.run("other");
   await settle();
-  new Origins("x.ipynb").assume([[tabs[0]!.document.cell("other")!, old]]);
+  new ProvenanceStore("x.ipynb").assume([[tabs[0]!.document.cell("other")!, old]]);
   await settle();
   for (const tab of tabs) expect([shownBy(tab, "other"), tab.freshness.marks.peek().size]).toEqual([["10"], 0]);
 });

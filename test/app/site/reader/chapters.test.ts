@@ -79,7 +79,7 @@ test("a copy that comes from another browser is brought to the new version in th
   const first = await visit("v1", old);
   await first.saveNotebook(path, notebook({ ...old, one: "mine" }), undefined);
   const other = await visit("v2", newer);
-  await other.bringIn(await (await first.saveWork()).text());
+  await other.importWorkText(await (await first.createWorkFile()).text());
   expect((await open(other)).texts).toEqual({ ...newer, one: "mine" });
 });
 
@@ -115,7 +115,7 @@ test.each([
   const [home, work] = [await reader("at home", hours[0]), await reader("at work", hours[1])];
   const changed = { one: "first", two: "second, corrected", three: "third, corrected" };
   const later = await visit("v2", changed, home);
-  await later.bringIn(await (await work.saveWork()).text());
+  await later.importWorkText(await (await work.createWorkFile()).text());
   expect(await ownNotebooks(later)).toEqual([]);
   expect((await open(later)).texts).toEqual(changed);
 });
@@ -151,13 +151,13 @@ test("of two browsers' versions, the older one is a notebook of the reader's own
     await saveNotebook(path, content, undefined);
     await store.write(".distlab/notebooks/05-two-generals.ipynb", JSON.stringify(content), at);
   }
-  const [fromHome, fromWork] = [await (await home.saveWork()).text(), await (await work.saveWork()).text()];
+  const [fromHome, fromWork] = [await (await home.createWorkFile()).text(), await (await work.createWorkFile()).text()];
   for (const [reader, file] of [
     [home, fromWork],
     [work, fromHome],
     [work, fromHome],
   ] as const) {
-    await reader.bringIn(file);
+    await reader.importWorkText(file);
     const listed = await ownNotebooks(reader);
     expect(listed).toHaveLength(1);
     expect((await open(reader, listed[0]!.path)).texts["one"]).toBe("at home");

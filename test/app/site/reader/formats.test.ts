@@ -35,7 +35,7 @@ test.each([
   async (_what, open, work) => {
     open();
     const reader = await newReader();
-    if (work) expect((await reader.bringIn(JSON.stringify(work))).damaged).toEqual([]);
+    if (work) expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
     const file = await reader.loadExercise(id);
     expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
     expect((await reader.keptTexts(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);

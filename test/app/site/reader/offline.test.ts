@@ -30,8 +30,8 @@ async function visit(cache: ReturnType<typeof cacheOf>, locks?: ReturnType<typeo
   vi.stubGlobal("caches", { open: async (name: string) => (name === "distlab:/" ? cache : cacheOf({})) });
   vi.stubGlobal("navigator", { locks, serviceWorker: { controller: {}, register: async () => ({ scope: site }) } });
   vi.resetModules();
-  const { workOffline } = await import("../../../../app/page/client/site/offline");
-  await workOffline();
+  const { enableOfflineUse } = await import("../../../../app/page/client/site/offline");
+  await enableOfflineUse();
 }
 
 test("the parts of a version that another tab shows stay until it is closed", async () => {

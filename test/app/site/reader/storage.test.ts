@@ -29,15 +29,15 @@ const work = JSON.stringify({ distlabWork: 1, files: {} });
 
 test.each([
   ["saves something", ({ predict }) => predict("a", { answer: "x", confidence: 1 })],
-  ["loads a file", ({ bringIn }) => bringIn(work)],
+  ["loads a file", ({ importWorkText }) => importWorkText(work)],
 ] satisfies [string, (reader: Awaited<ReturnType<typeof newReader>>) => Promise<unknown>][])(
   "the browser is asked to keep the work when the reader %s",
   async (_what, act) => {
     keepFiles({ storage: storageThat(true) });
     const reader = await newReader();
-    expect(await reader.keptFor()).toBe("space");
+    expect(await reader.storageLifetime()).toBe("space");
     await act(reader);
-    await expect.poll(reader.keptFor).toBe("good");
+    await expect.poll(reader.storageLifetime).toBe("good");
   },
 );
 
@@ -45,32 +45,32 @@ test("the warning stays where the browser does not agree, or cannot be asked", a
   for (const storage of [storageThat(false), undefined]) {
     keepFiles(storage === undefined ? {} : { storage });
     const reader = await newReader();
-    await reader.bringIn(work);
-    expect(await reader.keptFor()).toBe("space");
+    await reader.importWorkText(work);
+    expect(await reader.storageLifetime()).toBe("space");
   }
 });
 
 test("a browser that deletes what is not visited for a week is known, until it keeps the work for good", async () => {
   keepFiles({ storage: storageThat(true), vendor: "Apple Computer, Inc." });
   const reader = await newReader();
-  expect(await reader.keptFor()).toBe("week");
-  await reader.bringIn(work);
-  await expect.poll(reader.keptFor).toBe("good");
+  expect(await reader.storageLifetime()).toBe("week");
+  await reader.importWorkText(work);
+  await expect.poll(reader.storageLifetime).toBe("good");
 });
 
 test("the reader is reminded of what was written since the work was saved as a file, and not of what was read", async () => {
   keepFiles();
   const reader = await newReader();
   await reader.changeProgress("05-two-generals", { ran: ["one"] });
-  expect(await reader.isUnsaved()).toBe(false);
+  expect(await reader.hasUnexportedWork()).toBe(false);
   await reader.predict("a", { answer: "x", confidence: 1 });
-  expect(await reader.isUnsaved()).toBe(true);
-  await reader.noteSaved();
-  expect(await reader.isUnsaved()).toBe(false);
+  expect(await reader.hasUnexportedWork()).toBe(true);
+  await reader.recordExport();
+  expect(await reader.hasUnexportedWork()).toBe(false);
   // What comes from a file is in a file.
   const file = { distlabWork: 1, files: { "notebooks/mine.ipynb": { text: "{}", at: "2026-01-01T00:00:00.000Z" } } };
-  expect((await reader.bringIn(JSON.stringify(file))).count).toBe(1);
-  expect(await reader.isUnsaved()).toBe(false);
+  expect((await reader.importWorkText(JSON.stringify(file))).count).toBe(1);
+  expect(await reader.hasUnexportedWork()).toBe(false);
 });
 
 test("an answer for which there is no space is not called saved, and the reason can be told", async () => {
@@ -92,7 +92,7 @@ test("an answer for which there is no space is not called saved, and the reason 
 });
 
 test("a browser that keeps no files is known", async () => {
-  expect(await (await newReader()).keptFor()).toBe("tab");
+  expect(await (await newReader()).storageLifetime()).toBe("tab");
 });
 
 test("without a connection the reader is told so, and the next try works", async () => {
@@ -110,7 +110,7 @@ test("what the page keeps beside the files is a named site's own, and stays wher
   const keyWith = async (dataset: object) => {
     vi.resetModules();
     vi.stubGlobal("document", { querySelector: () => ({ dataset }) });
-    return (await import("../../../../app/page/state/own-key")).ownKey("draft:");
+    return (await import("../../../../app/page/state/own-key")).namespacedKey("draft:");
   };
   expect([await keyWith({}), await keyWith({ name: "spring" })]).toEqual(["distlab:draft:", "distlab-spring:draft:"]);
 });

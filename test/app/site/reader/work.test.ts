@@ -29,14 +29,14 @@ test("the newer answer counts, and the other one is among the earlier versions, 
   await work.keepText(id, "first at work");
   await work.store.write(path, "at work", at(2));
 
-  const saved = await (await home.saveWork()).text();
-  await work.bringIn(saved);
+  const saved = await (await home.createWorkFile()).text();
+  await work.importWorkText(saved);
   expect((await work.store.read(path))?.text).toBe("at work");
   expect(await earlier(work)).toEqual(["first at work", "first at home", "at home"]);
-  await work.bringIn(saved);
+  await work.importWorkText(saved);
   expect(await earlier(work)).toHaveLength(3);
 
-  await home.bringIn(await (await work.saveWork()).text());
+  await home.importWorkText(await (await work.createWorkFile()).text());
   expect(await home.store.read(path)).toMatchObject({ text: "at work", at: at(2) });
   expect(await earlier(home)).toContain("at home");
 });
@@ -47,7 +47,7 @@ test("earlier versions from the same millisecond are all kept", async () => {
   await home.keepText(id, "one");
   await work.keepText(id, "two");
   await work.keepText(id, "three");
-  await work.bringIn(await (await home.saveWork()).text());
+  await work.importWorkText(await (await home.createWorkFile()).text());
   expect((await earlier(work)).toSorted()).toEqual(["one", "three", "two"]);
 });
 
@@ -55,9 +55,9 @@ test("an exercise that was reset does not replace an answer", async () => {
   const [home, work] = [await newReader(), await newReader()];
   await home.store.write(path, "mine", at(1));
   await work.store.write(path, "stub", at(2));
-  await home.bringIn(await (await work.saveWork()).text());
+  await home.importWorkText(await (await work.createWorkFile()).text());
   expect((await home.store.read(path))?.text).toBe("mine");
-  await work.bringIn(await (await home.saveWork()).text());
+  await work.importWorkText(await (await home.createWorkFile()).text());
   expect((await work.store.read(path))?.text).toBe("mine");
 });
 
@@ -65,7 +65,7 @@ test("a damaged record is named and left out; the rest is brought in", async () 
   const [home, work] = [await newReader(), await newReader()];
   await home.store.write(path, "mine", at(1));
   await home.store.write(".distlab/progress.json", "{", at(1));
-  const { count, damaged } = await work.bringIn(await (await home.saveWork()).text());
+  const { count, damaged } = await work.importWorkText(await (await home.createWorkFile()).text());
   expect([count, damaged]).toEqual([1, [".distlab/progress.json"]]);
   expect((await work.store.read(path))?.text).toBe("mine");
 });
@@ -87,14 +87,14 @@ test("wherever loading a file is cut short, loading it again gives each chapter 
   await home.store.write(".distlab/notebooks/05-two-generals.ipynb", "{}");
   await home.store.write(".distlab/chapter-bases.json", JSON.stringify(bases));
   await home.store.write(path, "mine");
-  const saved = await (await home.saveWork()).text();
+  const saved = await (await home.createWorkFile()).text();
   for (const writes of [0, 1, 2]) {
-    const { store, bringIn } = await newReader();
+    const { store, importWorkText } = await newReader();
     const write = store.writeAll.bind(store);
     let count = 0;
     store.writeAll = (files) => (count++ === writes ? Promise.reject(new Error("the tab is closed")) : write(files));
-    await expect(bringIn(saved)).rejects.toThrow();
-    await bringIn(saved);
+    await expect(importWorkText(saved)).rejects.toThrow();
+    await importWorkText(saved);
     expect(JSON.parse((await store.read(".distlab/chapter-bases.json"))!.text)).toEqual(bases);
   }
 });

@@ -5,7 +5,7 @@ import { textWidth } from "./measure";
 import type { Colour } from "./theme";
 import { filled, plainFont, styleSheet } from "./theme";
 
-/** Font styles. They are attributes, as colours are: see `theme.ts`. */
+/** Font styles, as SVG attributes instead of CSS, because some viewers strip style sheets. */
 export const letters = {
   label: { "font-size": 11.5 },
   tick: { "font-size": 11 },
@@ -15,9 +15,9 @@ export const letters = {
 /** The root `<svg>` element, with an accessible title and description, both themes, and a background. */
 export function canvas(
   size: { readonly width: number; readonly height: number },
-  words: { readonly title: string; readonly description: string },
+  altText: { readonly title: string; readonly description: string },
   colours: ReadonlySet<Colour>,
-  parts: readonly Shape[],
+  children: readonly Shape[],
 ): Shape {
   const { width, height } = size;
   return element(
@@ -31,27 +31,30 @@ export function canvas(
       "font-family": plainFont,
       ...letters.label,
       role: "img",
-      "aria-label": `${words.title}. ${words.description}`,
+      "aria-label": `${altText.title}. ${altText.description}`,
     },
-    element("title", {}, words.title),
-    element("desc", {}, words.description),
+    element("title", {}, altText.title),
+    element("desc", {}, altText.description),
     element("style", {}, styleSheet(colours)),
     element("rect", { ...filled("bg"), width, height, rx: 6 }),
-    ...parts,
+    ...children,
   );
 }
 
-/** Labels that may cross lines: a strip of the background colour lies behind each, and the style sheet adds a halo. */
+/**
+ * Groups labels and keeps them legible on top of lines: each gets a strip of the background colour behind it, and a
+ * halo from the style sheet.
+ */
 export function onLines(labels: readonly Shape[]): Shape {
   const strips = labels.flatMap(({ attributes: { x, y, "font-weight": weight }, children: [text] }) => {
     const width = Math.ceil(textWidth(String(text), letters.label["font-size"] * 0.94, weight !== undefined));
     return `M${written(Number(x) - 1)} ${written(Number(y) - 10)}h${width}v13h-${width}z`;
   });
-  const strip = element("path", { ...filled("bg"), opacity: 0.75, d: strips.join("") });
-  return element("g", { class: "halo" }, strips.length > 0 && strip, ...labels);
+  const backdrop = element("path", { ...filled("bg"), opacity: 0.75, d: strips.join("") });
+  return element("g", { class: "halo" }, strips.length > 0 && backdrop, ...labels);
 }
 
-/** Messages are filled and stroked, so that a line and its head are one path. */
+/** Groups message arrows under their common stroke style. */
 export function asMessages(arrows: readonly Shape[]): Shape {
   return element("g", { "stroke-width": 1.5, "stroke-linejoin": "round" }, ...arrows);
 }

@@ -1,4 +1,6 @@
-/** `chart`: rows as a chart. Vega-Lite where it can be rendered, a picture elsewhere, text in a terminal. */
+/**
+ * `chart`: plots rows of data, as Vega-Lite where that can be rendered, as SVG elsewhere, and as text in a terminal.
+ */
 import { figureOf } from "./chart/build";
 import type { ChartKind } from "./chart/figure";
 import type { AxisOptions, ChartOptions, ChartRow, PublishedRow } from "./chart/options";
@@ -13,7 +15,7 @@ export type { AxisOptions, ChartOptions, ChartRow, PublishedRow };
 /** Options of `chart.histogram` and `chart.cdf`, whose y axis counts rows. */
 export type CountOptions = Omit<ChartOptions, "y" | "limits" | "of">;
 
-function draw(kind: ChartKind, rows: readonly object[], options: ChartOptions): Picture {
+function drawChart(kind: ChartKind, rows: readonly object[], options: ChartOptions): Picture {
   const figure = figureOf(kind, rows as readonly ChartRow[], options);
   const spec = specOf(figure);
   return picture({
@@ -44,9 +46,9 @@ export const chart: {
    */
   cdf(rows: readonly object[], options: CountOptions): Picture;
 } = {
-  line: (rows, options) => draw("line", rows, options),
-  points: (rows, options) => draw("points", rows, options),
-  bar: (rows, options) => draw("bar", rows, options),
-  histogram: (rows, options) => draw("histogram", rows, options),
-  cdf: (rows, options) => draw("cdf", rows, options),
+  line: (rows, options) => drawChart("line", rows, options),
+  points: (rows, options) => drawChart("points", rows, options),
+  bar: (rows, options) => drawChart("bar", rows, options),
+  histogram: (rows, options) => drawChart("histogram", rows, options),
+  cdf: (rows, options) => drawChart("cdf", rows, options),
 };

@@ -33,7 +33,7 @@ const rangeOptions = {
   unit: option.any<string>().by(checkText).optional(),
 };
 
-/** The bounds of a slider, and how its value is written. */
+/** The range and step of a slider, and the unit of its value. */
 export interface SliderOptions extends ChoiceOptions, OptionsOf<typeof rangeOptions> {}
 
 /**
@@ -49,15 +49,16 @@ export function slider(value: number, options: SliderOptions): number {
     throw new OptionError("value", value, `a number from ${min} to ${max}`);
   const { step = defaultStep(value, min, max), unit, ...rest } = options;
   checkPositive("step", step);
-  const held = heldOf({ control: "slider", initial: value, label: options.label });
+  const readerValue = readerValueOf({ control: "slider", initial: value, label: options.label });
   // The bounds may have changed since the reader set the value, so clamp it.
-  const now = typeof held === "number" && Number.isFinite(held) ? Math.min(max, Math.max(min, held)) : value;
-  const range = `from ${number(min)} to ${written(max, unit)}`;
-  place(
-    { control: "slider", initial: value, value: now, ...rest, step, ...(unit === undefined ? {} : { unit }) },
+  const currentValue =
+    typeof readerValue === "number" && Number.isFinite(readerValue) ? Math.min(max, Math.max(min, readerValue)) : value;
+  const range = `from ${number(min)} to ${formatValue(max, unit)}`;
+  showControl(
+    { control: "slider", initial: value, value: currentValue, ...rest, step, ...(unit === undefined ? {} : { unit }) },
     range,
   );
-  return now;
+  return currentValue;
 }
 
 /**
@@ -70,21 +71,24 @@ export function slider(value: number, options: SliderOptions): number {
 export function choice<const Option extends ControlValue>(
   value: Option,
   options: readonly Option[],
-  more: ChoiceOptions = {},
+  settings: ChoiceOptions = {},
 ): Option {
-  readOptions(choiceOptions, more);
+  readOptions(choiceOptions, settings);
   checkList("options", options);
-  const allowed = (candidate: unknown): candidate is Option => options.some((each) => each === candidate);
-  const texts = options.map((each) => written(each));
+  const isOption = (candidate: unknown): candidate is Option => options.some((item) => item === candidate);
+  const texts = options.map((item) => formatValue(item));
   if (new Set(texts).size < texts.length) throw new OptionError("options", options, "different values");
-  if (!allowed(value)) throw new OptionError("value", value, `one of: ${texts.join(", ")}`);
-  const held = heldOf({ control: "choice", initial: value, label: more.label });
-  const now = allowed(held) ? held : value;
-  place({ control: "choice", initial: value, value: now, ...more, options }, `one of: ${texts.join(", ")}`);
-  return now;
+  if (!isOption(value)) throw new OptionError("value", value, `one of: ${texts.join(", ")}`);
+  const readerValue = readerValueOf({ control: "choice", initial: value, label: settings.label });
+  const currentValue = isOption(readerValue) ? readerValue : value;
+  showControl(
+    { control: "choice", initial: value, value: currentValue, ...settings, options },
+    `one of: ${texts.join(", ")}`,
+  );
+  return currentValue;
 }
 
-/** A control as the page gets it. */
+/** The description of a slider or a choice that is sent to the page. */
 interface Control extends ChoiceOptions {
   readonly control: "slider" | "choice";
   /** The value written in the code. */
@@ -95,15 +99,15 @@ interface Control extends ChoiceOptions {
   readonly [option: string]: unknown;
 }
 
-function place(control: Control, allowed: string): void {
+function showControl(control: Control, rangeText: string): void {
   if (control.label !== undefined) checkText("label", control.label);
   if (control.onRelease !== undefined) checkBoolean("onRelease", control.onRelease);
-  show(controlDrawing(control, allowed));
+  show(controlDrawing(control, rangeText));
 }
 
-function controlDrawing(control: Control, allowed: string): Drawing {
+function controlDrawing(control: Control, rangeText: string): Drawing {
   const { label = "Value", value, unit } = control;
-  const text = `${label}: ${written(value, unit)} (${allowed})`;
+  const text = `${label}: ${formatValue(value, unit)} (${rangeText})`;
   const advice = `Run this cell to change the value. If no control appears, edit the first argument of \`${control.control}\`.`;
   return textual(
     () => ({
@@ -114,7 +118,7 @@ function controlDrawing(control: Control, allowed: string): Drawing {
   );
 }
 
-function written(value: ControlValue, unit?: string): string {
+function formatValue(value: ControlValue, unit?: string): string {
   const text = typeof value === "number" ? number(value, 6) : String(value);
   return withUnit(text, unit);
 }
@@ -132,13 +136,14 @@ function defaultStep(value: number, min: number, max: number): number {
  * The key of a global function that returns the reader's current value of each control in the running cell. Only the
  * course's kernel defines it.
  */
-const heldValue = Symbol.for("distlab.heldValue");
+const readerValueKey = Symbol.for("distlab.heldValue");
 
-interface Asked {
+/** Identifies the control whose current value is requested from the kernel. */
+interface ControlQuery {
   readonly control: Control["control"];
   readonly initial: ControlValue;
   readonly label: string | undefined;
 }
 
-const heldOf = (asked: Asked): unknown =>
-  (globalThis as { readonly [heldValue]?: (asked: Asked) => unknown })[heldValue]?.(asked);
+const readerValueOf = (query: ControlQuery): unknown =>
+  (globalThis as { readonly [readerValueKey]?: (query: ControlQuery) => unknown })[readerValueKey]?.(query);

@@ -1,57 +1,57 @@
 /**
- * `Drawing`: a value that can be shown in any of several forms, richest first, and always as text, because some readers
- * have only a terminal.
+ * `Drawing`: a cell output with several representations, such as HTML or SVG. Plain text is always among them, because
+ * some readers have only a terminal.
  */
 
 /** Values by MIME type, as Jupyter's `display_data` wants them. */
 export type MimeBundle = { readonly [mimeType: string]: unknown };
 
-/** A table, a chart, a diagram: immutable, and the same bytes each time it is asked. */
+/** A table, a chart or a diagram. It is immutable, and always renders to the same bytes. */
 export interface Drawing {
-  /** All its representations, by MIME type, for a notebook to choose from. */
+  /** All representations of the drawing, by MIME type, for a notebook to choose from. */
   toMimeBundle(): MimeBundle;
-  /** The text form. */
+  /** The drawing as plain text, for a terminal. */
   toString(): string;
 }
 
-/** A drawing that is also a picture. */
+/** A drawing that can also be rendered as SVG. */
 export interface Picture extends Drawing {
   /** A whole SVG document with both a light and a dark theme in it; it loads nothing. */
   toSvg(): string;
 }
 
 /** The renderers of a `Picture`. Each is called lazily, and at most once. */
-interface PictureParts {
+interface PictureRenderers {
   readonly svg: () => string;
   readonly text: () => string;
-  /** Richer forms than the SVG. */
+  /** Further representations, such as Vega-Lite or HTML, that a notebook should prefer to the SVG. */
   readonly richer?: () => MimeBundle;
 }
 
-const inspect = Symbol.for("nodejs.util.inspect.custom");
+const inspectSymbol = Symbol.for("nodejs.util.inspect.custom");
 
-/** Makes a picture of its parts. `console.log` prints its text form. */
-export function picture(parts: PictureParts): Picture {
-  const svg = once(parts.svg);
-  const text = once(parts.text);
-  const richer = once(parts.richer ?? (() => ({})));
-  const value = {
+/** Creates a `Picture` from its renderers. `console.log` prints it as plain text. */
+export function picture(renderers: PictureRenderers): Picture {
+  const svg = once(renderers.svg);
+  const text = once(renderers.text);
+  const richFormats = once(renderers.richer ?? (() => ({})));
+  const drawing = {
     toSvg: svg,
     toString: text,
-    toMimeBundle: () => ({ ...richer(), "image/svg+xml": svg(), "text/plain": text() }),
+    toMimeBundle: () => ({ ...richFormats(), "image/svg+xml": svg(), "text/plain": text() }),
   };
-  return Object.freeze(Object.defineProperty(value, inspect, { value: text }));
+  return Object.freeze(Object.defineProperty(drawing, inspectSymbol, { value: text }));
 }
 
-/** Makes a drawing without a picture, such as a table, from its forms other than text. */
-export function textual(forms: () => MimeBundle, text: () => string): Drawing {
-  const words = once(text);
-  const others = once(forms);
-  const value = { toString: words, toMimeBundle: () => ({ ...others(), "text/plain": words() }) };
-  return Object.freeze(Object.defineProperty(value, inspect, { value: words }));
+/** Creates a `Drawing` that has no SVG, such as a table. */
+export function textual(renderRichFormats: () => MimeBundle, renderText: () => string): Drawing {
+  const cachedText = once(renderText);
+  const richFormats = once(renderRichFormats);
+  const drawing = { toString: cachedText, toMimeBundle: () => ({ ...richFormats(), "text/plain": cachedText() }) };
+  return Object.freeze(Object.defineProperty(drawing, inspectSymbol, { value: cachedText }));
 }
 
-function once<Value>(make: () => Value): () => Value {
-  let made: { readonly value: Value } | undefined;
-  return () => (made ??= { value: make() }).value;
+function once<Value>(compute: () => Value): () => Value {
+  let cache: { readonly value: Value } | undefined;
+  return () => (cache ??= { value: compute() }).value;
 }

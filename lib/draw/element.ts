@@ -1,6 +1,6 @@
 /**
- * Pictures as plain values: a tree of SVG elements, written out as text here and built as a document's nodes by the
- * player, so that the still picture and the moving one are the same.
+ * SVG elements as plain data. A tree of them is serialised to text here, and turned into DOM nodes by the player, so
+ * that the static and the interactive picture are the same.
  */
 
 export type Attribute = string | number | undefined;
@@ -21,7 +21,7 @@ export function element(
   return { tag, attributes, children: children.filter((child) => child !== undefined && child !== false) };
 }
 
-/** A number as it is written in a picture: at most two decimals, so that no digit differs between machines. */
+/** Formats a number for SVG, with at most two decimals, so that no digit differs between machines. */
 export function written(value: number): string {
   const rounded = Math.round(value * 100) / 100;
   return String(rounded === 0 ? 0 : rounded);
@@ -30,14 +30,14 @@ export function written(value: number): string {
 const escapes: { readonly [character: string]: string } = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
 /** Characters not allowed in XML: controls except tabs and line ends, lone surrogates and noncharacters. */
-const forbidden = /[^\P{Control}\t\n\r]|[\p{Surrogate}\p{Noncharacter_Code_Point}]/gu;
+const forbiddenPattern = /[^\P{Control}\t\n\r]|[\p{Surrogate}\p{Noncharacter_Code_Point}]/gu;
 
 /** Escapes text for markup. Characters that XML does not allow at all become a replacement mark. */
 export function escaped(text: string): string {
-  return text.replace(forbidden, "\ufffd").replace(/[&<>"]/g, (character) => escapes[character]!);
+  return text.replace(forbiddenPattern, "\ufffd").replace(/[&<>"]/g, (character) => escapes[character]!);
 }
 
-/** Serializes an element and its children. */
+/** Serialises an element and its children. */
 export function markup(node: Shape | string): string {
   if (typeof node === "string") return escaped(node);
   let text = `<${node.tag}`;
@@ -46,6 +46,7 @@ export function markup(node: Shape | string): string {
     text += ` ${name}="${typeof value === "number" ? written(value) : escaped(value)}"`;
   }
   if (node.children.length === 0) return `${text}/>`;
-  const inside = node.tag === "style" ? node.children.join("") : node.children.map((child) => markup(child)).join("");
-  return `${text}>${inside}</${node.tag}>`;
+  const innerMarkup =
+    node.tag === "style" ? node.children.join("") : node.children.map((child) => markup(child)).join("");
+  return `${text}>${innerMarkup}</${node.tag}>`;
 }

@@ -1,4 +1,6 @@
-/** `figure`: pictures of ideas, as on a whiteboard. Each kind has its file in `figure/`. */
+/**
+ * `figure`: explanatory illustrations, such as logs, hash rings and state machines. Each kind has a file in `figure/`.
+ */
 import type { RunMoment, When } from "../trace/moments";
 import { findMoments } from "../trace/moments";
 import type { Traced } from "../trace/replay";
@@ -19,23 +21,24 @@ import type { Kind } from "./figure/sheet";
 import type { Frame } from "./figure/strip";
 import type { Figure, FigureOptions } from "./figure/types";
 
-const framesMax = 24;
-const stateMachine = { ...graph, name: "A state machine" };
-const neverHappens: Frame = {
+const maxFrames = 24;
+const stateMachineKind = { ...graph, name: "A state machine" };
+const missingMomentFrame: Frame = {
   kind: { ...graph, name: "A remark" },
   spec: readBoxes({ boxes: [{ name: "This does not happen in this run.", shape: "text", tone: "warn" }] }),
 };
 
-const single = <Spec extends FigureOptions>(kind: Kind<Spec>, spec: Spec): Figure =>
+const singleFrameFigure = <Spec extends FigureOptions>(kind: Kind<Spec>, spec: Spec): Figure =>
   figureOf({ frames: [{ kind, spec }], caption: spec.caption });
 
+/** A figure that shows several frames side by side. */
 function stripOf(frames: readonly Frame[], options: FigureOptions): Figure {
-  is.between(1, framesMax)(frames.length, "the number of frames");
+  is.between(1, maxFrames)(frames.length, "the number of frames");
   return figureOf({ ...(is.record({}, is.figureFields)(options, "") as FigureOptions), frames });
 }
 
 /**
- * Pictures of ideas. They are laid out automatically, for wide screens and for phones.
+ * Explanatory illustrations. They are laid out automatically, for wide screens and for phones.
  * @throws OptionError if an option is unknown or not allowed, or names something that the figure does not have
  * @example
  * const rows = [{ name: "A", entries: ["x = 1", "y = 5"] }, { name: "B", entries: ["x = 1"] }];
@@ -44,44 +47,44 @@ function stripOf(frames: readonly Frame[], options: FigureOptions): Figure {
 export const figure = {
   /** Rows of boxes in numbered columns: logs, queues, slots. */
   logs(options: LogsOptions): Figure {
-    return single(logs, readLogs(options));
+    return singleFrameFigure(logs, readLogs(options));
   },
 
   /** Nodes and keys on a circle. A key belongs to the next node clockwise that is up. */
   ring(options: RingOptions): Figure {
-    return single(ring, readRing(options));
+    return singleFrameFigure(ring, readRing(options));
   },
 
   /** Nodes in a row, with outlines around sets of them: quorums, majorities, partitions. */
   sets(options: SetsOptions): Figure {
-    return single(sets, readSets(options));
+    return singleFrameFigure(sets, readSets(options));
   },
 
   /** Boxes and arrows. A grid that is too wide for the screen is transposed. */
   boxes(options: BoxesOptions): Figure {
-    return single(graph, readBoxes(options));
+    return singleFrameFigure(graph, readBoxes(options));
   },
 
   /** A state machine. */
   states(options: StatesOptions): Figure {
-    return single(stateMachine, readStates(options));
+    return singleFrameFigure(stateMachineKind, readStates(options));
   },
 
   /** Bars, points and arrows on time lines: leases, timeouts, operations. */
   intervals(options: IntervalsOptions): Figure {
-    return single(intervals, readIntervals(options));
+    return singleFrameFigure(intervals, readIntervals(options));
   },
 
-  /** Figures side by side, as frames in which everything keeps its place. */
+  /** Several figures side by side, like a comic strip. An item has the same position in every frame. */
   strip(figures: readonly Figure[], options: FigureOptions = {}): Figure {
-    is.listOf(contentOf, 1, framesMax)(figures, "figures");
+    is.listOf(contentOf, 1, maxFrames)(figures, "figures");
     return stripOf(
-      figures.flatMap((one) => contentOf(one, "figures").frames),
+      figures.flatMap((item) => contentOf(item, "figures").frames),
       options,
     );
   },
 
-  /** A strip with a frame for each of some moments of a run. If a moment never comes, its frame says so. */
+  /** Draws chosen moments of a run side by side, one frame each. If a moment never occurs, its frame says so. */
   frames<Run extends Traced>(
     run: Run,
     draw: (moment: RunMoment<Run>) => Figure,
@@ -89,16 +92,21 @@ export const figure = {
     options: FigureOptions = {},
   ): Figure {
     is.where((value) => typeof value === "function", "a function that returns a figure")(draw, "draw");
-    const check = is.listOf(is.record({ at: (when) => when }, { title: is.words, note: is.words }), 1, framesMax);
-    const wanted = check(moments, "moments") as typeof moments;
-    const found = findMoments(
-      run,
-      wanted.map(({ at }) => at),
+    const checkMoments = is.listOf(
+      is.record({ at: (when) => when }, { title: is.words, note: is.words }),
+      1,
+      maxFrames,
     );
-    const frames = wanted.flatMap((one, index) => {
-      const { at: _, ...texts } = one;
-      const moment = found[index];
-      if (moment === undefined) return { ...neverHappens, spec: { ...neverHappens.spec, title: texts.title } };
+    const requests = checkMoments(moments, "moments") as typeof moments;
+    const foundMoments = findMoments(
+      run,
+      requests.map(({ at }) => at),
+    );
+    const frames = requests.flatMap((request, index) => {
+      const { at: _, ...texts } = request;
+      const moment = foundMoments[index];
+      if (moment === undefined)
+        return { ...missingMomentFrame, spec: { ...missingMomentFrame.spec, title: texts.title } };
       return contentOf(draw(moment), "the result of draw").frames.map(({ kind, spec }) => ({
         kind,
         spec: { ...spec, ...texts },

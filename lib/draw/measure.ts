@@ -1,8 +1,9 @@
 /**
- * Estimates text widths without a browser. Widths are those of DejaVu Sans, which is wider than the fonts that readers
- * usually have: a label that does not overlap by this measure does not overlap in theirs.
+ * Estimates text widths without a browser. The widths are those of DejaVu Sans, which is wider than most readers'
+ * fonts, so labels that do not overlap by this estimate do not overlap on screen.
  */
 
+/** Character widths, in thousandths of the font size. */
 const widths: { readonly [characters: string]: number } = {
   "ijlI'|": 295,
   "ft.,:;!()[] /\\·": 370,
@@ -13,7 +14,7 @@ const widths: { readonly [characters: string]: number } = {
   "mwMW@%→←✕✓…—": 960,
 };
 
-const widthOf = new Map<string, number>(
+const widthByCharacter = new Map<string, number>(
   Object.entries(widths).flatMap(([characters, width]) =>
     [...characters].map((character) => [character, width] as const),
   ),
@@ -22,11 +23,11 @@ const widthOf = new Map<string, number>(
 /** The greatest width in pixels that `text` is likely to have. */
 export function textWidth(text: string, fontSize: number, bold = false): number {
   let thousandths = 0;
-  for (const character of text) thousandths += widthOf.get(character) ?? (character > "\u2e80" ? 1000 : 680);
+  for (const character of text) thousandths += widthByCharacter.get(character) ?? (character > "\u2e80" ? 1000 : 680);
   return (thousandths * fontSize * (bold ? 1.1 : 1)) / 1000;
 }
 
-/** `text`, cut with an ellipsis where it would be wider than `widthMax`. */
+/** Truncates `text` with an ellipsis if it is wider than `widthMax`. */
 export function fitted(text: string, widthMax: number, fontSize: number, bold = false): string {
   if (textWidth(text, fontSize, bold) <= widthMax) return text;
   const characters = [...text];
@@ -34,7 +35,7 @@ export function fitted(text: string, widthMax: number, fontSize: number, bold = 
   return `${characters.join("").trimEnd()}…`;
 }
 
-/** Text in lines no wider than `widthMax`. */
+/** Wraps `text` at spaces into lines of at most `widthMax` pixels. A longer word is not broken. */
 export function wrapped(text: string, widthMax: number, fontSize: number, bold = false): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {

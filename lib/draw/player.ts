@@ -24,7 +24,7 @@ import type { PlayerOptions } from "./player/options";
 export type { PlayerOptions } from "./player/options";
 
 /** The default `maxEvents`. It is lower than a diagram's, because a notebook stores a player's run in several forms. */
-const eventsMost = 200;
+const defaultMaxEvents = 200;
 
 /** Narrower than a standalone diagram, to leave room for the state panel. */
 const diagramWidth = 600;
@@ -39,85 +39,104 @@ const diagramWidth = 600;
  */
 export function player<Run extends Traced>(run: Run, options?: PlayerOptions<Run>): Picture;
 export function player(run: Traced, options: PlayerOptions = {}): Picture {
-  const { begin, verdict, picture: opening = "diagram", ...diagram } = options;
-  checkOneOf("picture", opening, ["diagram", "machines"]);
+  const { begin, verdict, picture: initialView = "diagram", ...diagramOptions } = options;
+  checkOneOf("picture", initialView, ["diagram", "machines"]);
   if (verdict !== undefined && typeof verdict !== "function")
     throw new TypeError(`verdict is ${String(verdict)}; it must be a function`);
   if (begin !== undefined && begin !== "start" && begin !== "end" && !Number.isFinite(begin))
     throw new RangeError(`begin is ${String(begin)}; it must be start, end or a time`);
-  const plan = planOf(run, { ...diagram, ...until(begin, options), maxEvents: options.maxEvents ?? eventsMost });
+  const plan = planOf(run, {
+    ...diagramOptions,
+    ...windowUntil(begin, options),
+    maxEvents: options.maxEvents ?? defaultMaxEvents,
+  });
   checkMeaning(run, options);
-  // Where the picture stands in for the player, it is an image, and images have no tooltips.
+  // The static fallback is shown as an image, where tooltips do not work.
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
-  if (opening === "diagram")
-    return picture({ svg, text: () => textOf(plan), richer: () => forms(run, options, svg()) });
-  const machines = (): Still => stillOf(playerModel(run, options), begin !== undefined && begin !== "start");
+  if (initialView === "diagram")
+    return picture({ svg, text: () => textOf(plan), richer: () => interactiveOutputs(run, options, svg()) });
+  const machinesSnapshot = (): Still => stillOf(playerModel(run, options), begin !== undefined && begin !== "start");
   return picture({
-    svg: () => machines().svg,
-    text: () => `${machines().words}\n\n${textOf(plan)}`,
-    richer: () => forms(run, options, svg(), machines()),
+    svg: () => machinesSnapshot().svg,
+    text: () => `${machinesSnapshot().words}\n\n${textOf(plan)}`,
+    richer: () => interactiveOutputs(run, options, svg(), machinesSnapshot()),
   });
 }
 
 function withoutTooltips(diagram: Shape): Shape {
-  const bare = (shape: Shape): Shape => ({
+  const stripTitles = (shape: Shape): Shape => ({
     ...shape,
     children: shape.children.flatMap((child): readonly (Shape | string)[] =>
-      typeof child === "string" ? [child] : child.tag === "title" ? [] : [bare(child)],
+      typeof child === "string" ? [child] : child.tag === "title" ? [] : [stripTitles(child)],
     ),
   });
-  return { ...diagram, children: diagram.children.map((child) => (typeof child === "string" ? child : bare(child))) };
+  return {
+    ...diagram,
+    children: diagram.children.map((child) => (typeof child === "string" ? child : stripTitles(child))),
+  };
 }
 
-function forms(run: Traced, options: PlayerOptions, svg: string, machines?: Still): MimeBundle {
+function interactiveOutputs(run: Traced, options: PlayerOptions, svg: string, machinesSnapshot?: Still): MimeBundle {
   const model = playerModel(run, options);
-  const { name, html } = playerHtml(model, svg, viewScript(), machines);
+  const { name, html } = playerHtml(model, svg, viewScript(), machinesSnapshot);
   rememberRun(name, { run, options });
   return { [playerMimeType]: model, "text/html": html };
 }
 
-/** The diagram plan of a run, with the player's defaults. */
+/** The plan (resolved options and items to draw) of a run's diagram, with the player's defaults. */
 export function playerPlan(run: Traced, options: PlayerOptions): Plan {
-  const nodes = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
-  const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodes * 46));
-  const { begin: _, verdict: __, picture: ___, maxEvents = eventsMost, ...others } = options;
-  return planOf(run, { ...others, width, maxEvents });
+  const nodeCount = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
+  const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodeCount * 46));
+  const { begin: _, verdict: __, picture: ___, maxEvents = defaultMaxEvents, ...diagramOptions } = options;
+  return planOf(run, { ...diagramOptions, width, maxEvents });
 }
 
 /**
- * Models of two runs with a common prefix, over the same time and to the same scale. `highlight` is an event of the
- * first.
+ * Builds the models of two runs with a common prefix, for comparison: both have the same time window and scale.
+ * `options.highlight` is an event of the first run.
  */
-export function playerModels(one: Traced, other: Traced, options: PlayerOptions): readonly [PlayerModel, PlayerModel] {
-  // The moments of both runs need room.
-  const { highlight = 0, ...common } = { heightMax: 4800, ...options };
-  const { at } = one.trace.events[highlight]!;
-  const [plan, second] = [playerPlan(one, common), playerPlan(other, common)];
+export function playerModels(
+  firstRun: Traced,
+  secondRun: Traced,
+  options: PlayerOptions,
+): readonly [PlayerModel, PlayerModel] {
+  // The default height is larger, because the shared scale must fit the events of both runs.
+  const { highlight = 0, ...sharedOptions } = { heightMax: 4800, ...options };
+  const { at } = firstRun.trace.events[highlight]!;
+  const [firstPlan, secondPlan] = [playerPlan(firstRun, sharedOptions), playerPlan(secondRun, sharedOptions)];
   // Each plan ends with its run, or earlier at `maxEvents`.
-  const isCutShort = second.to < Math.min(common.window?.toMs ?? Infinity, second.story.to) && second.to > at;
-  const goesOn = plan.to < plan.story.to;
-  const to = isCutShort
-    ? goesOn
-      ? Math.min(plan.to, second.to)
-      : second.to
-    : goesOn
-      ? plan.to
-      : Math.max(plan.to, second.to);
-  const { from } = plan;
-  const drawn = (run: Traced): Plan["story"] =>
+  const isSecondTruncated =
+    secondPlan.to < Math.min(sharedOptions.window?.toMs ?? Infinity, secondPlan.story.to) && secondPlan.to > at;
+  const isFirstTruncated = firstPlan.to < firstPlan.story.to;
+  const to = isSecondTruncated
+    ? isFirstTruncated
+      ? Math.min(firstPlan.to, secondPlan.to)
+      : secondPlan.to
+    : isFirstTruncated
+      ? firstPlan.to
+      : Math.max(firstPlan.to, secondPlan.to);
+  const { from } = firstPlan;
+  const storyInWindow = (run: Traced): Plan["story"] =>
     within(
-      playerPlan(run, { ...common, window: { fromMs: from }, part: "beginning", maxEvents: 100_000 }).story,
+      playerPlan(run, { ...sharedOptions, window: { fromMs: from }, part: "beginning", maxEvents: 100_000 }).story,
       from,
       to,
     );
-  const [story, beside] = [drawn(one), drawn(other)];
-  const same = other.trace.events.findLastIndex((event) => event.at <= at);
+  const [story, secondStory] = [storyInWindow(firstRun), storyInWindow(secondRun)];
+  const secondHighlight = secondRun.trace.events.findLastIndex((event) => event.at <= at);
   return [
-    { ...withFiguresIfPossible(modelOf(one, { ...plan, to, story, beside }, highlight), one, options), whole: true },
     {
       ...withFiguresIfPossible(
-        modelOf(other, { ...second, from, to, story: beside, beside: story }, same),
-        other,
+        modelOf(firstRun, { ...firstPlan, to, story, beside: secondStory }, highlight),
+        firstRun,
+        options,
+      ),
+      whole: true,
+    },
+    {
+      ...withFiguresIfPossible(
+        modelOf(secondRun, { ...secondPlan, from, to, story: secondStory, beside: story }, secondHighlight),
+        secondRun,
         options,
       ),
       whole: true,
@@ -136,18 +155,18 @@ export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerMod
   };
   if (options.highlight !== undefined || begin === "start" || begin === "end") return model;
   if (begin === undefined) return { ...model, whole: true };
-  // The reader is to predict the outcome, so hide the notes about later failures.
+  // A player that opens at a time lets the reader predict the outcome, so hide the notes about failures.
   const notes = model.layout.notes.filter(({ bad }) => !bad);
-  const { description } = layoutOf(playerPlan(run, { ...options, ...until(begin, options) }));
+  const { description } = layoutOf(playerPlan(run, { ...options, ...windowUntil(begin, options) }));
   return { ...model, layout: { ...model.layout, notes, description } };
 }
 
 /** Ends the window at `begin`, if that is a time. */
-function until(begin: PlayerOptions["begin"], { window }: PlayerOptions): Pick<PlayerOptions, "window"> {
+function windowUntil(begin: PlayerOptions["begin"], { window }: PlayerOptions): Pick<PlayerOptions, "window"> {
   return typeof begin === "number" ? { window: { ...window, toMs: Math.min(begin, window?.toMs ?? begin) } } : {};
 }
 
-/** The event that a player begins with: at a time, the last that has taken place by then. */
+/** The index of the event at which a player opens. If `begin` is a time, this is the last event up to that time. */
 function firstEvent({ trace: { events } }: Traced, begin: PlayerOptions["begin"]): number {
   if (typeof begin === "number")
     return Math.max(

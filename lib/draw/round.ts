@@ -5,7 +5,7 @@ export function tenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** The next number of the form 1, 2 or 5 times a power of ten. */
+/** Rounds up to 1, 2 or 5 times a power of ten. */
 export function roundUp(value: number): number {
   const unit = Number(`1e${Math.floor(Math.log10(value) + 1e-12)}`);
   return tidy(([1, 2, 5].find((multiple) => multiple * unit >= value * (1 - 1e-9)) ?? 10) * unit);
@@ -18,10 +18,10 @@ export function tidy(value: number): number {
 
 /** The minimum and the maximum; 0 and 1 for an empty list. */
 export function extent(values: readonly number[]): readonly [number, number] {
-  let [least, most] = [Infinity, -Infinity];
+  let [min, max] = [Infinity, -Infinity];
   for (const value of values) {
-    if (value < least) least = value;
-    if (value > most) most = value;
+    if (value < min) min = value;
+    if (value > max) max = value;
   }
-  return least <= most ? [least, most] : [0, 1];
+  return min <= max ? [min, max] : [0, 1];
 }

@@ -1,6 +1,6 @@
 /**
- * `show`: puts a drawing under the cell that runs, in tslab (whose own `display` can send only one MIME type at a
- * time) and in the course's kernel; prints its text form anywhere else.
+ * `show`: displays a drawing under the running cell, in the course's kernel and in the Jupyter kernel tslab (whose own
+ * `display` can send only one MIME type at a time). Elsewhere it prints the drawing as plain text.
  */
 import { createRequire } from "node:module";
 import { chartMetadata } from "./chart/jupyter";
@@ -12,33 +12,37 @@ interface DisplayData {
   readonly transient: { readonly [field: string]: unknown };
 }
 
-/** The function with which the kernel that we run in sends what a cell displays. */
+/** The kernel's function that sends a cell's `display_data` message. */
 type WriteDisplayData = (content: DisplayData, update: boolean) => void;
 
 /** Shows a drawing: in a notebook under the cell, elsewhere as text on standard output. */
 export function show(drawing: Drawing): void {
   if (typeof (drawing as Partial<Drawing> | undefined)?.toMimeBundle !== "function") {
-    throw new TypeError(`show got ${describe(drawing)}; it must be a drawing, such as spaceTime(run) or chart.line(…)`);
+    throw new TypeError(
+      `show got ${describeValue(drawing)}; it must be a drawing, such as spaceTime(run) or chart.line(…)`,
+    );
   }
-  const write = kernelWriter();
+  const write = findKernelWriter();
   if (!write) return console.log(drawing.toString());
   const data = drawing.toMimeBundle();
   write({ data, metadata: chartMetadata(data), transient: {} }, false);
 }
 
-function describe(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value !== "object" || value === null) return String(value);
   return Array.isArray(value) ? "a list" : `an object with ${Object.keys(value).slice(0, 4).join(", ") || "no fields"}`;
 }
 
 /**
- * The kernel is a tslab, but not always the one installed beside us, so it is found among the modules that are loaded
- * already. Its function exists only while a cell runs.
+ * Finds the running kernel's display function, which exists only while a cell runs. The kernel may use another copy of
+ * tslab than the library's, so this searches the loaded modules instead of importing it.
  */
-function kernelWriter(): WriteDisplayData | undefined {
-  for (const [path, loaded] of Object.entries(createRequire(__filename).cache)) {
+function findKernelWriter(): WriteDisplayData | undefined {
+  for (const [path, loadedModule] of Object.entries(createRequire(__filename).cache)) {
     if (!/[\\/]tslab[\\/]dist[\\/]jupyter\.js$/.test(path)) continue;
-    const { lastWriteDisplayData } = (loaded?.exports ?? {}) as { lastWriteDisplayData?: WriteDisplayData | null };
+    const { lastWriteDisplayData } = (loadedModule?.exports ?? {}) as {
+      lastWriteDisplayData?: WriteDisplayData | null;
+    };
     if (lastWriteDisplayData) return lastWriteDisplayData;
   }
   return undefined;

@@ -23,7 +23,7 @@ import type { SpaceTimeOptions } from "./space/options";
 
 export type { SpaceTimeOptions } from "./space/options";
 
-const eventsMost = 300;
+const defaultMaxEvents = 300;
 
 const spaceTimeOptions = {
   window: unchecked,
@@ -62,7 +62,7 @@ export function spaceTime(run: Traced, options: SpaceTimeOptions & RunMeaning = 
       const name = fingerprint(drawing.toSvg());
       rememberRun(name, {
         run,
-        options: { ...options, width: plan.width, maxEvents: options.maxEvents ?? eventsMost },
+        options: { ...options, width: plan.width, maxEvents: options.maxEvents ?? defaultMaxEvents },
       });
       return { [runMimeType]: { name } };
     },
@@ -70,9 +70,12 @@ export function spaceTime(run: Traced, options: SpaceTimeOptions & RunMeaning = 
   return drawing;
 }
 
-/** Checks the options and decides how much of the run is drawn. */
+/**
+ * Validates the options and returns the diagram's plan: the resolved options, the time window, and the run's drawable
+ * items (its story) within that window.
+ */
 export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
-  check(run, options);
+  checkArguments(run, options);
   const { values = false, hide = values === false ? undefined : ["id"] } = options;
   const story = hide ? withoutHidden(storyOf(run), hide) : storyOf(run);
   const nodes = options.nodes ?? story.nodes;
@@ -80,7 +83,12 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
     from: Math.max(story.from, options.window?.fromMs ?? story.from),
     to: Math.min(story.to, options.window?.toMs ?? story.to),
   };
-  const { from, to, note } = cutTo(story, window, options.maxEvents ?? eventsMost, options.part ?? "beginning");
+  const { from, to, note } = limitWindow(
+    story,
+    window,
+    options.maxEvents ?? defaultMaxEvents,
+    options.part ?? "beginning",
+  );
   const label = options.label ?? (values === false ? brief : valuesLabel);
   return {
     story: within(values === false ? story : withValues(story, run, values, from), from, to),
@@ -97,48 +105,55 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
   };
 }
 
-interface Window {
+interface TimeWindow {
   readonly from: number;
   readonly to: number;
   /** A note on the omitted part, if any. */
   readonly note?: string;
 }
 
-/** Shrinks a window to about `most` messages, marks and operations. Simultaneous ones are never separated. */
-function cutTo(story: Story, window: Window, most: number, part: "beginning" | "end"): Window {
-  const moments = [
+/** Shrinks a window to about `maxEvents` messages, marks and operations. Simultaneous ones are never separated. */
+function limitWindow(story: Story, window: TimeWindow, maxEvents: number, part: "beginning" | "end"): TimeWindow {
+  const times = [
     ...story.messages.map(({ sentAt }) => sentAt),
     ...story.marks.map(({ at }) => at),
     ...story.bars.map((bar) => bar.from),
   ]
     .filter((at) => at >= window.from && at <= window.to)
-    .toSorted((one, other) => one - other);
-  if (moments.length <= most) return window;
-  const all = `${number(moments.length)} messages, marks and operations`;
-  const between = (one: number, next: number): number => (story.time === "ms" ? (one + next) / 2 : one);
-  const when = (at: number): string => (story.time === "ms" ? `${number(Number(at.toFixed(1)), 8)} ms` : `step ${at}`);
+    .toSorted((a, b) => a - b);
+  if (times.length <= maxEvents) return window;
+  const totalText = `${number(times.length)} messages, marks and operations`;
+  const boundaryBetween = (earlier: number, next: number): number =>
+    story.time === "ms" ? (earlier + next) / 2 : earlier;
+  const formatTime = (at: number): string =>
+    story.time === "ms" ? `${number(Number(at.toFixed(1)), 8)} ms` : `step ${at}`;
   if (part === "end") {
-    const first = moments[moments.length - most]!;
-    const before = moments.findLastIndex((at) => at < first);
-    if (before < 0) return window;
+    const first = times[times.length - maxEvents]!;
+    const lastOmittedIndex = times.findLastIndex((at) => at < first);
+    if (lastOmittedIndex < 0) return window;
     // Steps are whole numbers, so start at the first drawn step instead of a midpoint.
-    const from = story.time === "ms" ? between(moments[before]!, first) : first;
+    const from = story.time === "ms" ? boundaryBetween(times[lastOmittedIndex]!, first) : first;
     return {
       ...window,
       from,
-      note: `Starts at ${when(from)}: shows the last ${number(moments.length - 1 - before)} of ${all}`,
+      note: `Starts at ${formatTime(from)}: shows the last ${number(times.length - 1 - lastOmittedIndex)} of ${totalText}`,
     };
   }
-  const last = moments[most - 1]!;
-  const after = moments.findIndex((at) => at > last);
-  if (after < 0) return window;
-  const to = between(last, moments[after]!);
-  // No such advice for `end`: graders and commands use it, and their readers cannot set options.
+  const last = times[maxEvents - 1]!;
+  const firstOmittedIndex = times.findIndex((at) => at > last);
+  if (firstOmittedIndex < 0) return window;
+  const to = boundaryBetween(last, times[firstOmittedIndex]!);
+  // The note for `part: "end"` omits this advice: graders and commands use that part, and their users cannot set
+  // options.
   const advice = "Choose a window or raise maxEvents to see more";
-  return { ...window, to, note: `Ends at ${when(to)}: shows the first ${number(after)} of ${all}. ${advice}` };
+  return {
+    ...window,
+    to,
+    note: `Ends at ${formatTime(to)}: shows the first ${number(firstOmittedIndex)} of ${totalText}. ${advice}`,
+  };
 }
 
-function check(run: Traced, options: SpaceTimeOptions): void {
+function checkArguments(run: Traced, options: SpaceTimeOptions): void {
   readOptions(spaceTimeOptions, options);
   const trace = (run as Partial<Traced> | undefined)?.trace;
   if (!trace || !Array.isArray(trace.events)) {

@@ -20,11 +20,11 @@ export type TableRow = { readonly [column: string]: TableCell };
 
 /** One column of a table. */
 export interface TableColumn {
-  /** The field of the rows that it shows. */
+  /** The field of the rows that the column shows. */
   readonly name: string;
-  /** Its header. Default: the field's name in words (`latencyMs` → `latency (ms)`). */
+  /** The column's header. Default: the field's name in words (`latencyMs` → `latency (ms)`). */
   readonly title?: string;
-  /** Its unit, in brackets after the title. */
+  /** The unit of the values, shown in brackets after the title. */
   readonly unit?: string;
   /** How many significant digits numbers have. Default 4. */
   readonly digits?: number;
@@ -33,7 +33,7 @@ export interface TableColumn {
 }
 
 const tableOptions = {
-  /** Which fields to show, in which order: names, or names with how they are shown. Default: all, as they come. */
+  /** The columns to show, in order: field names or `TableColumn`s. Default: all fields, in order of appearance. */
   columns: option.any<readonly (string | TableColumn)[]>().optional(),
   caption: option.any<string>().optional(),
 };
@@ -41,7 +41,7 @@ const tableOptions = {
 /** Which columns a table has, and its caption. */
 export interface TableOptions extends OptionsOf<typeof tableOptions> {}
 
-interface Ready {
+interface FormattedTable {
   readonly heads: readonly string[];
   readonly numeric: readonly boolean[];
   readonly cells: readonly (readonly string[])[];
@@ -57,36 +57,42 @@ interface Ready {
  */
 export function table(rows: readonly object[], options: TableOptions = {}): Drawing {
   readOptions(tableOptions, options);
-  const ready = prepared(rows as readonly TableRow[], options);
+  const formatted = formatTable(rows as readonly TableRow[], options);
   return textual(
-    () => ({ ...playable(ready), "text/html": html(ready), "text/markdown": markdown(ready) }),
-    () => text(ready),
+    () => ({
+      ...playableOutput(formatted),
+      "text/html": renderHtml(formatted),
+      "text/markdown": renderMarkdown(formatted),
+    }),
+    () => renderText(formatted),
   );
 }
 
-function prepared(rows: readonly TableRow[], options: TableOptions): Ready {
+function formatTable(rows: readonly TableRow[], options: TableOptions): FormattedTable {
   if (!Array.isArray(rows)) throw new TypeError(`rows is ${typeof rows}; it must be a list of objects`);
-  const known = [...new Set(rows.flatMap((row) => Object.keys(row)))];
-  const shown = (options.columns ?? known).map((column) => (typeof column === "string" ? { name: column } : column));
-  for (const { name } of shown) {
-    if (rows.length > 0 && !known.includes(name)) {
-      throw new RangeError(`columns has ${JSON.stringify(name)}; the rows have ${list(known)}`);
+  const fieldNames = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const columnSpecs = (options.columns ?? fieldNames).map((column) =>
+    typeof column === "string" ? { name: column } : column,
+  );
+  for (const { name } of columnSpecs) {
+    if (rows.length > 0 && !fieldNames.includes(name)) {
+      throw new RangeError(`columns has ${JSON.stringify(name)}; the rows have ${list(fieldNames)}`);
     }
   }
-  const numeric = shown.map(({ name }) =>
+  const numeric = columnSpecs.map(({ name }) =>
     rows.every((row) => ["undefined", "number"].includes(typeof (ownField(row, name) ?? undefined))),
   );
-  const columns = shown.map((column, at) => {
+  const columns = columnSpecs.map((column, index) => {
     const texts = rows.map((row) => cellText(row, column));
-    return numeric[at] && column.format === undefined ? groupedAlike(texts) : texts;
+    return numeric[index] && column.format === undefined ? unifyThousandsSeparators(texts) : texts;
   });
   return {
-    heads: shown.map((column) => headOf(column)),
+    heads: columnSpecs.map((column) => headerOf(column)),
     numeric,
-    cells: rows.map((_, at) => columns.map((texts) => texts[at]!)),
+    cells: rows.map((_, index) => columns.map((texts) => texts[index]!)),
     caption: options.caption,
     verdicts: rows.flatMap((cells, row) =>
-      shown.flatMap(({ name }, column) => {
+      columnSpecs.flatMap(({ name }, column) => {
         const verdict: unknown = ownField(cells, name);
         return verdict instanceof TableVerdict ? [{ row, column, verdict }] : [];
       }),
@@ -94,31 +100,34 @@ function prepared(rows: readonly TableRow[], options: TableOptions): Ready {
   };
 }
 
-/** The table for a page that can play the runs of its verdicts, which the kernel knows by their names. */
-function playable({ heads, numeric, cells, caption = "", verdicts }: Ready): MimeBundle {
+/**
+ * The output with which the course's page can play the runs of `verdict` cells. Each run is cached in the kernel under
+ * a name, by which the page asks for it.
+ */
+function playableOutput({ heads, numeric, cells, caption = "", verdicts }: FormattedTable): MimeBundle {
   const runs = verdicts.flatMap(({ row, column, verdict }) => {
-    const { run, drawn = {} } = verdict.options;
+    const { run, drawn: diagramOptions = {} } = verdict.options;
     if (run === undefined) return [];
     const name = fingerprint(JSON.stringify([row, column, run.trace.events]));
-    rememberRun(name, { run, options: drawn });
+    rememberRun(name, { run, options: diagramOptions });
     return [{ row, column, name }];
   });
   return runs.length === 0 ? {} : { [tableMimeType]: { heads, numeric, cells, caption, runs } };
 }
 
 /** Numbers of four digits have a comma where others in their column have one: 7,193 above 16,635. */
-function groupedAlike(texts: readonly string[]): readonly string[] {
-  return texts.some((one) => one.includes(","))
-    ? texts.map((one) => one.replace(/^(−?\d)(?=\d{3}(?:\.|$))/, "$1,"))
+function unifyThousandsSeparators(texts: readonly string[]): readonly string[] {
+  return texts.some((cell) => cell.includes(","))
+    ? texts.map((cell) => cell.replace(/^(−?\d)(?=\d{3}(?:\.|$))/, "$1,"))
     : texts;
 }
 
-function headOf(column: TableColumn): string {
+function headerOf(column: TableColumn): string {
   const title = column.title ?? titleOf(column.name, column.unit === undefined);
   return column.unit === undefined ? title : `${title} (${column.unit})`;
 }
 
-const unitsInNames: { readonly [suffix: string]: string } = {
+const unitBySuffix: { readonly [suffix: string]: string } = {
   Ms: "ms",
   Bytes: "bytes",
   Percent: "%",
@@ -126,10 +135,10 @@ const unitsInNames: { readonly [suffix: string]: string } = {
   Seconds: "s",
 };
 
-/** `medianMs` → `median (ms)`, `acksSent` → `acks sent`. */
+/** Turns a field's name into a header: `medianMs` → `median (ms)`, `acksSent` → `acks sent`. */
 export function titleOf(name: string, withUnit = true): string {
   const unit = withUnit
-    ? Object.entries(unitsInNames).find(([suffix]) => name.endsWith(suffix) && name.length > suffix.length)
+    ? Object.entries(unitBySuffix).find(([suffix]) => name.endsWith(suffix) && name.length > suffix.length)
     : undefined;
   const stem = unit ? name.slice(0, -unit[0].length) : name;
   const words = /^[a-z][A-Za-z0-9]*$/.test(stem) ? stem.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase() : stem;
@@ -146,38 +155,39 @@ function cellText(row: TableRow, column: TableColumn): string {
   return data(value, typeof value === "string" ? 240 : 80);
 }
 
-function text({ heads, numeric, cells, caption }: Ready): string {
-  const widths = heads.map((head, index) => Math.max(widthOf(head), ...cells.map((row) => widthOf(row[index]!))));
-  const line = (row: readonly string[]): string =>
+function renderText({ heads, numeric, cells, caption }: FormattedTable): string {
+  const widths = heads.map((header, index) => Math.max(widthOf(header), ...cells.map((row) => widthOf(row[index]!))));
+  const formatRow = (row: readonly string[]): string =>
     row
       .map((cell, index) => (numeric[index] ? padStart : padEnd)(cell, widths[index]!))
       .join("  ")
       .trimEnd();
   const rule = widths.map((width) => "─".repeat(width)).join("  ");
-  const lines = [line(heads), rule, ...cells.map((row) => line(row))];
+  const lines = [formatRow(heads), rule, ...cells.map((row) => formatRow(row))];
   return (caption === undefined ? lines : [caption, "", ...lines]).join("\n");
 }
 
-function markdown({ heads, numeric, cells, caption }: Ready): string {
-  const line = (row: readonly string[]): string =>
+function renderMarkdown({ heads, numeric, cells, caption }: FormattedTable): string {
+  const formatRow = (row: readonly string[]): string =>
     `| ${row.map((cell) => cell.replaceAll("\\", "\\\\").replaceAll("|", "\\|").replaceAll("<", "&lt;").replace(/\s+/g, " ")).join(" | ")} |`;
-  const rule = `| ${numeric.map((right) => (right ? "---:" : "---")).join(" | ")} |`;
-  const lines = [line(heads), rule, ...cells.map((row) => line(row))];
+  const rule = `| ${numeric.map((isNumeric) => (isNumeric ? "---:" : "---")).join(" | ")} |`;
+  const lines = [formatRow(heads), rule, ...cells.map((row) => formatRow(row))];
   return (caption === undefined ? lines : [`*${caption.replaceAll("*", "\\*")}*`, "", ...lines]).join("\n");
 }
 
 /**
- * The page has both colours for its light and its dark theme. The fallback values can be read on white and on black.
+ * The CSS for cells that begin with ✓ or ✗. The course's page defines the variables; the fallback colours are legible
+ * on white and on black.
  */
-const colours: { readonly [sign: string]: string } = {
+const verdictStyles: { readonly [sign: string]: string } = {
   "✓": ";color:var(--good,#1f8a55)",
   "✗": ";color:var(--bad,#dc3b32)",
 };
 
-/** Plain markup: classic notebooks, GitHub and our page each give it their own look. */
-function html({ heads, numeric, cells, caption }: Ready): string {
+/** Renders nearly unstyled HTML, because classic notebooks, GitHub and the course's page each style tables. */
+function renderHtml({ heads, numeric, cells, caption }: FormattedTable): string {
   const style = (index: number, item: string): string =>
-    ` style="text-align:${numeric[index] ? "right" : "left"}${colours[item.charAt(0)] ?? ""}"`;
+    ` style="text-align:${numeric[index] ? "right" : "left"}${verdictStyles[item.charAt(0)] ?? ""}"`;
   const row = (tag: string, items: readonly string[], scope = ""): string =>
     `<tr>${items.map((item, index) => `<${tag}${scope}${style(index, item)}>${escaped(item)}</${tag}>`).join("")}</tr>`;
   const title = caption === undefined ? "" : `<caption style="text-align:left">${escaped(caption)}</caption>`;

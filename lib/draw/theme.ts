@@ -1,13 +1,13 @@
 /**
- * Colours and fonts, the same in every drawing.
+ * The colours and fonts of all drawings.
  *
- * A drawing may appear in a page of ours, which names its colours in CSS variables; in a page of others, light or dark;
- * or be a picture on its own, which sees no page at all. So every drawing carries both themes, takes the page's
- * variables where there are any, and brings its own background. A viewer that ignores CSS gets the light theme.
+ * A drawing may appear in the course's page, which defines its colours as CSS variables, in another light or dark page,
+ * or as a standalone image. So every drawing contains both themes, prefers the page's variables if they exist, and has
+ * its own background. A viewer that ignores CSS gets the light theme.
  *
- * The nodes' colours can be told apart by readers with any of the common colour-vision deficiencies (test/draw measures
- * it), and have a contrast of at least 4.5 to the background in both themes, for they are colours of text too. Red is
- * not among them: it means crash, loss and violation.
+ * The nodes' colours are distinguishable with any of the common colour-vision deficiencies (test/draw measures this).
+ * They are also used for text, so they have a contrast of at least 4.5 to the background in both themes. Red is not
+ * among them: it means crash, loss and violation.
  */
 
 /** The names of the colours that drawings use, with the page's variable for each, and light and dark values. */
@@ -38,8 +38,8 @@ export const nodeColours = 8;
 
 /** The colour of the node at `index`: after the hues come black and grey, and then the first hue again. */
 export function nodeColour(index: number): Colour {
-  const place = index % (nodeColours + 2);
-  return place < nodeColours ? (`n${place + 1}` as Colour) : place === nodeColours ? "ink" : "soft";
+  const slot = index % (nodeColours + 2);
+  return slot < nodeColours ? (`n${slot + 1}` as Colour) : slot === nodeColours ? "ink" : "soft";
 }
 
 /** A colour's value in the light or the dark theme, for renderers without CSS variables. */
@@ -54,10 +54,10 @@ export const drawnColours: readonly Colour[] = Object.keys(colours) as Colour[];
  * The colours of series in a chart's specification, which may be rendered on any background: of medium lightness, with
  * a contrast of at least 3 to 1 against white and against near-black.
  */
-const middling = ["#2296d6", "#db752b", "#2f936f", "#c263a5", "#8f7400", "#7c77dd", "#0995a6", "#ad7752"] as const;
+const seriesPalette = ["#2296d6", "#db752b", "#2f936f", "#c263a5", "#8f7400", "#7c77dd", "#0995a6", "#ad7752"] as const;
 
 export function seriesColour(index: number): string {
-  return middling[index % middling.length]!;
+  return seriesPalette[index % seriesPalette.length]!;
 }
 
 /** The colour of published values and error bars, readable on any background. */
@@ -69,8 +69,8 @@ export const plainFont = "Inter,system-ui,sans-serif";
 const font = `var(--font-ui,Inter,"Segoe UI",system-ui,"Helvetica Neue",Arial,sans-serif)`;
 
 /**
- * A shape is painted by attributes, in the light theme's colours, because some viewers (GitHub's among them) take away
- * all styles. The style sheet finds the attributes and puts the theme's colours in their place.
+ * The `fill` attribute for a colour, with its light-theme value. Shapes use attributes because some viewers, such as
+ * GitHub's, strip all styles. The style sheet selects shapes by these attributes, and applies the current theme.
  */
 export function filled(colour: Colour): { readonly fill: string } {
   return { fill: colours[colour][1] };
@@ -81,20 +81,20 @@ export function stroked(colour: Colour): { readonly stroke: string } {
   return { stroke: colours[colour][1] };
 }
 
-function variables(theme: "light" | "dark", used: readonly Colour[]): string {
-  return used.map((name) => `--dl-${name}:var(${colours[name][0]},${colourValue(name, theme)})`).join(";");
+function cssVariables(theme: "light" | "dark", usedColours: readonly Colour[]): string {
+  return usedColours.map((name) => `--dl-${name}:var(${colours[name][0]},${colourValue(name, theme)})`).join(";");
 }
 
 /** The style sheet of a drawing whose root has the class `dl`. Only the colours that are used are in it. */
-export function styleSheet(used: ReadonlySet<Colour>, more = ""): string {
-  const names = drawnColours.filter((name) => used.has(name) || name === "bg" || name === "ink");
+export function styleSheet(usedColours: ReadonlySet<Colour>, extraCss = ""): string {
+  const names = drawnColours.filter((name) => usedColours.has(name) || name === "bg" || name === "ink");
   const rules = names.flatMap((name) =>
     ["fill", "stroke"].map((property) => `.dl [${property}="${colours[name][1]}"]{${property}:var(--dl-${name})}`),
   );
   return (
-    `.dl{${variables("light", names)};font-family:${font};font-variant-numeric:tabular-nums}` +
-    `@media(prefers-color-scheme:dark){.dl{${variables("dark", names)}}}` +
+    `.dl{${cssVariables("light", names)};font-family:${font};font-variant-numeric:tabular-nums}` +
+    `@media(prefers-color-scheme:dark){.dl{${cssVariables("dark", names)}}}` +
     rules.join("") +
-    `.dl .halo{stroke:var(--dl-bg);stroke-width:4;stroke-linejoin:round;paint-order:stroke}${more}`
+    `.dl .halo{stroke:var(--dl-bg);stroke-width:4;stroke-linejoin:round;paint-order:stroke}${extraCss}`
   );
 }

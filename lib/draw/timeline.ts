@@ -1,4 +1,6 @@
-/** `timeline`: the operations of clients as bars from call to return, with what is wrong marked. */
+/**
+ * `timeline`: draws the operations of clients as bars from call to return, and marks those that violate consistency.
+ */
 import { checkWithin } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
@@ -13,11 +15,11 @@ import { timelineText } from "./timeline/text";
 import { count, list } from "./words";
 
 const timelineOptions = {
-  /** Indices of operations that do not fit together; they are red, the others fade. */
+  /** The indices of the operations that together violate consistency. They are red, and the others are faded. */
   wrong: option.any<readonly number[]>().optional(),
-  /** Those of `wrong` that are there only to show where a value came from. */
+  /** The indices in `wrong` of operations that only show where a value came from. These are not red. */
   origins: option.any<readonly number[]>().optional(),
-  /** The sentence under the timeline. */
+  /** An explanation, shown under the timeline. */
   why: option.any<string>().optional(),
   /** An order that explains every result, as indices; drawn as a line through the linearization points. */
   linearization: option.any<readonly number[]>().optional(),
@@ -27,9 +29,7 @@ const timelineOptions = {
   unit: option.any<"ms" | "steps">().optional(),
   /** The width in pixels, 320 to 2000. Default 780. */
   width: option.any<number>().by(checkWithin, 320, 2000).optional(),
-  /**
-   * With more operations than this only those around the wrong ones (or the first) are shown, with a note. Default 60.
-   */
+  /** The maximum number of operations to draw: the first ones, or those around the `wrong` ones. Default 60. */
   maxOperations: option.any<number>().by(checkWithin, 1, 2000).optional(),
   /** The title for screen readers. Default: made from the history. */
   title: option.any<string>().optional(),
@@ -48,19 +48,21 @@ export function timeline(
 ): Picture {
   readOptions(timelineOptions, options);
   const operations = "history" in history ? history.history : history;
-  check(operations, options);
+  checkArguments(operations, options);
   const plan = planOf(operations, options);
   return picture({ svg: () => markup(paintTimeline(plan)), text: () => timelineText(plan) });
 }
 
-function check(history: readonly Operation[], options: TimelineOptions): void {
+function checkArguments(history: readonly Operation[], options: TimelineOptions): void {
   if (!Array.isArray(history))
     throw new TypeError(`history is ${typeof history}; it must be a list of operations, such as run.history`);
   if (history.length === 0) throw new RangeError("history is an empty list; it must have at least one operation");
   for (const name of ["wrong", "origins", "linearization"] as const) {
-    const outside = options[name]?.find((index) => !(Number.isInteger(index) && index >= 0 && index < history.length));
-    if (outside !== undefined)
-      throw new RangeError(`${name} has ${outside}; it may only have indices from 0 to ${history.length - 1}`);
+    const invalidIndex = options[name]?.find(
+      (index) => !(Number.isInteger(index) && index >= 0 && index < history.length),
+    );
+    if (invalidIndex !== undefined)
+      throw new RangeError(`${name} has ${invalidIndex}; it may only have indices from 0 to ${history.length - 1}`);
   }
 }
 
@@ -74,16 +76,16 @@ function planOf(history: readonly Operation[], options: TimelineOptions): Timeli
     unit = "ms",
     maxOperations = 60,
   } = options;
-  const shown = chosen(history, wrong, maxOperations);
-  const rows = rowsOf(history, shown, new Set(wrong), new Set(origins), label);
+  const visibleIndices = selectOperations(history, wrong, maxOperations);
+  const rows = rowsOf(history, visibleIndices, new Set(wrong), new Set(origins), label);
   const width = options.width ?? 780;
-  const least = ((rows.to - rows.from) / width) * 9;
-  const order = linearization?.filter((index) => shown.includes(index));
-  const open = history.filter((operation) => operation.returned === undefined).length;
+  const minPointSpacing = ((rows.to - rows.from) / width) * 9;
+  const order = linearization?.filter((index) => visibleIndices.includes(index));
+  const pendingCount = history.filter((operation) => operation.returned === undefined).length;
   const note =
-    shown.length < history.length
+    visibleIndices.length < history.length
       ? [
-          `Shows ${wrong.length > 0 ? "" : "the first "}${shown.length} of ${count(history.length, "operation")}${wrong.length > 0 ? ", those around the violation" : ""}`,
+          `Shows ${wrong.length > 0 ? "" : "the first "}${visibleIndices.length} of ${count(history.length, "operation")}${wrong.length > 0 ? ", those around the violation" : ""}`,
         ]
       : [];
   return {
@@ -92,24 +94,32 @@ function planOf(history: readonly Operation[], options: TimelineOptions): Timeli
     unit: unit === "ms" ? "ms" : "step",
     title: options.title ?? `Timeline of ${list(rows.clients)}`,
     description:
-      `${count(history.length, "operation")}${open > 0 ? `, ${open} never returned` : ""}. ${why ?? ""}`.trim(),
+      `${count(history.length, "operation")}${pendingCount > 0 ? `, ${pendingCount} never returned` : ""}. ${why ?? ""}`.trim(),
     why,
     isWrong: wrong.length > 0,
     notes: note,
-    effects: order && wrong.length === 0 ? effectTimes(history, order, least) : new Map(),
+    effects: order && wrong.length === 0 ? effectTimes(history, order, minPointSpacing) : new Map(),
   };
 }
 
-/** Which operations are drawn: all, or those at the same time as the wrong ones, or the first. */
-function chosen(history: readonly Operation[], wrong: readonly number[], most: number): readonly number[] {
-  const all = history.map((_, index) => index);
-  if (history.length <= most) return all;
-  if (wrong.length === 0) return all.slice(0, most);
+/**
+ * The indices of the operations to draw: all if they fit, else the `wrong` ones and those concurrent with them, or the
+ * first ones if none is wrong.
+ */
+function selectOperations(
+  history: readonly Operation[],
+  wrong: readonly number[],
+  maxOperations: number,
+): readonly number[] {
+  const allIndices = history.map((_, index) => index);
+  if (history.length <= maxOperations) return allIndices;
+  if (wrong.length === 0) return allIndices.slice(0, maxOperations);
   const from = Math.min(...wrong.map((index) => history[index]!.invoked));
   const to = Math.max(...wrong.map((index) => history[index]!.returned ?? history[index]!.invoked));
-  const marked = new Set(wrong);
-  const near = all.filter(
-    (index) => !marked.has(index) && history[index]!.invoked <= to && (history[index]!.returned ?? Infinity) >= from,
+  const wrongIndices = new Set(wrong);
+  const concurrentIndices = allIndices.filter(
+    (index) =>
+      !wrongIndices.has(index) && history[index]!.invoked <= to && (history[index]!.returned ?? Infinity) >= from,
   );
-  return [...wrong, ...near.slice(0, Math.max(0, most - wrong.length))].toSorted((one, other) => one - other);
+  return [...wrong, ...concurrentIndices.slice(0, Math.max(0, maxOperations - wrong.length))].toSorted((a, b) => a - b);
 }

@@ -6,7 +6,7 @@ export function withUnit(value: string, unit = ""): string {
   return unit === "" ? value : `${value} ${unit}`;
 }
 
-/** Normalizes `20 %` to `20%`: learners' saved answers may have the older spelling. */
+/** Normalises `20 %` to `20%`: learners' saved answers may have the older spelling. */
 export function inTodaysForm(text: string): string {
   return text.replaceAll(/(?<=\d) %/g, "%");
 }

@@ -15,7 +15,7 @@ const verdictOptions = {
       "a run of simulate, or a counterexample of explore",
     )
     .optional(),
-  /** How the run is drawn: as for `spaceTime`. */
+  /** The options for drawing the run, as for `spaceTime`. */
   drawn: option.any<SpaceTimeOptions>().optional(),
 };
 

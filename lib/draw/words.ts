@@ -11,73 +11,73 @@ export function number(value: number, digits = 4): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? "–" : value > 0 ? "∞" : "−∞";
   if (value === 0) return "0";
   if (value > 0 && value < 1e4 && Number.isInteger(value)) return String(value);
-  const size = Math.abs(value);
-  if (Number.isInteger(value) && size < 1e15) return grouped(String(value));
-  if (size >= 1e15 || size < 1e-4)
+  const magnitude = Math.abs(value);
+  if (Number.isInteger(value) && magnitude < 1e15) return groupDigits(String(value));
+  if (magnitude >= 1e15 || magnitude < 1e-4)
     return Number(value.toPrecision(digits - 1))
       .toString()
       .replace("-", "−")
       .replace("e+", "e");
   const rounded = Number(value.toPrecision(digits));
-  return grouped(size >= 1e4 ? String(Math.round(value)) : String(rounded));
+  return groupDigits(magnitude >= 1e4 ? String(Math.round(value)) : String(rounded));
 }
 
 /** Adds thousands separators from 10,000 on, and uses the Unicode minus sign. */
-function grouped(digits: string): string {
-  const [whole = "", fraction] = digits.replace("-", "").split(".");
-  const parted = whole.length > 4 ? whole.replace(/\B(?=(?:\d{3})+$)/g, ",") : whole;
-  return `${digits.startsWith("-") ? "−" : ""}${parted}${fraction === undefined ? "" : `.${fraction}`}`;
+function groupDigits(digits: string): string {
+  const [integerPart = "", fraction] = digits.replace("-", "").split(".");
+  const groupedDigits = integerPart.length > 4 ? integerPart.replace(/\B(?=(?:\d{3})+$)/g, ",") : integerPart;
+  return `${digits.startsWith("-") ? "−" : ""}${groupedDigits}${fraction === undefined ? "" : `.${fraction}`}`;
 }
 
-/** `3 messages`, `1 message`. */
+/** Formats a count with its noun: `3 messages`, `1 message`. */
 export function count(amount: number, noun: string): string {
   return `${number(amount)} ${plural(amount, noun, noun.endsWith("h") ? `${noun}es` : undefined)}`;
 }
 
-/** `212.4 ms` or `step 7`. */
+/** Formats a time of a run: `212.4 ms` or `step 7`. */
 export function timeText(time: "ms" | "steps", at: number): string {
   return time === "ms" ? `${number(Number(at.toFixed(3)), 8)} ms` : `step ${number(at)}`;
 }
 
-/** `A`, `A and B`, `A, B and C`. */
+/** Joins items as in a sentence: `A`, `A and B`, `A, B and C`. */
 export function list(items: readonly string[]): string {
   if (items.length < 2) return items[0] ?? "";
   return `${items.slice(0, -1).join(", ")} and ${items[items.length - 1]!}`;
 }
 
-/** Formats plain data compactly: `{term: 2, from: A}`. Cut with an ellipsis after `lengthMax`. */
-export function data(value: Data | undefined, lengthMax = 60): string {
+/** Formats plain data compactly: `{term: 2, from: A}`. Cut with an ellipsis after `maxLength`. */
+export function data(value: Data | undefined, maxLength = 60): string {
   const text = value === undefined ? "" : value === null ? "–" : formatValue(value, drawingStyle);
-  return shortened(text, lengthMax);
+  return truncate(text, maxLength);
 }
 
 const drawingStyle: ValueStyle = { text: (value) => (typeof value === "number" ? number(value, 6) : undefined) };
 
 /** Formats a message or an operation, its kind first: `Pay amount 30`. */
-export function phrase(value: Data, lengthMax = 60): string {
-  if (!isFields(value)) return data(value, lengthMax);
+export function phrase(value: Data, maxLength = 60): string {
+  if (!isFields(value)) return data(value, maxLength);
   const kind = value["kind"];
-  if (typeof kind !== "string") return data(value, lengthMax);
-  const others = Object.entries(value).filter(([name]) => name !== "kind");
-  const text = [kind, ...others.map(([name, item]) => `${name} ${formatValue(item, drawingStyle)}`)].join(" ");
-  return shortened(text, lengthMax);
+  if (typeof kind !== "string") return data(value, maxLength);
+  const otherFields = Object.entries(value).filter(([name]) => name !== "kind");
+  const text = [kind, ...otherFields.map(([name, item]) => `${name} ${formatValue(item, drawingStyle)}`)].join(" ");
+  return truncate(text, maxLength);
 }
 
 /** Formats an operation, without field names if it has at most three primitive values: `write 3`, `put x 3`. */
-export function operation(value: Data, lengthMax = 40): string {
-  if (!isFields(value)) return data(value, lengthMax);
-  const { kind, ...others } = value;
-  const values = Object.values(others);
+export function operation(value: Data, maxLength = 40): string {
+  if (!isFields(value)) return data(value, maxLength);
+  const { kind, ...otherFields } = value;
+  const values = Object.values(otherFields);
   if (
     typeof kind !== "string" ||
     values.length > 3 ||
     values.some((item) => typeof item === "object" && item !== null)
   ) {
-    return phrase(value, lengthMax);
+    return phrase(value, maxLength);
   }
-  return shortened(
+  return truncate(
     [kind, ...values.map((item) => formatValue(item === null ? "–" : item, drawingStyle))].join(" "),
-    lengthMax,
+    maxLength,
   );
 }
 
@@ -87,13 +87,13 @@ export function operation(value: Data, lengthMax = 40): string {
 export function brief(message: Data): string {
   const kind = kindOf(message);
   if (!isFields(message)) return kind;
-  const others = Object.entries(message).filter(([name]) => name !== "kind");
-  const [only] = others;
-  if (only === undefined || others.length > 1) return kind;
-  const [name, value] = only;
+  const otherFields = Object.entries(message).filter(([name]) => name !== "kind");
+  const [firstField] = otherFields;
+  if (firstField === undefined || otherFields.length > 1) return kind;
+  const [name, value] = firstField;
   if (typeof value === "boolean") return value ? `${kind} ${name}` : `${kind}, not ${name}`;
   if (typeof value === "string") return value.length <= 14 ? `${kind} ${value}` : kind;
-  // A bare number beside a long name would not say what it counts.
+  // Only a short kind, such as `Pay`, gets its number: after a long one, the number's meaning is usually unclear.
   return typeof value === "number" && kind.length <= 8 ? `${kind} ${number(value)}` : kind;
 }
 
@@ -101,15 +101,15 @@ export function brief(message: Data): string {
 export const decisionText = ({ decided, decision }: NodeView): string => decision ?? `decide ${data(decided, 40)}`;
 
 /** Puts a verb phrase into the third person singular: `decides attack`. */
-export const withS = (words: string): string => words.replace(/^\S+/, "$&s");
+export const withS = (verbPhrase: string): string => verbPhrase.replace(/^\S+/, "$&s");
 
-/** `votedFor` as `voted for`. */
+/** Splits a camel-case name into words: `votedFor` becomes `voted for`. */
 export const spaced = (name: string): string =>
   name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 /** Negates a flag's name: `vote not granted`, `is not leader`, `not read only`. */
-function denied(words: string): string {
-  return words.startsWith("is ") ? `is not ${words.slice(3)}` : words.replace(/\w+ed$|^(?!.*ed$)/, "not $&");
+function negateFlag(flagName: string): string {
+  return flagName.startsWith("is ") ? `is not ${flagName.slice(3)}` : flagName.replace(/\w+ed$|^(?!.*ed$)/, "not $&");
 }
 
 /** A message's kind, with its most distinctive fields: `Store (lamp)`, `Vote (term 2, not granted)`. */
@@ -117,13 +117,13 @@ export function gist(message: Data): string {
   if (!isFields(message)) return data(message, 30);
   const { kind: _, ...fields } = message;
   if (Object.keys(fields).length === 1 && brief(message) !== kindOf(message)) return brief(message);
-  const said = Object.entries(fields).flatMap(([name, value]) => {
-    if (typeof value === "boolean") return value ? spaced(name) : denied(spaced(name));
-    const inner = name === "value" ? value : isFields(value) ? value["value"] : undefined;
-    if (inner !== undefined && typeof inner !== "object") return data(inner, 16);
+  const details = Object.entries(fields).flatMap(([name, value]) => {
+    if (typeof value === "boolean") return value ? spaced(name) : negateFlag(spaced(name));
+    const payload = name === "value" ? value : isFields(value) ? value["value"] : undefined;
+    if (payload !== undefined && typeof payload !== "object") return data(payload, 16);
     return /^(?:term|ballot|round|view|epoch|token)$/.test(name) ? `${name} ${data(value, 24)}` : [];
   });
-  return said.length === 0 ? kindOf(message) : `${kindOf(message)} (${said.slice(0, 3).join(", ")})`;
+  return details.length === 0 ? kindOf(message) : `${kindOf(message)} (${details.slice(0, 3).join(", ")})`;
 }
 
 /** Formats a node's saved data: `current term 1, voted for A and its log`. A long value is only named. */
@@ -134,9 +134,9 @@ export function contents(value: Data): string {
     if (text.length <= 24) return `${spaced(name)} ${text}`;
     return Array.isArray(item) ? `${spaced(name)} (${count(item.length, "item")})` : `its ${spaced(name)}`;
   });
-  return shortened(list(fields), 100);
+  return truncate(list(fields), 100);
 }
 
-function shortened(text: string, lengthMax: number): string {
-  return text.length <= lengthMax ? text : `${text.slice(0, Math.max(1, lengthMax - 1)).trimEnd()}…`;
+function truncate(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1)).trimEnd()}…`;
 }

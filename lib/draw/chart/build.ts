@@ -9,8 +9,8 @@ import type { Limits } from "./statistics";
 import { extent, tidy } from "../round";
 import { binned, quantile, summarise } from "./statistics";
 
-/** Rows of one series, in the order in which they came. */
-interface Group {
+/** The rows of one series, in their original order. */
+interface SeriesRows {
   readonly name: string;
   readonly rows: readonly ChartRow[];
 }
@@ -20,31 +20,32 @@ export function figureOf(kind: ChartKind, rows: readonly ChartRow[], options: Ch
   checkRows(rows);
   checkSizes(options);
   if (options.series !== undefined) needField("series", options.series, rows);
-  const counted = kind === "histogram" || kind === "cdf";
-  const groups = groupsOf(rows, options.series);
+  const countsRows = kind === "histogram" || kind === "cdf";
+  const groups = groupBySeries(rows, options.series);
   const x = axisChoice("x", options.x, rows);
-  const y = counted ? undefined : axisChoice("y", options.y ?? "value", rows);
-  const drawn = counted ? countedParts(kind, groups, x, options) : measuredParts(kind, groups, x, y!, options);
+  const y = countsRows ? undefined : axisChoice("y", options.y ?? "value", rows);
+  const plot = countsRows ? buildCountPlot(kind, groups, x, options) : buildValuePlot(kind, groups, x, y!, options);
   const figure = {
     kind,
-    ...drawn,
-    limits: drawn.series.some((series) => series.points.some((point) => point.low !== undefined)),
+    ...plot,
+    limits: plot.series.some((series) => series.points.some((point) => point.low !== undefined)),
     title: options.title,
-    caption: captionOf(kind, rows, groups.length, options, drawn.series),
+    caption: captionOf(kind, rows, groups.length, options, plot.series),
     width: options.width ?? 560,
     height: options.height ?? 280,
   };
   return { ...figure, description: descriptionOf(figure) };
 }
 
-interface Parts {
+/** The axes and the points of a chart, without its texts and size. */
+interface PlotData {
   readonly x: Axis;
   readonly y: Axis;
   readonly series: readonly Series[];
   readonly published: readonly PublishedPoint[];
 }
 
-function groupsOf(rows: readonly ChartRow[], series: string | undefined): readonly Group[] {
+function groupBySeries(rows: readonly ChartRow[], series: string | undefined): readonly SeriesRows[] {
   if (series === undefined) return [{ name: "", rows }];
   const groups = new Map<string, ChartRow[]>();
   for (const row of rows) {
@@ -56,19 +57,21 @@ function groupsOf(rows: readonly ChartRow[], series: string | undefined): readon
   return [...groups].map(([name, members]) => ({ name, rows: members }));
 }
 
-function measuredParts(
+/** The plot of a line, scatter or bar chart, whose y values come from a field of the rows. */
+function buildValuePlot(
   kind: ChartKind,
-  groups: readonly Group[],
+  groups: readonly SeriesRows[],
   x: AxisChoice,
   y: AxisChoice,
   options: ChartOptions,
-): Parts {
-  const named = groups.some((group) => group.rows.some((row) => typeof ownField(row, x.field) === "string"));
-  const categories = kind === "bar" || named ? categoriesOf(groups, x.field) : undefined;
+): PlotData {
+  const hasStringX = groups.some((group) => group.rows.some((row) => typeof ownField(row, x.field) === "string"));
+  const categories = kind === "bar" || hasStringX ? categoriesOf(groups, x.field) : undefined;
   const series = groups.map((group, colour) => ({
     name: group.name,
     colour,
-    points: kind === "points" ? rawPoints(group.rows, x, y, named) : joined(group.rows, x, y, categories, options),
+    points:
+      kind === "points" ? rawPoints(group.rows, x, y, hasStringX) : aggregateByX(group.rows, x, y, categories, options),
   }));
   const published = publishedPoints(groups, x, y, options, categories !== undefined);
   const ys = [
@@ -87,32 +90,32 @@ function measuredParts(
 }
 
 /** The x of a row: a number, or a category's name. */
-function xOf(row: ChartRow, field: string, category: boolean): number | string | undefined {
+function xOf(row: ChartRow, field: string, isCategorical: boolean): number | string | undefined {
   const value = ownField(row, field);
   if (value === undefined || value === null) return undefined;
-  return category ? String(value) : numberIn(row, field, "x");
+  return isCategorical ? String(value) : numberIn(row, field, "x");
 }
 
 /** The categories of an axis: numbers in ascending order, then names in order of appearance. */
-function categoriesOf(groups: readonly Group[], field: string): readonly string[] {
+function categoriesOf(groups: readonly SeriesRows[], field: string): readonly string[] {
   const values = [...new Set(groups.flatMap((group) => group.rows.map((row) => ownField(row, field))))].filter(
     (value) => value !== undefined && value !== null,
   );
-  const numbers = values.filter((value) => typeof value === "number").toSorted((one, other) => one - other);
+  const numbers = values.filter((value) => typeof value === "number").toSorted((a, b) => a - b);
   return [...numbers, ...values.filter((value) => typeof value !== "number")].map(String);
 }
 
-function rawPoints(rows: readonly ChartRow[], x: AxisChoice, y: AxisChoice, category: boolean): readonly Point[] {
+function rawPoints(rows: readonly ChartRow[], x: AxisChoice, y: AxisChoice, isCategorical: boolean): readonly Point[] {
   return rows.flatMap((row) => {
-    const [at, value] = [xOf(row, x.field, category), numberIn(row, y.field, "y")];
-    return at === undefined || value === undefined || !isShown(at, x) || !isShown(value, y)
+    const [xValue, value] = [xOf(row, x.field, isCategorical), numberIn(row, y.field, "y")];
+    return xValue === undefined || value === undefined || !fitsAxis(xValue, x) || !fitsAxis(value, y)
       ? []
-      : [{ x: at, y: value }];
+      : [{ x: xValue, y: value }];
   });
 }
 
 /** One point for each x: the mean or median of its rows. */
-function joined(
+function aggregateByX(
   rows: readonly ChartRow[],
   x: AxisChoice,
   y: AxisChoice,
@@ -121,20 +124,21 @@ function joined(
 ): readonly Point[] {
   const byX = new Map<number | string, ChartRow[]>();
   for (const row of rows) {
-    const at = xOf(row, x.field, categories !== undefined);
-    if (at === undefined || numberIn(row, y.field, "y") === undefined) continue;
-    const same = byX.get(at);
-    if (same) same.push(row);
-    else byX.set(at, [row]);
+    const xValue = xOf(row, x.field, categories !== undefined);
+    if (xValue === undefined || numberIn(row, y.field, "y") === undefined) continue;
+    const rowsAtX = byX.get(xValue);
+    if (rowsAtX) rowsAtX.push(row);
+    else byX.set(xValue, [row]);
   }
-  const points = [...byX].map(([at, same]) => ({ x: at, ...middleOf(same, y.field, options) }));
-  const placed = categories
-    ? points.toSorted((one, other) => categories.indexOf(String(one.x)) - categories.indexOf(String(other.x)))
-    : points.toSorted((one, other) => Number(one.x) - Number(other.x));
-  return placed.filter((point) => isShown(point.x, x) && isShown(point.y, y));
+  const points = [...byX].map(([xValue, rowsAtX]) => ({ x: xValue, ...aggregateRows(rowsAtX, y.field, options) }));
+  const sortedPoints = categories
+    ? points.toSorted((a, b) => categories.indexOf(String(a.x)) - categories.indexOf(String(b.x)))
+    : points.toSorted((a, b) => Number(a.x) - Number(b.x));
+  return sortedPoints.filter((point) => fitsAxis(point.x, x) && fitsAxis(point.y, y));
 }
 
-function middleOf(rows: readonly ChartRow[], field: string, options: ChartOptions): Omit<Point, "x"> {
+/** The mean or median of a field, with the ends of its error bar if `options.limits` asks for one. */
+function aggregateRows(rows: readonly ChartRow[], field: string, options: ChartOptions): Omit<Point, "x"> {
   const { limits } = options;
   const kind: Limits = limits === "quartiles" || limits === "range" ? limits : "interval";
   const { y, low, high } = summarise(
@@ -150,18 +154,24 @@ function middleOf(rows: readonly ChartRow[], field: string, options: ChartOption
   return { y, low: numberIn(rows[0]!, lowField, "limits") ?? y, high: numberIn(rows[0]!, highField, "limits") ?? y };
 }
 
-function isShown(value: number | string, { scale, domain }: AxisChoice): boolean {
+function fitsAxis(value: number | string, { scale, domain }: AxisChoice): boolean {
   if (typeof value === "string") return true;
   if (!Number.isFinite(value) || (scale === "log" && value <= 0)) return false;
   return domain === undefined || (value >= domain[0] && value <= domain[1]);
 }
 
-function countedParts(kind: ChartKind, groups: readonly Group[], x: AxisChoice, options: ChartOptions): Parts {
+/** The plot of a histogram or a CDF, whose y values count the rows. */
+function buildCountPlot(
+  kind: ChartKind,
+  groups: readonly SeriesRows[],
+  x: AxisChoice,
+  options: ChartOptions,
+): PlotData {
   const values = groups.map((group) =>
-    group.rows.flatMap((row) => numberIn(row, x.field, "x") ?? []).filter((value) => isShown(value, x)),
+    group.rows.flatMap((row) => numberIn(row, x.field, "x") ?? []).filter((value) => fitsAxis(value, x)),
   );
-  const all = values.flat();
-  const domain = x.domain ?? extent(all);
+  const allValues = values.flat();
+  const domain = x.domain ?? extent(allValues);
   const series = groups.map((group, colour) => ({
     name: group.name,
     colour,
@@ -174,15 +184,15 @@ function countedParts(kind: ChartKind, groups: readonly Group[], x: AxisChoice, 
   const edges = series.flatMap(({ points }) =>
     points.flatMap((point) => [Number(point.x), point.x2 ?? Number(point.x)]),
   );
-  const share = { field: "share", title: "share of runs", scale: "linear", domain: [0, 1], percent: true } as const;
-  const count = { field: "count", title: "runs", scale: "linear", domain: undefined, percent: false } as const;
+  const shareAxis = { field: "share", title: "share of runs", scale: "linear", domain: [0, 1], percent: true } as const;
+  const countAxis = { field: "count", title: "runs", scale: "linear", domain: undefined, percent: false } as const;
   return {
     x: axisOf(x, [...edges, ...published.map((point) => Number(point.x))], { zero: false }),
     y:
       kind === "cdf"
-        ? axisOf(share, [0, 1], { zero: true })
+        ? axisOf(shareAxis, [0, 1], { zero: true })
         : axisOf(
-            count,
+            countAxis,
             series.flatMap(({ points }) => points.map((point) => point.y)),
             { zero: true },
           ),
@@ -199,53 +209,54 @@ function histogramPoints(
   isLogarithmic: boolean,
 ): readonly Point[] {
   if (!isLogarithmic) return binned(values, bins, domain).map(({ from, to, count }) => ({ x: from, x2: to, y: count }));
-  const ends: readonly [number, number] = [Math.log10(domain[0]), Math.log10(domain[1])];
-  const powers = binned(
+  const logDomain: readonly [number, number] = [Math.log10(domain[0]), Math.log10(domain[1])];
+  const logBins = binned(
     values.map((value) => Math.log10(value)),
     bins,
-    ends,
+    logDomain,
   );
-  const power = (exponent: number): number => tidy(Math.exp(exponent * Math.LN10));
-  return powers.map(({ from, to, count }) => ({ x: power(from), x2: power(to), y: count }));
+  const powerOfTen = (exponent: number): number => tidy(Math.exp(exponent * Math.LN10));
+  return logBins.map(({ from, to, count }) => ({ x: powerOfTen(from), x2: powerOfTen(to), y: count }));
 }
 
-/** The most steps of a CDF; more would not be visible. */
-const stepsMost = 150;
+/** The maximum number of steps of a cumulative distribution (CDF); more would not be visible. */
+const maxCdfSteps = 150;
 
-/** The points of a CDF. A large sample is reduced to `stepsMost` quantiles, including the extremes. */
+/** The points of a CDF. A large sample is reduced to `maxCdfSteps` quantiles, including the extremes. */
 function distributionPoints(values: readonly number[]): readonly Point[] {
-  const sorted = values.toSorted((one, other) => one - other);
-  if (sorted.length <= stepsMost) {
+  const sorted = values.toSorted((a, b) => a - b);
+  if (sorted.length <= maxCdfSteps) {
     const shares = new Map(sorted.map((value, index) => [value, (index + 1) / sorted.length]));
     return [...shares].map(([x, y]) => ({ x, y }));
   }
-  const points = Array.from({ length: stepsMost + 1 }, (_, index) => ({
-    x: quantile(sorted, index / stepsMost),
-    y: index / stepsMost,
+  const points = Array.from({ length: maxCdfSteps + 1 }, (_, index) => ({
+    x: quantile(sorted, index / maxCdfSteps),
+    y: index / maxCdfSteps,
   }));
   return points.filter((point, index) => point.x !== points[index + 1]?.x);
 }
 
+/** The reference values of `options.published`, such as a paper's results, as points. */
 function publishedPoints(
-  groups: readonly Group[],
+  groups: readonly SeriesRows[],
   x: AxisChoice,
   y: AxisChoice | undefined,
   options: ChartOptions,
-  category: boolean,
+  isCategorical: boolean,
 ): readonly PublishedPoint[] {
   const rows = options.published ?? [];
   if (rows.length > 0) needField("published: x", x.field, rows);
   const yField = y?.field ?? "share";
   if (y && rows.length > 0) needField("published: y", yField, rows);
   return rows.flatMap((row) => {
-    const at = xOf(row, x.field, category);
+    const xValue = xOf(row, x.field, isCategorical);
     const value = numberIn(row, yField, "published: y");
-    if (at === undefined) return [];
+    if (xValue === undefined) return [];
     const name = options.series === undefined ? "" : String(ownField(row, options.series));
     const label = typeof row["label"] === "string" ? row["label"] : "published";
     return [
       {
-        x: at,
+        x: xValue,
         ...(value === undefined ? {} : { y: value }),
         series: groups.findIndex((group) => group.name === name),
         label,

@@ -6,37 +6,44 @@ import { positionOf } from "./domain";
 import type { Axis, Figure, Point } from "./figure";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
+/** A Vega-Lite specification, or a part of one. */
 export type Spec = { readonly [field: string]: Json };
 
-/** Six digits are more than can be seen, and the same on every machine. */
+/** Rounds to six significant digits, which are more than can be seen, and the same on every machine. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(6));
 }
 
-export function valuesOf({ series }: Figure, keep: (point: Point) => boolean = () => true): Spec {
+/** A layer's inline data: one record per point, with the name of its series in the field `s`. */
+export function valuesOf({ series }: Figure, includesPoint: (point: Point) => boolean = () => true): Spec {
   return {
-    values: series.flatMap((one) =>
-      one.points.filter(keep).map(({ x, x2, y, low, high }) => ({
+    values: series.flatMap((dataSeries) =>
+      dataSeries.points.filter(includesPoint).map(({ x, x2, y, low, high }) => ({
         x: typeof x === "number" ? rounded(x) : x,
         ...(x2 === undefined ? {} : { x2: rounded(x2) }),
         y: rounded(y),
         ...(low === undefined || high === undefined ? {} : { low: rounded(low), high: rounded(high) }),
-        s: one.name,
+        s: dataSeries.name,
       })),
     ),
   };
 }
 
-export function colour({ series }: Figure, legend = false): Spec {
+/** The colour channel: one colour per series. */
+export function colour({ series }: Figure, hasLegend = false): Spec {
   return {
     field: "s",
     type: "nominal",
     sort: null,
-    scale: { domain: series.map(({ name }) => name), range: series.map((one) => seriesColour(one.colour)) },
-    legend: legend && series.length > 1 ? {} : null,
+    scale: {
+      domain: series.map(({ name }) => name),
+      range: series.map((dataSeries) => seriesColour(dataSeries.colour)),
+    },
+    legend: hasLegend && series.length > 1 ? {} : null,
   };
 }
 
+/** The x or y channel that maps `field` to an axis. */
 export function channel(axis: Axis, field: string, side: "x" | "y"): Spec {
   const title = axis.title;
   if (axis.scale === "category") {
@@ -52,13 +59,13 @@ export function channel(axis: Axis, field: string, side: "x" | "y"): Spec {
     field,
     type: "quantitative",
     scale: { type: axis.scale, domain: axis.domain, nice: false, ...(axis.scale === "linear" ? { zero: false } : {}) },
-    axis: { title, ...ticksOf(axis), ...(side === "y" ? onTop(axis) : {}) },
+    axis: { title, ...ticksOf(axis), ...(side === "y" ? titleAboveAxis(axis) : {}) },
   };
 }
 
 /** Puts the y axis title horizontally above the axis, aligned with the tick labels. */
-function onTop(axis: Axis): Spec {
-  const widest = Math.max(
+function titleAboveAxis(axis: Axis): Spec {
+  const maxLabelWidth = Math.max(
     ...axis.domain.map((end) => textWidth(axis.percent ? `${number(end * 100)}%` : number(end), 12)),
   );
   return {
@@ -66,21 +73,21 @@ function onTop(axis: Axis): Spec {
     titleAlign: "left",
     titleAnchor: "end",
     titleBaseline: "bottom",
-    titleX: -Math.round(widest) - 4,
+    titleX: -Math.round(maxLabelWidth) - 4,
     titleY: -12,
   };
 }
 
 function ticksOf(axis: Axis): Spec {
   if (axis.scale === "log") return { values: logTicks(axis.domain), format: axis.percent ? "~%" : ",~g" };
-  return axis.percent ? { tickCount: 5, format: "~%" } : { tickCount: 6, format: bigNumbers(axis) };
+  return axis.percent ? { tickCount: 5, format: "~%" } : { tickCount: 6, format: tickFormatOf(axis) };
 }
 
-function bigNumbers({ domain: [low, high] }: Axis): string {
+function tickFormatOf({ domain: [low, high] }: Axis): string {
   return Math.max(Math.abs(low), Math.abs(high)) >= 1e6 ? "~s" : ",~f";
 }
 
-/** Powers of ten, with 2 and 5 times them where there are few. */
+/** The ticks of a logarithmic axis: powers of ten, and multiples of them if the axis spans at most four decades. */
 export function logTicks([low, high]: readonly [number, number]): readonly number[] {
   const decades = Math.log10(high / low);
   const multiples = decades > 4 ? [1] : decades > 2 ? [1, 3] : [1, 2, 5];
@@ -95,13 +102,13 @@ export function logTicks([low, high]: readonly [number, number]): readonly numbe
 }
 
 export function tooltip({ x, y, series, limits }: Figure): readonly Spec[] {
-  const numeric = (axis: Axis): Spec =>
+  const formatOf = (axis: Axis): Spec =>
     axis.scale === "category" ? { type: "nominal" } : { type: "quantitative", format: axis.percent ? ".3~%" : ",.5~g" };
   return [
     ...(series.length > 1 ? [{ field: "s", type: "nominal", title: "series" }] : []),
-    { field: "x", title: x.title, ...numeric(x) },
-    { field: "y", title: y.title, ...numeric(y) },
-    ...(limits ? (["low", "high"] as const).map((field) => ({ field, title: field, ...numeric(y) })) : []),
+    { field: "x", title: x.title, ...formatOf(x) },
+    { field: "y", title: y.title, ...formatOf(y) },
+    ...(limits ? (["low", "high"] as const).map((field) => ({ field, title: field, ...formatOf(y) })) : []),
   ];
 }
 
@@ -110,14 +117,20 @@ function reachesTop({ series, y, height }: Figure): boolean {
   return series.some(({ points }) => points.some((point) => positionOf(y, point.high ?? point.y, height) > height - 6));
 }
 
-/** The two channels of bars: the categories' and the values'. */
-export function barChannels(figure: Figure, flipped: boolean, value: string): Spec {
-  const categories = channel(figure.x, "x", flipped ? "y" : "x");
-  // Bars stand side by side; where they might be stacked, vega clips them by references to ids.
-  const along = channel(figure.y, value, flipped ? "x" : "y");
-  const raised = !flipped && reachesTop(figure) ? { titleY: -24 } : {};
-  const values = { ...along, axis: { ...(along["axis"] as Spec), grid: true, ...raised }, stack: null };
+/** The position channels of a bar chart: categories on one axis, and `valueField` on the other. */
+export function barChannels(figure: Figure, isHorizontal: boolean, valueField: string): Spec {
+  const categories = channel(figure.x, "x", isHorizontal ? "y" : "x");
+  // Stacking is switched off, because Vega clips stacked bars with references to element ids.
+  const valueChannel = channel(figure.y, valueField, isHorizontal ? "x" : "y");
+  const titleOffset = !isHorizontal && reachesTop(figure) ? { titleY: -24 } : {};
+  const values = {
+    ...valueChannel,
+    axis: { ...(valueChannel["axis"] as Spec), grid: true, ...titleOffset },
+    stack: null,
+  };
   const offset =
-    figure.series.length > 1 ? { [flipped ? "yOffset" : "xOffset"]: { field: "s", type: "nominal", sort: null } } : {};
-  return { ...(flipped ? { y: categories, x: values } : { x: categories, y: values }), ...offset };
+    figure.series.length > 1
+      ? { [isHorizontal ? "yOffset" : "xOffset"]: { field: "s", type: "nominal", sort: null } }
+      : {};
+  return { ...(isHorizontal ? { y: categories, x: values } : { x: categories, y: values }), ...offset };
 }

@@ -1,4 +1,4 @@
-/** A chart's model before rendering: axes, series, limits, published values and texts. */
+/** A chart's model before rendering: axes, series, error bars, published reference values and texts. */
 
 export interface Axis {
   readonly title: string;
@@ -7,16 +7,17 @@ export interface Axis {
   readonly domain: readonly [number, number];
   /** The categories of a categorical axis, in order. */
   readonly categories: readonly string[];
-  /** Numbers are shares, and written in per cent. */
+  /** Whether the values are fractions of 1, to be formatted as percentages. */
   readonly percent: boolean;
 }
 
 export interface Point {
   /** A number, or the name of a category. */
   readonly x: number | string;
-  /** The right end, of a histogram's bin. */
+  /** The right edge of a histogram's bin. */
   readonly x2?: number;
   readonly y: number;
+  /** The lower end of the error bar; `high` is the upper end. */
   readonly low?: number;
   readonly high?: number;
 }
@@ -24,17 +25,17 @@ export interface Point {
 export interface Series {
   /** Empty if the chart has only one series. */
   readonly name: string;
-  /** Index of its colour. */
+  /** The index of the series' colour in the palette. */
   readonly colour: number;
   readonly points: readonly Point[];
 }
 
-/** A value that somebody else has published, shown beside what was measured. */
+/** A reference value, for example from a paper, shown beside the measured values. */
 export interface PublishedPoint {
   readonly x: number | string;
-  /** Missing for a value along x alone: a rule across the chart. */
+  /** If missing, the value is drawn as a vertical line at `x`. */
   readonly y?: number;
-  /** The series that it belongs to, or -1. */
+  /** The index of the series that the value belongs to, or -1. */
   readonly series: number;
   readonly label: string;
 }
@@ -47,7 +48,7 @@ export interface Figure {
   readonly y: Axis;
   readonly series: readonly Series[];
   readonly published: readonly PublishedPoint[];
-  /** Whether points have `low` and `high`. */
+  /** Whether the chart has error bars: some points have `low` and `high`. */
   readonly limits: boolean;
   readonly title: string | undefined;
   readonly caption: string;

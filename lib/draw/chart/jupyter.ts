@@ -3,23 +3,23 @@
  */
 import type { MimeBundle } from "../drawing";
 
-const vegaLite = "application/vnd.vegalite.v5+json";
-const ink = "currentColor";
-const text = { labelColor: ink, titleColor: ink };
+const vegaLiteMimeType = "application/vnd.vegalite.v5+json";
+const inheritedColour = "currentColor";
+const textColours = { labelColor: inheritedColour, titleColor: inheritedColour };
 
 /** Options of vega-embed. Only its SVG renderer inherits the page's text colour. */
 const embedOptions = {
   renderer: "svg",
   config: {
     background: "transparent",
-    axis: { ...text, domainColor: "#888", gridColor: "#888", tickColor: "#888" },
-    header: text,
-    legend: text,
-    rule: { color: ink },
-    text: { color: ink },
-    title: { color: ink, subtitleColor: ink },
+    axis: { ...textColours, domainColor: "#888", gridColor: "#888", tickColor: "#888" },
+    header: textColours,
+    legend: textColours,
+    rule: { color: inheritedColour },
+    text: { color: inheritedColour },
+    title: { color: inheritedColour, subtitleColor: inheritedColour },
   },
 };
 
 export const chartMetadata = (data: MimeBundle): { readonly [mime: string]: unknown } =>
-  vegaLite in data ? { [vegaLite]: { embed_options: embedOptions } } : {};
+  vegaLiteMimeType in data ? { [vegaLiteMimeType]: { embed_options: embedOptions } } : {};

@@ -10,66 +10,71 @@ export interface EndLabel {
   readonly y: number;
 }
 
-const apart = 14;
+/** The minimum vertical distance between two labels, in pixels. */
+const labelSpacing = 14;
 
 /** A name for each series, beside its last point. */
 export function endLabels({ series, y, height }: Figure): readonly EndLabel[] {
-  const wanted = series
+  const labels = series
     .flatMap(({ name, colour, points }) => {
       const last = points.at(-1);
       return name === "" || !last ? [] : [{ text: name, colour, x: last.x, at: positionOf(y, last.y, height) }];
     })
-    .toSorted((one, other) => one.at - other.at || one.colour - other.colour);
-  const columns = new Map<number | string, typeof wanted>();
-  for (const label of wanted) columns.set(label.x, [...(columns.get(label.x) ?? []), label]);
+    .toSorted((a, b) => a.at - b.at || a.colour - b.colour);
+  const columns = new Map<number | string, typeof labels>();
+  for (const label of labels) columns.set(label.x, [...(columns.get(label.x) ?? []), label]);
   return [...columns.values()].flatMap((column) => {
-    const places = spread(
+    const positions = spread(
       column.map((label) => label.at),
-      apart,
+      labelSpacing,
       height,
     );
     return column.map(({ text, colour, x: at }, index) => ({
       text,
       colour,
       x: at,
-      y: valueAt(y, places[index]!, height),
+      y: valueAt(y, positions[index]!, height),
     }));
   });
 }
 
-/** Moves sorted positions apart, as little as need be, and keeps them between 0 and `most` while there is room. */
-export function spread(sorted: readonly number[], distance: number, most: number): readonly number[] {
+/** Moves sorted positions `minDistance` apart with minimal shifts, within 0 to `maxPosition` if they fit. */
+export function spread(sorted: readonly number[], minDistance: number, maxPosition: number): readonly number[] {
   // Neighbours that are too close merge into one block, centred on their mean position.
   const blocks: { sum: number; members: number }[] = [];
-  const centre = (block: { sum: number; members: number }): number => {
-    const half = ((block.members - 1) * distance) / 2;
-    return Math.min(Math.max(block.sum / block.members, half), Math.max(half, most - half));
+  const centreOf = (block: { sum: number; members: number }): number => {
+    const half = ((block.members - 1) * minDistance) / 2;
+    return Math.min(Math.max(block.sum / block.members, half), Math.max(half, maxPosition - half));
   };
-  for (const place of sorted) {
-    blocks.push({ sum: place, members: 1 });
+  for (const position of sorted) {
+    blocks.push({ sum: position, members: 1 });
     for (;;) {
-      const [before, last] = [blocks.at(-2), blocks.at(-1)!];
-      if (!before || centre(last) - centre(before) >= ((before.members + last.members) / 2) * distance) break;
-      blocks.splice(-2, 2, { sum: before.sum + last.sum, members: before.members + last.members });
+      const [previous, last] = [blocks.at(-2), blocks.at(-1)!];
+      if (!previous || centreOf(last) - centreOf(previous) >= ((previous.members + last.members) / 2) * minDistance)
+        break;
+      blocks.splice(-2, 2, { sum: previous.sum + last.sum, members: previous.members + last.members });
     }
   }
   return blocks.flatMap((block) =>
-    Array.from({ length: block.members }, (_, index) => centre(block) + (index - (block.members - 1) / 2) * distance),
+    Array.from(
+      { length: block.members },
+      (_, index) => centreOf(block) + (index - (block.members - 1) / 2) * minDistance,
+    ),
   );
 }
 
 /**
- * A name for each line of a distribution. At their ends all lines meet, so each is named at a height of its own, where
- * the lines are apart: the leftmost line highest, for there its right is free.
+ * A label for each line of a cumulative distribution. All lines meet at their ends, so each gets its label at a
+ * different height, where the lines are apart. The leftmost line gets the highest, where there is space to its right.
  */
 export function distributionLabels({ series }: Figure): readonly EndLabel[] {
-  const named = series.filter(({ name, points }) => name !== "" && points.length > 0);
-  const middle = (one: Figure["series"][number]): number =>
-    Number((one.points.find(({ y }) => y >= 0.5) ?? one.points[0]!).x);
-  const order = named.toSorted((one, other) => middle(one) - middle(other) || one.colour - other.colour);
-  return order.map((one, index) => {
-    const share = 0.9 - (0.75 * (index + 0.5)) / order.length;
-    const point = one.points.find(({ y }) => y >= share) ?? one.points.at(-1)!;
-    return { text: one.name, colour: one.colour, x: point.x, y: share };
+  const namedSeries = series.filter(({ name, points }) => name !== "" && points.length > 0);
+  const medianOf = (line: Figure["series"][number]): number =>
+    Number((line.points.find(({ y }) => y >= 0.5) ?? line.points[0]!).x);
+  const byMedian = namedSeries.toSorted((a, b) => medianOf(a) - medianOf(b) || a.colour - b.colour);
+  return byMedian.map((line, index) => {
+    const share = 0.9 - (0.75 * (index + 0.5)) / byMedian.length;
+    const point = line.points.find(({ y }) => y >= share) ?? line.points.at(-1)!;
+    return { text: line.name, colour: line.colour, x: point.x, y: share };
   });
 }

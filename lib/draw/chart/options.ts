@@ -7,9 +7,9 @@ import { list } from "../words";
 import { titleOf } from "../table";
 
 const axisOptions = {
-  /** The field of the rows. */
+  /** The field of the rows that the axis shows. */
   field: option.any<string>(),
-  /** Default: the field's name in words. */
+  /** The axis title. Default: the field's name, split into words. */
   title: option.any<string>().optional(),
   /** The unit, shown in brackets after the title. */
   unit: option.any<string>().optional(),
@@ -20,26 +20,26 @@ const axisOptions = {
     .default("linear"),
   /** The axis range. Default: fitted to the values. Values outside are not drawn. */
   domain: option.any<readonly [least: number, most: number]>().optional(),
-  /** Whether values are shares of 1, to be written in per cent. Default false. */
+  /** Whether the values are fractions of 1, to be shown as percentages. Default false. */
   percent: option.any<boolean>().or(false),
 };
 
-/** A column of the rows, and how its axis looks. */
+/** The field that an axis shows, and the axis's title, scale and range. */
 export interface AxisOptions extends OptionsOf<typeof axisOptions> {}
 
-/** A published value: a row with the same fields as the chart's own, and a `label`. */
+/** A reference value, for example from a paper: a row with the same fields as the chart's rows, and a `label`. */
 export type PublishedRow = { readonly [field: string]: unknown };
 
 const chartOptions = {
-  /** The field along x, or the field with how its axis looks. */
+  /** The field on the x axis: its name, or `AxisOptions`. */
   x: option.any<string | AxisOptions>(),
-  /** The field along y. Default `value`. Histograms and distributions have none: they count. */
+  /** The field on the y axis. Default `value`. Histograms and distributions count rows instead. */
   y: option.any<string | AxisOptions>().optional(),
   /** The field that groups rows into series, each with its own colour and name. */
   series: option.any<string>().optional(),
   /**
-   * Values to show beside the measured ones: rows with the fields of x, y and series, and `label` (default
-   * `published`).
+   * Reference values, for example from a paper, to show beside the measured ones: rows with the fields of x, y and
+   * series, and `label` (default `published`).
    */
   published: option.any<readonly PublishedRow[]>().optional(),
   /**
@@ -47,7 +47,7 @@ const chartOptions = {
    * `quartiles` or `range` of them; or the two fields that hold the limits. Default: nothing.
    */
   limits: option.any<boolean | "interval" | "quartiles" | "range" | readonly [low: string, high: string]>().optional(),
-  /** How rows with the same x (and series) become one value. Default `mean`. `chart.points` does not aggregate. */
+  /** The statistic that aggregates rows with the same x and series. Default `mean`. `chart.points` ignores it. */
   of: option.any<"mean" | "median">().optional(),
   /** The text under the chart. The seeds and the number of runs are appended. */
   caption: option.any<string>().optional(),
@@ -67,7 +67,7 @@ export interface ChartOptions extends OptionsOf<typeof chartOptions> {}
 /** One row of a chart's data. */
 export type ChartRow = { readonly [field: string]: unknown };
 
-/** An axis whose options are checked. */
+/** An axis's options after validation, with the defaults filled in. */
 export interface AxisChoice {
   readonly field: string;
   readonly title: string;
@@ -77,15 +77,19 @@ export interface AxisChoice {
 }
 
 /** Validates an axis's options, including that the rows have its field, and fills in the defaults. */
-export function axisChoice(name: string, given: string | AxisOptions, rows: readonly ChartRow[]): AxisChoice {
-  const options = typeof given === "string" ? { field: given } : given;
-  const { domain, scale, percent } = readOptions(axisOptions, options, name);
-  needField(name, options.field, rows);
+export function axisChoice(
+  optionName: string,
+  fieldOrOptions: string | AxisOptions,
+  rows: readonly ChartRow[],
+): AxisChoice {
+  const options = typeof fieldOrOptions === "string" ? { field: fieldOrOptions } : fieldOrOptions;
+  const { domain, scale, percent } = readOptions(axisOptions, options, optionName);
+  needField(optionName, options.field, rows);
   const title = options.title ?? titleOf(options.field, options.unit === undefined);
-  const least = scale === "log" ? 0 : -Infinity;
-  if (domain && !(domain[0] > least && domain[0] < domain[1] && domain[1] < Infinity)) {
+  const lowerBound = scale === "log" ? 0 : -Infinity;
+  if (domain && !(domain[0] > lowerBound && domain[0] < domain[1] && domain[1] < Infinity)) {
     throw new RangeError(
-      `${name}.domain is [${domain.join(", ")}]; it must be [least, most]${scale === "log" ? " above 0" : ""}, with least < most`,
+      `${optionName}.domain is [${domain.join(", ")}]; it must be [least, most]${scale === "log" ? " above 0" : ""}, with least < most`,
     );
   }
   return {
@@ -98,35 +102,36 @@ export function axisChoice(name: string, given: string | AxisOptions, rows: read
 }
 
 /** @throws RangeError where no row has `field` */
-export function needField(name: string, field: string, rows: readonly ChartRow[]): void {
+export function needField(optionName: string, field: string, rows: readonly ChartRow[]): void {
   if (rows.some((row) => ownField(row, field) !== undefined)) return;
-  const known = [...new Set(rows.flatMap((row) => Object.keys(row)))];
-  throw new RangeError(`${name} is ${JSON.stringify(field)}; the rows have ${list(known)}`);
+  const fieldNames = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  throw new RangeError(`${optionName} is ${JSON.stringify(field)}; the rows have ${list(fieldNames)}`);
 }
 
 export function checkRows(rows: unknown): asserts rows is readonly ChartRow[] {
   if (!Array.isArray(rows))
     throw new TypeError(`rows is ${typeof rows}; it must be a list of objects, such as the result of sweep`);
-  const at = rows.findIndex((row) => typeof row !== "object" || row === null);
-  if (at >= 0)
+  const invalidIndex = rows.findIndex((row) => typeof row !== "object" || row === null);
+  if (invalidIndex >= 0)
     throw new TypeError(
-      `rows[${at}] is ${JSON.stringify(rows[at])}; it must be an object with a field for each column`,
+      `rows[${invalidIndex}] is ${JSON.stringify(rows[invalidIndex])}; it must be an object with a field for each column`,
     );
   if (rows.length === 0) throw new RangeError("rows is an empty list; it must have at least one row");
 }
 
+/** Rejects unknown options, and a `width`, `height` or `bins` that is out of range. */
 export function checkSizes(options: ChartOptions): void {
   readOptions(chartOptions, options);
 }
 
-/** The number in a row; true and false are 1 and 0, and null is no value. */
-export function numberIn(row: ChartRow, field: string, name: string): number | undefined {
+/** Reads a row's field as a number: true and false are 1 and 0, and null is undefined. */
+export function numberIn(row: ChartRow, field: string, optionName: string): number | undefined {
   const value = ownField(row, field);
   if (value === undefined || value === null) return undefined;
   if (typeof value === "boolean") return value ? 1 : 0;
   if (typeof value !== "number" || Number.isNaN(value)) {
     throw new TypeError(
-      `${name}: ${field} is ${JSON.stringify(value) ?? String(value)} in a row; it must be a number, true or false`,
+      `${optionName}: ${field} is ${JSON.stringify(value) ?? String(value)} in a row; it must be a number, true or false`,
     );
   }
   return value;

@@ -1,34 +1,37 @@
-/** Published values in a chart: hollow diamonds, or a rule where there is a value along x alone. */
+/**
+ * The Vega-Lite layers for a chart's published reference values: hollow diamonds, or a vertical line (Vega-Lite's
+ * `rule`) for a value without y.
+ */
 import { neutralColour } from "../theme";
 import type { Spec } from "./channels";
 import { barChannels, channel, rounded, tooltip } from "./channels";
 import type { Figure } from "./figure";
 
 /** The layers for published values. Among the diamonds, each label is shown once. */
-export function publishedLayers(figure: Figure, flipped: boolean): readonly Spec[] {
+export function publishedLayers(figure: Figure, isHorizontal: boolean): readonly Spec[] {
   const { published, series } = figure;
   if (published.length === 0) return [];
-  const values = published.map(({ x, y, series: at, label }, index) => ({
+  const values = published.map(({ x, y, series: seriesIndex, label }, index) => ({
     x: typeof x === "number" ? rounded(x) : x,
     ...(y === undefined ? {} : { y: rounded(y) }),
-    s: series[at]?.name ?? "",
+    s: series[seriesIndex]?.name ?? "",
     text: label,
     first: published.findIndex((other) => other.label === label) === index,
   }));
   const marks = values.filter((value) => value.y !== undefined);
   const rules = values.filter((value) => value.y === undefined);
-  return [...diamondLayers(figure, flipped, marks), ...ruleLayers(figure, rules)];
+  return [...diamondLayers(figure, isHorizontal, marks), ...ruleLayers(figure, rules)];
 }
 
 function diamondLayers(
   figure: Figure,
-  flipped: boolean,
+  isHorizontal: boolean,
   marks: readonly (Spec & { readonly first: boolean })[],
 ): readonly Spec[] {
   if (marks.length === 0) return [];
-  const at =
+  const positionChannels =
     figure.kind === "bar"
-      ? barChannels(figure, flipped, "y")
+      ? barChannels(figure, isHorizontal, "y")
       : { x: channel(figure.x, "x", "x"), y: channel(figure.y, "y", "y") };
   return [
     {
@@ -42,7 +45,10 @@ function diamondLayers(
         color: neutralColour,
         opacity: 1,
       },
-      encoding: { ...at, tooltip: [{ field: "text", type: "nominal", title: "value" }, ...tooltip(figure)] },
+      encoding: {
+        ...positionChannels,
+        tooltip: [{ field: "text", type: "nominal", title: "value" }, ...tooltip(figure)],
+      },
     },
     {
       data: { values: marks.filter(({ first }) => first) },
@@ -56,7 +62,7 @@ function diamondLayers(
         fontStyle: "italic",
         color: neutralColour,
       },
-      encoding: { ...at, text: { field: "text", type: "nominal" } },
+      encoding: { ...positionChannels, text: { field: "text", type: "nominal" } },
     },
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * Charts as SVG, by vega, in this process. It is heavy, so it is loaded when the first chart is asked for as a picture.
- * Its output is made deterministic: vega numbers its ids per process, and writes more digits than machines agree on.
+ * Renders charts as SVG with Vega, in this process. Vega is large, so it is loaded on first use. The SVG is then made
+ * deterministic: Vega numbers its ids per process, and writes more digits than machines agree on.
  */
 import { requireOptional } from "../../bundler/optional";
 import { written } from "../element";
@@ -46,25 +46,25 @@ interface VegaLite {
   compile(spec: unknown): { readonly spec: unknown };
 }
 
-let loaded: { readonly vega: Vega; readonly vegaLite: VegaLite } | undefined;
+let cachedLibraries: { readonly vega: Vega; readonly vegaLite: VegaLite } | undefined;
 
-function libraries(): { readonly vega: Vega; readonly vegaLite: VegaLite } {
-  if (!loaded) {
+function loadLibraries(): { readonly vega: Vega; readonly vegaLite: VegaLite } {
+  if (!cachedLibraries) {
     const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
     const load = (name: string): unknown => requireOptional(__filename, name, advice);
-    loaded = { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
+    cachedLibraries = { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
     // Vega measures with a canvas where one is installed and guesses elsewhere: our own metric gives the same picture
     // everywhere.
-    loaded.vega.textMetrics.width = ({ fontSize = 11, fontWeight }, text) =>
+    cachedLibraries.vega.textMetrics.width = ({ fontSize = 11, fontWeight }, text) =>
       textWidth(text, fontSize, fontWeight === "bold" || Number(fontWeight) >= 600);
   }
-  return loaded;
+  return cachedLibraries;
 }
 
-/** The specification as a picture with both themes. */
+/** Renders a Vega-Lite specification as an SVG that supports both the light and the dark theme. */
 export function svgOf(spec: Spec, description: string): string {
-  const { vega, vegaLite } = libraries();
-  const view = new vega.View(vega.parse(vegaLite.compile(themed(spec)).spec), {
+  const { vega, vegaLite } = loadLibraries();
+  const view = new vega.View(vega.parse(vegaLite.compile(applyLightTheme(spec)).spec), {
     renderer: "none",
     logLevel: vega.Warn,
   });
@@ -75,39 +75,44 @@ export function svgOf(spec: Spec, description: string): string {
   renderer.initialize(null, view["_viewWidth"] + left + right, view["_viewHeight"] + top + bottom, [x + left, y + top]);
   const svg = renderer.render(view.scenegraph().root).svg();
   view.finalize();
-  return finished(svg, description);
+  return postprocessSvg(svg, description);
 }
 
-const light = (colour: Colour): string => colourValue(colour, "light");
+const lightColour = (colour: Colour): string => colourValue(colour, "light");
 const fonts = `Inter, "Segoe UI", system-ui, "Helvetica Neue", Arial, sans-serif`;
 
-/** Applies the light theme's colours, so that the style sheet can find them and put the page's in their place. */
-function themed(spec: Spec): Spec {
-  const own = spec["config"] as Spec;
-  const merge = (name: string, more: Spec): Spec => ({ ...(own[name] as Spec | undefined), ...more });
-  const text = { labelColor: light("soft"), titleColor: light("ink"), labelFont: fonts, titleFont: fonts };
+/** Applies the light theme's colours. The SVG's style sheet matches these values and overrides them with the page's. */
+function applyLightTheme(spec: Spec): Spec {
+  const baseConfig = spec["config"] as Spec;
+  const merge = (name: string, overrides: Spec): Spec => ({ ...(baseConfig[name] as Spec | undefined), ...overrides });
+  const textStyle = {
+    labelColor: lightColour("soft"),
+    titleColor: lightColour("ink"),
+    labelFont: fonts,
+    titleFont: fonts,
+  };
   const config = {
-    ...own,
+    ...baseConfig,
     background: null,
     padding: 14,
     font: fonts,
     axis: merge("axis", {
-      ...text,
-      gridColor: light("line"),
-      domainColor: light("soft"),
-      tickColor: light("soft"),
+      ...textStyle,
+      gridColor: lightColour("line"),
+      domainColor: lightColour("soft"),
+      tickColor: lightColour("soft"),
       gridOpacity: 1,
     }),
-    legend: merge("legend", text),
+    legend: merge("legend", textStyle),
     title: merge("title", {
-      color: spec["title"] && isCaption(spec["title"]) ? light("soft") : light("ink"),
-      subtitleColor: light("soft"),
+      color: spec["title"] && isCaption(spec["title"]) ? lightColour("soft") : lightColour("ink"),
+      subtitleColor: lightColour("soft"),
       font: fonts,
       subtitleFont: fonts,
     }),
-    text: { color: light("ink"), font: fonts },
+    text: { color: lightColour("ink"), font: fonts },
   };
-  return { ...(recoloured(spec, light) as Spec), config };
+  return { ...(recoloured(spec, lightColour) as Spec), config };
 }
 
 function isCaption(title: Json): boolean {
@@ -115,25 +120,29 @@ function isCaption(title: Json): boolean {
 }
 
 /** A halo in the background colour keeps text readable on top of lines. */
-const halo = `.dl .mark-text.role-mark text{stroke:var(--dl-bg);stroke-width:3;stroke-linejoin:round;paint-order:stroke}`;
+const haloCss = `.dl .mark-text.role-mark text{stroke:var(--dl-bg);stroke-width:3;stroke-linejoin:round;paint-order:stroke}`;
 
 /** Adds the style sheet and the alt text, drops unneeded attributes, and rounds coordinates. */
-function finished(svg: string, description: string): string {
-  const used = new Set<Colour>(["soft", "line", ...drawnColours.filter((colour) => svg.includes(light(colour)))]);
-  const ground = `<rect fill="${light("bg")}" width="100%" height="100%" rx="6"/>`;
-  const head = `<title>${escaped(description)}</title><style>${styleSheet(used, halo)}</style>${ground}`;
+function postprocessSvg(svg: string, description: string): string {
+  const usedColours = new Set<Colour>([
+    "soft",
+    "line",
+    ...drawnColours.filter((colour) => svg.includes(lightColour(colour))),
+  ]);
+  const background = `<rect fill="${lightColour("bg")}" width="100%" height="100%" rx="6"/>`;
+  const head = `<title>${escaped(description)}</title><style>${styleSheet(usedColours, haloCss)}</style>${background}`;
   return svg
     .replace(/ class="marks"/, ` class="dl" role="img" aria-label="${escaped(description)}"`)
     .replace(/ xmlns:xlink="[^"]*" version="1\.1"/, "")
-    .replace(/^<svg[^>]*>/, (open) => open + head)
+    .replace(/^<svg[^>]*>/, (openingTag) => openingTag + head)
     .replace(/ (?:role|aria-roledescription|aria-hidden|pointer-events)="(?!img)[^"]*"/g, "")
     .replace(/ font-family="[^"]*"/g, "")
     .replace(/^<svg/, `<svg font-family="${plainFont}"`)
     .replace(/<path class="(?:background|foreground)"[^>]*\/>/g, "")
     .replace(/<text[^>]* opacity="0"[^>]*>[^<]*<\/text>/g, "")
-    .replace(/ (?!aria-label)[\w-]+="[^"]*"/g, withFewDigits);
+    .replace(/ (?!aria-label)[\w-]+="[^"]*"/g, roundCoordinates);
 }
 
-/** Only for coordinates: a number that the reader sees, such as 0.003, keeps its digits. */
-const withFewDigits = (attribute: string): string =>
+/** Rounds the coordinates in an attribute. Visible text, such as 0.003, must not be passed here. */
+const roundCoordinates = (attribute: string): string =>
   attribute.replace(/-?\d+\.\d{3,}(?:e-\d+)?/g, (digits) => written(Number(digits)));

@@ -1,6 +1,6 @@
 /**
- * A figure as a Vega-Lite 5 specification. It sets no background or text colour, so that the renderer can apply its own
- * theme; the colours of series are ones that can be seen on light and dark backgrounds alike.
+ * Converts a chart's model to a Vega-Lite 5 specification. The specification sets no background or text colour, so that
+ * the renderer can apply its own theme; the series' colours are visible on both light and dark backgrounds.
  */
 import { neutralColour } from "../theme";
 import { textWidth, wrapped } from "../measure";
@@ -12,14 +12,14 @@ import { distributionLabels, endLabels } from "./labels";
 import { publishedLayers } from "./published";
 
 export function specOf(figure: Figure): Spec {
-  const flipped = isFlipped(figure);
+  const isHorizontal = needsHorizontalBars(figure);
   return {
     $schema: "https://vega.github.io/schema/vega-lite/v5.json",
     description: figure.description,
     ...titleOf(figure),
     width: figure.width,
-    height: flipped ? figure.x.categories.length * (figure.series.length * 22 + 12) : figure.height,
-    layer: layersOf(figure, flipped),
+    height: isHorizontal ? figure.x.categories.length * (figure.series.length * 22 + 12) : figure.height,
+    layer: layersOf(figure, isHorizontal),
     config,
   };
 }
@@ -59,46 +59,51 @@ function titleOf({ title, caption, width }: Figure): Spec {
 }
 
 /** Bars are horizontal if their labels would not fit under them. */
-function isFlipped({ kind, x, width }: Figure): boolean {
+function needsHorizontalBars({ kind, x, width }: Figure): boolean {
   if (kind !== "bar") return false;
-  const room = width / Math.max(1, x.categories.length) - 10;
-  return x.categories.some((name) => textWidth(name, 12) > room);
+  const maxLabelWidth = width / Math.max(1, x.categories.length) - 10;
+  return x.categories.some((name) => textWidth(name, 12) > maxLabelWidth);
 }
 
-function layersOf(figure: Figure, flipped: boolean): readonly Spec[] {
-  const published = publishedLayers(figure, flipped);
+function layersOf(figure: Figure, isHorizontal: boolean): readonly Spec[] {
+  const referenceLayers = publishedLayers(figure, isHorizontal);
   switch (figure.kind) {
     case "line":
       return [
         ...bandLayer(figure),
         lineLayer(figure, {}),
-        ...published,
+        ...referenceLayers,
         ...nameLayer(figure, endLabels(figure), "left"),
       ];
     case "cdf":
       return [
         lineLayer(figure, { interpolate: "step-after", point: false }),
-        ...published,
+        ...referenceLayers,
         ...nameLayer(figure, distributionLabels(figure), "left"),
       ];
     case "points":
-      return [pointLayer(figure), ...published];
+      return [pointLayer(figure), ...referenceLayers];
     case "bar":
-      return [barLayer(figure, flipped), ...errorLayer(figure, flipped), ...valueLayer(figure, flipped), ...published];
+      return [
+        barLayer(figure, isHorizontal),
+        ...errorLayer(figure, isHorizontal),
+        ...valueLayer(figure, isHorizontal),
+        ...referenceLayers,
+      ];
     case "histogram":
-      return [histogramLayer(figure), ...published];
+      return [histogramLayer(figure), ...referenceLayers];
   }
 }
 
 function lineLayer(figure: Figure, mark: Spec): Spec {
-  const many = figure.series.some(({ points }) => points.length > 60);
+  const hasManyPoints = figure.series.some(({ points }) => points.length > 60);
   return {
     data: valuesOf(figure),
     mark: {
       type: "line",
       strokeWidth: 2.2,
       strokeJoin: "round",
-      point: many ? false : { size: 34, filled: true },
+      point: hasManyPoints ? false : { size: 34, filled: true },
       ...mark,
     },
     encoding: {
@@ -110,7 +115,7 @@ function lineLayer(figure: Figure, mark: Spec): Spec {
   };
 }
 
-/** Draws the limits as a band, with an error bar at each point. */
+/** Draws the points' `low` to `high` ranges as a band, with an error bar at each point. */
 function bandLayer(figure: Figure): readonly Spec[] {
   if (!figure.limits) return [];
   const encoding = {
@@ -127,10 +132,10 @@ function bandLayer(figure: Figure): readonly Spec[] {
 }
 
 function pointLayer(figure: Figure): Spec {
-  const amount = figure.series.reduce((sum, { points }) => sum + points.length, 0);
+  const pointCount = figure.series.reduce((sum, { points }) => sum + points.length, 0);
   return {
     data: valuesOf(figure),
-    mark: { type: "point", filled: true, size: amount > 400 ? 16 : 40, opacity: amount > 200 ? 0.5 : 0.8 },
+    mark: { type: "point", filled: true, size: pointCount > 400 ? 16 : 40, opacity: pointCount > 200 ? 0.5 : 0.8 },
     encoding: {
       x: channel(figure.x, "x", "x"),
       y: channel(figure.y, "y", "y"),
@@ -151,17 +156,17 @@ function pointLayer(figure: Figure): Spec {
   };
 }
 
-function barLayer(figure: Figure, flipped: boolean): Spec {
+function barLayer(figure: Figure, isHorizontal: boolean): Spec {
   return {
     data: valuesOf(figure),
     mark: { type: "bar", cornerRadiusEnd: 2 },
-    encoding: { ...barChannels(figure, flipped, "y"), color: colour(figure, true), tooltip: tooltip(figure) },
+    encoding: { ...barChannels(figure, isHorizontal, "y"), color: colour(figure, true), tooltip: tooltip(figure) },
   };
 }
 
-function errorLayer(figure: Figure, flipped: boolean): readonly Spec[] {
+function errorLayer(figure: Figure, isHorizontal: boolean): readonly Spec[] {
   if (!figure.limits) return [];
-  const encoding = { ...barChannels(figure, flipped, "low"), [flipped ? "x2" : "y2"]: { field: "high" } };
+  const encoding = { ...barChannels(figure, isHorizontal, "low"), [isHorizontal ? "x2" : "y2"]: { field: "high" } };
   return [
     {
       data: valuesOf(figure, (point) => point.low !== undefined),
@@ -171,28 +176,33 @@ function errorLayer(figure: Figure, flipped: boolean): readonly Spec[] {
   ];
 }
 
-const valuesMost = 24;
+const maxValueLabels = 24;
 
-/** The numbers on the bars, while there are few: above their limits, and above a published value that is in the way. */
-function valueLayer(figure: Figure, flipped: boolean): readonly Spec[] {
-  const points = figure.series.flatMap((one, series) => one.points.map((point) => ({ ...point, s: one.name, series })));
-  if (points.length > valuesMost) return [];
-  const near = ((figure.y.domain[1] - figure.y.domain[0]) / figure.height) * 26;
+/** Labels each bar with its value, if there are few bars. A label clears the error bar and any reference marker. */
+function valueLayer(figure: Figure, isHorizontal: boolean): readonly Spec[] {
+  const points = figure.series.flatMap((dataSeries, series) =>
+    dataSeries.points.map((point) => ({ ...point, s: dataSeries.name, series })),
+  );
+  if (points.length > maxValueLabels) return [];
+  const clearance = ((figure.y.domain[1] - figure.y.domain[0]) / figure.height) * 26;
   const values = points.map(({ x, y, high, s, series }) => {
     const end = Math.max(y, high ?? y);
-    const beside = figure.published.find(
+    const publishedY = figure.published.find(
       (other) => other.x === x && other.series === series && other.y !== undefined,
     )?.y;
-    const inTheWay = beside !== undefined && beside >= end - near / 3 && beside < end + near;
+    const overlapsPublished =
+      publishedY !== undefined && publishedY >= end - clearance / 3 && publishedY < end + clearance;
     const text = figure.y.percent ? `${number(y * 100, 3)}%` : number(y, 3);
-    return { x, y: rounded(inTheWay ? beside + near / 3 : end), s, text };
+    return { x, y: rounded(overlapsPublished ? publishedY + clearance / 3 : end), s, text };
   });
-  const mark = flipped ? { align: "left", baseline: "middle", dx: 5 } : { align: "center", baseline: "bottom", dy: -4 };
+  const mark = isHorizontal
+    ? { align: "left", baseline: "middle", dx: 5 }
+    : { align: "center", baseline: "bottom", dy: -4 };
   return [
     {
       data: { values },
       mark: { type: "text", fontSize: 12, ...mark },
-      encoding: { ...barChannels(figure, flipped, "y"), text: { field: "text", type: "nominal" } },
+      encoding: { ...barChannels(figure, isHorizontal, "y"), text: { field: "text", type: "nominal" } },
     },
   ];
 }
@@ -212,7 +222,7 @@ function histogramLayer(figure: Figure): Spec {
   };
 }
 
-/** Names beside lines, in their colours. */
+/** Writes each series' name beside its line, in the line's colour. */
 function nameLayer(figure: Figure, labels: ReturnType<typeof endLabels>, align: "left" | "right"): readonly Spec[] {
   if (labels.length === 0) return [];
   return [

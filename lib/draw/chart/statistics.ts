@@ -2,7 +2,7 @@
 
 import { extent, roundUp, tidy } from "../round";
 
-/** A mean or median with the limits around it. */
+/** A mean or median (`y`), with the ends of its error bar. */
 export interface Summary {
   readonly y: number;
   readonly low: number;
@@ -13,56 +13,63 @@ export interface Summary {
 
 /** How values with the same x are aggregated. */
 export type Middle = "mean" | "median";
+/** The range that an error bar shows: a 95% confidence interval, the quartiles, or minimum to maximum. */
 export type Limits = "interval" | "quartiles" | "range";
 
-/** 97.5% of a normal distribution lies below this. */
+/** The z-score of a 95% confidence interval: 97.5% of a standard normal distribution lies below it. */
 const z = 1.959964;
 
-export function summarise(values: readonly number[], middle: Middle, limits: Limits): Summary {
-  const sorted = values.toSorted((one, other) => one - other);
+export function summarise(values: readonly number[], statistic: Middle, limits: Limits): Summary {
+  const sorted = values.toSorted((a, b) => a - b);
   const runs = sorted.length;
   const mean = sorted.reduce((sum, value) => sum + value, 0) / runs;
-  const y = middle === "mean" ? mean : quantile(sorted, 0.5);
-  const [low, high] = limitsOf(sorted, mean, middle, limits);
+  const y = statistic === "mean" ? mean : quantile(sorted, 0.5);
+  const [low, high] = errorRangeOf(sorted, mean, statistic, limits);
   return { y, low: Math.min(low, y), high: Math.max(high, y), runs };
 }
 
-function limitsOf(sorted: readonly number[], mean: number, middle: Middle, limits: Limits): readonly [number, number] {
+function errorRangeOf(
+  sorted: readonly number[],
+  mean: number,
+  statistic: Middle,
+  limits: Limits,
+): readonly [number, number] {
   if (limits === "range") return [sorted[0]!, sorted.at(-1)!];
   if (limits === "quartiles") return [quantile(sorted, 0.25), quantile(sorted, 0.75)];
-  if (middle === "median") return medianInterval(sorted);
+  if (statistic === "median") return medianInterval(sorted);
   return sorted.every((value) => value === 0 || value === 1) ? wilson(mean, sorted.length) : meanInterval(sorted, mean);
 }
 
-/** The value below which a share of the sorted values lies, interpolated as R's default (type 7) does. */
-export function quantile(sorted: readonly number[], share: number): number {
-  const position = (sorted.length - 1) * share;
-  const below = Math.floor(position);
-  const [low, high] = [sorted[below]!, sorted[Math.min(below + 1, sorted.length - 1)]!];
-  return low + (high - low) * (position - below);
+/** The quantile of sorted values, interpolated as R's default (type 7) does. */
+export function quantile(sorted: readonly number[], proportion: number): number {
+  const position = (sorted.length - 1) * proportion;
+  const lowerIndex = Math.floor(position);
+  const [low, high] = [sorted[lowerIndex]!, sorted[Math.min(lowerIndex + 1, sorted.length - 1)]!];
+  return low + (high - low) * (position - lowerIndex);
 }
 
 /** 95% interval of a mean, by the normal approximation. */
 function meanInterval(sorted: readonly number[], mean: number): readonly [number, number] {
   if (sorted.length < 2) return [mean, mean];
-  const squares = sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
-  const error = z * Math.sqrt(squares / (sorted.length - 1) / sorted.length);
+  const sumOfSquares = sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
+  const error = z * Math.sqrt(sumOfSquares / (sorted.length - 1) / sorted.length);
   return [mean - error, mean + error];
 }
 
 /** The 95% Wilson score interval of a proportion (Wilson, 1927), which is valid near 0 and 1 too. */
-export function wilson(share: number, runs: number): readonly [number, number] {
-  const scale = 1 + (z * z) / runs;
-  const centre = (share + (z * z) / (2 * runs)) / scale;
-  const reach = (z / scale) * Math.sqrt((share * (1 - share)) / runs + (z * z) / (4 * runs * runs));
-  return [Math.max(0, centre - reach), Math.min(1, centre + reach)];
+export function wilson(proportion: number, sampleSize: number): readonly [number, number] {
+  const scale = 1 + (z * z) / sampleSize;
+  const centre = (proportion + (z * z) / (2 * sampleSize)) / scale;
+  const halfWidth =
+    (z / scale) * Math.sqrt((proportion * (1 - proportion)) / sampleSize + (z * z) / (4 * sampleSize * sampleSize));
+  return [Math.max(0, centre - halfWidth), Math.min(1, centre + halfWidth)];
 }
 
 /** The 95% confidence interval of a median, from order statistics, with the normal approximation of the binomial. */
 function medianInterval(sorted: readonly number[]): readonly [number, number] {
-  const reach = (z * Math.sqrt(sorted.length)) / 2;
-  const low = Math.max(0, Math.floor(sorted.length / 2 - reach));
-  const high = Math.min(sorted.length - 1, Math.ceil(sorted.length / 2 + reach) - 1);
+  const halfWidth = (z * Math.sqrt(sorted.length)) / 2;
+  const low = Math.max(0, Math.floor(sorted.length / 2 - halfWidth));
+  const high = Math.min(sorted.length - 1, Math.ceil(sorted.length / 2 + halfWidth) - 1);
   return [sorted[low]!, sorted[Math.max(low, high)]!];
 }
 
@@ -72,28 +79,32 @@ export interface Bin {
   readonly count: number;
 }
 
-/** Bins of equal, round widths; whole numbers that are few get a bin each, with themselves in the middle. */
-export function binned(values: readonly number[], bins: number, domain?: readonly [number, number]): readonly Bin[] {
-  const [least, most] = domain ?? extent(values);
-  const step = binWidth(values, least, most, bins);
-  const begin =
+/** Counts values in bins of equal, round width. Integers in a small range get one bin each, centred on the integer. */
+export function binned(
+  values: readonly number[],
+  targetBinCount: number,
+  domain?: readonly [number, number],
+): readonly Bin[] {
+  const [min, max] = domain ?? extent(values);
+  const step = binWidth(values, min, max, targetBinCount);
+  const firstEdge =
     Number.isInteger(step) && step === 1 && values.every(Number.isInteger)
-      ? least - 0.5
-      : Math.floor(least / step + 1e-9) * step;
-  const amount = Math.max(1, Math.floor((most - begin) / step + 1e-9) + 1);
-  const counts = Array.from({ length: amount }, () => 0);
+      ? min - 0.5
+      : Math.floor(min / step + 1e-9) * step;
+  const binCount = Math.max(1, Math.floor((max - firstEdge) / step + 1e-9) + 1);
+  const counts = Array.from({ length: binCount }, () => 0);
   for (const value of values) {
-    const index = Math.floor((value - begin) / step + 1e-9);
-    if (index >= 0 && index < amount) counts[index] = counts[index]! + 1;
+    const index = Math.floor((value - firstEdge) / step + 1e-9);
+    if (index >= 0 && index < binCount) counts[index] = counts[index]! + 1;
   }
   return counts.map((count, index) => ({
-    from: tidy(begin + index * step),
-    to: tidy(begin + (index + 1) * step),
+    from: tidy(firstEdge + index * step),
+    to: tidy(firstEdge + (index + 1) * step),
     count,
   }));
 }
 
-function binWidth(values: readonly number[], least: number, most: number, bins: number): number {
-  if (values.every(Number.isInteger) && most - least < bins * 1.6) return 1;
-  return roundUp((most - least || 1) / bins);
+function binWidth(values: readonly number[], min: number, max: number, targetBinCount: number): number {
+  if (values.every(Number.isInteger) && max - min < targetBinCount * 1.6) return 1;
+  return roundUp((max - min || 1) / targetBinCount);
 }

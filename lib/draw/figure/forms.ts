@@ -1,4 +1,4 @@
-/** Makes a `Figure` of frames: its SVG for wide and narrow screens, and its text form. */
+/** Builds a `Figure` from its frames (panels shown side by side): SVGs for wide and narrow screens, and plain text. */
 import { OptionError } from "../../options/errors";
 import { canvas } from "../canvas";
 import { picture } from "../drawing";
@@ -12,28 +12,31 @@ import type { Figure, FigureLayouts, FigureOptions } from "./types";
 import { figureMimeType } from "./types";
 
 const margin = 6;
-/** The room for a figure in a chapter's column, and on a phone that is 390 pixels wide. */
+/** The width available to a figure in a chapter's column, and on a phone that is 390 pixels wide. */
 const widths = { wide: 760, narrow: 340 };
 
-type Content = FigureOptions & { readonly frames: readonly Frame[] };
+type FigureContent = FigureOptions & { readonly frames: readonly Frame[] };
 
-const contents = new WeakMap<Figure, Content>();
+const contentByFigure = new WeakMap<Figure, FigureContent>();
 
-/** @throws OptionError if the value is not a figure */
-export function contentOf(figure: unknown, path: string): Content {
-  const content = contents.get(figure as Figure);
+/**
+ * The frames and texts from which a figure was built.
+ * @throws OptionError if the value is not a figure
+ */
+export function contentOf(figure: unknown, path: string): FigureContent {
+  const content = contentByFigure.get(figure as Figure);
   if (content === undefined) throw new OptionError(path, figure, "a figure, such as figure.logs({ … })");
   return content;
 }
 
-function describe({ frames, title = "", note = "" }: Content): string {
+function describeContent({ frames, title = "", note = "" }: FigureContent): string {
   const parts = frames.map(({ kind, spec }) =>
     [withDetails(spec.title ?? ""), ...kind.describe(spec), withDetails(spec.note ?? "")].filter(Boolean).join("\n"),
   );
   return [title, ...parts, note].filter(Boolean).join("\n\n");
 }
 
-function draw({ frames, title, note }: Content, width: number): Sheet {
+function drawContent({ frames, title, note }: FigureContent, width: number): Sheet {
   const sheet = drawStrip(frames, width);
   const { x } = centreOf(sheet.bounds);
   const heading = block(title, "name", "ink", width);
@@ -42,23 +45,32 @@ function draw({ frames, title, note }: Content, width: number): Sheet {
   return sheet;
 }
 
-function svgOf(content: Content, drawn: Sheet, { bounds = drawn.bounds, caption = "" } = {}): string {
+function svgOf(
+  content: FigureContent,
+  contentSheet: Sheet,
+  { bounds = contentSheet.bounds, caption = "" } = {},
+): string {
   const text = block(caption, "label", "ink", Math.max(bounds.width, 420));
   const width = Math.ceil(Math.max(bounds.width, text.width)) + 2 * margin;
   const height = Math.ceil(bounds.height) + (text.height && text.height + 14) + 2 * margin;
   const sheet = new Sheet(width);
-  sheet.paste(drawn, width / 2 - centreOf(bounds).x, margin - bounds.y);
+  sheet.paste(contentSheet, width / 2 - centreOf(bounds).x, margin - bounds.y);
   sheet.write(text, width / 2, height - margin - text.height);
-  const description = [caption, ...describe(content).split("\n")].filter(Boolean).join("; ").replaceAll(/ +/g, " ");
+  const description = [caption, ...describeContent(content).split("\n")]
+    .filter(Boolean)
+    .join("; ")
+    .replaceAll(/ +/g, " ");
   return markup(
     canvas({ width, height }, { title: content.frames[0]!.kind.name, description }, sheet.colours, sheet.shapes),
   );
 }
 
-/** The steps of an animation share their layout, unless they are strips themselves. */
-function drawSteps(steps: readonly Content[], width: number): readonly Sheet[] {
+/**
+ * Draws the steps of an animation in one shared layout, unless a step has several frames or an overall title or note.
+ */
+function drawSteps(steps: readonly FigureContent[], width: number): readonly Sheet[] {
   if (steps.some(({ frames, title, note }) => frames.length > 1 || title || note))
-    return steps.map((step) => draw(step, width));
+    return steps.map((step) => drawContent(step, width));
   return drawFrames(
     steps.map(({ frames }) => frames[0]!),
     width,
@@ -68,7 +80,7 @@ function drawSteps(steps: readonly Content[], width: number): readonly Sheet[] {
   });
 }
 
-function layoutsOf(steps: readonly Content[], wide = drawSteps(steps, widths.wide)): readonly FigureLayouts[] {
+function layoutsOf(steps: readonly FigureContent[], wide = drawSteps(steps, widths.wide)): readonly FigureLayouts[] {
   const boundsOf = (sheets: readonly Sheet[]) => ({ bounds: union(sheets.map(({ bounds }) => bounds)) });
   const narrow = boundsOf(wide).bounds.width > widths.narrow ? drawSteps(steps, widths.narrow) : undefined;
   return steps.map((step, index) => ({
@@ -78,26 +90,26 @@ function layoutsOf(steps: readonly Content[], wide = drawSteps(steps, widths.wid
   }));
 }
 
-export function figureOf(content: Content): Figure {
+export function figureOf(content: FigureContent): Figure {
   const { caption = "" } = content;
-  let drawn: Sheet | undefined;
-  const wide = (): Sheet => (drawn ??= draw(content, widths.wide));
-  const forms = picture({
-    svg: () => svgOf(content, wide(), { caption }),
-    text: () => [caption, describe(content)].filter(Boolean).join("\n\n"),
-    richer: () => ({ [figureMimeType]: layoutsOf([content], [wide()])[0] }),
+  let cachedSheet: Sheet | undefined;
+  const wideSheet = (): Sheet => (cachedSheet ??= drawContent(content, widths.wide));
+  const basePicture = picture({
+    svg: () => svgOf(content, wideSheet(), { caption }),
+    text: () => [caption, describeContent(content)].filter(Boolean).join("\n\n"),
+    richer: () => ({ [figureMimeType]: layoutsOf([content], [wideSheet()])[0] }),
   });
-  const toAnimation: Figure["toAnimation"] = (following) => {
-    const steps = [content, ...following.map((one) => contentOf(one, "a step of the animation"))];
+  const toAnimation: Figure["toAnimation"] = (nextFigures) => {
+    const steps = [content, ...nextFigures.map((nextFigure) => contentOf(nextFigure, "a step of the animation"))];
     const keys = steps.map((step) => JSON.stringify(step));
-    const distinct = new Map(keys.map((key, index) => [key, steps[index]!]));
-    const layouts = layoutsOf([...distinct.values()]);
-    const byKey = new Map([...distinct.keys()].map((key, index) => [key, layouts[index]!]));
-    return keys.map((key) => byKey.get(key)!);
+    const stepByKey = new Map(keys.map((key, index) => [key, steps[index]!]));
+    const layouts = layoutsOf([...stepByKey.values()]);
+    const layoutsByKey = new Map([...stepByKey.keys()].map((key, index) => [key, layouts[index]!]));
+    return keys.map((key) => layoutsByKey.get(key)!);
   };
   const figure = Object.freeze(
-    Object.defineProperties({ toAnimation }, Object.getOwnPropertyDescriptors(forms)),
+    Object.defineProperties({ toAnimation }, Object.getOwnPropertyDescriptors(basePicture)),
   ) as Figure;
-  contents.set(figure, content);
+  contentByFigure.set(figure, content);
   return figure;
 }

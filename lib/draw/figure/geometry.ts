@@ -1,4 +1,4 @@
-/** Points, boxes and cubic Bézier curves. */
+/** Geometry for the layout of figures: points, boxes and cubic Bézier curves. */
 import { tenth } from "../round";
 import type { Box, Segment } from "../space/labels";
 
@@ -8,16 +8,19 @@ export interface Point {
 }
 
 export type Size = Pick<Box, "width" | "height">;
+/** A cubic Bézier curve: its start, two control points and its end. */
 export type Curve = readonly [Point, Point, Point, Point];
 
 export const point = (x: number, y: number): Point => ({ x, y });
+/** Linear interpolation: `a` at t = 0, and `b` at t = 1. */
 export const mix = (a: Point, b: Point, t: number): Point => point(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t);
 export const distance = (a: Point, b: Point): number =>
   Math.sqrt((a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y));
-export const moved = (from: Point, by: Point, times: number): Point =>
-  point(from.x + by.x * times, from.y + by.y * times);
+export const moved = (from: Point, vector: Point, factor: number): Point =>
+  point(from.x + vector.x * factor, from.y + vector.y * factor);
 /** A direction, turned left by a right angle. */
 export const normal = ({ x, y }: Point): Point => point(y, -x);
+/** Formats a point for an SVG path. */
 export const xy = ({ x, y }: Point): string => `${tenth(x)} ${tenth(y)}`;
 
 /** The unit vector from `a` to `b`. */
@@ -49,9 +52,9 @@ export const contains = (box: Box, { x, y }: Point): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 
 /** A box of this size next to a point, in the direction `side`. */
-export function beside(at: Point, side: Point, size: Size, gap: number): Box {
-  const reach = (Math.abs(side.x) * size.width + Math.abs(side.y) * size.height) / 2;
-  return boxAround(moved(at, side, gap + reach), size);
+export function beside(anchor: Point, side: Point, size: Size, gap: number): Box {
+  const halfExtent = (Math.abs(side.x) * size.width + Math.abs(side.y) * size.height) / 2;
+  return boxAround(moved(anchor, side, gap + halfExtent), size);
 }
 
 export function union(boxes: readonly Box[]): Box {
@@ -69,7 +72,9 @@ export function bent(a: Point, b: Point, bend = 0): Curve {
   return [a, moved(mix(a, b, inset), side, bend), moved(mix(b, a, inset), side, bend), b];
 }
 
-/** De Casteljau's construction with a parameter for each level. */
+/**
+ * The curve's blossom (polar form): De Casteljau's algorithm with a separate parameter for each of its three levels.
+ */
 function blossom([a, b, c, d]: Curve, r: number, s: number, t: number): Point {
   const middle = mix(b, c, r);
   return mix(mix(mix(a, b, r), middle, s), mix(middle, mix(c, d, r), s), t);
@@ -77,6 +82,7 @@ function blossom([a, b, c, d]: Curve, r: number, s: number, t: number): Point {
 
 export const pointOn = (curve: Curve, t: number): Point => blossom(curve, t, t, t);
 
+/** The part of a curve between two values of its parameter, which runs from 0 to 1. */
 export const partOf = (curve: Curve, from: number, to: number): Curve => [
   pointOn(curve, from),
   blossom(curve, from, from, to),
@@ -85,16 +91,20 @@ export const partOf = (curve: Curve, from: number, to: number): Curve => [
 ];
 
 /** The part of a curve between the shapes in which it starts and ends. */
-export function clipped(curve: Curve, inStart: (at: Point) => boolean, inEnd: (at: Point) => boolean): Curve {
+export function clipped(
+  curve: Curve,
+  isInStartShape: (at: Point) => boolean,
+  isInEndShape: (at: Point) => boolean,
+): Curve {
   const steps = 200;
   let [from, to] = [0, steps];
-  while (from < steps - 2 && inStart(pointOn(curve, from / steps))) from++;
-  while (to > from + 2 && inEnd(pointOn(curve, to / steps))) to--;
+  while (from < steps - 2 && isInStartShape(pointOn(curve, from / steps))) from++;
+  while (to > from + 2 && isInEndShape(pointOn(curve, to / steps))) to--;
   return partOf(curve, from / steps, to / steps);
 }
 
-export const pointsOn = (curve: Curve, pieces = 12): readonly Point[] =>
-  Array.from({ length: pieces + 1 }, (_, index) => pointOn(curve, index / pieces));
+export const pointsOn = (curve: Curve, segmentCount = 12): readonly Point[] =>
+  Array.from({ length: segmentCount + 1 }, (_, index) => pointOn(curve, index / segmentCount));
 
 export const segmentsOf = (points: readonly Point[]): readonly Segment[] =>
   points.slice(1).map(({ x, y }, index) => ({ x1: points[index]!.x, y1: points[index]!.y, x2: x, y2: y }));

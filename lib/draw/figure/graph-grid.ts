@@ -13,7 +13,7 @@ export interface Spacing {
   /** The widths at which the texts of boxes and of arrows are wrapped. */
   readonly boxWidth: number;
   readonly labelWidth: number;
-  /** The least gaps between columns and between rows. */
+  /** The minimum gaps between columns and between rows. */
   readonly gaps: readonly [number, number];
 }
 
@@ -27,46 +27,56 @@ export function vertexText({ name, text = name, detail, tone, down, shape }: Ver
 
 const paddings = { box: [18, 18], round: [26, 26], store: [18, 34], queue: [18, 34], text: [4, 4] } as const;
 
-function sizeOf(vertex: Vertex, wrap: number): Size {
-  const { width, height } = vertexText(vertex, wrap);
+function sizeOf(vertex: Vertex, wrapWidth: number): Size {
+  const { width, height } = vertexText(vertex, wrapWidth);
   const [x, y] = paddings[vertex.shape ?? "box"];
-  return { width: Math.max(width + x - (wrap < 80 ? 4 : 0), 43), height: height + y };
+  return { width: Math.max(width + x - (wrapWidth < 80 ? 4 : 0), 43), height: height + y };
 }
 
-/** A column for each box, by the longest path to it. Arrows that would close a cycle are ignored. */
-function layered(frames: readonly Graph[]): ReadonlyMap<string, readonly number[]> {
+/**
+ * Assigns each box a `[column, row]`. The column is the length of the longest path to the box, ignoring arrows that
+ * would close a cycle.
+ */
+function assignLayers(frames: readonly Graph[]): ReadonlyMap<string, readonly number[]> {
   const names = [...new Set(frames.flatMap(({ boxes }) => boxes.map(({ name }) => name)))];
   const arrows = frames.flatMap((frame) => frame.arrows);
   if (arrows.length === 0) return new Map(names.map((name, index) => [name, [index, 0]]));
-  const targets = (name: string): readonly string[] => arrows.filter(({ from }) => from === name).map(({ to }) => to);
-  const [seen, order] = [new Set<string>(), [] as string[]];
+  const successorsOf = (name: string): readonly string[] =>
+    arrows.filter(({ from }) => from === name).map(({ to }) => to);
+  const [seen, topologicalOrder] = [new Set<string>(), [] as string[]];
   const visit = (name: string): void => {
     if (seen.has(name)) return;
     seen.add(name);
-    targets(name).forEach(visit);
-    order.unshift(name);
+    successorsOf(name).forEach(visit);
+    topologicalOrder.unshift(name);
   };
   names.forEach(visit);
   const columns = new Map(names.map((name) => [name, 0]));
-  for (const [index, name] of order.entries())
-    for (const next of targets(name).filter((one) => order.indexOf(one) > index))
+  for (const [index, name] of topologicalOrder.entries())
+    for (const next of successorsOf(name).filter((otherName) => topologicalOrder.indexOf(otherName) > index))
       columns.set(next, Math.max(columns.get(next)!, columns.get(name)! + 1));
-  const layerOf = (name: string): readonly string[] => names.filter((one) => columns.get(one) === columns.get(name));
-  const rows = largest(names.map((name) => layerOf(name).length));
+  const layerOf = (name: string): readonly string[] =>
+    names.filter((otherName) => columns.get(otherName) === columns.get(name));
+  const rowCount = largest(names.map((name) => layerOf(name).length));
   return new Map(
-    names.map((name) => [name, [columns.get(name)!, layerOf(name).indexOf(name) + (rows - layerOf(name).length) / 2]]),
+    names.map((name) => [
+      name,
+      [columns.get(name)!, layerOf(name).indexOf(name) + (rowCount - layerOf(name).length) / 2],
+    ]),
   );
 }
 
+/** Each box's `[column, row]` and size, by name. */
 type Cells = ReadonlyMap<string, { readonly at: readonly number[]; readonly size: Size; readonly vertex: Vertex }>;
 
 export const groupPadding = 10;
+/** The height reserved for a group's name. */
 export const groupHeading = 18;
 
-/** The gap after a column (axis 0) or a row (axis 1): room for the labels of arrows, and for the frames of groups. */
+/** The gap after a column (axis 0) or a row (axis 1): space for arrow labels and for the borders of groups. */
 function gapAfter(track: number, axis: 0 | 1, graph: Graph, cells: Cells, spacing: Spacing): number {
   const trackOf = (name: string): number => cells.get(name)!.at[axis]!;
-  const labels = graph.arrows.map((arrow) => {
+  const labelGaps = graph.arrows.map((arrow) => {
     const [low, high] = [trackOf(arrow.from), trackOf(arrow.to)].toSorted((a, b) => a - b) as [number, number];
     if (low >= track + 1 || high <= track || Math.abs(high - low - 1) > 0.01) return 0;
     const { width, height } = arrowLabel(arrow, "ink", spacing.labelWidth);
@@ -75,39 +85,47 @@ function gapAfter(track: number, axis: 0 | 1, graph: Graph, cells: Cells, spacin
     return Math.max(spacing.gaps[0] + 10, isStraight || spacing.boxWidth > 100 ? width + 16 : 0);
   });
   const spans = graph.groups.map(({ members }) => members.map(trackOf));
-  const ends = spans.some((span) => Math.ceil(Math.max(...span)) === track);
-  const starts = spans.some((span) => Math.floor(Math.min(...span)) === track + 1);
+  const groupEnds = spans.some((span) => Math.ceil(Math.max(...span)) === track);
+  const groupStarts = spans.some((span) => Math.floor(Math.min(...span)) === track + 1);
   return (
-    largest(labels, spacing.gaps[axis]) + (ends ? groupPadding : 0) + (starts ? groupPadding + axis * groupHeading : 0)
+    largest(labelGaps, spacing.gaps[axis]) +
+    (groupEnds ? groupPadding : 0) +
+    (groupStarts ? groupPadding + axis * groupHeading : 0)
   );
 }
 
-/** The boxes of each frame, by name. All frames share one grid. */
+/** Positions the boxes of each frame (one panel of a figure), by name. All frames share one grid. */
 export function placeBoxes(frames: readonly Graph[], spacing: Spacing): readonly ReadonlyMap<string, Box>[] {
-  const automatic = layered(frames.filter(({ boxes }) => boxes[0]!.at === undefined));
+  const automaticCells = assignLayers(frames.filter(({ boxes }) => boxes[0]!.at === undefined));
   const cellOf = (vertex: Vertex) => {
-    const at = vertex.at ?? automatic.get(vertex.name)!;
+    const at = vertex.at ?? automaticCells.get(vertex.name)!;
     return { vertex, at: spacing.isTransposed ? at.toReversed() : at, size: sizeOf(vertex, spacing.boxWidth) };
   };
-  const cells: readonly Cells[] = frames.map(({ boxes }) => new Map(boxes.map((one) => [one.name, cellOf(one)])));
-  const all = cells.flatMap((frame) => [...frame.values()]);
-  const scale = (axis: 0 | 1, side: keyof Size): ((at: number) => number) => {
-    const sizes = Array.from({ length: Math.ceil(largest(all.map(({ at }) => at[axis]!))) + 1 }, (_, track) =>
-      largest(all.filter(({ at }) => Math.abs(at[axis]! - track) < 1).map(({ size }) => size[side])),
+  const cells: readonly Cells[] = frames.map(({ boxes }) => new Map(boxes.map((box) => [box.name, cellOf(box)])));
+  const allCells = cells.flatMap((frame) => [...frame.values()]);
+  const makeScale = (axis: 0 | 1, side: keyof Size): ((at: number) => number) => {
+    const sizes = Array.from({ length: Math.ceil(largest(allCells.map(({ at }) => at[axis]!))) + 1 }, (_, track) =>
+      largest(allCells.filter(({ at }) => Math.abs(at[axis]! - track) < 1).map(({ size }) => size[side])),
     );
     const steps = sizes.map(
-      (size, track) => size + largest(frames.map((one, index) => gapAfter(track, axis, one, cells[index]!, spacing))),
+      (size, track) =>
+        size + largest(frames.map((frame, index) => gapAfter(track, axis, frame, cells[index]!, spacing))),
     );
-    const middle = (track: number): number => sum(steps.slice(0, track)) + sizes[track]! / 2;
-    return (at) => middle(Math.floor(at)) * (1 - (at % 1)) + middle(Math.ceil(at)) * (at % 1);
+    const trackCentre = (track: number): number => sum(steps.slice(0, track)) + sizes[track]! / 2;
+    return (at) => trackCentre(Math.floor(at)) * (1 - (at % 1)) + trackCentre(Math.ceil(at)) * (at % 1);
   };
-  const [x, y] = [scale(0, "width"), scale(1, "height")];
+  const [x, y] = [makeScale(0, "width"), makeScale(1, "height")];
   // Boxes of one shape, with or without details, are equally wide in a column, and equally high in a row.
-  const boxOf = ({ at, vertex }: (typeof all)[number]): Box => {
-    const similar = all.filter(({ vertex: other }) => other.shape === vertex.shape && !other.detail === !vertex.detail);
-    const alike = (axis: 0 | 1) => similar.filter((one) => one.at[axis] === at[axis]);
-    const width = largest(alike(0).map(({ size }) => size.width));
-    return boxAround(point(x(at[0]!), y(at[1]!)), { width, height: largest(alike(1).map(({ size }) => size.height)) });
+  const boxOf = ({ at, vertex }: (typeof allCells)[number]): Box => {
+    const similarCells = allCells.filter(
+      ({ vertex: other }) => other.shape === vertex.shape && !other.detail === !vertex.detail,
+    );
+    const similarInTrack = (axis: 0 | 1) => similarCells.filter((cell) => cell.at[axis] === at[axis]);
+    const width = largest(similarInTrack(0).map(({ size }) => size.width));
+    return boxAround(point(x(at[0]!), y(at[1]!)), {
+      width,
+      height: largest(similarInTrack(1).map(({ size }) => size.height)),
+    });
   };
   return cells.map((frame) => new Map([...frame].map(([name, cell]) => [name, boxOf(cell)])));
 }

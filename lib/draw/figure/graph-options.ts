@@ -4,9 +4,10 @@ import * as is from "./input";
 import type { Thing } from "./marks";
 import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
 
+/** A box of `figure.boxes`, or a state of `figure.states`. */
 export type Vertex = Thing &
   Optional<{
-    /** Shown instead of the name. */
+    /** The text to show instead of the name. */
     text: Words;
     dashed: boolean;
     shape: "box" | "round" | "store" | "queue" | "text";
@@ -14,8 +15,10 @@ export type Vertex = Thing &
     at: readonly number[];
   }>;
 
+/** An arrow between two boxes, which are given by name. */
 export type Edge = { readonly from: string; readonly to: string } & ArrowStyle &
   Optional<{
+    /** The number of arrowheads. Default 1. */
     heads: 0 | 1 | 2;
     /** How much flows along the arrow. It sets the arrow's width. */
     amount: number;
@@ -28,7 +31,7 @@ type Group = { readonly name: string; readonly members: readonly string[] } & Op
 /** The options of `figure.boxes`. */
 export type BoxesOptions = FigureOptions & { readonly boxes: readonly (string | Vertex)[] } & Optional<{
     arrows: Edges;
-    /** Frames around neighbouring boxes. */
+    /** Labelled borders around neighbouring boxes. */
     groups: readonly Group[];
   }>;
 
@@ -38,6 +41,7 @@ export type StatesOptions = FigureOptions & {
   readonly transitions: Edges;
 } & Optional<{ start: string; current: string }>;
 
+/** The validated options of both kinds of figure. */
 export type Graph = FigureOptions & {
   readonly boxes: readonly Vertex[];
   readonly arrows: readonly Edge[];
@@ -45,7 +49,7 @@ export type Graph = FigureOptions & {
   readonly start?: string | undefined;
 };
 
-const boxesMax = 40;
+const maxBoxes = 40;
 const checkVertex = is.named({
   text: is.words,
   detail: is.words,
@@ -53,21 +57,21 @@ const checkVertex = is.named({
   down: is.flag,
   dashed: is.flag,
   shape: is.oneOf("box", "round", "store", "queue", "text"),
-  at: is.pair(is.between(0, boxesMax), is.between(0, boxesMax)),
+  at: is.pair(is.between(0, maxBoxes), is.between(0, maxBoxes)),
 });
-const edgeRecord = is.record(
+const checkEdgeRecord = is.record(
   { from: is.name, to: is.name },
   { ...is.arrowFields, heads: is.oneOf(0, 1, 2), amount: is.between(0, Number.MAX_SAFE_INTEGER) },
 );
 const checkEdge: is.Check = (value, path) =>
-  edgeRecord(
+  checkEdgeRecord(
     Array.isArray(value) && value.length <= 3 ? { from: value[0], to: value[1], text: value[2] } : value,
     path,
   );
-const vertices = is.listOf(checkVertex, 1, boxesMax);
-const edges = is.listOf(checkEdge, 0, 80);
-const groups = is.listOf(
-  is.record({ name: is.name, members: is.listOf(is.name, 1, boxesMax) }, { tone: is.tone }),
+const checkVertices = is.listOf(checkVertex, 1, maxBoxes);
+const checkEdges = is.listOf(checkEdge, 0, 80);
+const checkGroups = is.listOf(
+  is.record({ name: is.name, members: is.listOf(is.name, 1, maxBoxes) }, { tone: is.tone }),
   0,
   12,
 );
@@ -81,26 +85,30 @@ function checkGraph(graph: Graph, boxesName: string, arrowsName: string): Graph 
   for (const [index, { at }] of boxes.entries()) {
     const path = `${boxesName}[${index}].at`;
     if (at === undefined) throw new OptionError(path, at, `given for all ${boxesName} or for none`);
-    const near = boxes
+    const overlappingBox = boxes
       .slice(0, index)
       .find((other) => at.every((value, axis) => Math.abs(value - other.at![axis]!) < 0.999));
-    if (near) throw new OptionError(path, at, `at least one column or one row away from ${near.name}`);
+    if (overlappingBox)
+      throw new OptionError(path, at, `at least one column or one row away from ${overlappingBox.name}`);
   }
   return graph;
 }
 
 export function readBoxes(options: BoxesOptions): Graph {
-  const given = is.record({ boxes: vertices }, { ...is.figureFields, arrows: edges, groups })(options, "");
-  return checkGraph({ arrows: [], groups: [], ...(given as Pick<Graph, "boxes">) }, "boxes", "arrows");
+  const checkedOptions = is.record(
+    { boxes: checkVertices },
+    { ...is.figureFields, arrows: checkEdges, groups: checkGroups },
+  )(options, "");
+  return checkGraph({ arrows: [], groups: [], ...(checkedOptions as Pick<Graph, "boxes">) }, "boxes", "arrows");
 }
 
 export function readStates(options: StatesOptions): Graph {
   const check = is.record(
-    { states: vertices, transitions: edges },
+    { states: checkVertices, transitions: checkEdges },
     { ...is.figureFields, start: is.name, current: is.name },
   );
-  type Checked = Omit<StatesOptions, "states" | "transitions"> & { states: Vertex[]; transitions: Edge[] };
-  const { states, transitions, current, ...rest } = check(options, "") as Checked;
+  type CheckedOptions = Omit<StatesOptions, "states" | "transitions"> & { states: Vertex[]; transitions: Edge[] };
+  const { states, transitions, current, ...rest } = check(options, "") as CheckedOptions;
   is.checkKnown("start", [rest.start], states);
   is.checkKnown("current", [current], states);
   const boxes = states.map((state): Vertex => ({

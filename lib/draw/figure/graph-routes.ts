@@ -23,6 +23,7 @@ import type { Edge, Graph, Vertex } from "./graph-options";
 export const cornerRadius = ({ shape }: Vertex, { width, height }: Box): number =>
   shape === "round" ? Math.min(width / 2, height / 2, 28) : 7;
 
+/** The sideways offsets to try for a curve, in pixels, straightest first. */
 const bends = [0, 28, 48, 70, 95, 125, 160, 200].flatMap((bend) => (bend === 0 ? [0] : [bend, -bend]));
 
 /** The middle of each side of a box, with the direction that leads away from it: top, right, bottom, left. */
@@ -36,6 +37,7 @@ function sidesOf(box: Box): readonly { readonly at: Point; readonly out: Point }
 export class Router {
   /** How many arrows cross a box because they found no way around it. */
   collisions = 0;
+  /** Sample points along the arrows that are already routed. */
   private readonly used: Point[] = [];
 
   constructor(
@@ -43,10 +45,12 @@ export class Router {
     private readonly boxes: ReadonlyMap<string, Box>,
   ) {}
 
-  /** Short arrows choose first, and loops last. */
+  /** Routes all arrows. Short ones go first and so get the straightest paths; self-loops go last. */
   routeAll(): ReadonlyMap<Edge, Curve> {
-    const length = ({ from, to }: Edge): number => (from === to ? 1e9 : distance(this.centre(from), this.centre(to)));
-    return new Map(this.graph.arrows.toSorted((a, b) => length(a) - length(b)).map((edge) => [edge, this.route(edge)]));
+    const lengthOf = ({ from, to }: Edge): number => (from === to ? 1e9 : distance(this.centre(from), this.centre(to)));
+    return new Map(
+      this.graph.arrows.toSorted((a, b) => lengthOf(a) - lengthOf(b)).map((edge) => [edge, this.route(edge)]),
+    );
   }
 
   /** The short arrow that marks a state machine's first state. */
@@ -66,15 +70,15 @@ export class Router {
     const { from, to } = edge;
     if (from === to) {
       const loops = sidesOf(this.boxes.get(from)!).map(({ at, out }): Curve => {
-        const corner = (across: number, away: number): Point => moved(moved(at, normal(out), across), out, away);
-        return [corner(8, -4), corner(38, 42), corner(-38, 42), corner(-8, -4)];
+        const controlPoint = (across: number, away: number): Point => moved(moved(at, normal(out), across), out, away);
+        return [controlPoint(8, -4), controlPoint(38, 42), controlPoint(-38, 42), controlPoint(-8, -4)];
       });
       return this.choose(loops, from, to);
     }
-    // Arrows between the same two boxes run side by side, each direction on its own left.
-    const same = this.graph.arrows.filter((other) => other.from === from && other.to === to);
-    const hasReply = this.graph.arrows.some((other) => other.from === to && other.to === from);
-    const lane = same.indexOf(edge) + (hasReply ? 0.5 : (1 - same.length) / 2);
+    // Arrows between the same two boxes run side by side, each shifted to the left of its direction of travel.
+    const parallelEdges = this.graph.arrows.filter((other) => other.from === from && other.to === to);
+    const hasReverseEdge = this.graph.arrows.some((other) => other.from === to && other.to === from);
+    const lane = parallelEdges.indexOf(edge) + (hasReverseEdge ? 0.5 : (1 - parallelEdges.length) / 2);
     const left = normal(direction(this.centre(from), this.centre(to)));
     const [start, end] = [from, to].map((name) => moved(this.centre(name), left, Math.sign(lane) * 5));
     return this.choose(
@@ -84,12 +88,12 @@ export class Router {
     );
   }
 
-  /** Whether a point is in a box, or so near that an arrow should stop. */
+  /** Returns a test of whether a point is in the named box, or so near it that an arrow should stop. */
   private isIn(name: string | undefined): (at: Point) => boolean {
     if (name === undefined) return () => false;
     const box = this.boxes.get(name)!;
     const radius = cornerRadius(
-      this.graph.boxes.find((one) => one.name === name)!,
+      this.graph.boxes.find((vertex) => vertex.name === name)!,
       box,
     );
     const { x, y, width, height } = padded(box, -radius);
@@ -98,20 +102,24 @@ export class Router {
       radius + 2.5;
   }
 
+  /** Picks the candidate curve that best avoids boxes and earlier arrows, and records its points. */
   private choose(curves: readonly Curve[], from: string | undefined, to: string): Curve {
-    const others = [...this.boxes].filter(([name]) => name !== from && name !== to).map(([, box]) => padded(box, 6));
+    const obstacles = [...this.boxes].filter(([name]) => name !== from && name !== to).map(([, box]) => padded(box, 6));
     let best = { cost: Infinity, curve: curves[0]!, crossed: 0 };
-    for (const [rank, whole] of curves.entries()) {
+    for (const [rank, fullCurve] of curves.entries()) {
       if (rank >= best.cost) break;
-      const curve = clipped(whole, this.isIn(from), this.isIn(to));
+      const curve = clipped(fullCurve, this.isIn(from), this.isIn(to));
       const points = pointsOn(curve);
       const segments = segmentsOf(points);
-      const crossed = others.filter((box) => segments.some((segment) => touches(segment, box))).length;
+      const crossed = obstacles.filter((box) => segments.some((segment) => touches(segment, box))).length;
       if (100 * crossed >= best.cost) continue;
-      // A straight arrow may cross others. One that bends anyway keeps its distance, and so leaves room for labels.
+      // A straight arrow may cross other arrows. A curved one is penalised for coming near them, to leave room for
+      // labels.
       const isDirect = rank === 0 && from !== undefined && from !== to;
-      const near = points.filter((at) => this.used.some((other) => distance(at, other) < (isDirect ? 5 : 24))).length;
-      const cost = rank + 100 * crossed + (isDirect && near < 7 ? 0 : 1.5 * near);
+      const nearbyPointCount = points.filter((at) =>
+        this.used.some((other) => distance(at, other) < (isDirect ? 5 : 24)),
+      ).length;
+      const cost = rank + 100 * crossed + (isDirect && nearbyPointCount < 7 ? 0 : 1.5 * nearbyPointCount);
       if (cost < best.cost) best = { cost, curve, crossed };
     }
     this.collisions += best.crossed;

@@ -11,7 +11,7 @@ import type { Kind } from "./sheet";
 import { Sheet } from "./sheet";
 import { block, largest, sum, withDetails } from "./text";
 
-function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrap: number): void {
+function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrapWidth: number): void {
   const { shape, name, down, dashed = down } = vertex;
   const { x, y, width, height } = box;
   const paint = { ...cardPaint(vertex, colourOf(hueOfLetter(name))), dashed };
@@ -31,37 +31,40 @@ function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrap: number): void 
       fill: paint.stroke,
       tint: 0.45,
     });
-  sheet.writeIn(vertexText(vertex, wrap), { ...box, y: y + (shape === "store" ? 5 : shape === "queue" ? -8 : 0) });
+  sheet.writeIn(vertexText(vertex, wrapWidth), { ...box, y: y + (shape === "store" ? 5 : shape === "queue" ? -8 : 0) });
   if (down) drawDown(sheet, box);
 }
 
-/** Draws small groups first, so that a group can enclose another. @returns functions that write their names */
+/**
+ * Draws the borders of groups, small groups first, so that one can enclose another.
+ * @returns functions that write the groups' names
+ */
 function drawGroups(sheet: Sheet, { groups }: Graph, boxes: ReadonlyMap<string, Box>): (() => void)[] {
-  const drawn: { readonly content: Box; readonly frame: Box }[] = [];
+  const drawnGroups: { readonly content: Box; readonly frame: Box }[] = [];
   return groups
     .toSorted((a, b) => a.members.length - b.members.length)
     .map(({ name, members, tone }) => {
       const content = union(members.map((member) => boxes.get(member)!));
-      const nested = drawn.filter((other) => inside(other.content, content)).map((other) => other.frame);
-      const around = padded(union([content, ...nested]), groupPadding);
+      const nestedFrames = drawnGroups.filter((other) => inside(other.content, content)).map((other) => other.frame);
+      const paddedBounds = padded(union([content, ...nestedFrames]), groupPadding);
       const colour = colourOf(tone, "soft");
-      const text = block(name, "strong", colour, around.width - 8);
-      const heading = Math.max(groupHeading, text.height);
+      const text = block(name, "strong", colour, paddedBounds.width - 8);
+      const headingHeight = Math.max(groupHeading, text.height);
       const frame = padded(
-        { ...around, y: around.y - heading, height: around.height + heading },
-        Math.max(0, text.width + 8 - around.width) / 2,
+        { ...paddedBounds, y: paddedBounds.y - headingHeight, height: paddedBounds.height + headingHeight },
+        Math.max(0, text.width + 8 - paddedBounds.width) / 2,
         0,
       );
-      drawn.push({ content, frame });
+      drawnGroups.push({ content, frame });
       sheet.rect(frame, 12, { fill: colour, tint: 0.07 });
       sheet.rect(frame, 12, { stroke: colour, weight: 1, opacity: 0.5 });
       sheet.avoid([...cornersOf(frame), frame], 0.3);
-      const places = [0, 1, 0.5].map((share) => ({
+      const candidates = [0, 1, 0.5].map((fraction) => ({
         ...text,
-        x: frame.x + 4 + share * (frame.width - 8 - text.width),
+        x: frame.x + 4 + fraction * (frame.width - 8 - text.width),
         y: frame.y + 5,
       }));
-      return () => sheet.label(text, point(centreOf(frame).x, frame.y), places);
+      return () => sheet.label(text, point(centreOf(frame).x, frame.y), candidates);
     });
 }
 
@@ -70,13 +73,13 @@ function drawGraph(
   spec: Graph,
   boxes: ReadonlyMap<string, Box>,
   spacing: Spacing,
-  amountMax: number,
+  maxAmount: number,
 ): Sheet {
-  const labels: ((width: number) => void)[] = drawGroups(sheet, spec, boxes);
+  const labelWriters: ((width: number) => void)[] = drawGroups(sheet, spec, boxes);
   const router = new Router(spec, boxes);
   for (const [edge, curve] of router.routeAll()) {
-    const weight = edge.amount === undefined ? undefined : Math.max(1, (16 * edge.amount) / (amountMax || 1));
-    labels.push(drawArrow(sheet, curve, { ...edge, weight }, weight === undefined ? "soft" : "accent"));
+    const weight = edge.amount === undefined ? undefined : Math.max(1, (16 * edge.amount) / (maxAmount || 1));
+    labelWriters.push(drawArrow(sheet, curve, { ...edge, weight }, weight === undefined ? "soft" : "accent"));
   }
   if (spec.start !== undefined) {
     const curve = router.routeStart(spec.start);
@@ -84,13 +87,13 @@ function drawGraph(
     sheet.dot(curve[0], 4, { fill: "ink" });
   }
   for (const vertex of spec.boxes) drawVertex(sheet, vertex, boxes.get(vertex.name)!, spacing.boxWidth);
-  for (const write of labels) write(spacing.labelWidth);
+  for (const write of labelWriters) write(spacing.labelWidth);
   sheet.crowding += 4 * router.collisions;
   sheet.isSqueezed = spacing.isTransposed || sheet.crowding >= 2 || (spacing.boxWidth < 80 && sheet.widthMax < 320);
   return sheet;
 }
 
-const sizes = [
+const spacingPresets = [
   { boxWidth: 140, labelWidth: 130, gaps: [40, 24] },
   { boxWidth: 110, labelWidth: 90, gaps: [28, 24] },
   { boxWidth: 140, labelWidth: 110, gaps: [90, 76] },
@@ -100,28 +103,39 @@ const sizes = [
   { boxWidth: 64, labelWidth: 64, gaps: [16, 84] },
 ] as const;
 
-/** Each spacing with its penalty, in the unit of `Sheet.crowding`. */
+/** The candidate spacings, each with a penalty. For comparison, a label that lies on an arrow costs 1. */
 const spacings = [false, true].flatMap((isTransposed) =>
-  sizes.map((size, rank) => ({ ...size, isTransposed, cost: rank * 0.15 + (isTransposed ? 2.2 : 0) })),
+  spacingPresets.map((size, rank) => ({ ...size, isTransposed, cost: rank * 0.15 + (isTransposed ? 2.2 : 0) })),
 );
 
 export const graph: Kind<Graph> = {
   name: "Boxes and arrows",
   draw(frames, width) {
-    const amountMax = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
-    const excess = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;
+    const maxAmount = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
+    const overflowCost = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;
     const trials = spacings.map((spacing) => {
-      const placed = placeBoxes(frames, spacing);
-      // Only a phone's screen is a good reason to transpose the author's grid.
-      const base = spacing.cost + (spacing.isTransposed && width > 480 ? 6 : 0);
-      return { spacing, placed, base, least: base + excess(placed.flatMap((boxes) => [...boxes.values()])) };
+      const boxesByFrame = placeBoxes(frames, spacing);
+      // Transposing the author's grid costs extra, except on a narrow screen such as a phone's.
+      const baseCost = spacing.cost + (spacing.isTransposed && width > 480 ? 6 : 0);
+      return {
+        spacing,
+        placed: boxesByFrame,
+        base: baseCost,
+        least: baseCost + overflowCost(boxesByFrame.flatMap((boxes) => [...boxes.values()])),
+      };
     });
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
-    for (const { spacing, placed, base, least } of trials.toSorted((a, b) => a.least - b.least)) {
-      if (least >= best.cost) break;
-      const sheets = frames.map((spec, index) => drawGraph(new Sheet(width), spec, placed[index]!, spacing, amountMax));
+    for (const { spacing, placed: boxesByFrame, base: baseCost, least: minCost } of trials.toSorted(
+      (a, b) => a.least - b.least,
+    )) {
+      if (minCost >= best.cost) break;
+      const sheets = frames.map((spec, index) =>
+        drawGraph(new Sheet(width), spec, boxesByFrame[index]!, spacing, maxAmount),
+      );
       const cost =
-        base + excess(sheets.map(({ bounds }) => bounds)) + sum(sheets.map(({ crowding }) => crowding)) / frames.length;
+        baseCost +
+        overflowCost(sheets.map(({ bounds }) => bounds)) +
+        sum(sheets.map(({ crowding }) => crowding)) / frames.length;
       if (cost < best.cost) best = { cost, sheets };
     }
     return best.sheets;

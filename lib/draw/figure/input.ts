@@ -1,11 +1,15 @@
-/** Checks a figure's options. Each check returns a copy, so a later change to the input leaves the figure as it is. */
+/**
+ * Validators for a figure's options, imported as `is`: `is.listOf(is.name, 1, 8)`. Each returns a copy, so that a later
+ * change to the input does not affect the figure.
+ */
 import { OptionError, refuseUnknown } from "../../options/errors";
 import { number } from "../words";
 
 /** Returns the checked value. `path` names it in errors, for example `rows[2].name`. */
 export type Check = (value: unknown, path: string) => unknown;
-type Fields = { readonly [name: string]: Check };
+type FieldChecks = { readonly [name: string]: Check };
 
+/** Makes a check from a predicate. `allowed` describes the valid values in the error message. */
 export const where =
   (test: (value: unknown) => boolean, allowed: string): Check =>
   (value, path) => {
@@ -13,25 +17,27 @@ export const where =
     return value;
   };
 
-const lettersMax = 400;
-const isText = (value: unknown): boolean => typeof value === "string" && value.length <= lettersMax;
+const maxTextLength = 400;
+const isText = (value: unknown): boolean => typeof value === "string" && value.length <= maxTextLength;
 const tones: readonly unknown[] = ["plain", "focus", "good", "bad", "warn", "faded"];
 
-export const name = where((value) => isText(value) && value !== "", `a name of 1 to ${lettersMax} characters`);
+export const name = where((value) => isText(value) && value !== "", `a name of 1 to ${maxTextLength} characters`);
+/** Accepts a string or a number, and returns it as display text. */
 export const words: Check = (value, path) => {
   if (typeof value === "number" && !Number.isNaN(value)) return Number.isInteger(value) ? String(value) : number(value);
-  return where(isText, `a number, or a text of at most ${lettersMax} characters`)(value, path);
+  return where(isText, `a number, or a text of at most ${maxTextLength} characters`)(value, path);
 };
 export const flag = where((value) => typeof value === "boolean", "true or false");
 export const whole = where(Number.isSafeInteger, "a whole number");
-export const between = (least: number, most: number): Check =>
-  where((value) => typeof value === "number" && value >= least && value <= most, `a number from ${least} to ${most}`);
+export const between = (min: number, max: number): Check =>
+  where((value) => typeof value === "number" && value >= min && value <= max, `a number from ${min} to ${max}`);
 export const finite = where((value) => typeof value === "number" && Math.abs(value) < 1e300, "a finite number");
 export const oneOf = (...allowed: readonly unknown[]): Check =>
-  where((value) => allowed.includes(value), `one of ${allowed.map((one) => JSON.stringify(one)).join(", ")}`);
+  where((value) => allowed.includes(value), `one of ${allowed.map((item) => JSON.stringify(item)).join(", ")}`);
+/** Accepts a colour: a name such as `good`, or an index into the nodes' palette. */
 export const tone = where(
   (value) => tones.includes(value) || (Number.isInteger(value) && Number(value) >= 0),
-  `${tones.map((one) => `"${String(one)}"`).join(", ")} or a whole number from 0`,
+  `${tones.map((item) => `"${String(item)}"`).join(", ")} or a whole number from 0`,
 );
 export const orFalse =
   (check: Check): Check =>
@@ -39,12 +45,12 @@ export const orFalse =
     value === false ? false : check(value, path);
 
 export const listOf =
-  (item: Check, least: number, most: number): Check =>
+  (checkItem: Check, min: number, max: number): Check =>
   (value, path) => {
     if (!Array.isArray(value)) throw new OptionError(path, value, "a list");
-    if (value.length < least || value.length > most)
-      throw new OptionError(`${path}.length`, value.length, `from ${least} to ${most}`);
-    return Array.from(value, (one, index) => item(one, `${path}[${index}]`));
+    if (value.length < min || value.length > max)
+      throw new OptionError(`${path}.length`, value.length, `from ${min} to ${max}`);
+    return Array.from(value, (item, index) => checkItem(item, `${path}[${index}]`));
   };
 
 export const pair =
@@ -55,39 +61,45 @@ export const pair =
   };
 
 export const record =
-  (required: Fields, optional: Fields): Check =>
+  (required: FieldChecks, optional: FieldChecks): Check =>
   (value, path) => {
     if (typeof value !== "object" || value === null || Array.isArray(value))
       throw new OptionError(path || "options", value, "an object");
     const fields = { ...required, ...optional };
     refuseUnknown(path, value, Object.keys(fields));
-    const checked = Object.entries(fields).flatMap(([field, check]) => {
-      const given: unknown = Reflect.get(value, field);
-      if (given === undefined && field in optional) return [];
-      return [[field, check(given, path === "" ? field : `${path}.${field}`)]];
+    const checkedEntries = Object.entries(fields).flatMap(([field, check]) => {
+      const fieldValue: unknown = Reflect.get(value, field);
+      if (fieldValue === undefined && field in optional) return [];
+      return [[field, check(fieldValue, path === "" ? field : `${path}.${field}`)]];
     });
-    return Object.fromEntries(checked);
+    return Object.fromEntries(checkedEntries);
   };
 
 /** A record with a name, or a string as shorthand for `{ name }`. */
 export const named =
-  (optional: Fields): Check =>
+  (optional: FieldChecks): Check =>
   (value, path) =>
     record({ name }, optional)(typeof value === "string" ? { name: value } : value, path);
 
 export const figureFields = { caption: words, title: words, note: words };
 export const arrowFields = { text: words, tone, dashed: flag, lost: flag };
 
-type Named = { readonly name: string };
+type NamedItem = { readonly name: string };
 
-export function checkUnique(path: string, things: readonly Named[]): void {
-  const twice = things.findIndex((one, index) => things.findIndex((other) => other.name === one.name) < index);
-  if (twice >= 0) throw new OptionError(`${path}[${twice}].name`, things[twice]!.name, "different from the others");
+export function checkUnique(path: string, items: readonly NamedItem[]): void {
+  const duplicateIndex = items.findIndex((item, index) => items.findIndex((other) => other.name === item.name) < index);
+  if (duplicateIndex >= 0)
+    throw new OptionError(`${path}[${duplicateIndex}].name`, items[duplicateIndex]!.name, "different from the others");
 }
 
-/** Refuses a reference to something that the figure does not have. */
-export function checkKnown(path: string, used: readonly (string | undefined)[], things: readonly Named[]): void {
-  const known = [...new Set(things.map((one) => one.name))];
-  const unknown = used.find((one) => one !== undefined && !known.includes(one));
-  if (unknown !== undefined) throw new OptionError(`a name in ${path}`, unknown, `one of ${known.join(", ")}`);
+/** Throws if one of `references` is not the name of one of `items`. */
+export function checkKnown(
+  path: string,
+  references: readonly (string | undefined)[],
+  items: readonly NamedItem[],
+): void {
+  const knownNames = [...new Set(items.map((item) => item.name))];
+  const unknownName = references.find((item) => item !== undefined && !knownNames.includes(item));
+  if (unknownName !== undefined)
+    throw new OptionError(`a name in ${path}`, unknownName, `one of ${knownNames.join(", ")}`);
 }

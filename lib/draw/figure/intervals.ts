@@ -15,29 +15,29 @@ import type { TextBlock } from "./text";
 import { block, largest, sum, withDetails } from "./text";
 import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
 
-type Labelled = Optional<{ text: Words; tone: Tone }>;
-type Span = { readonly from: number; readonly to: number } & Labelled;
-type Instant = { readonly at: number } & Labelled;
+type LabelOptions = Optional<{ text: Words; tone: Tone }>;
+type Span = { readonly from: number; readonly to: number } & LabelOptions;
+type Instant = { readonly at: number } & LabelOptions;
 type Bar = Span & Optional<{ dashed: boolean }>;
 type Row = Thing &
   Optional<{ bars: readonly Bar[]; points: readonly (Instant & Optional<{ shape: "dot" | "ring" | "cross" }>)[] }>;
-type End = readonly [row: string, at: number];
+type ArrowEnd = readonly [row: string, at: number];
 
 /** The options of `figure.intervals`. */
 export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] } & Optional<{
-    arrows: readonly ({ readonly from: End; readonly to: End } & ArrowStyle)[];
+    arrows: readonly ({ readonly from: ArrowEnd; readonly to: ArrowEnd } & ArrowStyle)[];
     /** Moments that are marked across all rows. */
     lines: readonly Instant[];
     /** Periods that are shaded across all rows. */
     bands: readonly Span[];
-    /** With a unit, the axis has numbers. */
+    /** The unit of time. The axis has numbered ticks only if a unit is given. */
     unit: string;
-    /** The ends of the axis. What lies outside is cut off. Default: everything is shown. */
+    /** The start of the axis; `to` is its end. Anything outside is clipped. Default: everything is shown. */
     from: number;
     to: number;
   }>;
 
-const labelled = { text: is.words, tone: is.tone };
+const labelFields = { text: is.words, tone: is.tone };
 const checkSpan =
   (optional: Parameters<typeof is.record>[1]): is.Check =>
   (value, path) => {
@@ -51,63 +51,67 @@ const checkRow = is.record(
     detail: is.words,
     tone: is.tone,
     down: is.flag,
-    bars: is.listOf(checkSpan({ ...labelled, dashed: is.flag }), 0, 100),
-    points: is.listOf(is.record({ at: is.finite }, { ...labelled, shape: is.oneOf("dot", "ring", "cross") }), 0, 200),
+    bars: is.listOf(checkSpan({ ...labelFields, dashed: is.flag }), 0, 100),
+    points: is.listOf(
+      is.record({ at: is.finite }, { ...labelFields, shape: is.oneOf("dot", "ring", "cross") }),
+      0,
+      200,
+    ),
   },
 );
 const checkEnd = is.pair(is.name, is.finite);
-const check = is.record(
+const checkOptions = is.record(
   { rows: is.listOf(checkRow, 1, 24) },
   {
     ...is.figureFields,
     arrows: is.listOf(is.record({ from: checkEnd, to: checkEnd }, is.arrowFields), 0, 100),
-    lines: is.listOf(is.record({ at: is.finite }, labelled), 0, 40),
-    bands: is.listOf(checkSpan(labelled), 0, 40),
+    lines: is.listOf(is.record({ at: is.finite }, labelFields), 0, 40),
+    bands: is.listOf(checkSpan(labelFields), 0, 40),
     unit: is.words,
     from: is.finite,
     to: is.finite,
   },
 );
 
-const thingsOf = ({ rows, lines = [], bands = [] }: IntervalsOptions): readonly (Span | Instant)[] => [
+const timedItemsOf = ({ rows, lines = [], bands = [] }: IntervalsOptions): readonly (Span | Instant)[] => [
   ...rows.flatMap(({ bars = [], points = [] }) => [...bars, ...points]),
   ...lines,
   ...bands,
 ];
 
-/** Checks the options, and cuts off what lies outside the axis. */
+/** Validates the options, and clips the items to the range of the axis. */
 export function readIntervals(options: IntervalsOptions): IntervalsOptions {
-  const spec = check(options, "") as IntervalsOptions;
+  const spec = checkOptions(options, "") as IntervalsOptions;
   const { from = -Infinity, to = Infinity, arrows = [] } = spec;
   if (to <= from) throw new OptionError("to", to, `above \`from\`, which is ${from}`);
-  is.between(0, 100)(thingsOf(spec).filter(({ text }) => text).length, "the number of labels");
+  is.between(0, 100)(timedItemsOf(spec).filter(({ text }) => text).length, "the number of labels");
   if (arrows.length > 0) is.checkUnique("rows", spec.rows);
   for (const arrow of arrows) is.checkKnown("arrows", [arrow.from[0], arrow.to[0]], spec.rows);
-  const isShown = (at: number): boolean => at >= from && at <= to;
-  const cut = (spans: readonly Bar[] = []): readonly Bar[] =>
+  const isOnAxis = (at: number): boolean => at >= from && at <= to;
+  const clipSpans = (spans: readonly Bar[] = []): readonly Bar[] =>
     spans
-      .map((one) => ({ ...one, from: Math.max(from, one.from), to: Math.min(to, one.to) }))
-      .filter((one) => one.from <= one.to);
+      .map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }))
+      .filter((span) => span.from <= span.to);
   return {
     ...spec,
     rows: spec.rows.map((row) => ({
       ...row,
-      bars: cut(row.bars),
-      points: row.points?.filter(({ at }) => isShown(at)),
+      bars: clipSpans(row.bars),
+      points: row.points?.filter(({ at }) => isOnAxis(at)),
     })),
-    arrows: arrows.filter((arrow) => isShown(arrow.from[1]) && isShown(arrow.to[1])),
-    lines: spec.lines?.filter(({ at }) => isShown(at)),
-    bands: cut(spec.bands),
+    arrows: arrows.filter((arrow) => isOnAxis(arrow.from[1]) && isOnAxis(arrow.to[1])),
+    lines: spec.lines?.filter(({ at }) => isOnAxis(at)),
+    bands: clipSpans(spec.bands),
   };
 }
 
 const timesOf = (spec: IntervalsOptions): readonly number[] => [
-  ...thingsOf(spec).flatMap((one) => ("at" in one ? [one.at] : [one.from, one.to])),
+  ...timedItemsOf(spec).flatMap((item) => ("at" in item ? [item.at] : [item.from, item.to])),
   ...(spec.arrows ?? []).flatMap(({ from, to }) => [from[1], to[1]]),
-  ...[spec.from, spec.to].filter((one) => one !== undefined),
+  ...[spec.from, spec.to].filter((item) => item !== undefined),
 ];
 
-/** The time axis and sizes that the frames of a strip share. */
+/** The time axis and the sizes that all frames (panels) of a figure share. */
 interface Axis {
   readonly from: number;
   readonly to: number;
@@ -121,6 +125,7 @@ interface Axis {
 
 class IntervalsPainter {
   private readonly sheet: Sheet;
+  /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
   private readonly labels: ((width: number) => void)[] = [];
   /** The y coordinate of each row's time line, and its bars. */
   private readonly rows = new Map<string, { readonly y: number; readonly boxes: readonly Box[] }>();
@@ -132,16 +137,16 @@ class IntervalsPainter {
     this.sheet = new Sheet(axis.width);
   }
 
-  /** @param spacing the room between two rows */
+  /** @param spacing the vertical gap between two rows */
   draw(spacing: number): Sheet {
     const { sheet, spec, axis } = this;
     sheet.isSqueezed = axis.width < 320;
     let y = spacing / 2;
     for (const row of spec.rows) y += this.drawRow(row, y) + spacing;
-    const lastLabels = (spec.rows.at(-1)!.points ?? []).map(
+    const lastLabelHeights = (spec.rows.at(-1)!.points ?? []).map(
       ({ text }) => block(text, "strong", "ink", axis.labelWidth).height,
     );
-    const bottom = y - spacing + largest(lastLabels, spacing / 2) + 4;
+    const bottom = y - spacing + largest(lastLabelHeights, spacing / 2) + 4;
     this.drawAxis(bottom);
     for (const mark of [...(spec.bands ?? []), ...(spec.lines ?? [])]) this.drawAcross(mark, bottom);
     for (const arrow of spec.arrows ?? []) {
@@ -159,17 +164,20 @@ class IntervalsPainter {
     return left + 6 + ((at - from) / (to - from)) * (width - left - 24);
   }
 
-  /** An arrow ends at the edge of a bar, or else at the time line. @param side -1 is the upper side */
-  private endOf([name, at]: End, side: number) {
+  /**
+   * The point where an arrow meets a row: the edge of a bar, or else the time line.
+   * @param side -1 is the upper side, and 1 the lower
+   */
+  private endOf([name, at]: ArrowEnd, side: number) {
     const { y, boxes } = this.rows.get(name)!;
     const x = this.x(at);
-    const under = boxes.filter((box) => x >= box.x - 1 && x <= box.x + box.width + 1);
+    const barsAtX = boxes.filter((box) => x >= box.x - 1 && x <= box.x + box.width + 1);
     return point(
       x,
       y +
         side *
           largest(
-            under.map((box) => side * (centreOf(box).y - y) + box.height / 2),
+            barsAtX.map((box) => side * (centreOf(box).y - y) + box.height / 2),
             3,
           ),
     );
@@ -183,8 +191,8 @@ class IntervalsPainter {
     const bars = (row.bars ?? [])
       .toSorted((a, b) => a.from - b.from)
       .map((bar) => {
-        const free = laneEnds.findIndex((end) => end <= bar.from);
-        const lane = free < 0 ? laneEnds.length : free;
+        const freeLane = laneEnds.findIndex((end) => end <= bar.from);
+        const lane = freeLane < 0 ? laneEnds.length : freeLane;
         laneEnds[lane] = bar.to;
         const [x, width] = [this.x(bar.from), Math.max(2, this.x(bar.to) - this.x(bar.from))];
         const text = block(bar.text, "label", bar.tone === "faded" ? "soft" : "ink", width - 6);
@@ -209,26 +217,26 @@ class IntervalsPainter {
     sheet.line(point(axis.left, y), point(axis.width - 2, y), { stroke: "soft", weight: 1, opacity: 0.4 }, 0.3);
     const boxes = bars.map(({ bar, lane, x, width, inside }) => {
       const box = { x, y: y - height / 2 + lane * (height + 4), width, height };
-      const [own, isFaint] = [colourOf(bar.tone, colour), bar.dashed || bar.tone === "faded"];
+      const [itemColour, isFaint] = [colourOf(bar.tone, colour), bar.dashed || bar.tone === "faded"];
       sheet.rect(box, 4, { fill: "bg" });
       sheet.rect(box, 4, {
-        fill: own,
+        fill: itemColour,
         tint: isFaint ? 0.06 : 0.2,
-        stroke: own,
+        stroke: itemColour,
         dashed: bar.dashed,
         weight: bar.tone === "focus" ? 2.2 : 1.1,
       });
       sheet.reserve(box);
       if (inside) sheet.writeIn(inside, box);
-      else this.labelNear(block(bar.text, "label", own, axis.labelWidth), box);
+      else this.labelNear(block(bar.text, "label", itemColour, axis.labelWidth), box);
       return box;
     });
     for (const { at, text, tone, shape } of row.points ?? []) {
-      const [centre, own] = [point(this.x(at), y), colourOf(tone, shape === "cross" ? "bad" : colour)];
-      if (shape === "cross") drawCross(sheet, centre, own);
-      else sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : own, stroke: own });
+      const [centre, itemColour] = [point(this.x(at), y), colourOf(tone, shape === "cross" ? "bad" : colour)];
+      if (shape === "cross") drawCross(sheet, centre, itemColour);
+      else sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : itemColour, stroke: itemColour });
       this.labelNear(
-        block(text, tone === "focus" ? "strong" : "label", own, axis.labelWidth),
+        block(text, tone === "focus" ? "strong" : "label", itemColour, axis.labelWidth),
         square(centre, 12),
         height / 2 - 4,
       );
@@ -238,23 +246,25 @@ class IntervalsPainter {
   }
 
   /**
-   * Writes a label above, below or beside a box. @param further a second distance to try, which clears the row's bars
+   * Queues a label for a position above, below or beside a box.
+   * @param outerGap a second distance to try, which clears the row's bars
    */
-  private labelNear(text: TextBlock, box: Box, further = 2): void {
+  private labelNear(text: TextBlock, box: Box, outerGap = 2): void {
     const centre = centreOf(box);
-    const heights = [2, further].flatMap((gap) => [box.y - gap - text.height, box.y + box.height + gap]);
-    // Below the last row, a label cannot seem to belong to an arrow or to another row.
+    const tops = [2, outerGap].flatMap((gap) => [box.y - gap - text.height, box.y + box.height + gap]);
+    // In the last row, prefer positions below: there a label cannot seem to belong to an arrow or another row.
     if (this.rows.size > 0 && this.rows.size === this.spec.rows.length - 1)
-      heights.sort((a, b) => Number(b > box.y) - Number(a > box.y));
-    const lefts = [-text.width / 2, -8, 8 - text.width, 4, -4 - text.width].map((by) => centre.x + by);
-    const places = [
-      ...lefts.flatMap((x) => heights.map((y) => ({ ...text, x, y }))),
+      tops.sort((a, b) => Number(b > box.y) - Number(a > box.y));
+    const lefts = [-text.width / 2, -8, 8 - text.width, 4, -4 - text.width].map((offset) => centre.x + offset);
+    const candidates = [
+      ...lefts.flatMap((x) => tops.map((y) => ({ ...text, x, y }))),
       ...[box.x + box.width + 4, box.x - 4 - text.width].map((x) => ({ ...text, x, y: centre.y - text.height / 2 })),
     ];
-    const within = places.filter(({ x }) => x >= 0 && x + text.width <= this.axis.width + 4);
-    this.labels.push(() => this.sheet.label(text, centre, within));
+    const visibleCandidates = candidates.filter(({ x }) => x >= 0 && x + text.width <= this.axis.width + 4);
+    this.labels.push(() => this.sheet.label(text, centre, visibleCandidates));
   }
 
+  /** Draws a vertical line or a shaded band across all rows. */
   private drawAcross(mark: Span | Instant, bottom: number): void {
     const { sheet } = this;
     const colour = colourOf(mark.tone, "soft");
@@ -268,12 +278,12 @@ class IntervalsPainter {
       });
     sheet.sendToBack();
     const text = block(mark.text, "strong", colour, Math.max(this.axis.labelWidth, to - from));
-    const places = [0.5, 0.7, 0.3, 0.95, 0.05].map((share) => ({
+    const candidates = [0.5, 0.7, 0.3, 0.95, 0.05].map((fraction) => ({
       ...text,
-      x: top.x - share * text.width,
+      x: top.x - fraction * text.width,
       y: top.y - 2 - text.height,
     }));
-    this.labels.unshift(() => sheet.label(text, top, places));
+    this.labels.unshift(() => sheet.label(text, top, candidates));
   }
 
   private drawAxis(y: number): void {
@@ -283,8 +293,8 @@ class IntervalsPainter {
     drawArrow(sheet, bent(point(left, y), point(width - 2, y)), { weight: 1 }, "soft");
     sheet.reserve({ x: left, y, width: width - left - 2, height: 20 });
     if (unit === undefined) return sheet.write(block("time", "small", "soft"), width - 18, y + 5);
-    const widest = block(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
-    const step = roundUp(((to - from) * Math.max(48, widest + 8)) / (width - left - 24));
+    const maxTickWidth = block(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
+    const step = roundUp(((to - from) * Math.max(48, maxTickWidth + 8)) / (width - left - 24));
     const first = Math.ceil(tidy(from / step));
     const count = Math.min(20, Math.floor(tidy(to / step)) - first + 1);
     for (let index = 0; index < count; index++) {
@@ -298,11 +308,11 @@ class IntervalsPainter {
 
 export const intervals: Kind<IntervalsOptions> = {
   name: "A time line",
-  draw(frames, room) {
+  draw(frames, availableWidth) {
     const rows = frames.flatMap((frame) => frame.rows);
-    const [nameWidth, labelWidth] = room > 480 ? [120, 150] : [72, 96];
+    const [nameWidth, labelWidth] = availableWidth > 480 ? [120, 150] : [72, 96];
     const left = largest(rows.map((row) => rowHeading(row, "ink", nameWidth).width)) + 8;
-    const width = Math.max(left + 120, Math.min(room - 4, 660));
+    const width = Math.max(left + 120, Math.min(availableWidth - 4, 660));
     const [from, to] = extent(frames.flatMap(timesOf));
     const axis = {
       from,
@@ -317,33 +327,37 @@ export const intervals: Kind<IntervalsOptions> = {
     const hasArrows = frames.some(({ arrows = [] }) => arrows.length > 0);
     const hasPointLabels = rows.some(({ points = [] }) => points.some(({ text }) => text));
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
-    for (const more of [0, 14, 30, 48]) {
-      if (best.cost <= more / 40) break;
+    for (const extraSpacing of [0, 14, 30, 48]) {
+      if (best.cost <= extraSpacing / 40) break;
       const sheets = frames.map((spec) =>
-        new IntervalsPainter(spec, axis).draw(more + (hasArrows ? 38 : hasPointLabels ? 28 : 16)),
+        new IntervalsPainter(spec, axis).draw(extraSpacing + (hasArrows ? 38 : hasPointLabels ? 28 : 16)),
       );
-      const cost = sum(sheets.map(({ crowding }) => crowding)) + more / 40;
+      const cost = sum(sheets.map(({ crowding }) => crowding)) + extraSpacing / 40;
       if (cost < best.cost) best = { cost, sheets };
     }
     for (const sheet of best.sheets) sheet.isSqueezed ||= sheet.crowding >= 2;
     return best.sheets;
   },
   describe({ rows, arrows = [], lines = [], bands = [], unit }) {
-    const time = (at: number): string => withUnit(number(at), unit);
-    const said = (one: Span | Instant): string => {
-      const when = "at" in one ? `at ${time(one.at)}` : `from ${number(one.from)} to ${time(one.to)}`;
-      return withDetails(`${one.text ?? ""} ${when}`.trim(), toneWord(one.tone));
+    const formatTime = (at: number): string => withUnit(number(at), unit);
+    const describeItem = (item: Span | Instant): string => {
+      const when = "at" in item ? `at ${formatTime(item.at)}` : `from ${number(item.from)} to ${formatTime(item.to)}`;
+      return withDetails(`${item.text ?? ""} ${when}`.trim(), toneWord(item.tone));
     };
     return [
       ...rows.map(({ name, detail, down, bars = [], points = [] }) =>
-        [withDetails(name, detail, down && "down"), [...bars, ...points].map(said).join("; ")]
+        [withDetails(name, detail, down && "down"), [...bars, ...points].map(describeItem).join("; ")]
           .filter(Boolean)
           .join(": "),
       ),
-      ...arrows.map((one) =>
-        describeArrow(`${one.from[0]} at ${time(one.from[1])}`, `${one.to[0]} at ${time(one.to[1])}`, one),
+      ...arrows.map((item) =>
+        describeArrow(
+          `${item.from[0]} at ${formatTime(item.from[1])}`,
+          `${item.to[0]} at ${formatTime(item.to[1])}`,
+          item,
+        ),
       ),
-      ...[...bands, ...lines].map(said),
+      ...[...bands, ...lines].map(describeItem),
     ];
   },
 };

@@ -14,15 +14,16 @@ import type { TextBlock } from "./text";
 import { block, largest, stacked, withDetails } from "./text";
 import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
 
+/** One box of a row. A `solid` box is filled with its colour, and a `struck` one is crossed out. */
 type Entry = { readonly text: Words } & Optional<{ detail: Words; tone: Tone; solid: boolean; struck: boolean }>;
 
 type Row<Item> = Thing & {
-  /** Null is an empty slot. */
+  /** The row's entries, in order. Null is an empty slot. */
   readonly entries: readonly (Item | null | undefined)[];
 } & Optional<{
     /** The last committed position. A bar runs up to it, and coloured entries up to it are filled. */
     committed: number;
-    /** Pointers below positions. */
+    /** Labelled pointers, each drawn below the position `at`. */
     marks: readonly ({ readonly at: number; readonly text: Words } & Optional<{ tone: Tone }>)[];
     note: Words;
   }>;
@@ -43,102 +44,112 @@ export type LogsOptions<Item = Entry | Words> = FigureOptions & { readonly rows:
     arrows: readonly LogArrow[];
   }>;
 
-type Logs = LogsOptions<Entry>;
+type LogsSpec = LogsOptions<Entry>;
 
-const positionsMax = 200;
-const entryRecord = is.record({ text: is.words }, { detail: is.words, tone: is.tone, solid: is.flag, struck: is.flag });
+const maxPositions = 200;
+const checkEntryRecord = is.record(
+  { text: is.words },
+  { detail: is.words, tone: is.tone, solid: is.flag, struck: is.flag },
+);
 const checkEntry: is.Check = (value, path) =>
-  value === null || value === undefined ? null : entryRecord(typeof value === "object" ? value : { text: value }, path);
+  value === null || value === undefined
+    ? null
+    : checkEntryRecord(typeof value === "object" ? value : { text: value }, path);
 const checkMarks = is.listOf(is.record({ at: is.whole, text: is.words }, { tone: is.tone }), 0, 12);
 const checkRow = is.record(
-  { name: is.words, entries: is.listOf(checkEntry, 0, positionsMax) },
+  { name: is.words, entries: is.listOf(checkEntry, 0, maxPositions) },
   { detail: is.words, tone: is.tone, down: is.flag, committed: is.whole, marks: checkMarks, note: is.words },
 );
-const check = is.record(
+const checkOptions = is.record(
   { rows: is.listOf(checkRow, 1, 40) },
   {
     ...is.figureFields,
     first: is.whole,
-    columns: is.orFalse(is.listOf(is.words, 0, positionsMax)),
+    columns: is.orFalse(is.listOf(is.words, 0, maxPositions)),
     heading: is.words,
     committedLabel: is.words,
     arrows: is.listOf(is.record({ from: is.name, to: is.name, at: is.whole }, is.arrowFields), 0, 40),
   },
 );
 
-export function readLogs(options: LogsOptions): Logs {
-  const spec = check(options, "") as Logs;
+export function readLogs(options: LogsOptions): LogsSpec {
+  const spec = checkOptions(options, "") as LogsSpec;
   const { rows, arrows = [], first = 1 } = spec;
   if (arrows.length > 0) is.checkUnique("rows", rows);
   for (const [index, { from, to, at }] of arrows.entries()) {
     is.checkKnown("arrows", [from, to], rows);
-    is.between(first, first + positionsMax)(at, `arrows[${index}].at`);
+    is.between(first, first + maxPositions)(at, `arrows[${index}].at`);
     if (from === to) throw new OptionError(`arrows[${index}].to`, to, "another row than `from`");
   }
   // A pointer into an empty log stands before the first position.
   for (const [index, { marks = [] }] of rows.entries())
-    for (const { at } of marks) is.between(first - 1, first + positionsMax)(at, `at in rows[${index}].marks`);
+    for (const { at } of marks) is.between(first - 1, first + maxPositions)(at, `at in rows[${index}].marks`);
   return spec;
 }
 
-function columnCount({ rows, arrows = [], first = 1, columns }: Logs): number {
-  const pointed = [...arrows, ...rows.flatMap(({ marks = [] }) => marks)].map(({ at }) => at - first + 1);
-  return largest([...rows.map(({ entries }) => entries.length), ...pointed, columns ? columns.length : 0], 1);
+function columnCount({ rows, arrows = [], first = 1, columns }: LogsSpec): number {
+  const referencedColumns = [...arrows, ...rows.flatMap(({ marks = [] }) => marks)].map(({ at }) => at - first + 1);
+  return largest([...rows.map(({ entries }) => entries.length), ...referencedColumns, columns ? columns.length : 0], 1);
 }
 
-const columnName = ({ columns, first = 1 }: Logs, column: number): Words =>
+const columnName = ({ columns, first = 1 }: LogsSpec, column: number): Words =>
   columns === false ? "" : columns === undefined ? first + column : (columns[column] ?? "");
-const headingOf = ({ heading, columns }: Logs): Words => heading ?? (columns === undefined ? "position" : "");
-const rowOf = ({ rows }: Logs, name: string): number => rows.findIndex((row) => row.name === name);
-const skipsRows = (spec: Logs, { from, to }: LogArrow): boolean => Math.abs(rowOf(spec, from) - rowOf(spec, to)) > 1;
+const headingOf = ({ heading, columns }: LogsSpec): Words => heading ?? (columns === undefined ? "position" : "");
+const rowIndexOf = ({ rows }: LogsSpec, name: string): number => rows.findIndex((row) => row.name === name);
+const skipsRows = (spec: LogsSpec, { from, to }: LogArrow): boolean =>
+  Math.abs(rowIndexOf(spec, from) - rowIndexOf(spec, to)) > 1;
 
-function entryText(entry: Entry | null | undefined, wrap: number, isSolid = false): TextBlock {
+function entryText(entry: Entry | null | undefined, wrapWidth: number, isSolid = false): TextBlock {
   const colour = isSolid ? "bg" : colourOf(entry?.tone);
   return stacked(
-    block(entry?.text, isColoured(entry?.tone) ? "strong" : "label", colour, wrap),
-    block(entry?.detail, "small", isSolid ? "bg" : "soft", wrap),
+    block(entry?.text, isColoured(entry?.tone) ? "strong" : "label", colour, wrapWidth),
+    block(entry?.detail, "small", isSolid ? "bg" : "soft", wrapWidth),
   );
 }
 
 const gap = 3;
 const labelWidth = 120;
 
-/** The sizes that all frames share. */
+/** The sizes that all frames (panels) of a figure share. */
 interface Grid {
-  readonly frames: readonly Logs[];
+  readonly frames: readonly LogsSpec[];
   readonly palette: (name: string) => Colour;
   /** The width at which texts are wrapped. */
   readonly wrap: number;
   readonly left: number;
   readonly noteWidth: number;
   readonly boxHeight: number;
-  /** The columns, in as many blocks below each other as the width requires. */
+  /** The columns, wrapped into several blocks, one below the other, if they do not fit the width. */
   readonly blocks: readonly (readonly Column[])[];
 }
 
 type Column = { readonly index: number; readonly x: number; readonly width: number };
 
-function gridOf(frames: readonly Logs[], width: number, wrap: number): Grid {
+function gridOf(frames: readonly LogsSpec[], width: number, wrapWidth: number): Grid {
   const rows = frames.flatMap((frame) => frame.rows);
   const names = [
-    ...rows.map((row) => rowHeading(row, "ink", wrap)),
-    ...frames.map((frame) => block(headingOf(frame), "small", "soft", wrap)),
+    ...rows.map((row) => rowHeading(row, "ink", wrapWidth)),
+    ...frames.map((frame) => block(headingOf(frame), "small", "soft", wrapWidth)),
   ];
   const left = largest(names.map((text) => text.width)) + 10;
-  const room = width - left - (frames.some((one) => one.arrows?.some((arrow) => skipsRows(one, arrow))) ? 60 : 0);
+  const availableWidth =
+    width - left - (frames.some((frame) => frame.arrows?.some((arrow) => skipsRows(frame, arrow))) ? 60 : 0);
   const texts = Array.from({ length: largest(frames.map(columnCount)) }, (_, column) => ({
-    entries: rows.map((row) => entryText(row.entries[column], wrap)),
-    heading: largest(frames.map((frame) => block(columnName(frame, column), "small", "soft", wrap).width)),
+    entries: rows.map((row) => entryText(row.entries[column], wrapWidth)),
+    heading: largest(frames.map((frame) => block(columnName(frame, column), "small", "soft", wrapWidth).width)),
   }));
-  const needed = texts.map(({ entries, heading }) =>
-    largest([...entries.map((one) => one.width + 10), heading + 2], 20),
+  const minWidths = texts.map(({ entries, heading }) =>
+    largest([...entries.map((text) => text.width + 10), heading + 2], 20),
   );
-  const even = Math.min(Math.max(largest(needed) + 6, 38), Math.floor(room / needed.length) - gap);
+  const uniformWidth = Math.min(
+    Math.max(largest(minWidths) + 6, 38),
+    Math.floor(availableWidth / minWidths.length) - gap,
+  );
   const blocks: Column[][] = [[]];
   let x = 0;
-  for (const [index, own] of needed.entries()) {
-    const boxWidth = even >= largest(needed) ? even : own;
-    if (x > 0 && x + boxWidth > room) {
+  for (const [index, minWidth] of minWidths.entries()) {
+    const boxWidth = uniformWidth >= largest(minWidths) ? uniformWidth : minWidth;
+    if (x > 0 && x + boxWidth > availableWidth) {
       blocks.push([]);
       x = 0;
     }
@@ -147,33 +158,42 @@ function gridOf(frames: readonly Logs[], width: number, wrap: number): Grid {
   }
   const boxHeight =
     largest(
-      texts.flatMap(({ entries }) => entries.map((one) => one.height)),
+      texts.flatMap(({ entries }) => entries.map((text) => text.height)),
       20,
     ) + 10;
-  return { frames, palette: paletteOf(rows), wrap, left, noteWidth: Math.min(width - left, 420), boxHeight, blocks };
+  return {
+    frames,
+    palette: paletteOf(rows),
+    wrap: wrapWidth,
+    left,
+    noteWidth: Math.min(width - left, 420),
+    boxHeight,
+    blocks,
+  };
 }
 
-function drawEntry(sheet: Sheet, box: Box, entry: Entry, isCommitted: boolean, wrap: number): void {
+function drawEntry(sheet: Sheet, box: Box, entry: Entry, isCommitted: boolean, wrapWidth: number): void {
   const { tone, solid = isCommitted && isColoured(tone), struck } = entry;
   const colour = colourOf(tone, "soft");
   if (solid) sheet.rect(box, 4, { fill: colour });
   else if (isColoured(tone)) sheet.rect(box, 4, { fill: colour, tint: 0.08, stroke: colour });
   else sheet.rect(box, 4, { fill: "soft", tint: tone === "faded" ? 0.07 : 0.2 });
-  sheet.writeIn(entryText(entry, wrap, solid), box);
+  sheet.writeIn(entryText(entry, wrapWidth, solid), box);
   if (!struck) return;
   const [from, to] = [point(box.x + 2, box.y + box.height - 2), point(box.x + box.width - 2, box.y + 2)];
   sheet.line(from, to, { stroke: "bad", opacity: 0.8 });
 }
 
-/** One block of columns in one frame, while it is drawn from top to bottom. */
+/** Draws one block of columns of one frame, from top to bottom. */
 class BlockPainter {
+  /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
   private readonly labels: ((width: number) => void)[] = [];
-  /** Where arrows meet each row. */
+  /** The y coordinates at which arrows meet each row. */
   private readonly edges: { readonly top: number; readonly bottom: number }[] = [];
 
   constructor(
     private readonly sheet: Sheet,
-    private readonly spec: Logs,
+    private readonly spec: LogsSpec,
     private readonly grid: Grid,
     private readonly columns: readonly Column[],
   ) {}
@@ -203,20 +223,20 @@ class BlockPainter {
   }
 
   /**
-   * Lays out the pointers and the note below a row's boxes, with distances from their lower edge. Pointers whose labels
-   * would collide are longer.
+   * Lays out the pointers and the note below a row, with y measured from the lower edge of the row's boxes. A pointer
+   * is lengthened if its label would collide with another.
    */
-  private footOf(row: Row<Entry>, spec: Logs) {
+  private footOf(row: Row<Entry>, spec: LogsSpec) {
     const start = row.committed === undefined ? 2 : 10;
     const marks: { readonly x: number; readonly y: number; readonly text: TextBlock; readonly colour: Colour }[] = [];
-    for (const { at, text: words, tone } of row.marks ?? []) {
+    for (const { at, text: label, tone } of row.marks ?? []) {
       const column = this.columnAt(at, spec);
       if (column === undefined) continue;
       const x = at < (spec.first ?? 1) ? column.x - gap : column.x + column.width / 2;
-      const text = block(words, "small", colourOf(tone), labelWidth);
-      const near = marks.filter((other) => Math.abs(other.x - x) < (other.text.width + text.width) / 2 + 6);
+      const text = block(label, "small", colourOf(tone), labelWidth);
+      const collidingMarks = marks.filter((other) => Math.abs(other.x - x) < (other.text.width + text.width) / 2 + 6);
       const y = largest(
-        near.map((other) => other.y + other.text.height + 1),
+        collidingMarks.map((other) => other.y + other.text.height + 1),
         start + 9,
       );
       marks.push({ x, y, text, colour: colourOf(tone) });
@@ -230,61 +250,67 @@ class BlockPainter {
     return { start, marks, note, noteY, height: noteY + note.height };
   }
 
-  private rowHeight(frame: Logs, index: number): number {
+  private rowHeight(frame: LogsSpec, index: number): number {
     const row = frame.rows[index];
     if (row === undefined) return 0;
     const arrows = (frame.arrows ?? [])
       .filter((arrow) => this.columnAt(arrow.at, frame) && !skipsRows(frame, arrow))
-      .filter(({ from, to }) => Math.min(rowOf(frame, from), rowOf(frame, to)) === index)
+      .filter(({ from, to }) => Math.min(rowIndexOf(frame, from), rowIndexOf(frame, to)) === index)
       .map((arrow) => Math.max(32, arrowLabel(arrow, "ink", labelWidth).height + 12));
-    const own = this.grid.boxHeight + this.footOf(row, frame).height + largest(arrows, 8);
-    return Math.max(own, rowHeading(row, "ink", this.grid.wrap).height + 6);
+    const contentHeight = this.grid.boxHeight + this.footOf(row, frame).height + largest(arrows, 8);
+    return Math.max(contentHeight, rowHeading(row, "ink", this.grid.wrap).height + 6);
   }
 
   private drawRow(row: Row<Entry>, y: number): void {
     const { sheet, grid, spec } = this;
     const name = rowHeading(row, grid.palette(row.name), grid.wrap);
     sheet.write(name, 0, y + Math.max(-1, (grid.boxHeight - name.height) / 2), "start");
-    const committed = this.columns.filter(({ index }) => index + (spec.first ?? 1) <= (row.committed ?? -Infinity));
+    const committedColumns = this.columns.filter(
+      ({ index }) => index + (spec.first ?? 1) <= (row.committed ?? -Infinity),
+    );
     for (const column of this.columns) {
       const box = { x: column.x, y, width: column.width, height: grid.boxHeight };
       const entry = row.entries[column.index];
       sheet.reserve(box);
-      if (entry) drawEntry(sheet, box, entry, committed.includes(column), grid.wrap);
+      if (entry) drawEntry(sheet, box, entry, committedColumns.includes(column), grid.wrap);
       else sheet.rect(box, 4, { stroke: "soft", weight: 1, dashed: true, opacity: 0.35 });
     }
     const bottom = y + grid.boxHeight;
-    const last = committed.at(-1);
+    const last = committedColumns.at(-1);
     if (last) drawCommitBar(sheet, grid.left, last.x + last.width - 3, bottom + 5);
-    const foot = this.footOf(row, spec);
-    for (const { x, y: below, text, colour } of foot.marks) {
-      const [tip, end] = [point(x, bottom + foot.start), point(x, bottom + below - 1)];
+    const footer = this.footOf(row, spec);
+    for (const { x, y: offsetY, text, colour } of footer.marks) {
+      const [tip, end] = [point(x, bottom + footer.start), point(x, bottom + offsetY - 1)];
       sheet.path(`M${xy(tip)}l5 7h-10z`, { fill: colour });
-      if (!foot.marks.some((other) => other.x === x && other.y < below))
+      if (!footer.marks.some((other) => other.x === x && other.y < offsetY))
         sheet.line(tip, end, { stroke: colour, weight: 1 });
-      const places = [0.5, 0.8, 0.2, 1, 0].map((share) => ({ ...text, x: x - share * text.width, y: bottom + below }));
-      this.labels.push(() => sheet.label(text, end, places));
+      const candidates = [0.5, 0.8, 0.2, 1, 0].map((fraction) => ({
+        ...text,
+        x: x - fraction * text.width,
+        y: bottom + offsetY,
+      }));
+      this.labels.push(() => sheet.label(text, end, candidates));
     }
-    sheet.write(foot.note, grid.left, bottom + foot.noteY, "start");
-    this.edges.push({ top: y, bottom: bottom + foot.height });
+    sheet.write(footer.note, grid.left, bottom + footer.noteY, "start");
+    this.edges.push({ top: y, bottom: bottom + footer.height });
   }
 
   /** An arrow to the next row is straight. One that skips rows goes around their right end. */
   private curveOf(arrow: LogArrow): Curve | undefined {
     const column = this.columnAt(arrow.at);
     if (column === undefined) return undefined;
-    const [from, to] = [rowOf(this.spec, arrow.from), rowOf(this.spec, arrow.to)];
+    const [from, to] = [rowIndexOf(this.spec, arrow.from), rowIndexOf(this.spec, arrow.to)];
     const [start, end] = [this.edges[from]!, this.edges[to]!];
     const ends = [arrow.from, arrow.to];
-    const parallel = this.spec.arrows!.filter(
-      (one) => one.at === arrow.at && ends.includes(one.from) && ends.includes(one.to),
+    const parallelArrows = this.spec.arrows!.filter(
+      (other) => other.at === arrow.at && ends.includes(other.from) && ends.includes(other.to),
     );
-    const shift = 14 * (parallel.indexOf(arrow) - (parallel.length - 1) / 2);
+    const shift = 14 * (parallelArrows.indexOf(arrow) - (parallelArrows.length - 1) / 2);
     if (skipsRows(this.spec, arrow)) {
       const x = this.columns.at(-1)!.x + this.columns.at(-1)!.width + 3;
-      const far = x + 14 * Math.abs(from - to) + shift;
+      const controlX = x + 14 * Math.abs(from - to) + shift;
       const [y1, y2] = [start.top + this.grid.boxHeight / 2 + shift, end.top + this.grid.boxHeight / 2 + shift];
-      return [point(x, y1), point(far, y1), point(far, y2), point(x, y2)];
+      return [point(x, y1), point(controlX, y1), point(controlX, y2), point(x, y2)];
     }
     const x = column.x + column.width / 2 + shift;
     return from < to
@@ -298,10 +324,10 @@ function drawCommitBar(sheet: Sheet, from: number, to: number, y: number): void 
   sheet.dot(point(to, y), 3, { fill: "ink" });
 }
 
-export const logs: Kind<Logs> = {
+export const logs: Kind<LogsSpec> = {
   name: "Rows of boxes",
   draw(frames, width) {
-    const grids = [140, 90, 64, 48].map((wrap) => gridOf(frames, width, wrap));
+    const grids = [140, 90, 64, 48].map((wrapWidth) => gridOf(frames, width, wrapWidth));
     const grid = grids.find(({ blocks }) => blocks.length === 1) ?? grids[2]!;
     const sheets = frames.map((spec) => {
       const sheet = new Sheet(width);
@@ -326,13 +352,13 @@ export const logs: Kind<Logs> = {
   },
   describe(spec) {
     const indexes = Array.from({ length: columnCount(spec) }, (_, index) => index);
-    const boxed = (entry: Entry | null | undefined): string =>
+    const formatEntry = (entry: Entry | null | undefined): string =>
       entry ? `[${withDetails(entry.text, entry.detail, entry.struck && "struck out", toneWord(entry.tone))}]` : "·";
     const table = [
-      [headingOf(spec), ...indexes.map((index) => columnName(spec, index)), ""].map((one) => withDetails(one)),
+      [headingOf(spec), ...indexes.map((index) => columnName(spec, index)), ""].map((heading) => withDetails(heading)),
       ...spec.rows.map(({ name, detail, down, entries, committed, marks = [], note }) => [
         withDetails(name, detail, down && "down"),
-        ...indexes.map((index) => boxed(entries[index])),
+        ...indexes.map((index) => formatEntry(entries[index])),
         withDetails(
           "",
           committed !== undefined && `${spec.committedLabel ?? "committed"}: ${committed}`,

@@ -1,4 +1,7 @@
-/** The marks that all kinds of figure share: the colours of tones and nodes, arrows, crosses and cards. */
+/**
+ * Drawing helpers for all kinds of figure: arrows, crosses, boxes, and the colours of nodes and of tones (an item's
+ * emphasis, such as `focus` or `bad`).
+ */
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { nodeColour, nodeColours } from "../theme";
@@ -12,32 +15,32 @@ import type { ArrowStyle, Optional, Tone, Words } from "./types";
 
 const toneColours = { plain: "ink", focus: "accent", good: "good", bad: "bad", warn: "warn", faded: "soft" } as const;
 
-export function colourOf(tone: Tone | undefined, otherwise: Colour = "ink"): Colour {
-  if (tone === undefined) return otherwise;
+export function colourOf(tone: Tone | undefined, fallback: Colour = "ink"): Colour {
+  if (tone === undefined) return fallback;
   return typeof tone === "number" ? nodeColour(tone % nodeColours) : toneColours[tone];
 }
 
 export const isColoured = (tone: Tone | undefined): boolean =>
   tone !== undefined && tone !== "plain" && tone !== "faded";
 
-/** A tone for the text form, if it means something. */
+/** The word for a tone in a figure's plain text, or false for a tone that is only a colour. */
 export const toneWord = (tone: Tone | undefined): string | false =>
   typeof tone === "string" && tone !== "plain" && (tone === "focus" ? "highlighted" : tone);
 
-/** The hue that a node called A to H has in diagrams. */
+/** The palette index that a node named A to H has in diagrams. */
 export const hueOfLetter = (name: string): number | undefined =>
   /^[A-H]$/.test(name) ? "ABCDEFGH".indexOf(name) : undefined;
 
-/** Gives each name a colour: A to H their own, and the others those that are left, in order. */
-export function paletteOf(things: readonly { readonly name: string }[]): (name: string) => Colour {
-  const names = [...new Set(things.map(({ name }) => name))];
-  const used = names.map(hueOfLetter);
-  const free = Array.from({ length: nodeColours + 2 }, (_, hue) => hue).filter((hue) => !used.includes(hue));
-  const others = names.filter((name) => hueOfLetter(name) === undefined);
-  return (name) => nodeColour(hueOfLetter(name) ?? free[others.indexOf(name) % free.length]!);
+/** Assigns each name a colour: A to H get their usual colours, and other names get the unused ones, in order. */
+export function paletteOf(items: readonly { readonly name: string }[]): (name: string) => Colour {
+  const names = [...new Set(items.map(({ name }) => name))];
+  const usedHues = names.map(hueOfLetter);
+  const freeHues = Array.from({ length: nodeColours + 2 }, (_, hue) => hue).filter((hue) => !usedHues.includes(hue));
+  const otherNames = names.filter((name) => hueOfLetter(name) === undefined);
+  return (name) => nodeColour(hueOfLetter(name) ?? freeHues[otherNames.indexOf(name) % freeHues.length]!);
 }
 
-/** A node, a row or a box. One that is `down` is grey, with a red cross. */
+/** The options common to a node, a row and a box. An item that is `down` is grey, with a red cross. */
 export type Thing = { readonly name: string } & Optional<{ detail: Words; tone: Tone; down: boolean }>;
 
 /** The name of a row, with its details below it. */
@@ -74,39 +77,55 @@ export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: nu
   block(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
 
 /**
- * Candidate positions for an arrow's label, best first. Its outer side comes first, where no other arrow can seem to
- * own the label: that is the side to which it bends, or else the one away from the figure's centre.
+ * Candidate positions for an arrow's label, best first. The arrow's outer side is preferred, because a label there
+ * cannot seem to belong to another arrow. That is the side to which the arrow bends, or else the side away from the
+ * figure's centre.
  */
-function placesAlong(curve: Curve, text: TextBlock, gap: number, centre: Point): readonly Box[] {
-  const leftAt = (t: number): Point => normal(direction(pointOn(curve, t - 0.01), pointOn(curve, t + 0.01)));
-  const [middle, chord, left] = [pointOn(curve, 0.5), mix(curve[0], curve[3], 0.5), leftAt(0.5)];
-  const leftOf = (other: Point): number => left.x * (middle.x - other.x) + left.y * (middle.y - other.y);
-  const lean =
-    Math.abs(leftOf(chord)) > 0.2 ? leftOf(chord) : Math.abs(leftOf(centre)) > 12 ? leftOf(centre) : left.x - left.y;
-  const place = (t: number, sign: number): Box => {
-    const [at, side] = [pointOn(curve, t), moved(point(0, 0), leftAt(t), sign)];
+function labelCandidates(curve: Curve, text: TextBlock, gap: number, centre: Point): readonly Box[] {
+  const leftNormalAt = (t: number): Point => normal(direction(pointOn(curve, t - 0.01), pointOn(curve, t + 0.01)));
+  const [middle, chord, left] = [pointOn(curve, 0.5), mix(curve[0], curve[3], 0.5), leftNormalAt(0.5)];
+  const leftOffsetFrom = (other: Point): number => left.x * (middle.x - other.x) + left.y * (middle.y - other.y);
+  const leftBias =
+    Math.abs(leftOffsetFrom(chord)) > 0.2
+      ? leftOffsetFrom(chord)
+      : Math.abs(leftOffsetFrom(centre)) > 12
+        ? leftOffsetFrom(centre)
+        : left.x - left.y;
+  const candidateAt = (t: number, sign: number): Box => {
+    const [at, side] = [pointOn(curve, t), moved(point(0, 0), leftNormalAt(t), sign)];
     const box = beside(at, side, text, gap);
     if (Math.abs(side.x) < 0.4) return box;
-    // Beside a steep arrow, the label slides along it to the height of its point.
+    // Beside a steep arrow, move the label parallel to the arrow until it is level with the point `at`.
     return boxAround(point(at.x + distance(at, centreOf(box)) / side.x, at.y), text);
   };
-  const [inner, ends] = [
+  const [middleFractions, endFractions] = [
     [0.5, 0.4, 0.6],
     [0.3, 0.7, 0.2, 0.8],
   ];
-  const signs = lean < 0 ? [-1, 1] : [1, -1];
-  const onLine = distance(curve[0], curve[3]) > 60 ? inner.map((t) => boxAround(pointOn(curve, t), text)) : [];
-  return [...[inner, ends].flatMap((along) => signs.flatMap((sign) => along.map((t) => place(t, sign)))), ...onLine];
+  const signs = leftBias < 0 ? [-1, 1] : [1, -1];
+  const onLine =
+    distance(curve[0], curve[3]) > 60 ? middleFractions.map((t) => boxAround(pointOn(curve, t), text)) : [];
+  return [
+    ...[middleFractions, endFractions].flatMap((fractions) =>
+      signs.flatMap((sign) => fractions.map((t) => candidateAt(t, sign))),
+    ),
+    ...onLine,
+  ];
 }
 
 /**
- * Draws an arrow. @returns a function that writes its label: call it when all lines are drawn, so that it can avoid
- * them
+ * Draws an arrow.
+ * @returns a function that writes the label. Call it after all lines are drawn, so that the label can avoid them.
  */
-export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colour): (labelWidth: number) => void {
+export function drawArrow(
+  sheet: Sheet,
+  fullCurve: Curve,
+  arrow: Arrow,
+  defaultColour: Colour,
+): (labelWidth: number) => void {
   const { tone, lost = false, dashed, heads = 1, weight = tone === "focus" ? 2.2 : 1.5 } = arrow;
-  const colour = colourOf(tone, plain);
-  const curve = lost ? partOf(whole, 0, 0.6) : whole;
+  const colour = colourOf(tone, defaultColour);
+  const curve = lost ? partOf(fullCurve, 0, 0.6) : fullCurve;
   const headLength = 7 + weight * 0.7;
   const [hasTail, hasHead] = [heads === 2, heads > 0 && !lost];
   const shaft = clipped(
@@ -126,9 +145,9 @@ export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colou
   if (hasHead) drawHead(shaft[3], curve[3]);
   if (lost) drawCross(sheet, curve[3]);
   return (labelWidth) => {
-    const text = arrowLabel(arrow, plain, labelWidth);
+    const text = arrowLabel(arrow, defaultColour, labelWidth);
     const gap = (lost ? 8 : 4) + weight / 2;
-    sheet.label(text, pointOn(whole, 0.5), placesAlong(whole, text, gap, centreOf(sheet.bounds)));
+    sheet.label(text, pointOn(fullCurve, 0.5), labelCandidates(fullCurve, text, gap, centreOf(sheet.bounds)));
   };
 }
 

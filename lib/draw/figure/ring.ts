@@ -33,27 +33,28 @@ type Key = { readonly at: number } & Optional<{ name: Words; tone: Tone }>;
 
 /** The options of `figure.ring`. A position `at` runs from 0 to 1, clockwise from the top. */
 export type RingOptions<Node = string | (Thing & Optional<{ at: number }>)> = FigureOptions & {
-  /** Evenly spaced, unless they have positions. A name that is repeated has virtual nodes. */
+  /** The nodes, evenly spaced unless they have positions. Repeat a name to give that node several virtual nodes. */
   readonly nodes: readonly Node[];
 } & Optional<{
     keys: readonly Key[];
     /** The node whose arcs and keys are emphasised. */
     focus: string;
+    /** A text in the middle of the ring. */
     centre: Words;
-    /** False for a ring on which the nodes own nothing. */
+    /** Whether each node owns the coloured arc that ends at it, and the keys on that arc. Default true. */
     arcs: boolean;
     arrows: readonly ({ readonly from: string; readonly to: string } & ArrowStyle)[];
   }>;
 
-type Placed = Thing & { readonly at: number };
-type Ring = RingOptions<Placed>;
+type PositionedNode = Thing & { readonly at: number };
+type Ring = RingOptions<PositionedNode>;
 
-const position = is.between(0, 1);
-const check = is.record(
-  { nodes: is.listOf(is.named({ at: position, detail: is.words, tone: is.tone, down: is.flag }), 1, 1000) },
+const checkPosition = is.between(0, 1);
+const checkOptions = is.record(
+  { nodes: is.listOf(is.named({ at: checkPosition, detail: is.words, tone: is.tone, down: is.flag }), 1, 1000) },
   {
     ...is.figureFields,
-    keys: is.listOf(is.record({ at: position }, { name: is.words, tone: is.tone }), 0, 200),
+    keys: is.listOf(is.record({ at: checkPosition }, { name: is.words, tone: is.tone }), 0, 200),
     focus: is.name,
     centre: is.words,
     arcs: is.flag,
@@ -62,7 +63,7 @@ const check = is.record(
 );
 
 export function readRing(options: RingOptions): Ring {
-  const spec = check(options, "") as RingOptions<Thing & { readonly at?: number }>;
+  const spec = checkOptions(options, "") as RingOptions<Thing & { readonly at?: number }>;
   is.between(1, 64)(new Set(spec.nodes.map(({ name }) => name)).size, "the number of names in nodes");
   is.checkKnown("focus", [spec.focus], spec.nodes);
   for (const [index, { from, to }] of (spec.arrows ?? []).entries()) {
@@ -72,13 +73,16 @@ export function readRing(options: RingOptions): Ring {
   return { ...spec, nodes: spec.nodes.map((node, index) => ({ at: index / spec.nodes.length, ...node })) };
 }
 
-/** The arc that ends at each node that is up, in clockwise order. */
-function arcsOf({ nodes, arcs }: Ring): readonly { readonly owner: Placed; readonly from: number }[] {
-  const up = nodes.filter(({ down }) => !down && arcs !== false).toSorted((a, b) => a.at - b.at);
-  return up.map((owner, index) => ({ owner, from: up[index - 1]?.at ?? up.at(-1)!.at - 1 }));
+/** The arc owned by each running node, from its predecessor to itself, in clockwise order. */
+function arcsOf({ nodes, arcs }: Ring): readonly { readonly owner: PositionedNode; readonly from: number }[] {
+  const runningNodes = nodes.filter(({ down }) => !down && arcs !== false).toSorted((a, b) => a.at - b.at);
+  return runningNodes.map((owner, index) => ({
+    owner,
+    from: runningNodes[index - 1]?.at ?? runningNodes.at(-1)!.at - 1,
+  }));
 }
 
-function ownedKeys(spec: Ring): readonly (Key & { readonly owner: Placed | undefined })[] {
+function ownedKeys(spec: Ring): readonly (Key & { readonly owner: PositionedNode | undefined })[] {
   const arcs = arcsOf(spec);
   return (spec.keys ?? []).map((key) => ({
     ...key,
@@ -91,23 +95,27 @@ const onCircle = (turn: number, radius: number): Point => moved(origin, compass(
 
 /** The path of an arc. A long one has four pieces, because one arc of SVG cannot be a whole circle. */
 function arcPath(from: number, to: number, radius: number): string {
-  const shares = to - from > 0.25 ? [0, 0.25, 0.5, 0.75, 1] : [0, 1];
-  return `M${shares.map((share) => xy(onCircle(from + (to - from) * share, radius))).join(`A${radius} ${radius} 0 0 1 `)}`;
+  const fractions = to - from > 0.25 ? [0, 0.25, 0.5, 0.75, 1] : [0, 1];
+  return `M${fractions.map((fraction) => xy(onCircle(from + (to - from) * fraction, radius))).join(`A${radius} ${radius} 0 0 1 `)}`;
 }
 
+/** The bounds of each node's badge: the rounded box on the ring that contains its name. */
 const badgesOf = ({ nodes }: Ring, radius: number): readonly Box[] =>
   nodes.map(({ name, at }) =>
     boxAround(onCircle(at, radius), { width: Math.max(28, block(name, "name", "ink").width + 12), height: 28 }),
   );
 
-/** Whether every node can have its name inside, without covering another node or a key. */
+/** Whether all badges are narrow enough, and none covers another badge or a key. */
 function hasRoomForBadges(spec: Ring, radius: number): boolean {
   const badges = badgesOf(spec, radius);
-  const all = [...badges, ...(spec.keys ?? []).map(({ at }) => square(onCircle(at, radius), 1))];
-  return badges.every((badge) => badge.width < 80 && !all.some((other) => other !== badge && overlaps(other, badge)));
+  const obstacles = [...badges, ...(spec.keys ?? []).map(({ at }) => square(onCircle(at, radius), 1))];
+  return badges.every(
+    (badge) => badge.width < 80 && !obstacles.some((other) => other !== badge && overlaps(other, badge)),
+  );
 }
 
 class RingPainter {
+  /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
   private readonly labels: ((width: number) => void)[] = [];
 
   constructor(
@@ -125,12 +133,12 @@ class RingPainter {
     this.drawKeys();
     for (const arrow of spec.arrows ?? []) {
       const [from, to] = [arrow.from, arrow.to].map((name) =>
-        padded(boxes[spec.nodes.findIndex((one) => one.name === name)]!, 2),
+        padded(boxes[spec.nodes.findIndex((node) => node.name === name)]!, 2),
       );
-      const hasReply = spec.arrows!.some((other) => other.from === arrow.to && other.to === arrow.from);
-      const whole = bent(centreOf(from!), centreOf(to!), hasReply ? 12 : 0);
+      const hasReverseArrow = spec.arrows!.some((other) => other.from === arrow.to && other.to === arrow.from);
+      const fullCurve = bent(centreOf(from!), centreOf(to!), hasReverseArrow ? 12 : 0);
       const curve = clipped(
-        whole,
+        fullCurve,
         (at) => contains(from!, at),
         (at) => contains(to!, at),
       );
@@ -147,7 +155,7 @@ class RingPainter {
     return sheet;
   }
 
-  private colour({ name, tone, down }: Placed): Colour {
+  private colour({ name, tone, down }: PositionedNode): Colour {
     return down ? "soft" : colourOf(tone, this.palette(name));
   }
 
@@ -166,27 +174,30 @@ class RingPainter {
     );
   }
 
-  /** Nodes have their names inside if all of them fit. Otherwise they are ticks across the ring. */
-  private drawNodes(fits: boolean): readonly Box[] {
+  /** Draws the nodes as badges, or else as ticks across the ring, and returns their bounds. */
+  private drawNodes(withBadges: boolean): readonly Box[] {
     const { sheet, spec, radius } = this;
     const names = spec.nodes.map(({ name, down }) => block(name, "name", down ? "soft" : "bg"));
     const badges = badgesOf(spec, radius);
-    const areFew = spec.nodes.length <= 24;
+    const hasFewNodes = spec.nodes.length <= 24;
     return spec.nodes.map((node, index) => {
       const [badge, colour] = [badges[index]!, this.colour(node)];
-      const box = fits ? badge : square(centreOf(badge), 14);
-      if (fits) {
+      const box = withBadges ? badge : square(centreOf(badge), 14);
+      if (withBadges) {
         sheet.rect(box, 14, node.down ? { fill: "bg", stroke: colour, dashed: true } : { fill: colour, stroke: "bg" });
         sheet.writeIn(names[index]!, box);
       } else {
-        const tick = [-10, 10].map((by) => xy(onCircle(node.at, radius + by))).join("L");
-        sheet.path(`M${tick}`, { stroke: colour, weight: areFew ? 4 : 2 });
+        const tick = [-10, 10].map((offset) => xy(onCircle(node.at, radius + offset))).join("L");
+        sheet.path(`M${tick}`, { stroke: colour, weight: hasFewNodes ? 4 : 2 });
       }
       sheet.reserve(box);
-      if (!areFew && spec.nodes.find(({ name }) => name === node.name) !== node) return box;
+      if (!hasFewNodes && spec.nodes.find(({ name }) => name === node.name) !== node) return box;
       if (node.down) drawDown(sheet, box);
-      const text = stacked(block(fits ? "" : node.name, "name", colour, 80), block(node.detail, "small", "soft", 80));
-      this.labelAt(text, node.at, [1, -1], fits ? [18, 24, badge.width / 2 + 8] : [13, 18]);
+      const text = stacked(
+        block(withBadges ? "" : node.name, "name", colour, 80),
+        block(node.detail, "small", "soft", 80),
+      );
+      this.labelAt(text, node.at, [1, -1], withBadges ? [18, 24, badge.width / 2 + 8] : [13, 18]);
       return box;
     });
   }
@@ -200,30 +211,37 @@ class RingPainter {
       sheet.dot(onCircle(at, radius), isFocus ? 5 : 3.8, { fill: colour });
       this.labelAt(block(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [13, 19]);
     }
-    // One key shows the rule, with an arrow to its owner.
-    const ways = keys.flatMap(({ at, owner }) => (owner ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : []));
-    const way = ways.find(
+    // As an example of ownership, one key gets an arrow that runs clockwise to its owner.
+    const routes = keys.flatMap(({ at, owner }) => (owner ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : []));
+    const exampleRoute = routes.find(
       ({ owner, length }) => length > 0.07 && length < 0.3 && (spec.focus ?? owner.name) === owner.name,
     );
-    if (way === undefined) return;
-    const [from, to, outer] = [way.at, way.at + way.length - 0.02, radius + 21];
-    const [start, end, handle] = [onCircle(from, outer), onCircle(to, outer), 2.18 * outer * (to - from)];
+    if (exampleRoute === undefined) return;
+    const [from, to, outerRadius] = [exampleRoute.at, exampleRoute.at + exampleRoute.length - 0.02, radius + 21];
+    const [start, end, controlDistance] = [
+      onCircle(from, outerRadius),
+      onCircle(to, outerRadius),
+      2.18 * outerRadius * (to - from),
+    ];
     const curve = [
       start,
-      moved(start, normal(compass(from)), -handle),
-      moved(end, normal(compass(to)), handle),
+      moved(start, normal(compass(from)), -controlDistance),
+      moved(end, normal(compass(to)), controlDistance),
       end,
     ] as const;
-    drawArrow(sheet, curve, { weight: 1.1 }, this.colour(way.owner));
+    drawArrow(sheet, curve, { weight: 1.1 }, this.colour(exampleRoute.owner));
   }
 
-  /** @param sides 1 is outside the ring and -1 inside, the preferred one first */
+  /**
+   * Queues a label beside a position on the ring.
+   * @param sides 1 is outside the ring and -1 inside, the preferred one first
+   */
   private labelAt(text: TextBlock, turn: number, sides: readonly number[], gaps: readonly number[]): void {
     const at = onCircle(turn, this.radius);
-    const places = [0, 0.05, -0.05].flatMap((shift) =>
+    const candidates = [0, 0.05, -0.05].flatMap((shift) =>
       sides.flatMap((side) => gaps.map((gap) => beside(at, onCircle(turn + shift, side), text, gap))),
     );
-    this.labels.push(() => this.sheet.label(text, at, places));
+    this.labels.push(() => this.sheet.label(text, at, candidates));
   }
 }
 
@@ -243,9 +261,10 @@ export const ring: Kind<Ring> = {
       const node = withDetails(name, detail, down && "down", toneWord(name === spec.focus ? "focus" : tone));
       if (arcs.length === 0) return node;
       const share = sum(arcs.map(({ owner, from }) => (owner.name === name ? owner.at - from : 0)));
-      const own = keys.filter(({ owner }) => owner?.name === name);
-      const held = keys.length === 0 ? "" : `, ${withDetails(count(own.length, "key"), ...own.map((key) => key.name))}`;
-      return `${node}: ${Math.round(share * 100)}% of the ring${held}`;
+      const nodeKeys = keys.filter(({ owner }) => owner?.name === name);
+      const keysText =
+        keys.length === 0 ? "" : `, ${withDetails(count(nodeKeys.length, "key"), ...nodeKeys.map((key) => key.name))}`;
+      return `${node}: ${Math.round(share * 100)}% of the ring${keysText}`;
     });
     const arrows = (spec.arrows ?? []).map((arrow) => describeArrow(arrow.from, arrow.to, arrow));
     return ["Clockwise:", ...nodes, ...arrows, withDetails(spec.centre ?? "")];

@@ -14,6 +14,7 @@ import { block, largest, stacked, withDetails } from "./text";
 import type { FigureOptions, Optional, Tone, Words } from "./types";
 
 type Member = Thing & Optional<{ text: Words }>;
+/** A label that arrows connect to some of the nodes, such as a client that writes to a quorum. */
 type Client = { readonly text: Words; readonly nodes: readonly string[] } & Optional<{ tone: Tone }>;
 
 /** The options of `figure.sets`. */
@@ -21,50 +22,51 @@ export type SetsOptions<Node = string | Member> = FigureOptions & {
   readonly nodes: readonly Node[];
   readonly sets: readonly ({ readonly name: string; readonly members: readonly string[] } & Optional<{ tone: Tone }>)[];
 } & Optional<{
-    /** The note about the nodes that are in several sets. With false, they are not emphasised. */
+    /** The note about the nodes that are in several sets. False omits the note and the emphasis on those nodes. */
     overlap: Words | false;
-    /** A text with arrows into some nodes. */
+    /** A label above the row, with arrows into some nodes. */
     above: Client;
-    /** A text with arrows from some nodes. */
+    /** A label below the row, with arrows from some nodes. */
     below: Client;
   }>;
 
-type Sets = SetsOptions<Member>;
+type SetsSpec = SetsOptions<Member>;
 
-const nodesMax = 16;
-const names = is.listOf(is.name, 0, nodesMax);
-const checkClient = is.record({ text: is.words, nodes: names }, { tone: is.tone });
-const check = is.record(
+const maxNodes = 16;
+const checkNames = is.listOf(is.name, 0, maxNodes);
+const checkClient = is.record({ text: is.words, nodes: checkNames }, { tone: is.tone });
+const checkOptions = is.record(
   {
-    nodes: is.listOf(is.named({ text: is.words, detail: is.words, tone: is.tone, down: is.flag }), 1, nodesMax),
-    sets: is.listOf(is.record({ name: is.name, members: names }, { tone: is.tone }), 0, 4),
+    nodes: is.listOf(is.named({ text: is.words, detail: is.words, tone: is.tone, down: is.flag }), 1, maxNodes),
+    sets: is.listOf(is.record({ name: is.name, members: checkNames }, { tone: is.tone }), 0, 4),
   },
   { ...is.figureFields, overlap: is.orFalse(is.words), above: checkClient, below: checkClient },
 );
 
-export function readSets(options: SetsOptions): Sets {
-  const spec = check(options, "") as Sets;
+export function readSets(options: SetsOptions): SetsSpec {
+  const spec = checkOptions(options, "") as SetsSpec;
   is.checkUnique("nodes", spec.nodes);
   for (const { members } of spec.sets) is.checkKnown("sets", members, spec.nodes);
   for (const side of ["above", "below"] as const) is.checkKnown(side, spec[side]?.nodes ?? [], spec.nodes);
   return spec;
 }
 
-function overlapOf({ nodes, sets, overlap }: Sets): { readonly shared: readonly string[]; readonly text: Words } {
+function overlapOf({ nodes, sets, overlap }: SetsSpec): { readonly shared: readonly string[]; readonly text: Words } {
   if (overlap === false) return { shared: [], text: "" };
   const shared = nodes
     .map(({ name }) => name)
     .filter((name) => sets.filter(({ members }) => members.includes(name)).length > 1);
   const subject = shared.length === 0 ? "no node is" : `${list(shared)} ${shared.length === 1 ? "is" : "are"}`;
-  const usual = sets.length < 2 ? "" : `${subject} in ${sets.length === 2 ? "both" : "more than one"}`;
-  return { shared, text: overlap ?? usual };
+  const defaultText = sets.length < 2 ? "" : `${subject} in ${sets.length === 2 ? "both" : "more than one"}`;
+  return { shared, text: overlap ?? defaultText };
 }
 
-const cardText = ({ name, text, detail, down, tone }: Member, colour: Colour, wrap: number): TextBlock =>
+/** The text in a node's box, which this file calls a card. */
+const cardText = ({ name, text, detail, down, tone }: Member, colour: Colour, wrapWidth: number): TextBlock =>
   stacked(
-    block(name, "name", down || tone === "faded" ? "soft" : colour, wrap),
-    block(text, "label", down ? "soft" : colourOf(tone), wrap),
-    block(detail, "small", "soft", wrap),
+    block(name, "name", down || tone === "faded" ? "soft" : colour, wrapWidth),
+    block(text, "label", down ? "soft" : colourOf(tone), wrapWidth),
+    block(detail, "small", "soft", wrapWidth),
   );
 
 function roundedPath(corners: readonly Point[]): string {
@@ -80,22 +82,24 @@ function roundedPath(corners: readonly Point[]): string {
 const setColours: readonly Colour[] = ["accent", "n2", "n4", "n7"];
 
 /**
- * A set is a comb: a band with its name, alternately below and above the row, and a tooth around each run of
- * neighbouring members. The row's middle is at y = 0.
- * @returns functions that write the names
+ * Draws each set's outline in the shape of a comb: a band with the set's name, alternately below and above the row, and
+ * a tooth around each run of neighbouring members. The row's middle is at y = 0.
+ * @returns functions that write the sets' names
  */
-function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: number): readonly (() => void)[] {
-  const half = cards[0]!.height / 2;
-  const reached = [half + 13, half + 13];
+function drawOutlines(sheet: Sheet, spec: SetsSpec, cards: readonly Box[], gap: number): readonly (() => void)[] {
+  const halfHeight = cards[0]!.height / 2;
+  const bandOffsets = [halfHeight + 13, halfHeight + 13];
   return spec.sets.map(({ name, members, tone }, index) => {
     const colour = colourOf(tone, setColours[index]);
     const sign = index % 2 === 0 ? 1 : -1;
     const margin = Math.min(7, gap / 2 - 1.5) * (index < 2 ? 1 : 0.55);
-    const has = (at: number): boolean => members.includes(spec.nodes[at]?.name ?? "");
-    const [tip, root] = [-sign * (half + (index < 2 ? 7 : 10)), sign * reached[index % 2]!];
-    const teeth = cards.flatMap(({ x, width }, at) => [
-      ...(has(at) && !has(at - 1) ? [point(x - margin, root), point(x - margin, tip)] : []),
-      ...(has(at) && !has(at + 1) ? [point(x + width + margin, tip), point(x + width + margin, root)] : []),
+    const isMember = (nodeIndex: number): boolean => members.includes(spec.nodes[nodeIndex]?.name ?? "");
+    const [tip, root] = [-sign * (halfHeight + (index < 2 ? 7 : 10)), sign * bandOffsets[index % 2]!];
+    const teeth = cards.flatMap(({ x, width }, nodeIndex) => [
+      ...(isMember(nodeIndex) && !isMember(nodeIndex - 1) ? [point(x - margin, root), point(x - margin, tip)] : []),
+      ...(isMember(nodeIndex) && !isMember(nodeIndex + 1)
+        ? [point(x + width + margin, tip), point(x + width + margin, root)]
+        : []),
     ]);
     const [left, right] = [teeth[0]?.x ?? 0, teeth.at(-1)?.x ?? sheet.bounds.width];
     const text = block(
@@ -104,9 +108,9 @@ function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: numb
       colour,
       Math.max(110, right - left - 12),
     );
-    const fits = text.width < right - left - 4;
-    const edge = fits ? root + sign * (text.height + 7) : root;
-    reached[index % 2]! += text.height + 11;
+    const nameFits = text.width < right - left - 4;
+    const edge = nameFits ? root + sign * (text.height + 7) : root;
+    bandOffsets[index % 2]! += text.height + 11;
     if (teeth.length > 0) {
       const corners = [point(left, edge), ...teeth.slice(1, -1), point(right, edge)];
       sheet.path(roundedPath(corners), { stroke: colour, fill: colour, tint: 0.09 });
@@ -115,75 +119,89 @@ function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: numb
     const centre = point((left + right) / 2, root + sign * (text.height / 2 + 2));
     sheet.include(boxAround(centre, { width: 0, height: text.height }));
     const slack = Math.abs((right - left - text.width) / 2 - 6);
-    const places = [0, -0.5, 0.5, -1, 1].map((by) => boxAround(point(centre.x + by * slack, centre.y), text));
-    return () => sheet.label(text, centre, places);
+    const candidates = [0, -0.5, 0.5, -1, 1].map((shift) => boxAround(point(centre.x + shift * slack, centre.y), text));
+    return () => sheet.label(text, centre, candidates);
   });
 }
 
-function drawClient(sheet: Sheet, spec: Sets, side: "above" | "below", cards: readonly Box[]): void {
+function drawClient(sheet: Sheet, spec: SetsSpec, side: "above" | "below", cards: readonly Box[]): void {
   const client = spec[side];
   if (client === undefined) return;
-  const own = spec.sets.findIndex(({ members }) => members.toSorted().join() === client.nodes.toSorted().join());
-  const colour = colourOf(client.tone ?? spec.sets[own]?.tone, setColours[own]);
+  const setIndex = spec.sets.findIndex(({ members }) => members.toSorted().join() === client.nodes.toSorted().join());
+  const colour = colourOf(client.tone ?? spec.sets[setIndex]?.tone, setColours[setIndex]);
   const text = block(client.text, "name", colour, Math.min(sheet.widthMax, 320));
-  const targets = cards.filter((_, at) => client.nodes.includes(spec.nodes[at]!.name)).map((card) => centreOf(card).x);
+  const targets = cards
+    .filter((_, nodeIndex) => client.nodes.includes(spec.nodes[nodeIndex]!.name))
+    .map((card) => centreOf(card).x);
   const middle = centreOf(sheet.bounds).x;
   const slack = Math.max(0, (sheet.bounds.width - text.width) / 2);
-  const wanted = ((targets[0] ?? middle) + (targets.at(-1) ?? middle)) / 2;
-  const x = Math.min(Math.max(wanted, middle - slack), middle + slack);
+  const preferredX = ((targets[0] ?? middle) + (targets.at(-1) ?? middle)) / 2;
+  const x = Math.min(Math.max(preferredX, middle - slack), middle + slack);
   const [sign, y] = side === "above" ? [-1, sheet.bounds.y - 26] : [1, sheet.bottom + 26];
   sheet.writeIn(text, boxAround(point(x, y + sign * (text.height / 2 + 3)), text));
   for (const target of targets) {
     const [outer, inner] = [point(x + (target - x) * 0.3, y), point(target, sign * (cards[0]!.height / 2 + 2))];
-    const [near, far] = [point(outer.x + (target - x) * 0.3, y - sign * 16), point(target, y - sign * 14)];
-    drawArrow(sheet, side === "above" ? [outer, near, far, inner] : [inner, far, near, outer], {}, colour);
+    const [outerControl, innerControl] = [
+      point(outer.x + (target - x) * 0.3, y - sign * 16),
+      point(target, y - sign * 14),
+    ];
+    drawArrow(
+      sheet,
+      side === "above" ? [outer, outerControl, innerControl, inner] : [inner, innerControl, outerControl, outer],
+      {},
+      colour,
+    );
   }
 }
 
-function drawOverlapNote(sheet: Sheet, spec: Sets): void {
-  const { shared, text: words } = overlapOf(spec);
-  const text = block(words, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
+function drawOverlapNote(sheet: Sheet, spec: SetsSpec): void {
+  const { shared, text: note } = overlapOf(spec);
+  const text = block(note, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
   const [x, y] = [centreOf(sheet.bounds).x, sheet.bottom + 10];
   sheet.write(text, x, y);
   if (shared.length === 0 || text.height === 0) return;
   sheet.rect({ x: x - text.width / 2 - 20, y: y + 2, width: 12, height: 12 }, 3, { stroke: "good", weight: 3 });
 }
 
-export const sets: Kind<Sets> = {
+export const sets: Kind<SetsSpec> = {
   name: "Sets of nodes",
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
     const palette = paletteOf(nodes);
     const pitch = Math.floor(width / largest(frames.map((frame) => frame.nodes.length)));
     const gap = pitch > 90 ? 24 : 12;
-    const wrap = Math.min(110, pitch - gap);
-    const texts = nodes.map((node) => cardText(node, "ink", wrap));
-    const needed = largest(texts.map((text) => text.width));
-    const cardWidth = Math.max(needed, Math.min(Math.max(needed + 20, 52), pitch - gap));
+    const wrapWidth = Math.min(110, pitch - gap);
+    const texts = nodes.map((node) => cardText(node, "ink", wrapWidth));
+    const maxTextWidth = largest(texts.map((text) => text.width));
+    const cardWidth = Math.max(maxTextWidth, Math.min(Math.max(maxTextWidth + 20, 52), pitch - gap));
     const height = largest(texts.map((text) => text.height)) + 16;
     return frames.map((spec) => {
       const sheet = new Sheet(width);
       sheet.isSqueezed =
-        pitch < 44 || (width < 320 && height > largest(nodes.map((one) => cardText(one, "ink", 110).height)) + 16);
-      const cards = spec.nodes.map((_, at) => ({
-        x: at * (cardWidth + gap),
+        pitch < 44 || (width < 320 && height > largest(nodes.map((node) => cardText(node, "ink", 110).height)) + 16);
+      const cards = spec.nodes.map((_, nodeIndex) => ({
+        x: nodeIndex * (cardWidth + gap),
         y: -height / 2,
         width: cardWidth,
         height,
       }));
       for (const card of cards) sheet.reserve(card);
-      const labels = drawOutlines(sheet, spec, cards, gap);
+      const labelWriters = drawOutlines(sheet, spec, cards, gap);
       const { shared } = overlapOf(spec);
-      for (const [at, node] of spec.nodes.entries()) {
+      for (const [nodeIndex, node] of spec.nodes.entries()) {
         const paint = cardPaint(node, "soft");
-        sheet.rect(cards[at]!, 7, { fill: "panel" });
-        sheet.rect(cards[at]!, 7, shared.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint);
-        sheet.writeIn(cardText(node, palette(node.name), wrap), cards[at]!);
-        if (node.down) drawDown(sheet, cards[at]!);
+        sheet.rect(cards[nodeIndex]!, 7, { fill: "panel" });
+        sheet.rect(
+          cards[nodeIndex]!,
+          7,
+          shared.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint,
+        );
+        sheet.writeIn(cardText(node, palette(node.name), wrapWidth), cards[nodeIndex]!);
+        if (node.down) drawDown(sheet, cards[nodeIndex]!);
       }
       drawClient(sheet, spec, "above", cards);
       drawClient(sheet, spec, "below", cards);
-      for (const write of labels) write();
+      for (const write of labelWriters) write();
       drawOverlapNote(sheet, spec);
       return sheet;
     });

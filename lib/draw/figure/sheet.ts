@@ -1,6 +1,6 @@
 /**
- * The sheet on which a figure is drawn. It knows what room is taken, so that it can place labels where they cover
- * nothing.
+ * `Sheet`: the drawing surface of a figure. It collects SVG shapes and tracks the occupied areas, so that it can place
+ * labels where they cover nothing.
  */
 import type { Shape } from "../element";
 import { element } from "../element";
@@ -14,11 +14,13 @@ import { beside, centreOf, compass, padded, point, segmentsOf, square, union, xy
 import type { TextBlock } from "./text";
 import { leading, sum } from "./text";
 
+/** The fill and stroke of a shape. */
 export interface Paint {
   readonly fill?: Colour | undefined;
   /** The opacity of the fill. */
   readonly tint?: number | undefined;
   readonly stroke?: Colour | undefined;
+  /** The stroke width in pixels. */
   readonly weight?: number | undefined;
   readonly dashed?: boolean | undefined;
   readonly opacity?: number | undefined;
@@ -26,9 +28,9 @@ export interface Paint {
 
 export class Sheet {
   readonly colours = new Set<Colour>();
-  /** How many labels lie on a line or far from their subject. Layouts are compared by it. */
+  /** A penalty for labels that lie on a line or far from their subject. The layout with less crowding is preferred. */
   crowding = 0;
-  /** Whether the figure gave up its natural shape to fit. A strip then prefers fewer frames in a row. */
+  /** Whether the figure had to be wrapped, transposed or cramped to fit. Fewer frames are then put side by side. */
   isSqueezed = false;
   private readonly below: Shape[] = [];
   private readonly texts: Shape[] = [];
@@ -51,20 +53,23 @@ export class Sheet {
     return [...this.below, ...this.texts];
   }
 
-  /** Makes the figure large enough for a box. */
+  /** Extends the sheet's bounds to contain a box. */
   include(box: Box): void {
     this.extent = union([this.extent ?? box, box]);
   }
 
-  /** No label may cover this box. */
+  /** Marks a box as occupied, so that no label covers it. */
   reserve(box: Box): void {
     this.include(box);
     this.taken.push(box);
   }
 
-  /** Labels avoid the line through these points. @param weight what it costs to cover it, from 0 to 1 */
+  /**
+   * Registers the line through these points as an obstacle for labels.
+   * @param weight the penalty for covering the line, from 0 to 1
+   */
   avoid(points: readonly Point[], weight = 1): void {
-    for (const one of points) this.include(square(one, 2));
+    for (const vertex of points) this.include(square(vertex, 2));
     this.lines.push(...segmentsOf(points).map((segment) => ({ ...segment, weight })));
   }
 
@@ -99,8 +104,12 @@ export class Sheet {
     let top = y;
     for (const { text: line, size, isBold, colour } of text.lines) {
       const font = { "font-size": size, "font-weight": isBold ? 650 : undefined };
-      const place = { x: tenth(x), y: tenth(top + size - 0.5), "text-anchor": align === "middle" ? align : undefined };
-      this.texts.push(element("text", { ...place, ...font, ...this.attributes({ fill: colour }) }, line));
+      const position = {
+        x: tenth(x),
+        y: tenth(top + size - 0.5),
+        "text-anchor": align === "middle" ? align : undefined,
+      };
+      this.texts.push(element("text", { ...position, ...font, ...this.attributes({ fill: colour }) }, line));
       top += size + leading;
     }
   }
@@ -110,19 +119,19 @@ export class Sheet {
   }
 
   /**
-   * Writes a label at the best of some places, of which earlier ones are preferred. If all of them are taken, it goes
-   * to the nearest free place, with a thin line to its subject.
+   * Writes a label at the best candidate position; earlier candidates are preferred. If all are occupied, the label
+   * goes to the nearest free position, with a thin line to its subject.
    */
-  label(text: TextBlock, subject: Point, places: readonly Box[]): void {
+  label(text: TextBlock, subject: Point, candidates: readonly Box[]): void {
     if (text.lines.length === 0) return;
-    const near = this.bestOf(places);
-    let box = near;
+    const bestCandidate = this.bestOf(candidates);
+    let box = bestCandidate;
     for (let gap = 12; box === undefined; gap *= 1.3)
       box = this.bestOf(Array.from({ length: 12 }, (_, hour) => beside(subject, compass(hour / 12), text, gap)));
-    const covered = this.linesUnder(box);
-    this.crowding += Math.min(1, covered) + (near === undefined ? 2 : 0);
-    if (covered > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
-    if (near === undefined) {
+    const linePenalty = this.linesUnder(box);
+    this.crowding += Math.min(1, linePenalty) + (bestCandidate === undefined ? 2 : 0);
+    if (linePenalty > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
+    if (bestCandidate === undefined) {
       const x = Math.min(Math.max(subject.x, box.x), box.x + box.width);
       const y = Math.min(Math.max(subject.y, box.y), box.y + box.height);
       this.line(subject, point(x, y), { stroke: text.lines[0]!.colour, weight: 0.7 }, 0.3);
@@ -137,23 +146,24 @@ export class Sheet {
     this.below.push({ tag: "g", attributes: { transform: `translate(${xy(point(x, y))})` }, children: other.shapes });
   }
 
-  private bestOf(places: readonly Box[]): Box | undefined {
-    let [best, least]: [Box | undefined, number] = [undefined, Infinity];
-    for (const [rank, box] of places.entries()) {
-      const room = padded(box, 2, 0);
-      if (rank >= least || this.taken.some((one) => overlaps(one, room))) continue;
-      const excess = union([this.bounds, box]).width - Math.max(this.widthMax, this.bounds.width);
+  private bestOf(candidates: readonly Box[]): Box | undefined {
+    let [best, bestCost]: [Box | undefined, number] = [undefined, Infinity];
+    for (const [rank, box] of candidates.entries()) {
+      const paddedBox = padded(box, 2, 0);
+      if (rank >= bestCost || this.taken.some((reservedBox) => overlaps(reservedBox, paddedBox))) continue;
+      const overflow = union([this.bounds, box]).width - Math.max(this.widthMax, this.bounds.width);
       // A label that nearly touches another line would seem to belong to it.
       const cost =
         rank +
         5 * Math.min(1, this.linesUnder(padded(box, 4.5, 0))) +
         40 * this.linesUnder(box) +
-        4 * Math.max(0, excess);
-      if (cost < least) [best, least] = [box, cost];
+        4 * Math.max(0, overflow);
+      if (cost < bestCost) [best, bestCost] = [box, cost];
     }
     return best;
   }
 
+  /** The total penalty of the lines that cross a box. */
   private linesUnder(box: Box): number {
     return sum(this.lines.filter((line) => touches(line, box)).map(({ weight = 1 }) => weight));
   }
@@ -173,12 +183,12 @@ export class Sheet {
   }
 }
 
-/** One kind of figure. */
+/** The renderer of one kind of figure, such as logs or a ring. */
 export interface Kind<Spec> {
-  /** Its name for screen readers. */
+  /** The kind's name, for screen readers. */
   readonly name: string;
-  /** Draws the frames of a strip, or a single figure, so that the same thing has the same place in each. */
+  /** Draws each frame (panel) of a figure on its own sheet, so that an item has the same position in all of them. */
   draw(frames: readonly Spec[], width: number): readonly Sheet[];
-  /** The lines of the text form. */
+  /** Describes a frame as lines of plain text. */
   describe(spec: Spec): readonly string[];
 }

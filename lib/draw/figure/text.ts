@@ -25,32 +25,34 @@ export interface TextBlock {
   readonly height: number;
 }
 
-/** `textWidth` is an upper bound. Texts in figures have padding around them, so a closer estimate is safe. */
-const closer = 0.93;
+/** Scales down `textWidth`, which is an upper bound. Texts in figures have padding, so a tighter estimate is safe. */
+const widthFactor = 0.93;
+/** The gap between two lines of text, in pixels. */
 export const leading = 3;
 
-export const largest = (values: readonly number[], least = 0): number =>
-  values.reduce((most, value) => Math.max(most, value), least);
+export const largest = (values: readonly number[], lowerBound = 0): number =>
+  values.reduce((max, value) => Math.max(max, value), lowerBound);
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Wraps a text into lines of similar length. No text makes an empty block. */
-export function block(words: Words | undefined, font: Font, colour: Colour, widthMax = Infinity): TextBlock {
+/** Wraps a text into lines of similar length. An undefined or empty text gives an empty block. */
+export function block(content: Words | undefined, font: Font, colour: Colour, maxWidth = Infinity): TextBlock {
   const { size, isBold } = fonts[font];
-  const wrap = (text: string, width: number): readonly string[] => wrapped(text, width, size * closer, isBold);
-  const balanced = (text: string): readonly string[] => {
-    const count = wrap(text, widthMax).length;
-    const share = [0.6, 0.7, 0.8, 0.9].find((one) => wrap(text, widthMax * one).length === count) ?? 1;
-    return wrap(text, widthMax * share);
+  const wrap = (text: string, width: number): readonly string[] => wrapped(text, width, size * widthFactor, isBold);
+  const wrapEvenly = (text: string): readonly string[] => {
+    const lineCount = wrap(text, maxWidth).length;
+    const widthFraction =
+      [0.6, 0.7, 0.8, 0.9].find((fraction) => wrap(text, maxWidth * fraction).length === lineCount) ?? 1;
+    return wrap(text, maxWidth * widthFraction);
   };
-  const texts = words === undefined || words === "" ? [] : String(words).split("\n").flatMap(balanced);
+  const texts = content === undefined || content === "" ? [] : String(content).split("\n").flatMap(wrapEvenly);
   return {
     lines: texts.map((text) => ({ text, size, isBold, colour })),
-    width: Math.ceil(largest(texts.map((text) => textWidth(text, size * closer, isBold)))),
+    width: Math.ceil(largest(texts.map((text) => textWidth(text, size * widthFactor, isBold)))),
     height: texts.length * (size + leading),
   };
 }
 
-/** Blocks one below the other. */
+/** Joins blocks vertically into one. */
 export function stacked(...blocks: readonly TextBlock[]): TextBlock {
   return {
     lines: blocks.flatMap(({ lines }) => lines),
@@ -59,8 +61,8 @@ export function stacked(...blocks: readonly TextBlock[]): TextBlock {
   };
 }
 
-/** For the text form: `A (leader, down)`. */
+/** Appends the non-empty details in brackets, for a figure's plain text: `A (leader, down)`. */
 export function withDetails(subject: Words, ...details: readonly (Words | false | undefined)[]): string {
-  const given = details.filter((one) => one !== undefined && one !== false && one !== "");
-  return `${subject}${given.length === 0 ? "" : ` (${given.join(", ")})`}`.replaceAll("\n", " ");
+  const nonEmptyDetails = details.filter((detail) => detail !== undefined && detail !== false && detail !== "");
+  return `${subject}${nonEmptyDetails.length === 0 ? "" : ` (${nonEmptyDetails.join(", ")})`}`.replaceAll("\n", " ");
 }

@@ -1,7 +1,10 @@
-/** The types that all kinds of figure share, and the form in which the course's page gets a figure. */
+/** The types that all kinds of figure share, and the format in which a figure is sent to the course's page. */
 import type { Picture } from "../drawing";
 
-/** `focus` marks the one thing to look at. A number is a hue of the nodes' palette: 0 is the colour of node A. */
+/**
+ * The colour of an item in a figure. `focus` highlights the item to look at. A number is an index into the nodes'
+ * palette: 0 is the colour of node A.
+ */
 export type Tone = "plain" | "focus" | "good" | "bad" | "warn" | "faded" | number;
 
 /** A text in a figure. It is wrapped where necessary, and at each "\n". */
@@ -12,9 +15,9 @@ export type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] 
 
 /** The texts around a figure. */
 export type FigureOptions = Optional<{
-  /** The claim that the figure makes, below it. */
+  /** The sentence below the figure that states its point. */
   caption: string;
-  /** A heading, above it. */
+  /** A heading above the figure. */
   title: Words;
   /** A remark in small type, as the last part of the picture. */
   note: Words;
@@ -25,16 +28,16 @@ export type ArrowStyle = Optional<{ text: Words; tone: Tone; dashed: boolean; lo
 
 export const figureMimeType = "application/vnd.distlab.figure+json";
 
-/** A figure as SVG without its caption, which a page sets as text. */
+/** A figure as SVGs for wide and narrow screens. The caption is separate, because the page renders it as HTML. */
 export interface FigureLayouts {
   readonly wide: string;
-  /** For a phone. Missing if `wide` fits there too. */
+  /** The SVG for a phone. Missing if `wide` fits there too. */
   readonly narrow?: string;
   readonly caption?: string;
 }
 
-/** A picture of one idea. */
+/** An explanatory illustration, as the methods of `figure` return it. */
 export interface Figure extends Picture {
-  /** This figure and those that follow it in an animation, all of one size, so that nothing jumps between them. */
+  /** Renders this figure and the following ones as the steps of an animation, all of one size so that nothing jumps. */
   toAnimation(following: readonly Figure[]): readonly FigureLayouts[];
 }

@@ -1,4 +1,7 @@
-/** Paints the machines at one moment: the still picture and the moving one are the same shapes. */
+/**
+ * Paints one moment of the machines view as SVG shapes: a box per node, a line per link and a dot per message. The
+ * static picture and the page's animation both use these shapes.
+ */
 import { letters } from "../canvas";
 import type { Shape } from "../element";
 import { element, written } from "../element";
@@ -13,25 +16,28 @@ import type { Box, Places, Spot } from "./places";
 import { between, room } from "./places";
 import { namedItemsMost } from "./scene";
 
-const line = (from: Spot, to: Spot): string =>
+const linePath = (from: Spot, to: Spot): string =>
   `M${written(from.x)} ${written(from.y)}L${written(to.x)} ${written(to.y)}`;
 
-function cross({ x, y }: Spot, size: number): Shape {
+function paintCross({ x, y }: Spot, size: number): Shape {
   const d = `M${written(x - size)} ${written(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;
   return element("path", { ...stroked("bad"), d, "stroke-width": 2.5, "stroke-linecap": "round" });
 }
 
 /** Truncates a text to a width, allowing for the fact that `fitted` assumes a wider font than most readers have. */
-const within = (text: string, width: number, size = 11.5): string => fitted(text, width, size * 0.9);
+const truncate = (text: string, width: number, size = 11.5): string => fitted(text, width, size * 0.9);
 
-/** The lines between the machines. A cut is a red wall across one; where messages still pass one way, half a wall. */
+/**
+ * Paints the links between the machines. A cut link gets a red bar across it, or half a bar if only one direction is
+ * cut.
+ */
 export function paintLinks(links: readonly Link[], { boxes }: Places): readonly Shape[] {
   return links.flatMap(({ ends, there, back }) => {
     const [from, to] = [boxes[ends[0]]!, boxes[ends[1]]!];
-    const d = line(from, to);
+    const d = linePath(from, to);
     if (there.length + back.length === 0)
       return element("path", { ...stroked("soft"), d, opacity: links.length > 12 ? 0.15 : 0.3, "stroke-width": 1.5 });
-    const wall = line(
+    const barrierPath = linePath(
       between(from, to, 0.5, there.length > 0 ? 13 : 0),
       between(from, to, 0.5, back.length > 0 ? -13 : 0),
     );
@@ -39,22 +45,28 @@ export function paintLinks(links: readonly Link[], { boxes }: Places): readonly 
       "g",
       { ...stroked("bad"), "data-cut": ends.join(" ") },
       element("path", { d, opacity: 0.6, "stroke-width": 1.5, "stroke-dasharray": "3 5" }),
-      element("path", { d: wall, "stroke-width": 4, "stroke-linecap": "round" }),
+      element("path", { d: barrierPath, "stroke-width": 4, "stroke-linecap": "round" }),
     );
   });
 }
 
-/** The most layers drawn in a stack; beyond that, only its count grows. */
-const layersMost = 30;
+/** The maximum number of items drawn in a pile. For a longer list, only the count below the pile grows. */
+const maxPileItems = 30;
 
-/** A list as a pile in a tray, with its name and length below. */
+/** Paints a list from a node's state as a pile of items in an open box, with the list's name and length below. */
 function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number, height: number): Shape {
   const { name, length, items, isNew } = stack;
-  const layers = Math.min(length, layersMost);
-  const each = Math.min(15, height / Math.max(layers, height >= 60 ? namedItemsMost : 2));
-  const pile = Array.from({ length: layers }, (_, at) => {
-    const top = y - (at + 1) * each;
-    const box = { x: x - width / 2 + 3, y: top, width: width - 6, height: each - Math.min(2, each / 4), rx: 2 };
+  const itemCount = Math.min(length, maxPileItems);
+  const itemHeight = Math.min(15, height / Math.max(itemCount, height >= 60 ? namedItemsMost : 2));
+  const pile = Array.from({ length: itemCount }, (_, index) => {
+    const top = y - (index + 1) * itemHeight;
+    const box = {
+      x: x - width / 2 + 3,
+      y: top,
+      width: width - 6,
+      height: itemHeight - Math.min(2, itemHeight / 4),
+      rx: 2,
+    };
     const text = {
       ...filled("panel"),
       ...letters.strong,
@@ -63,38 +75,38 @@ function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number,
       "font-size": 10.5,
       "text-anchor": "middle",
     };
-    const item = each >= 15 ? items[at] : undefined;
+    const item = itemHeight >= 15 ? items[index] : undefined;
     return [
       element("rect", { ...filled(colour), ...box }),
-      item !== undefined && element("text", text, within(item, width - 10)),
+      item !== undefined && element("text", text, truncate(item, width - 10)),
     ];
   });
-  const tray = `M${written(x - width / 2)} ${written(y - height)}v${height + 1}h${written(width)}v${-height - 1}`;
-  const number = String(length);
+  const containerPath = `M${written(x - width / 2)} ${written(y - height)}v${height + 1}h${written(width)}v${-height - 1}`;
+  const countText = String(length);
   return element(
     "g",
     { "data-stack": name },
-    element("path", { ...stroked("soft"), d: tray, fill: "none", opacity: 0.45, "stroke-linejoin": "round" }),
+    element("path", { ...stroked("soft"), d: containerPath, fill: "none", opacity: 0.45, "stroke-linejoin": "round" }),
     ...pile.flat(),
     element(
       "text",
       { ...filled("soft"), x, y: y + 15, "text-anchor": "middle" },
-      `${within(spaced(name), width + 4 - textWidth(`: ${number}`, 10.5, true))}: `,
-      element("tspan", { ...filled(isNew ? "accent" : "ink"), ...letters.strong }, number),
+      `${truncate(spaced(name), width + 4 - textWidth(`: ${countText}`, 10.5, true))}: `,
+      element("tspan", { ...filled(isNew ? "accent" : "ink"), ...letters.strong }, countText),
     ),
   );
 }
 
 function paintField({ name, value, isNew }: ShownField, { x, width }: Box, y: number): readonly Shape[] {
-  const inner = width - 18;
-  const shown = within(value, Math.max(inner / 2, inner - textWidth(spaced(name), 10.5) - 8));
-  const label = within(spaced(name), inner - textWidth(shown, 10.5, true) - 4);
+  const innerWidth = width - 18;
+  const valueText = truncate(value, Math.max(innerWidth / 2, innerWidth - textWidth(spaced(name), 10.5) - 8));
+  const label = truncate(spaced(name), innerWidth - textWidth(valueText, 10.5, true) - 4);
   return [
-    element("text", { ...filled("soft"), x: x - inner / 2, y }, label),
+    element("text", { ...filled("soft"), x: x - innerWidth / 2, y }, label),
     element(
       "text",
-      { ...filled(isNew ? "accent" : "ink"), ...letters.strong, x: x + inner / 2, y, "text-anchor": "end" },
-      shown,
+      { ...filled(isNew ? "accent" : "ink"), ...letters.strong, x: x + innerWidth / 2, y, "text-anchor": "end" },
+      valueText,
     ),
   ];
 }
@@ -103,19 +115,19 @@ function paintContents({ role, fields, stacks, colour }: Machine, box: Box): rea
   const { x, y, width, height } = box;
   const top = y - height / 2 + room.name;
   // Show `decided` first: it is the most important field.
-  const chosen = fields.toSorted((one, other) => Number(other.name === "decided") - Number(one.name === "decided"));
-  const each = (width - 24) / Math.max(1, box.stacks);
+  const sortedFields = fields.toSorted((a, b) => Number(b.name === "decided") - Number(a.name === "decided"));
+  const stackWidth = (width - 24) / Math.max(1, box.stacks);
   return [
-    element("text", { ...filled("soft"), x, y: top + 7, "text-anchor": "middle" }, within(role, width - 10)),
-    ...chosen
+    element("text", { ...filled("soft"), x, y: top + 7, "text-anchor": "middle" }, truncate(role, width - 10)),
+    ...sortedFields
       .slice(0, box.fields)
-      .flatMap((field, at) => paintField(field, box, top + (box.hasRole ? room.role : 0) + at * room.field + 11)),
-    ...stacks.slice(0, box.stacks).map((stack, at) => {
-      const foot = {
-        x: x + (at - (box.stacks - 1) / 2) * (each + 4),
+      .flatMap((field, index) => paintField(field, box, top + (box.hasRole ? room.role : 0) + index * room.field + 11)),
+    ...stacks.slice(0, box.stacks).map((stack, index) => {
+      const bottomCentre = {
+        x: x + (index - (box.stacks - 1) / 2) * (stackWidth + 4),
         y: y + height / 2 - room.below - room.caption + 3,
       };
-      return paintStack(stack, nodeColour(colour), foot, each - 4, box.stackHeight);
+      return paintStack(stack, nodeColour(colour), bottomCentre, stackWidth - 4, box.stackHeight);
     }),
   ];
 }
@@ -126,19 +138,19 @@ export function paintMachine(machine: Machine, box: Box): Shape {
   const { x, y, width, height } = box;
   const colour = condition === "down" ? "bad" : condition === "paused" ? "soft" : nodeColour(machine.colour);
   const weight = weightOf(role || name);
-  const frame = (more: number): Shape["attributes"] => ({
-    x: x - width / 2 - more,
-    y: y - height / 2 - more,
-    width: width + 2 * more,
-    height: height + 2 * more,
-    rx: 10 + more,
+  const frame = (padding: number): Shape["attributes"] => ({
+    x: x - width / 2 - padding,
+    y: y - height / 2 - padding,
+    width: width + 2 * padding,
+    height: height + 2 * padding,
+    rx: 10 + padding,
   });
-  const isBare = !box.hasRole && box.fields + box.stacks === 0 && condition === "up";
-  const middle = { ...letters.strong, x, "text-anchor": "middle" };
-  const word = (text: string, at: number): Shape =>
-    element("text", { ...filled(colour), ...middle, class: "halo", y: at }, text);
+  const hasOnlyName = !box.hasRole && box.fields + box.stacks === 0 && condition === "up";
+  const centredStyle = { ...letters.strong, x, "text-anchor": "middle" };
+  const paintStatus = (text: string, baselineY: number): Shape =>
+    element("text", { ...filled(colour), ...centredStyle, class: "halo", y: baselineY }, text);
   const top = y - height / 2;
-  const isLow = height < 76;
+  const isShort = height < 76;
   return element(
     "g",
     { "data-machine": name },
@@ -152,85 +164,89 @@ export function paintMachine(machine: Machine, box: Box): Shape {
     }),
     element(
       "text",
-      { ...filled(colour), ...middle, y: isBare ? y + 5 : top + 20, "font-size": 14 },
-      within(name, width - 12, 15),
+      { ...filled(colour), ...centredStyle, y: hasOnlyName ? y + 5 : top + 20, "font-size": 14 },
+      truncate(name, width - 12, 15),
     ),
     ...(condition === "down"
       ? [
-          cross(isLow ? { x: x - 21, y: top + 35 } : { x, y: y + 2 }, isLow ? 4 : 8),
-          word("down", isLow ? top + 39 : y + 28),
+          paintCross(isShort ? { x: x - 21, y: top + 35 } : { x, y: y + 2 }, isShort ? 4 : 8),
+          paintStatus("down", isShort ? top + 39 : y + 28),
         ]
       : paintContents(machine, box)),
-    condition === "paused" && word("paused", top + height + 4),
+    condition === "paused" && paintStatus("paused", top + height + 4),
   );
 }
 
-/** Messages keep to the right of their link, so that two that meet are both seen. */
-const lane = 7;
+/** How far to the right of its link a message is drawn, so that messages in opposite directions do not overlap. */
+const dotOffset = 7;
 
 /** The coordinates of a message's dot. */
 export function spotOf({ arrow, share }: Point, { boxes }: Places): Spot {
-  return between(boxes[arrow.from]!, boxes[arrow.to]!, share, lane);
+  return between(boxes[arrow.from]!, boxes[arrow.to]!, share, dotOffset);
 }
 
 type Rectangle = Spot & { readonly width: number; readonly height: number };
 
-const overlap = (one: Rectangle, other: Rectangle): boolean =>
-  Math.abs(one.x - other.x) < (one.width + other.width) / 2 &&
-  Math.abs(one.y - other.y) < (one.height + other.height) / 2;
+const overlap = (a: Rectangle, b: Rectangle): boolean =>
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
 /**
  * Positions a message's label beside its dot, and as near to it as the boxes allow. A label for which there is no room
  * is left out.
  */
-function labelPlace(point: Point, text: string, places: Places, taken: readonly Rectangle[]): Rectangle | undefined {
-  const [from, to] = [places.boxes[point.arrow.from]!, places.boxes[point.arrow.to]!];
+function findLabelBox(
+  point: Point,
+  text: string,
+  layout: Places,
+  labelBoxes: readonly Rectangle[],
+): Rectangle | undefined {
+  const [from, to] = [layout.boxes[point.arrow.from]!, layout.boxes[point.arrow.to]!];
   const size = { width: textWidth(text, 10.5, true) + 6, height: 15 };
   const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
-  const aside = lane + 7 + (dy * size.width + dx * size.height) / (2 * Math.sqrt(dx * dx + dy * dy));
-  const beside = Array.from({ length: 41 }, (_, nearer) =>
-    between(from, to, point.share + (nearer / 40) * (0.5 - point.share), aside),
+  const sideOffset = dotOffset + 7 + (dy * size.width + dx * size.height) / (2 * Math.sqrt(dx * dx + dy * dy));
+  const candidates = Array.from({ length: 41 }, (_, step) =>
+    between(from, to, point.share + (step / 40) * (0.5 - point.share), sideOffset),
   );
-  // Between two boxes that stand close together, it goes above or below them.
-  const clear = dy === 0 ? [between(from, to, 0.5, Math.max(from.height, to.height) / 2 + 16)] : [];
-  for (const spot of [...beside, ...clear]) {
-    const place = { ...spot, ...size };
-    const isInside = place.x > size.width / 2 && place.x < places.width - size.width / 2;
-    if (!isInside || places.boxes.some((box) => overlap(box, { ...place, width: size.width + 8 }))) continue;
-    return taken.some((other) => overlap(other, place)) ? undefined : place;
+  // If two boxes side by side leave no room between them, the label goes above or below them.
+  const fallbacks = dy === 0 ? [between(from, to, 0.5, Math.max(from.height, to.height) / 2 + 16)] : [];
+  for (const position of [...candidates, ...fallbacks]) {
+    const labelBox = { ...position, ...size };
+    const isInside = labelBox.x > size.width / 2 && labelBox.x < layout.width - size.width / 2;
+    if (!isInside || layout.boxes.some((box) => overlap(box, { ...labelBox, width: size.width + 8 }))) continue;
+    return labelBoxes.some((other) => overlap(other, labelBox)) ? undefined : labelBox;
   }
   return undefined;
 }
 
-/** Each message as a point in its sender's colour, with a trail; a lost one as a red cross. */
-export function paintPoints(points: readonly Point[], machines: readonly Machine[], places: Places): readonly Shape[] {
-  const taken: Rectangle[] = [];
-  const byImportance = points.toSorted(
-    (one, other) => Number(one.state === "on its way") - Number(other.state === "on its way"),
-  );
-  const painted = byImportance.map((point) => {
+/** Paints each message as a dot in its sender's colour, with a trail. A lost message is a red cross. */
+export function paintPoints(points: readonly Point[], machines: readonly Machine[], layout: Places): readonly Shape[] {
+  const labelBoxes: Rectangle[] = [];
+  const byImportance = points.toSorted((a, b) => Number(a.state === "on its way") - Number(b.state === "on its way"));
+  const messageShapes = byImportance.map((point) => {
     const { arrow, label, state } = point;
     const colour = state === "lost" ? "bad" : nodeColour(machines[arrow.from]!.colour);
-    const spot = spotOf(point, places);
+    const position = spotOf(point, layout);
     const text = state === "lost" ? `${label} is lost`.trim() : label;
-    const place = labelPlace(point, text, places, taken);
-    if (place) taken.push(place);
+    const labelBox = findLabelBox(point, text, layout, labelBoxes);
+    if (labelBox) labelBoxes.push(labelBox);
     const trail = {
-      d: line(spotOf({ ...point, share: 0 }, places), spot),
+      d: linePath(spotOf({ ...point, share: 0 }, layout), position),
       "stroke-width": 2,
       "stroke-linecap": "round",
     };
-    const dot = { cx: spot.x, cy: spot.y, r: 6.5, "stroke-width": 1.5 };
-    const words = { ...filled(colour), ...letters.strong, class: "halo", "text-anchor": "middle" };
+    const dot = { cx: position.x, cy: position.y, r: 6.5, "stroke-width": 1.5 };
+    const labelStyle = { ...filled(colour), ...letters.strong, class: "halo", "text-anchor": "middle" };
     return {
       way: element(
         "g",
         { "data-point": state },
         element("path", { ...stroked(colour), ...trail, opacity: state === "arrives" ? 0.9 : 0.35 }),
-        state === "lost" ? cross(spot, 5.5) : element("circle", { ...filled(colour), ...stroked("bg"), ...dot }),
+        state === "lost"
+          ? paintCross(position, 5.5)
+          : element("circle", { ...filled(colour), ...stroked("bg"), ...dot }),
       ),
-      label: place ? [element("text", { ...words, x: place.x, y: place.y + 4 }, text)] : [],
+      label: labelBox ? [element("text", { ...labelStyle, x: labelBox.x, y: labelBox.y + 4 }, text)] : [],
     };
   });
-  return [...painted.map(({ way }) => way), ...painted.flatMap(({ label }) => label)];
+  return [...messageShapes.map(({ way }) => way), ...messageShapes.flatMap(({ label }) => label)];
 }

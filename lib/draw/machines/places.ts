@@ -1,7 +1,11 @@
-/** The layout of the machines view: tiers in rows, peers in a ring. With less room, each box shows less. Pure. */
+/**
+ * The layout of the machines view, which draws each node as a box. Tiers (such as clients, servers and databases) go in
+ * rows or columns, and peers in a ring. With less space, each box shows less detail. Pure.
+ */
 import type { MachinesModel } from "./moment";
 import type { Scene } from "./scene";
 
+/** A point, in pixels. */
 export interface Spot {
   readonly x: number;
   readonly y: number;
@@ -11,27 +15,29 @@ export interface Spot {
 export interface Box extends Spot {
   readonly width: number;
   readonly height: number;
-  /** Whether it has a line for its role, and how many for fields. */
+  /** Whether the box has a line for the node's role. */
   readonly hasRole: boolean;
+  /** The number of lines for fields of the node's state. */
   readonly fields: number;
-  /** How many stacks it has room for, and how high they may grow. */
+  /** How many of the node's lists the box can show, each as a pile of at most `stackHeight` pixels. */
   readonly stacks: number;
   readonly stackHeight: number;
 }
 
+/** The size of the picture, and each node's box. */
 export interface Places {
   readonly width: number;
   readonly height: number;
   readonly boxes: readonly Box[];
 }
 
-/** Heights within a box. */
+/** The heights of the parts of a box, in pixels. `below` is the bottom padding. */
 export const room = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as const;
 
-type Detail = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
+type DetailLevel = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
 
 /** Levels of detail for a box, from everything to only its name. */
-const details: readonly Detail[] = [
+const detailLevels: readonly DetailLevel[] = [
   { width: 148, fields: 3, stacks: 2, stackHeight: 60 },
   { width: 116, fields: 2, stacks: 1, stackHeight: 30 },
   { width: 92, fields: 1, stacks: 1, stackHeight: 16 },
@@ -39,106 +45,121 @@ const details: readonly Detail[] = [
 ];
 
 const margin = 14;
-const heightMost = 560;
+const maxPictureHeight = 560;
 
-/** Each box as large as the run will need it, so that nothing moves while it plays. */
-function boxesOf({ machines, states, steps }: MachinesModel, detail: Detail): readonly Box[] {
-  const all = [...states, ...steps.flatMap(({ changes }) => changes)];
-  return machines.names.map((name, lane) => {
-    const own = all.filter((state) => state.lane === lane);
-    const lists = new Set(machines.stacks.flatMap(([, at, field]) => (at === lane ? [field] : [])));
-    const values = own.flatMap(({ fields }) => fields);
+/** Sizes each box for the most that it shows during the run, so that nothing moves during playback. */
+function boxesOf({ machines, states, steps }: MachinesModel, detail: DetailLevel): readonly Box[] {
+  const allStates = [...states, ...steps.flatMap(({ changes }) => changes)];
+  return machines.names.map((name, nodeIndex) => {
+    const nodeStates = allStates.filter((state) => state.lane === nodeIndex);
+    const lists = new Set(machines.stacks.flatMap(([, owner, field]) => (owner === nodeIndex ? [field] : [])));
+    const values = nodeStates.flatMap(({ fields }) => fields);
     const names = new Set(values.flatMap(([field]) => (lists.has(field) || field === "role" ? [] : [field])));
-    const roles = [...own.map(({ role }) => role), ...values.map(([field, value]) => field === "role" && value)];
+    const roles = [...nodeStates.map(({ role }) => role), ...values.map(([field, value]) => field === "role" && value)];
     const hasRole = roles.some((role) => role && role !== name);
     const [fields, stacks] = [Math.min(detail.fields, names.size), Math.min(detail.stacks, lists.size)];
-    const text = room.name + (hasRole ? room.role : 0) + fields * room.field + room.below;
-    const height = Math.max(50, text + (stacks > 0 ? detail.stackHeight + room.caption + 2 : 0));
+    const textHeight = room.name + (hasRole ? room.role : 0) + fields * room.field + room.below;
+    const height = Math.max(50, textHeight + (stacks > 0 ? detail.stackHeight + room.caption + 2 : 0));
     return { x: 0, y: 0, width: detail.width, height, hasRole, fields, stacks, stackHeight: detail.stackHeight };
   });
 }
 
-/** The nodes by their distance from the sources; undefined where two of one row talk to each other. */
+/**
+ * Groups the nodes into tiers by their distance in links from the nodes that send first. Returns undefined if more than
+ * two nodes form no tiers, for example because two nodes of one tier exchange messages.
+ */
 export function rowsOf({ names, sources, links }: Scene): readonly (readonly number[])[] | undefined {
-  const rows = [sources];
-  let left = [...names.keys()].filter((lane) => !sources.includes(lane));
-  while (left.length > 0) {
-    const last = rows.at(-1)!;
-    const next = left.filter((lane) =>
-      links.some((link) => link.includes(lane) && link.some((end) => last.includes(end))),
+  const tiers = [sources];
+  let remaining = [...names.keys()].filter((nodeIndex) => !sources.includes(nodeIndex));
+  while (remaining.length > 0) {
+    const last = tiers.at(-1)!;
+    const next = remaining.filter((nodeIndex) =>
+      links.some((link) => link.includes(nodeIndex) && link.some((end) => last.includes(end))),
     );
-    const row = next.length > 0 ? next : left;
-    rows.push(row);
-    left = left.filter((lane) => !row.includes(lane));
+    const tier = next.length > 0 ? next : remaining;
+    tiers.push(tier);
+    remaining = remaining.filter((nodeIndex) => !tier.includes(nodeIndex));
   }
-  const talks = rows.some((row) => links.some((link) => link.every((end) => row.includes(end))));
-  if (!talks && rows.length > 1) return rows;
-  return names.length <= 2 ? names.map((_, lane) => [lane]) : undefined;
+  const hasLinkWithinTier = tiers.some((tier) => links.some((link) => link.every((end) => tier.includes(end))));
+  if (!hasLinkWithinTier && tiers.length > 1) return tiers;
+  return names.length <= 2 ? names.map((_, nodeIndex) => [nodeIndex]) : undefined;
 }
 
-const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
+const sum = (sizes: readonly number[]): number => sizes.reduce((total, size) => total + size, 0);
 
 /** Lays the tiers out as columns, from left to right; undefined if they do not fit. */
-function across(
+function layOutHorizontally(
   boxes: readonly Box[],
-  rows: readonly (readonly number[])[],
+  tiers: readonly (readonly number[])[],
   width: number,
   isLow: boolean,
 ): Places | undefined {
   const size = boxes[0]!.width;
-  const gap = Math.min(260, (width - (isLow ? 1 : 3) * margin - rows.length * size) / Math.max(1, rows.length - 1));
-  const heights = rows.map((row) => sum(row.map((lane) => boxes[lane]!.height + 44)) - 44);
+  const gap = Math.min(260, (width - (isLow ? 1 : 3) * margin - tiers.length * size) / Math.max(1, tiers.length - 1));
+  const heights = tiers.map((tier) => sum(tier.map((nodeIndex) => boxes[nodeIndex]!.height + 44)) - 44);
   const height = Math.max(isLow ? 0 : 150, ...heights) + 4 * margin;
-  if (gap < (isLow ? 24 : 110) || height > heightMost) return undefined;
-  const placed = [...boxes];
-  for (const [at, row] of rows.entries()) {
-    let top = (height - heights[at]!) / 2;
-    for (const lane of row) {
-      const box = boxes[lane]!;
-      placed[lane] = { ...box, x: width / 2 + (at - (rows.length - 1) / 2) * (size + gap), y: top + box.height / 2 };
+  if (gap < (isLow ? 24 : 110) || height > maxPictureHeight) return undefined;
+  const placedBoxes = [...boxes];
+  for (const [index, tier] of tiers.entries()) {
+    let top = (height - heights[index]!) / 2;
+    for (const nodeIndex of tier) {
+      const box = boxes[nodeIndex]!;
+      placedBoxes[nodeIndex] = {
+        ...box,
+        x: width / 2 + (index - (tiers.length - 1) / 2) * (size + gap),
+        y: top + box.height / 2,
+      };
       top += box.height + 44;
     }
   }
-  return { width, height, boxes: placed };
+  return { width, height, boxes: placedBoxes };
 }
 
 /** Lays the tiers out from top to bottom; undefined if they do not fit. */
-function downwards(boxes: readonly Box[], rows: readonly (readonly number[])[], width: number): Places | undefined {
-  const gap = rows.length > 2 ? 64 : 84;
-  const placed = [...boxes];
+function layOutVertically(
+  boxes: readonly Box[],
+  tiers: readonly (readonly number[])[],
+  width: number,
+): Places | undefined {
+  const gap = tiers.length > 2 ? 64 : 84;
+  const placedBoxes = [...boxes];
   let top = margin;
-  for (const row of rows) {
-    const each = Math.min(240, width / row.length);
-    const high = Math.max(...row.map((lane) => boxes[lane]!.height));
-    if (each < boxes[0]!.width + 10) return undefined;
-    for (const [at, lane] of row.entries())
-      placed[lane] = { ...boxes[lane]!, x: width / 2 + (at - (row.length - 1) / 2) * each, y: top + high / 2 };
-    top += high + gap;
+  for (const tier of tiers) {
+    const columnWidth = Math.min(240, width / tier.length);
+    const tierHeight = Math.max(...tier.map((nodeIndex) => boxes[nodeIndex]!.height));
+    if (columnWidth < boxes[0]!.width + 10) return undefined;
+    for (const [index, nodeIndex] of tier.entries())
+      placedBoxes[nodeIndex] = {
+        ...boxes[nodeIndex]!,
+        x: width / 2 + (index - (tier.length - 1) / 2) * columnWidth,
+        y: top + tierHeight / 2,
+      };
+    top += tierHeight + gap;
   }
   const height = top - gap + margin;
-  return height > heightMost ? undefined : { width, height, boxes: placed };
+  return height > maxPictureHeight ? undefined : { width, height, boxes: placedBoxes };
 }
 
-/** Lays the machines out in an ellipse, clockwise from the top, as flat as leaves room for the messages. */
-function ring(boxes: readonly Box[], width: number, most: number): Places | undefined {
+/** Lays the machines out clockwise from the top, in the flattest ellipse that leaves room for the messages. */
+function layOutRing(boxes: readonly Box[], width: number, maxHeight: number): Places | undefined {
   const gap = Math.max(10, Math.min(width / 8, 260 / boxes.length));
-  const angles = boxes.map((_, lane) => (2 * Math.PI * lane) / boxes.length);
-  const widest = Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
-  for (let down = 100; down < most; down += 10) {
-    const wide = Math.min(2 * down, ((width - boxes[0]!.width) / 2 - margin / 2) / widest);
-    const placed = boxes.map((box, lane) => ({
+  const angles = boxes.map((_, nodeIndex) => (2 * Math.PI * nodeIndex) / boxes.length);
+  const maxSine = Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
+  for (let radiusY = 100; radiusY < maxHeight; radiusY += 10) {
+    const radiusX = Math.min(2 * radiusY, ((width - boxes[0]!.width) / 2 - margin / 2) / maxSine);
+    const placedBoxes = boxes.map((box, nodeIndex) => ({
       ...box,
-      x: Math.round(width / 2 + wide * Math.sin(angles[lane]!)),
-      y: Math.round(-down * Math.cos(angles[lane]!)),
+      x: Math.round(width / 2 + radiusX * Math.sin(angles[nodeIndex]!)),
+      y: Math.round(-radiusY * Math.cos(angles[nodeIndex]!)),
     }));
-    const top = Math.min(...placed.map(({ y, height }) => y - height / 2)) - margin;
-    const height = Math.max(...placed.map(({ y, height: own }) => y + own / 2)) + margin - top;
-    if (height > most) break;
-    const isApart = (one: Box, other: Box): boolean =>
-      Math.abs(one.x - other.x) >= one.width + gap ||
-      Math.abs(one.y - other.y) >= (one.height + other.height) / 2 + gap;
-    if (placed.every((one, lane) => placed.slice(lane + 1).every((other) => isApart(one, other))))
-      return { width, height, boxes: placed.map((box) => ({ ...box, y: box.y - top })) };
+    const top = Math.min(...placedBoxes.map(({ y, height }) => y - height / 2)) - margin;
+    const height = Math.max(...placedBoxes.map(({ y, height: boxHeight }) => y + boxHeight / 2)) + margin - top;
+    if (height > maxHeight) break;
+    const isApart = (box: Box, other: Box): boolean =>
+      Math.abs(box.x - other.x) >= box.width + gap ||
+      Math.abs(box.y - other.y) >= (box.height + other.height) / 2 + gap;
+    if (placedBoxes.every((box, nodeIndex) => placedBoxes.slice(nodeIndex + 1).every((other) => isApart(box, other))))
+      return { width, height, boxes: placedBoxes.map((box) => ({ ...box, y: box.y - top })) };
   }
   return undefined;
 }
@@ -146,41 +167,46 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
 export interface Arrangement {
   /** The scene that determines the machines' order, so that a changed run looks like its original. */
   readonly order?: Scene;
-  /** Whether height is scarce: then the rows stay side by side, with short links. */
+  /** Whether height is scarce: then the tiers stay side by side, with short links. */
   readonly isLow?: boolean;
 }
 
 /**
- * @param width the available width; where that is too little for names alone, the picture is wider, and has to shrink
+ * Lays out the machines in as much detail as fits.
+ * @param width the available width. If even the smallest boxes do not fit, the result is wider and must be scaled down.
  */
 export function placesOf(model: MachinesModel, width: number, arrangement: Arrangement = {}): Places {
   const { order = model.machines, isLow = false } = arrangement;
-  const rows = rowsOf(order);
-  // A ring needs its height for the links.
-  const sized = details.map((detail) =>
-    boxesOf(model, rows ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }),
+  const tiers = rowsOf(order);
+  // In a ring the piles are lower, to leave height for the links.
+  const boxesByDetail = detailLevels.map((detail) =>
+    boxesOf(model, tiers ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }),
   );
-  for (const boxes of rows ? sized : []) {
-    const places = across(boxes, rows!, width, isLow) ?? (isLow ? undefined : downwards(boxes, rows!, width));
-    if (places) return places;
+  for (const boxes of tiers ? boxesByDetail : []) {
+    const layout =
+      layOutHorizontally(boxes, tiers!, width, isLow) ?? (isLow ? undefined : layOutVertically(boxes, tiers!, width));
+    if (layout) return layout;
   }
-  for (let wider = 1; ; wider *= 1.25) {
-    for (const boxes of wider === 1 ? sized : sized.slice(-1)) {
-      const places = ring(boxes, width * wider, heightMost * wider);
-      if (places) return places;
+  for (let scale = 1; ; scale *= 1.25) {
+    for (const boxes of scale === 1 ? boxesByDetail : boxesByDetail.slice(-1)) {
+      const layout = layOutRing(boxes, width * scale, maxPictureHeight * scale);
+      if (layout) return layout;
     }
   }
 }
 
 /**
  * A point on the way from one box to another, from 0 at the edge of the first to 1 at the edge of the second.
- * @param aside the offset to the right of the direction of travel
+ * @param sideOffset the offset to the right of the direction of travel
  */
-export function between(from: Box, to: Box, share: number, aside = 0): Spot {
+export function between(from: Box, to: Box, progress: number, sideOffset = 0): Spot {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.sqrt(dx * dx + dy * dy);
-  const edge = ({ width, height }: Box): number =>
+  const edgeFraction = ({ width, height }: Box): number =>
     Math.min((width / 2 + 8) / Math.abs(dx), (height / 2 + 8) / Math.abs(dy));
-  const along = edge(from) + share * (1 - edge(from) - edge(to));
-  return { x: from.x + along * dx - (aside * dy) / length, y: from.y + along * dy + (aside * dx) / length };
+  const fraction = edgeFraction(from) + progress * (1 - edgeFraction(from) - edgeFraction(to));
+  return {
+    x: from.x + fraction * dx - (sideOffset * dy) / length,
+    y: from.y + fraction * dy + (sideOffset * dx) / length,
+  };
 }

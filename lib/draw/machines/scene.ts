@@ -1,4 +1,7 @@
-/** The data that the machines view needs, beyond the states and arrows that a player's model has. Plain JSON. */
+/**
+ * Builds the `Scene`: the extra data in a player's model for the machines view, which draws nodes as boxes, messages as
+ * dots and lists as stacks of items. Plain JSON.
+ */
 import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Scalings, Traced } from "../../trace/replay";
@@ -9,10 +12,13 @@ import type { Copy } from "../space/story";
 import { storyOf } from "../space/story";
 import { data } from "../words";
 
-/** Two nodes, as indices of a model's lanes. */
+/** Two nodes, each given by its lane: its index among the drawn nodes. */
 export type Pair = readonly [from: number, to: number];
 
-/** An arrow's message. Without an end, it is still on its way where the run ends. */
+/**
+ * The journey of one message. `endsAt` is missing if it is still in flight when the run ends, and `fate` unless it is
+ * lost.
+ */
 export type Flight = readonly [label: string, sentAt: number, endsAt?: number, fate?: Copy["fate"]];
 
 /**
@@ -22,7 +28,7 @@ export type StackChange = readonly [step: number, lane: number, field: string, l
 
 /** Links that are cut at step `from` and restored at step `until`. */
 export interface Outage {
-  /** The id of its cut in the trace. */
+  /** The id of the `cut` event in the trace. */
   readonly cut: number;
   readonly links: readonly Pair[];
   readonly from: number;
@@ -36,15 +42,17 @@ export interface Scene {
   readonly sources: readonly number[];
   /** Which nodes exchange messages anywhere in the run, each pair once. */
   readonly links: readonly Pair[];
-  /** One for each arrow of the layout. */
+  /** One flight for each message arrow of the diagram's layout, in the same order. */
   readonly flights: readonly Flight[];
   readonly stacks: readonly StackChange[];
   readonly outages: readonly Outage[];
-  /** Missing where the run is no simulation. */
+  /**
+   * The scale factors of load and latency over time. Missing if the run is not a simulation.
+   */
   readonly scalings?: Scalings;
 }
 
-/** The most items that a stack labels; more would be too thin. */
+/** The maximum length of a stack whose items are labelled. With more items, each is too thin for text. */
 export const namedItemsMost = 4;
 
 /** @param stepOf the step in which an event takes place */
@@ -61,21 +69,23 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
       if (!links.has(key)) links.set(key, pair);
     }
   }
-  // A cut in both directions is two events, and is seen whole from the first.
+  // A cut in both directions is two events at the same time. Both directions are shown from the first event on.
   const firstStep = (kind: "cut" | "heal", at: number): number =>
     stepOf(events.findIndex((event) => event.at === at && event.kind === kind));
   const programs = plan.nodes.map((node) => ownField(run.protocols, node)?.name);
-  const [[first] = [0]] = links.values();
-  const takesTime = messages.some(({ sentAt, copies }) => copies.some(({ at }) => at > sentAt));
-  const { latency, ...others } = run.scalings ?? {};
+  const [[firstSender] = [0]] = links.values();
+  const hasLatency = messages.some(({ sentAt, copies }) => copies.some(({ at }) => at > sentAt));
+  const { latency, ...otherScalings } = run.scalings ?? {};
   return {
     names: plan.nodes,
-    sources: programs.flatMap((program, lane) => (program === programs[first] ? [lane] : [])),
+    sources: programs.flatMap((program, lane) => (program === programs[firstSender] ? [lane] : [])),
     links: [...links.values()],
     flights: drawnCopies(plan).map(({ message, copy }): Flight => {
-      const sent = [plan.label(message), short(message.sentAt)] as const;
-      if (copy === undefined) return sent;
-      return copy.fate === "delivered" ? [...sent, short(copy.at)] : [...sent, short(copy.at), copy.fate];
+      const departure = [plan.label(message), roundTime(message.sentAt)] as const;
+      if (copy === undefined) return departure;
+      return copy.fate === "delivered"
+        ? [...departure, roundTime(copy.at)]
+        : [...departure, roundTime(copy.at), copy.fate];
     }),
     stacks: stacksOf(run, plan, laneOf, stepOf),
     outages: walls
@@ -84,12 +94,12 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
         const end = isHealed && to <= plan.to ? { until: firstStep("heal", to) } : {};
         return { cut, links: pairs.flatMap((pair) => pairOf(...pair)), from: firstStep("cut", from), ...end };
       }),
-    ...(latency ? { scalings: { ...others, ...(takesTime ? { latency } : {}) } } : {}),
+    ...(latency ? { scalings: { ...otherScalings, ...(hasLatency ? { latency } : {}) } } : {}),
   };
 }
 
 /** Rounds a time, which is only used to position a dot. */
-const short = (at: number): number => Math.round(at * 1000) / 1000;
+const roundTime = (at: number): number => Math.round(at * 1000) / 1000;
 
 function stacksOf(
   run: Traced,
@@ -98,33 +108,36 @@ function stacksOf(
   stepOf: (event: number) => number,
 ): readonly StackChange[] {
   const { events } = run.trace;
-  const all = changes(run).filter(({ event, node }) => laneOf.has(node) && events[event]!.at <= to);
-  const isEarlier = ({ event }: { readonly event: number }): boolean => events[event]!.at < from;
-  const lastEarlier = new Map(all.filter(isEarlier).map((change) => [change.node, change]));
-  const shown = [...laneOf].map(() => new Map<string, string>());
-  const found: StackChange[] = [];
-  for (const { event, node, view } of [...lastEarlier.values(), ...all.filter((change) => !isEarlier(change))]) {
+  const viewChanges = changes(run).filter(({ event, node }) => laneOf.has(node) && events[event]!.at <= to);
+  const isBeforeWindow = ({ event }: { readonly event: number }): boolean => events[event]!.at < from;
+  const lastBeforeWindow = new Map(viewChanges.filter(isBeforeWindow).map((change) => [change.node, change]));
+  const previousJson = [...laneOf].map(() => new Map<string, string>());
+  const stackChanges: StackChange[] = [];
+  for (const { event, node, view } of [
+    ...lastBeforeWindow.values(),
+    ...viewChanges.filter((change) => !isBeforeWindow(change)),
+  ]) {
     const lane = laneOf.get(node)!;
     const fields = view?.fields ?? {};
-    const lists = Object.keys(fields).filter((name) => Array.isArray(fields[name]));
-    for (const field of new Set([...lists, ...shown[lane]!.keys()])) {
+    const listFields = Object.keys(fields).filter((name) => Array.isArray(fields[name]));
+    for (const field of new Set([...listFields, ...previousJson[lane]!.keys()])) {
       const stack = stackOf(ownField(fields, field));
-      const key = JSON.stringify(stack);
-      if (shown[lane]!.get(field) !== key) found.push([stepOf(event), lane, field, ...stack]);
-      shown[lane]!.set(field, key);
+      const json = JSON.stringify(stack);
+      if (previousJson[lane]!.get(field) !== json) stackChanges.push([stepOf(event), lane, field, ...stack]);
+      previousJson[lane]!.set(field, json);
     }
   }
-  return found;
+  return stackChanges;
 }
 
 function stackOf(value: Data | undefined): [length: number, items?: string[]] {
   if (!Array.isArray(value)) return [-1];
   if (value.length === 0 || value.length > namedItemsMost) return [value.length];
-  const said = (item: Data): Data =>
+  const flattenItem = (item: Data): Data =>
     typeof item === "object" && item !== null
       ? Object.values(item)
           .map((part: Data) => data(part, 16))
           .join(" ")
       : item;
-  return [value.length, value.map((item: Data) => data(said(item), 16))];
+  return [value.length, value.map((item: Data) => data(flattenItem(item), 16))];
 }

@@ -1,4 +1,6 @@
-/** The static fallback of the machines view: one moment of the run, as a picture and as text. */
+/**
+ * The static fallback of a player's machines view (a box per node, a dot per message): one moment as SVG and as text.
+ */
 import { canvas, letters } from "../canvas";
 import { element, markup } from "../element";
 import type { PlayerModel } from "../player/model";
@@ -9,50 +11,58 @@ import { cutWords, machinesAt, machinesMoment, machineWords, pointsAt, pointWord
 import { paintLinks, paintMachine, paintPoints } from "./paint";
 import { placesOf } from "./places";
 
+/** A static picture of the machines. */
 export interface Still {
   readonly svg: string;
+  /** The picture's description, used as alt text and in a terminal. */
   readonly words: string;
 }
 
 const width = 720;
 
-/** The first midpoint between two steps with the most messages in flight plus items in stacks. */
-function busiest(model: MachinesModel): Position {
+/** Finds the moment, halfway between two steps, with the most messages in flight plus items in the nodes' lists. */
+function findBusiestMoment(model: MachinesModel): Position {
   const { steps } = model;
   let best = { index: 0, at: steps[0]!.at, isMoving: false };
-  let most = -1;
+  let bestScore = -1;
   for (const [index, { at }] of steps.entries()) {
-    const next = steps[index + 1]?.at ?? at;
-    if (next === at) continue;
-    const position = { index, at: (at + next) / 2, isMoving: true };
-    const points = pointsAt(model, position).length;
+    const nextTime = steps[index + 1]?.at ?? at;
+    if (nextTime === at) continue;
+    const position = { index, at: (at + nextTime) / 2, isMoving: true };
+    const messageCount = pointsAt(model, position).length;
     const stacks = machinesAt(model, index).flatMap((machine) => machine.stacks);
-    const seen = points && stacks.reduce((sum, { length }) => sum + length, points);
-    if (seen > most) [best, most] = [position, seen];
+    const score = messageCount && stacks.reduce((sum, { length }) => sum + length, messageCount);
+    if (score > bestScore) [best, bestScore] = [position, score];
   }
   return best;
 }
 
-/** @param isAtFirst whether it shows the step that the player opens with; if not, the busiest moment */
-export function stillOf(player: PlayerModel, isAtFirst: boolean): Still {
+/** @param showsOpeningStep whether to draw the step that the player opens with, instead of the busiest moment */
+export function stillOf(player: PlayerModel, showsOpeningStep: boolean): Still {
   const model = player as MachinesModel;
   const { first, steps, time } = model;
-  const position = isAtFirst ? { index: first, at: steps[first]!.at, isMoving: false } : busiest(model);
+  const position = showsOpeningStep
+    ? { index: first, at: steps[first]!.at, isMoving: false }
+    : findBusiestMoment(model);
   const moment = machinesMoment(model, position);
   const { machines, points, links } = moment;
-  const places = placesOf(model, width);
+  const layout = placesOf(model, width);
   const when = time === "ms" ? `at ${Math.round(position.at * 10) / 10} ms` : `after ${timeOf(model, position.index)}`;
   const title = `The machines ${when}`;
-  const facts = [...machines.map(machineWords), ...points.map((one) => pointWords(one, machines)), ...cutWords(moment)];
-  const caption = { ...filled("soft"), ...letters.tick, x: 12, y: places.height + 10 };
+  const facts = [
+    ...machines.map(machineWords),
+    ...points.map((point) => pointWords(point, machines)),
+    ...cutWords(moment),
+  ];
+  const caption = { ...filled("soft"), ...letters.tick, x: 12, y: layout.height + 10 };
   const picture = canvas(
-    { width: places.width, height: places.height + 22 },
+    { width: layout.width, height: layout.height + 22 },
     { title, description: `${facts.join(". ")}.` },
     new Set(drawnColours),
     [
-      ...paintLinks(links, places),
-      ...machines.map((machine, lane) => paintMachine(machine, places.boxes[lane]!)),
-      ...paintPoints(points, machines, places),
+      ...paintLinks(links, layout),
+      ...machines.map((machine, lane) => paintMachine(machine, layout.boxes[lane]!)),
+      ...paintPoints(points, machines, layout),
       element("text", caption, `${title}. Each box is a machine, and each dot is a message.`),
     ],
   );

@@ -1,4 +1,7 @@
-/** Builds a player's model from a run: its steps, each with state changes and log lines. */
+/**
+ * Builds a player's model from a run: its steps, each with state changes and log lines. Nodes are referred to by lane,
+ * their index among the drawn nodes.
+ */
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
@@ -15,10 +18,11 @@ import type { Searched } from "./find";
 import type { Landmark, LogLine, NodeState, PlayerModel, Step } from "./model";
 import { playerVersion } from "./model";
 
-/** Values longer than this are cut: the panel is narrow. */
-const valueLengthMax = 72;
+/** Longer values are truncated, because the player's state panel is narrow. */
+const maxValueLength = 72;
 
-interface Draft {
+/** A step that is still being built, and has no y coordinate yet. */
+interface StepDraft {
   readonly at: number;
   readonly event: number;
   readonly text: string;
@@ -31,18 +35,18 @@ interface Draft {
 
 /** @param first which event is shown at first: an index into `trace.events` */
 export function modelOf(run: Traced, plan: Plan, first: number): PlayerModel {
-  const maker = new Maker(run, plan);
-  for (const [index, event] of run.trace.events.entries()) maker.take(event, index);
-  const drafts = maker.drafts;
+  const builder = new StepBuilder(run, plan);
+  for (const [index, event] of run.trace.events.entries()) builder.take(event, index);
+  const drafts = builder.drafts;
   const layout = layoutOf(plan);
-  const heightOf = scaledHeights(plan);
-  const steps: Step[] = drafts.map(({ at, event, text, bad, changes: changed, log }) => ({
+  const yOfTime = scaledHeights(plan);
+  const steps: Step[] = drafts.map(({ at, event, text, bad, changes: stateChanges, log }) => ({
     at,
     event,
-    y: Math.round(heightOf(at) * 10) / 10,
+    y: Math.round(yOfTime(at) * 10) / 10,
     text,
     ...(bad ? { bad } : {}),
-    changes: changed,
+    changes: stateChanges,
     log,
   }));
   const stepOf = stepFinder(drafts);
@@ -56,59 +60,62 @@ export function modelOf(run: Traced, plan: Plan, first: number): PlayerModel {
     first: Math.max(0, stepOf(first)),
     ...(beyond.earlier || beyond.later ? { beyond } : {}),
     ...(landmarks.length > 0 ? { landmarks } : {}),
-    layout: withSteps(layout, stepOf),
+    layout: withStepIndices(layout, stepOf),
     machines: sceneOf(run, plan, stepOf),
-    states: maker.before,
+    states: builder.before,
     steps,
   };
 }
 
-/** All steps of a run, without drawing them. */
+/** All steps of a run without a layout, for searching. */
 export function stepsOf(run: Traced, names: readonly NodeId[] = run.trace.nodes): Searched {
-  const maker = new Maker(run, { nodes: names, from: -Infinity, to: Infinity });
-  for (const [index, event] of run.trace.events.entries()) maker.take(event, index);
-  return { names, steps: maker.drafts };
+  const builder = new StepBuilder(run, { nodes: names, from: -Infinity, to: Infinity });
+  for (const [index, event] of run.trace.events.entries()) builder.take(event, index);
+  return { names, steps: builder.drafts };
 }
 
-/** The most landmarks of each kind: the slider has no room for more. */
-const landmarksMost = 100;
+/** The maximum number of landmarks (notable events, marked on the player's slider) of each kind. */
+const maxLandmarksPerKind = 100;
 
 function landmarksOf(run: Traced, nodes: readonly NodeId[]): readonly Landmark[] {
   const { marks, walls } = storyOf(run);
-  const ofMarks = marks.flatMap(({ kind, event, node, text, words = `decides ${text}` }): Landmark | readonly [] => {
-    if (node !== undefined && !nodes.includes(node)) return [];
-    if (kind === "crash") return { kind, event, text: `${node} crashes` };
-    if (kind === "condition" && text === "paused") return { kind: "pause", event, text: `${node} pauses` };
-    if (kind === "role") return { kind: "leader", event, text: `${node} leads` };
-    if (kind === "decided") return { kind: "decision", event, text: `${node} ${words}` };
-    if (kind === "fail") return { kind: "broken", event, text: "a handler fails" };
-    return kind === "violation" ? { kind: "broken", event, text: "a property fails" } : [];
-  });
+  const markLandmarks = marks.flatMap(
+    ({ kind, event, node, text, words: decisionText = `decides ${text}` }): Landmark | readonly [] => {
+      if (node !== undefined && !nodes.includes(node)) return [];
+      if (kind === "crash") return { kind, event, text: `${node} crashes` };
+      if (kind === "condition" && text === "paused") return { kind: "pause", event, text: `${node} pauses` };
+      if (kind === "role") return { kind: "leader", event, text: `${node} leads` };
+      if (kind === "decided") return { kind: "decision", event, text: `${node} ${decisionText}` };
+      if (kind === "fail") return { kind: "broken", event, text: "a handler fails" };
+      return kind === "violation" ? { kind: "broken", event, text: "a property fails" } : [];
+    },
+  );
   const cuts = walls
     .filter((wall, index) => wall.from !== walls[index - 1]?.from)
     .map(({ event }): Landmark => ({ kind: "cut", event, text: "links are cut" }));
   const counts = new Map<string, number>();
-  return [...ofMarks, ...cuts]
-    .toSorted((one, other) => one.event - other.event)
-    .filter(({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1).get(kind)! <= landmarksMost);
+  return [...markLandmarks, ...cuts]
+    .toSorted((a, b) => a.event - b.event)
+    .filter(({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1).get(kind)! <= maxLandmarksPerKind);
 }
 
-/** The last step that had begun when an event took place. */
-function stepFinder(drafts: readonly Draft[]): (event: number) => number {
-  const begins = drafts.map((draft) => draft.event);
-  return (event) => begins.findLastIndex((begin) => begin <= event);
+/** Returns a function from an event's index to the index of the step that contains it, or -1 before the first step. */
+function stepFinder(drafts: readonly StepDraft[]): (event: number) => number {
+  const firstEvents = drafts.map((draft) => draft.event);
+  return (event) => firstEvents.findLastIndex((firstEvent) => firstEvent <= event);
 }
 
-function withSteps(layout: Layout, stepOf: (event: number) => number): Layout {
-  const moved = <Item extends { readonly event: number }>(items: readonly Item[]): readonly Item[] =>
+/** Replaces the event indices in a layout by step indices. */
+function withStepIndices(layout: Layout, stepOf: (event: number) => number): Layout {
+  const reindex = <Item extends { readonly event: number }>(items: readonly Item[]): readonly Item[] =>
     items.map((item) => ({ ...item, event: stepOf(item.event) }));
   const { highlight: _, ...rest } = layout;
   return {
     ...rest,
-    walls: moved(layout.walls),
-    bars: moved(layout.bars),
-    marks: moved(layout.marks),
-    labels: moved(layout.labels),
+    walls: reindex(layout.walls),
+    bars: reindex(layout.bars),
+    marks: reindex(layout.marks),
+    labels: reindex(layout.labels),
     arrows: layout.arrows.map((arrow) => ({
       ...arrow,
       sent: stepOf(arrow.sent),
@@ -118,8 +125,8 @@ function withSteps(layout: Layout, stepOf: (event: number) => number): Layout {
 }
 
 /** Groups a trace's events into steps. Events before the window only update the initial states. */
-class Maker {
-  readonly drafts: Draft[] = [];
+class StepBuilder {
+  readonly drafts: StepDraft[] = [];
   readonly before: NodeState[];
   private readonly laneOf: ReadonlyMap<NodeId, number>;
   private readonly shown: {
@@ -129,7 +136,7 @@ class Maker {
     values: Map<string, string>;
   }[];
   private readonly changes: ReadonlyMap<number, Change>;
-  /** Each node's last event before the window that has a view. */
+  /** For each node, the last skipped event that changed its view (its displayed role and fields). */
   private readonly passed = new Map<NodeId, readonly [event: TraceEvent, index: number]>();
   private begun = false;
 
@@ -149,10 +156,10 @@ class Maker {
     if (node !== undefined && !this.laneOf.has(node)) return;
     if (event.at < this.plan.from) return this.pass(event, index, node);
     if (!this.begun) this.begin();
-    const changed = this.changesOf(event, index);
+    const stateChange = this.changesOf(event, index);
     if (!this.continues(event, node)) this.open(event, index, node);
     const draft = this.drafts.at(-1)!;
-    if (changed) mergeInto(draft.changes, changed);
+    if (stateChange) mergeInto(draft.changes, stateChange);
     const line = this.lineOf(event, index, node);
     if (line) draft.log.push(line);
   }
@@ -184,7 +191,7 @@ class Maker {
     }
   }
 
-  /** Whether an event is part of the step before it: a handler's effects, and all first boots. */
+  /** Whether an event belongs to the current step, as a handler's effects do. All initial boots also share one step. */
   private continues(event: TraceEvent, node: NodeId | undefined): boolean {
     const draft = this.drafts.at(-1);
     if (!draft || draft.at !== event.at) return false;
@@ -194,8 +201,8 @@ class Maker {
   }
 
   private open(event: TraceEvent, index: number, node: NodeId | undefined): void {
-    const allStart = isFirstBoot(event) && !this.drafts.some((draft) => draft.text === bootText);
-    const text = allStart ? bootText : headlineOf(event);
+    const isBootStep = isFirstBoot(event) && !this.drafts.some((draft) => draft.text === bootText);
+    const text = isBootStep ? bootText : headlineOf(event);
     const bad = event.kind === "crash" || event.kind === "lose" || event.kind === "violation" || event.kind === "fail";
     this.drafts.push({ at: event.at, event: index, text, bad, changes: [], log: [], node });
   }
@@ -221,8 +228,8 @@ class Maker {
     if (Object.hasOwn(this.run.protocols, event.node)) return undefined;
     // A scripted client has no state, so show its current call and last result.
     if (event.kind === "invoke")
-      return this.changed(lane, {}, { ...this.kept(lane), calls: called(event.operation, valueLengthMax) });
-    if (event.kind === "complete") return this.changed(lane, {}, { "last result": data(event.result, valueLengthMax) });
+      return this.changed(lane, {}, { ...this.kept(lane), calls: called(event.operation, maxValueLength) });
+    if (event.kind === "complete") return this.changed(lane, {}, { "last result": data(event.result, maxValueLength) });
     return undefined;
   }
 
@@ -264,9 +271,9 @@ function isFirstBoot(event: TraceEvent): boolean {
 
 function fieldsOf(view: NodeView): { readonly [name: string]: string } {
   const fields: Record<string, string> = {};
-  for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = data(value as Data, valueLengthMax);
-  // A view with its own `decision` text already has the value among its fields, under a better name.
-  if (view.decided !== undefined && view.decision === undefined) fields["decided"] = data(view.decided, valueLengthMax);
+  for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = data(value as Data, maxValueLength);
+  // A view that words its own `decision` already shows the decided value as a field, so do not add it twice.
+  if (view.decided !== undefined && view.decision === undefined) fields["decided"] = data(view.decided, maxValueLength);
   return fields;
 }
 
@@ -274,17 +281,19 @@ function differencesOf(
   before: ReadonlyMap<string, string>,
   after: { readonly [name: string]: string },
 ): (readonly [string, string | null])[] {
-  const gone = [...before.keys()].filter((name) => !Object.hasOwn(after, name)).map((name) => [name, null] as const);
-  return [...gone, ...Object.entries(after).filter(([name, value]) => before.get(name) !== value)];
+  const removedFields = [...before.keys()]
+    .filter((name) => !Object.hasOwn(after, name))
+    .map((name) => [name, null] as const);
+  return [...removedFields, ...Object.entries(after).filter(([name, value]) => before.get(name) !== value)];
 }
 
 /** A step may change a node twice (a crash within a step): the later change wins. */
 function mergeInto(list: NodeState[], state: NodeState): void {
-  const at = list.findIndex((other) => other.lane === state.lane);
-  if (at < 0) {
+  const index = list.findIndex((other) => other.lane === state.lane);
+  if (index < 0) {
     list.push(state);
     return;
   }
-  const fields = new Map([...list[at]!.fields, ...state.fields]);
-  list[at] = { ...list[at]!, ...state, fields: [...fields] };
+  const fields = new Map([...list[index]!.fields, ...state.fields]);
+  list[index] = { ...list[index]!, ...state, fields: [...fields] };
 }

@@ -1,9 +1,13 @@
 /**
- * Finds moments of a run by what a reader types: a node (`B`), a value (`term=3`), a time (`120–200 ms`), or any words.
+ * The player's search: finds the steps of a run that match a node (`B`), a value (`term=3`), a time (`120–200 ms`) or
+ * any text.
  */
 import type { PlayerModel, Step } from "./model";
 
-/** The steps to search: a model, or all steps of a run of which a model has only a part. */
+/**
+ * The node names and steps to search. They come from a player's model, or from the whole run if the model has only a
+ * part.
+ */
 export interface Searched {
   readonly names: readonly string[];
   readonly steps: readonly Omit<Step, "y">[];
@@ -16,54 +20,58 @@ export interface Finds {
   readonly count: number;
 }
 
-const findsMost = 2000;
+const maxMatches = 2000;
 
 export const searchedOf = ({ layout, steps }: PlayerModel): Searched => ({
   names: layout.lanes.map(({ name }) => name),
   steps,
 });
 
-type Test = (step: Searched["steps"][number]) => boolean;
+type StepPredicate = (step: Searched["steps"][number]) => boolean;
 
-const range = /(?<![\w=.])(?:steps? *)?(\d+(?:\.\d+)?) *(?:ms)? *(?:[-–—]|to|\.\.) *(\d+(?:\.\d+)?)(?: *ms)?/;
-const moment = /(?<![\w=.])(?:step *(\d+)|(\d+(?:\.\d+)?) *ms\b)/;
+const timeRangePattern =
+  /(?<![\w=.])(?:steps? *)?(\d+(?:\.\d+)?) *(?:ms)? *(?:[-–—]|to|\.\.) *(\d+(?:\.\d+)?)(?: *ms)?/;
+const timePattern = /(?<![\w=.])(?:step *(\d+)|(\d+(?:\.\d+)?) *ms\b)/;
 
 /** Finds the steps that match every term of the query. */
 export function find({ names, steps }: Searched, query: string): Finds {
-  const tests: Test[] = [];
-  const words = query
+  const predicates: StepPredicate[] = [];
+  const terms = query
     .slice(0, 200)
     .replaceAll(/ *= */g, "=")
-    .replace(range, (_all, from: string, to: string) => {
-      tests.push(({ at }) => Number(from) <= at && at <= Number(to));
+    .replace(timeRangePattern, (_all, from: string, to: string) => {
+      predicates.push(({ at }) => Number(from) <= at && at <= Number(to));
       return "";
     })
-    .replace(moment, (_all, step?: string, ms?: string) => {
-      const then = steps.findLast(({ at }) => at <= Number(step ?? ms))?.at;
-      tests.push(({ at }) => at === then);
+    .replace(timePattern, (_all, step?: string, ms?: string) => {
+      const stepTime = steps.findLast(({ at }) => at <= Number(step ?? ms))?.at;
+      predicates.push(({ at }) => at === stepTime);
       return "";
     })
     .split(/[\s,]+/)
-    .filter((word) => word !== "");
-  tests.push(...words.map((word) => testOf(word.toLowerCase(), names)));
-  const found = tests.length === 0 ? [] : steps.filter((step) => tests.every((test) => test(step)));
-  return { events: found.slice(0, findsMost).map(({ event }) => event), count: found.length };
+    .filter((term) => term !== "");
+  predicates.push(...terms.map((term) => predicateFor(term.toLowerCase(), names)));
+  const matches =
+    predicates.length === 0 ? [] : steps.filter((step) => predicates.every((predicate) => predicate(step)));
+  return { events: matches.slice(0, maxMatches).map(({ event }) => event), count: matches.length };
 }
 
-function testOf(word: string, names: readonly string[]): Test {
-  const lane = names.findIndex((name) => name.toLowerCase() === word);
-  if (lane >= 0) return ({ log, changes }) => [...log, ...changes].some((line) => line.lane === lane);
-  const [name, value] = word.split("=");
+function predicateFor(term: string, names: readonly string[]): StepPredicate {
+  const nodeIndex = names.findIndex((name) => name.toLowerCase() === term);
+  if (nodeIndex >= 0) return ({ log, changes }) => [...log, ...changes].some((line) => line.lane === nodeIndex);
+  const [name, value] = term.split("=");
   if (value === undefined) {
     return ({ text, log, changes }) =>
-      [text, ...log.map((line) => line.text), ...changes.map(({ role }) => role ?? "")].some((said) =>
-        said.toLowerCase().includes(word),
+      [text, ...log.map((line) => line.text), ...changes.map(({ role }) => role ?? "")].some((candidate) =>
+        candidate.toLowerCase().includes(term),
       );
   }
-  const isIt = (field: string, is: string | null | undefined): boolean =>
-    field.toLowerCase() === name && is?.toLowerCase() === value;
-  // A node takes the value, or a message carries it.
+  const matchesField = (field: string, fieldValue: string | null | undefined): boolean =>
+    field.toLowerCase() === name && fieldValue?.toLowerCase() === value;
+  // `name=value` matches if a node's field changes to the value, or if a message carries it.
   return ({ changes, log }) =>
-    changes.some(({ role, fields }) => isIt("role", role) || fields.some(([field, is]) => isIt(field, is))) ||
-    log.some(({ text }) => `${text.toLowerCase()} `.includes(` ${name} ${value} `));
+    changes.some(
+      ({ role, fields }) =>
+        matchesField("role", role) || fields.some(([field, fieldValue]) => matchesField(field, fieldValue)),
+    ) || log.some(({ text }) => `${text.toLowerCase()} `.includes(` ${name} ${value} `));
 }

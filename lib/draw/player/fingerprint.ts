@@ -1,8 +1,8 @@
-/** Names drawings by their content, so that the same drawing is the same bytes. */
+/** A content hash that serves as a drawing's id, so that the same drawing always gives the same output. */
 
-/** FNV-1a, 1991. */
+/** The 32-bit FNV-1a hash of a text, as eight hexadecimal digits. */
 export function fingerprint(text: string): string {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, "0");
 }

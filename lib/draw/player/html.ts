@@ -1,6 +1,6 @@
 /**
- * A player as HTML that stands on its own: a picture of the diagram, and a script that puts the player in its place.
- * Where scripts are taken out, the picture stays.
+ * A player as self-contained HTML, for a notebook's output: an image of the diagram, and a script that replaces the
+ * image with the player. Viewers that strip scripts still show the image.
  */
 import { join } from "node:path";
 import { scriptOf } from "../../bundler";
@@ -9,19 +9,21 @@ import type { Still } from "../machines/still";
 import { fingerprint } from "./fingerprint";
 import type { PlayerModel } from "./model";
 
-/** The view is for browsers and is not compiled with the library: it is bundled from its source. */
+/**
+ * The source folder that contains `view/`, the player's browser code, which is bundled from source and not from `dist`.
+ */
 const viewFolder = __dirname.replace(/([\\/])dist([\\/]draw[\\/]player)$/, "$2");
 
-let bundled: string | undefined;
+let cachedScript: string | undefined;
 
 /** Sets a prebuilt view script, for a host that has no bundler. */
 export function setViewScript(script: string): void {
-  bundled = script;
+  cachedScript = script;
 }
 
 /** The view as one script that defines `distlabPlayer`. */
 export function viewScript(): string {
-  bundled ??= scriptOf(__filename, {
+  cachedScript ??= scriptOf(__filename, {
     entryPoints: [join(viewFolder, "view/standalone.ts")],
     minify: true,
     format: "iife",
@@ -30,14 +32,14 @@ export function viewScript(): string {
     charset: "utf8",
     legalComments: "none",
   }).trim();
-  return bundled;
+  return cachedScript;
 }
 
 /**
- * A model as JSON, escaped for a script element, where `<` could end it or begin a comment. Only the page shows its
- * figures.
+ * Serialises a model as JSON for a script element, where `<` could end the script or begin a comment. The model's
+ * figures are omitted, because only the course's page shows them.
  */
-function scripted(model: PlayerModel): string {
+function toScriptJson(model: PlayerModel): string {
   return JSON.stringify({ ...model, figures: undefined })
     .replaceAll("<", "\\u003c")
     .replaceAll("\u2028", "\\u2028")
@@ -46,33 +48,33 @@ function scripted(model: PlayerModel): string {
 
 /** A player's HTML and its name. */
 export interface NamedHtml {
-  /** A hash of the model's content, so that the same drawing is the same bytes. */
+  /** The player's id: a hash of its model, so that the same drawing always gives the same HTML. */
   readonly name: string;
   readonly html: string;
 }
 
 /** The name that `playerHtml` gives this model. */
 export function playerName(model: PlayerModel): string {
-  return fingerprint(scripted(model));
+  return fingerprint(toScriptJson(model));
 }
 
-function imageOf(svg: string, words: string): string {
-  const picture = `data:image/svg+xml,${svg.replace(/[%#"<>&]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
-  return `<img alt="${escaped(words)}" src="${picture}" style="max-width:100%">`;
+function imageOf(svg: string, altText: string): string {
+  const dataUrl = `data:image/svg+xml,${svg.replace(/[%#"<>&]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
+  return `<img alt="${escaped(altText)}" src="${dataUrl}" style="max-width:100%">`;
 }
 
 /**
- * @param script the view, as `viewScript` gives it
- * @param machines a still picture that stands above the player: the machines move only in the course's page
+ * @param script the player's browser code, from `viewScript`
+ * @param machines a static picture of the machines view, shown above the player; only the course's page animates it
  */
 export function playerHtml(model: PlayerModel, svg: string, script: string, machines?: Still): NamedHtml {
-  const json = scripted(model);
+  const json = toScriptJson(model);
   const name = fingerprint(json);
-  const place = `<div data-distlab-player="${name}">${imageOf(svg, `${model.title}. ${model.layout.description}`)}</div>`;
-  // The page looks for the name at the beginning.
-  const shown = machines
-    ? `<div data-distlab-machines="${name}">${imageOf(machines.svg, machines.words)}${place}</div>`
-    : place;
-  const html = `${shown}<script>(()=>{${script.replaceAll("</", "<\\/")};distlabPlayer.mountAll(${JSON.stringify(name)},${json})})()</script>`;
+  const placeholder = `<div data-distlab-player="${name}">${imageOf(svg, `${model.title}. ${model.layout.description}`)}</div>`;
+  // The outermost element must carry the name, because the page looks for it at the start of the HTML.
+  const staticHtml = machines
+    ? `<div data-distlab-machines="${name}">${imageOf(machines.svg, machines.words)}${placeholder}</div>`
+    : placeholder;
+  const html = `${staticHtml}<script>(()=>{${script.replaceAll("</", "<\\/")};distlabPlayer.mountAll(${JSON.stringify(name)},${json})})()</script>`;
   return { name, html };
 }

@@ -8,7 +8,7 @@ export function isEffect({ kind }: TraceEvent): boolean {
   return kind === "send" || kind === "save" || kind === "invoke" || kind === "complete";
 }
 
-const losses = {
+const lossTexts = {
   loss: "is lost",
   drop: "is dropped",
   cut: "is lost: the link is cut",
@@ -23,7 +23,7 @@ export function headlineOf(event: TraceEvent): string {
     case "send":
       return `${event.node} sends ${kindOf(event.message)}`;
     case "lose":
-      return `${kindOf(event.message)} · ${event.from} → ${event.to} ${losses[event.why]}`;
+      return `${kindOf(event.message)} · ${event.from} → ${event.to} ${lossTexts[event.why]}`;
     case "timer":
       return `timer “${event.timer}” fires at ${event.node}`;
     case "start":
@@ -52,24 +52,27 @@ export function headlineOf(event: TraceEvent): string {
     case "fail":
       return event.what;
     case "violation":
-      // The text begins with the property's name, which says the opposite of what has happened.
-      return event.what.replace(/^(.+?): (.*)$/s, (_, name: string, why: string) =>
-        why === "it does not hold" ? `the property “${name}” fails` : why,
+      // Drop the property's name from the start of the text: as a headline, it would read as if the property held.
+      return event.what.replace(/^(.+?): (.*)$/s, (_, name: string, reason: string) =>
+        reason === "it does not hold" ? `the property “${name}” fails` : reason,
       );
   }
 }
 
-const lineLengthMax = 110;
+const maxLineLength = 110;
 
-/** A line of the log, or undefined where another line says it already. */
+/**
+ * Formats an event as a line of the log. Returns undefined for a start without saved state, and for a broadcast's later
+ * sends.
+ */
 export function effectText(event: TraceEvent, events: readonly TraceEvent[], index: number): string | undefined {
   switch (event.kind) {
     case "deliver":
-      return `${phrase(event.message, lineLengthMax)} from ${event.from}`;
+      return `${phrase(event.message, maxLineLength)} from ${event.from}`;
     case "send":
       return sendText(event, events, index);
     case "lose":
-      return `${kindOf(event.message)} to ${event.to} ${losses[event.why]}`;
+      return `${kindOf(event.message)} to ${event.to} ${lossTexts[event.why]}`;
     case "timer":
       return `timer ${event.timer} fires`;
     case "start":
@@ -87,9 +90,9 @@ export function effectText(event: TraceEvent, events: readonly TraceEvent[], ind
     case "heal":
       return `repaired: ${event.groups?.map((group) => group.join(" ")).join(" ‖ ") ?? linksText(event.links)}`;
     case "invoke":
-      return `calls ${called(event.operation, lineLengthMax)}`;
+      return `calls ${called(event.operation, maxLineLength)}`;
     case "complete":
-      return `gets the result ${data(event.result, lineLengthMax)}`;
+      return `gets the result ${data(event.result, maxLineLength)}`;
     case "save":
       return event.fate
         ? `${event.fate === "lost" ? "loses its last save" : "has a torn save"}; its disk contains ${contents(event.saved)}`
@@ -106,8 +109,8 @@ export function effectText(event: TraceEvent, events: readonly TraceEvent[], ind
 }
 
 function linksText(links: readonly (readonly [string, string])[]): string {
-  const shown = links.slice(0, 6).map(([from, to]) => `${from}→${to}`);
-  return `${shown.join(" ")}${links.length > 6 ? ` and ${links.length - 6} more` : ""}`;
+  const linkTexts = links.slice(0, 6).map(([from, to]) => `${from}→${to}`);
+  return `${linkTexts.join(" ")}${links.length > 6 ? ` and ${links.length - 6} more` : ""}`;
 }
 
 /** A broadcast is one line: its first send lists all receivers, and the others return undefined. */
@@ -116,22 +119,22 @@ function sendText(
   events: readonly TraceEvent[],
   index: number,
 ): string | undefined {
-  const said = phrase(event.message, lineLengthMax);
-  const together = (other: TraceEvent | undefined): boolean =>
+  const messageText = phrase(event.message, maxLineLength);
+  const isSameBroadcast = (other: TraceEvent | undefined): boolean =>
     other?.kind === "send" &&
     other.node === event.node &&
     other.at === event.at &&
-    phrase(other.message, lineLengthMax) === said;
-  for (let before = index - 1; events[before]?.at === event.at; before--) {
-    const other = events[before]!;
+    phrase(other.message, maxLineLength) === messageText;
+  for (let earlierIndex = index - 1; events[earlierIndex]?.at === event.at; earlierIndex--) {
+    const other = events[earlierIndex]!;
     if (!isEffect(other) && other.kind !== "lose" && other.kind !== "duplicate" && other.kind !== "corrupt") break;
-    if (together(other)) return undefined;
+    if (isSameBroadcast(other)) return undefined;
   }
   const receivers: string[] = [];
-  for (let at = index; events[at]?.at === event.at; at++) {
-    const other = events[at]!;
-    if (at > index && (other.kind === "deliver" || other.kind === "timer" || other.kind === "start")) break;
-    if (other.kind === "send" && together(other) && !receivers.includes(other.to)) receivers.push(other.to);
+  for (let laterIndex = index; events[laterIndex]?.at === event.at; laterIndex++) {
+    const other = events[laterIndex]!;
+    if (laterIndex > index && (other.kind === "deliver" || other.kind === "timer" || other.kind === "start")) break;
+    if (other.kind === "send" && isSameBroadcast(other) && !receivers.includes(other.to)) receivers.push(other.to);
   }
-  return `sends ${said} to ${list(receivers)}`;
+  return `sends ${messageText} to ${list(receivers)}`;
 }

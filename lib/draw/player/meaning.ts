@@ -6,7 +6,9 @@ import type { Traced } from "../../trace/replay";
 import type { Figure } from "../figure/types";
 import type { PlayerModel } from "./model";
 
-/** The options of a player or a diagram that say what its run means. They take effect in the course's page. */
+/**
+ * The options with which an author explains the run in a player or a diagram. They take effect in the course's page.
+ */
 export interface RunMeaning<Run = Traced> {
   /** Draws a moment of the run. The figure appears in the player and follows its steps. */
   figure?(moment: RunMoment<Run>): Figure;
@@ -18,37 +20,40 @@ export interface RunMeaning<Run = Traced> {
 }
 
 /** Checks both options on the author's own run, so that a mistake shows in the cell and not after a reader's change. */
-export function checkMeaning(run: Traced, meaning: RunMeaning): void {
+export function checkMeaning(run: Traced, annotations: RunMeaning): void {
   for (const name of ["figure", "outcome"] as const)
-    if (meaning[name] !== undefined && typeof meaning[name] !== "function")
-      throw new OptionError(name, meaning[name], "a function");
-  outcomeOf(run, meaning);
+    if (annotations[name] !== undefined && typeof annotations[name] !== "function")
+      throw new OptionError(name, annotations[name], "a function");
+  outcomeOf(run, annotations);
 }
 
-export function outcomeOf(run: Traced, meaning: RunMeaning): string | undefined {
-  if (meaning.outcome === undefined) return undefined;
-  const text: unknown = meaning.outcome(momentsOf(run)(run.trace.events.length - 1));
+export function outcomeOf(run: Traced, annotations: RunMeaning): string | undefined {
+  if (annotations.outcome === undefined) return undefined;
+  const text: unknown = annotations.outcome(momentsOf(run)(run.trace.events.length - 1));
   if (typeof text !== "string" || text === "") throw new OptionError("the result of outcome", text, "a text");
   return text.replace(/\.$/, "");
 }
 
 /** Adds the figure of each step to a model. Steps with the same figure share it. */
-export function withFigures(model: PlayerModel, run: Traced, meaning: RunMeaning): PlayerModel {
-  if (meaning.figure === undefined || model.steps.length === 0) return model;
+export function withFigures(model: PlayerModel, run: Traced, annotations: RunMeaning): PlayerModel {
+  if (annotations.figure === undefined || model.steps.length === 0) return model;
   const momentAt = momentsOf(run);
-  const [first, ...following] = model.steps.map(({ event }) => meaning.figure!(momentAt(endOfStep(run, event))));
+  const [first, ...laterFigures] = model.steps.map(({ event }) => annotations.figure!(momentAt(endOfStep(run, event))));
   if (typeof first?.toAnimation !== "function")
     throw new OptionError("the result of figure", first, "a figure, such as figure.logs({ … })");
-  // The figure stands beside the diagram, where there is as much room as on a phone.
-  const all = first.toAnimation(following).map(({ wide, narrow = wide }) => narrow);
-  const svgs = [...new Set(all)];
-  return { ...model, figures: { svgs, ofStep: all.map((one) => svgs.indexOf(one)) } };
+  // Use the narrow layout: beside the diagram, a figure has only as much width as on a phone.
+  const svgByStep = first.toAnimation(laterFigures).map(({ wide, narrow = wide }) => narrow);
+  const svgs = [...new Set(svgByStep)];
+  return { ...model, figures: { svgs, ofStep: svgByStep.map((svg) => svgs.indexOf(svg)) } };
 }
 
-/** A reader's change can lead to a state that the author's figure does not expect. The run is then shown without it. */
-export function withFiguresIfPossible(model: PlayerModel, run: Traced, meaning: RunMeaning): PlayerModel {
+/**
+ * Like `withFigures`, but adds a note instead of throwing. A reader's change to the run can lead to a state that the
+ * author's figure does not expect.
+ */
+export function withFiguresIfPossible(model: PlayerModel, run: Traced, annotations: RunMeaning): PlayerModel {
   try {
-    return withFigures(model, run, meaning);
+    return withFigures(model, run, annotations);
   } catch (error) {
     const note = { text: `The figure cannot be drawn for this run: ${String(error)}` };
     return { ...model, layout: { ...model.layout, notes: [...model.layout.notes, note] } };

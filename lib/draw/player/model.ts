@@ -9,25 +9,26 @@ import type { Layout } from "../space/layout";
 export const playerMimeType = "application/vnd.distlab.player+json";
 
 /**
- * The MIME type of `{ name }` beside a still diagram: by that name a kernel knows its run, and can make a player of it.
+ * The MIME type of the `{ name }` sent with a static diagram. The kernel looks up the run by that name to make a
+ * player.
  */
 export const runMimeType = "application/vnd.distlab.run+json";
-/** The MIME type of a table whose verdicts have runs. */
+/** The MIME type of a table whose ✓ and ✗ cells have runs that can be played. */
 export const tableMimeType = "application/vnd.distlab.table+json";
 
 export const playerVersion = 1;
 
 /** A node's displayed state: complete at the beginning, and as a difference in each step. */
 export interface NodeState {
-  /** Index of the lane. */
+  /** The node's lane: its index in `layout.lanes`. */
   readonly lane: number;
-  /** Missing where it did not change; empty where there is none any more. */
+  /** The node's role. Missing if unchanged, and empty if the node has none. */
   readonly role?: string;
   /** The changed fields with their formatted values; null for a removed field. */
   readonly fields: readonly (readonly [name: string, value: string | null])[];
-  /** The order of all fields, where it changed. */
+  /** The order of all fields. Missing if unchanged. */
   readonly order?: readonly string[];
-  /** Missing where it did not change. */
+  /** Whether the node is running. Missing if unchanged. */
   readonly condition?: "up" | "down" | "paused";
 }
 
@@ -36,13 +37,14 @@ export interface LogLine {
   /** The node's lane, or -1 for no particular node. */
   readonly lane: number;
   readonly text: string;
+  /** Whether the line reports a crash, a lost message or a failure, and is shown in red. */
   readonly bad?: boolean;
 }
 
 /** One step of the player: an event and its handler's effects. */
 export interface Step {
   readonly at: number;
-  /** Index of its event in the trace; the events up to the next step's are part of it. */
+  /** The trace index of the step's first event. The step lasts until the next step's event. */
   readonly event: number;
   /** The step's y coordinate in the diagram. */
   readonly y: number;
@@ -56,9 +58,9 @@ export interface Step {
 /** A moment that a reader may want to jump to. */
 export interface Landmark {
   readonly kind: "crash" | "pause" | "cut" | "leader" | "decision" | "broken";
-  /** Index of its event in the trace. */
+  /** The index of the landmark's event in the trace. */
   readonly event: number;
-  /** `A crashes`. */
+  /** The landmark's label, such as `A crashes`. */
   readonly text: string;
 }
 
@@ -73,7 +75,7 @@ export interface PlayerModel {
   readonly version: number;
   readonly title: string;
   readonly time: "ms" | "steps";
-  /** Which step is shown at first. */
+  /** The index of the step that the player opens with. */
   readonly first: number;
   /** Whether all of the run is in view until the reader plays or steps. */
   readonly whole?: boolean;
@@ -81,7 +83,7 @@ export interface PlayerModel {
   readonly beyond?: { readonly earlier: boolean; readonly later: boolean };
   /** The landmarks of the whole run, in order. */
   readonly landmarks?: readonly Landmark[];
-  /** The picture that it opens with, where that is not the diagram. */
+  /** The view that the player opens with. Missing for the space-time diagram. */
   readonly picture?: "machines";
   readonly layout: Layout;
   /** The data of the machines view; missing in models saved by earlier versions. */
@@ -93,7 +95,7 @@ export interface PlayerModel {
   readonly steps: readonly Step[];
 }
 
-/** The model if `value` is one that this version can show, or a sentence that says why it is not. */
+/** Returns `value` as a model, or an error message if this version cannot show it. */
 export function readModel(value: unknown): PlayerModel | string {
   if (typeof value !== "object" || value === null) return "This is not the recording of a run.";
   const { version, steps, layout, states } = value as Partial<PlayerModel>;

@@ -1,14 +1,14 @@
-/** The options of the player, which are remembered with its run. */
+/** The option types of the interactive player, shared by `player` and the cache of recently shown runs. */
 import type { Traced } from "../../trace/replay";
 import type { RunMeaning } from "./meaning";
 import type { FutureVerdict } from "./model";
 import type { SpaceTimeOptions } from "../space/options";
 
-/** The options of a diagram, of which `maxEvents` is 200 unless it is given. */
+/** The options of `player`. They include those of `spaceTime`, but `maxEvents` defaults to 200. */
 export interface PlayerOptions<Run = Traced> extends SpaceTimeOptions, RunMeaning<Run> {
   /**
    * The initial position: at the `start` or at a time, with later events hidden, or at the `end`. Default: at the
-   * start, with all of the run in view until the reader plays or steps. Where nothing can be played, the picture ends
+   * start, with all of the run in view until the reader plays or steps. The static fallback picture ends
    * at that time, too.
    */
   readonly begin?: "start" | "end" | number;
@@ -18,7 +18,8 @@ export interface PlayerOptions<Run = Traced> extends SpaceTimeOptions, RunMeanin
    */
   readonly picture?: "diagram" | "machines";
   /**
-   * Judges the run each time that a reader changes it in the course's page. `changes` are the reader's, as plain data.
+   * Judges the run whenever a reader changes it in the course's page. `changes` lists the reader's edits, as plain
+   * data.
    */
   verdict?(
     changed: Traced,

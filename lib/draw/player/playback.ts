@@ -4,7 +4,9 @@
  */
 import type { LogLine, NodeState, PlayerModel } from "./model";
 
-/** A field as it is shown. `before` is set if the current step changed it. */
+/**
+ * A field of a node's displayed state. If the current step changed it, `isNew` is true and `before` is any old value.
+ */
 export interface ShownField {
   readonly name: string;
   readonly value: string;
@@ -12,7 +14,7 @@ export interface ShownField {
   readonly isNew: boolean;
 }
 
-/** A node as it is shown at a step. */
+/** A node's displayed state at a step. `lane` is the node's index in the diagram. */
 export interface ShownNode {
   readonly lane: number;
   readonly role: string;
@@ -23,7 +25,8 @@ export interface ShownNode {
   readonly roleChanged: boolean;
 }
 
-interface Folded {
+/** A node's state, accumulated from the changes of successive steps. */
+interface AccumulatedState {
   role: string;
   condition: "up" | "down" | "paused";
   order: readonly string[];
@@ -32,13 +35,18 @@ interface Folded {
 
 /** Every node's state after the step at `index`; -1 is the beginning. */
 export function statesAt(model: PlayerModel, index: number): readonly ShownNode[] {
-  const nodes = model.layout.lanes.map((): Folded => ({ role: "", condition: "up", order: [], values: new Map() }));
-  for (const state of model.states) apply(nodes[state.lane], state);
+  const nodes = model.layout.lanes.map((): AccumulatedState => ({
+    role: "",
+    condition: "up",
+    order: [],
+    values: new Map(),
+  }));
+  for (const state of model.states) applyChange(nodes[state.lane], state);
   for (let at = 0; at < index; at++)
-    for (const change of model.steps[at]?.changes ?? []) apply(nodes[change.lane], change);
+    for (const change of model.steps[at]?.changes ?? []) applyChange(nodes[change.lane], change);
   const before = nodes.map((node) => ({ role: node.role, condition: node.condition, values: new Map(node.values) }));
   const current = model.steps[index];
-  for (const change of current?.changes ?? []) apply(nodes[change.lane], change);
+  for (const change of current?.changes ?? []) applyChange(nodes[change.lane], change);
   return nodes.map((node, lane) => ({
     lane,
     role: node.role,
@@ -49,7 +57,7 @@ export function statesAt(model: PlayerModel, index: number): readonly ShownNode[
   }));
 }
 
-function apply(node: Folded | undefined, { role, fields, order, condition }: NodeState): void {
+function applyChange(node: AccumulatedState | undefined, { role, fields, order, condition }: NodeState): void {
   if (!node) return;
   if (role !== undefined) node.role = role;
   if (condition !== undefined) node.condition = condition;
@@ -67,13 +75,13 @@ function shownField(
 ): readonly ShownField[] {
   const value = values.get(name);
   if (value === undefined) return [];
-  const old = before.get(name);
+  const oldValue = before.get(name);
   // Do not highlight the fields of a node that has just started: all of them are new.
-  const isNew = old !== value && before.size > 0;
-  return [{ name, value, isNew, ...(isNew && old !== undefined ? { before: old } : {}) }];
+  const isNew = oldValue !== value && before.size > 0;
+  return [{ name, value, isNew, ...(isNew && oldValue !== undefined ? { before: oldValue } : {}) }];
 }
 
-/** The last step at or above a height of the diagram, or -1. */
+/** The index of the last step at or above a y coordinate of the diagram, or -1. */
 export function stepAtHeight(model: PlayerModel, y: number): number {
   let index = -1;
   for (const [at, step] of model.steps.entries()) if (step.y <= y + 1e-6) index = at;
@@ -90,24 +98,22 @@ export function logUpTo(
   model: PlayerModel,
   index: number,
   lane: number | undefined,
-  most: number,
+  maxLines: number,
 ): readonly ShownLine[] {
   const lines: ShownLine[] = [];
-  for (let at = Math.min(index, model.steps.length - 1); at >= 0 && lines.length < most; at--) {
-    const own = (model.steps[at]?.log ?? []).filter(
+  for (let at = Math.min(index, model.steps.length - 1); at >= 0 && lines.length < maxLines; at--) {
+    const stepLines = (model.steps[at]?.log ?? []).filter(
       (line) => lane === undefined || line.lane === lane || line.lane < 0,
     );
-    lines.unshift(...own.map((line) => ({ ...line, step: at })));
+    lines.unshift(...stepLines.map((line) => ({ ...line, step: at })));
   }
-  return lines.slice(-most);
+  return lines.slice(-maxLines);
 }
 
-/** How far the diagram's time line moves in a second at normal speed, in pixels of the diagram. */
+/** How fast the playhead (the line that marks the current time) moves down the diagram at normal speed. */
 export const pixelsPerSecond = 55;
 
-/**
- * Advances playback by `seconds`: returns the time line's position, the step reached, and whether the run has ended.
- */
+/** Advances playback by `seconds`: returns the playhead's position, the step reached, and whether the run has ended. */
 export function advance(
   model: PlayerModel,
   from: { readonly y: number; readonly index: number },
@@ -120,7 +126,7 @@ export function advance(
   return { y, index, ended: y >= last };
 }
 
-/** The step's time in words. */
+/** Formats a step's time: `12.5 ms` or `step 7`. */
 export function timeOf(model: PlayerModel, index: number): string {
   const at = model.steps[Math.max(0, index)]!.at;
   return model.time === "ms" ? `${String(Math.round(at * 10) / 10)} ms` : `step ${at}`;

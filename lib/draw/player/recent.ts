@@ -11,26 +11,26 @@ export interface ShownRun {
   readonly options: PlayerOptions;
 }
 
-/** Enough for every player and every verdict of a chapter. */
-const runsMost = 200;
+/** The limit on cached runs: enough for all players and playable table cells of a chapter. */
+const maxCachedRuns = 200;
 /** The limit on events in the whole cache: one run can have a million events, and a slider shows many. */
-const eventsMost = 500_000;
+const maxCachedEvents = 500_000;
 
-const shown = new Map<string, ShownRun>();
+const runCache = new Map<string, ShownRun>();
 
-/** Remembers a run under its player's name, and forgets the one that was shown longest ago. */
+/** Caches a run under its player's name, and evicts the oldest runs while the cache exceeds its limits. */
 export function rememberRun(name: string, run: ShownRun): void {
-  shown.delete(name);
-  shown.set(name, run);
-  let events = [...shown.values()].reduce((sum, { run: one }) => sum + one.trace.events.length, 0);
-  for (const [oldest, { run: one }] of shown) {
-    if (oldest === name || (shown.size <= runsMost && events <= eventsMost)) return;
-    shown.delete(oldest);
-    events -= one.trace.events.length;
+  runCache.delete(name);
+  runCache.set(name, run);
+  let eventCount = [...runCache.values()].reduce((sum, { run: cachedRun }) => sum + cachedRun.trace.events.length, 0);
+  for (const [oldestName, { run: cachedRun }] of runCache) {
+    if (oldestName === name || (runCache.size <= maxCachedRuns && eventCount <= maxCachedEvents)) return;
+    runCache.delete(oldestName);
+    eventCount -= cachedRun.trace.events.length;
   }
 }
 
-/** The run behind a player, if it was shown not long ago. */
+/** The run of the player with this name, if it is still cached. */
 export function recentRun(name: string): ShownRun | undefined {
-  return shown.get(name);
+  return runCache.get(name);
 }

@@ -1,4 +1,7 @@
-/** Each node's view after each event of a run: its handlers are replayed, since a trace has no states. */
+/**
+ * Computes each node's view (its displayed role and fields) after each event of a run. A trace stores no states, so the
+ * nodes' handlers are replayed.
+ */
 import { ownField } from "../../model/data";
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
@@ -14,29 +17,29 @@ export interface Change {
 
 /** Every change of a node's view, in order. */
 export function changes(run: Traced): readonly Change[] {
-  return replayed(run).changes;
+  return cachedReplay(run).changes;
 }
 
 /** The view changes, by event index. */
 export function changesByEvent(run: Traced): ReadonlyMap<number, Change> {
-  const found = replayed(run);
-  found.byEvent ??= new Map(found.changes.map((change) => [change.event, change]));
-  return found.byEvent;
+  const result = cachedReplay(run);
+  result.byEvent ??= new Map(result.changes.map((change) => [change.event, change]));
+  return result.byEvent;
 }
 
 /**
- * Replays a run that begins as another does: what both have in common is not replayed again.
- * @param same how many events are the same
+ * Replays and caches a run that shares a prefix with `original`, starting from the last checkpoint in that prefix.
+ * @param prefixLength the number of events in the common prefix
  */
-export function replayFrom(original: Traced, run: Traced, same: number): void {
-  if (known.has(run) || hasFailed(original) || hasFailed(run)) return;
-  const before = replayed(original);
-  const checkpoint = before.checkpoints.findLast(({ event }) => event <= same);
+export function replayFrom(original: Traced, run: Traced, prefixLength: number): void {
+  if (replayCache.has(run) || hasFailed(original) || hasFailed(run)) return;
+  const originalReplay = cachedReplay(original);
+  const checkpoint = originalReplay.checkpoints.findLast(({ event }) => event <= prefixLength);
   if (!checkpoint) return;
-  const end = before.changes.findIndex(({ event }) => event >= checkpoint.event);
-  const common = end < 0 ? before.changes : before.changes.slice(0, end);
-  const checkpoints = before.checkpoints.filter(({ event }) => event <= checkpoint.event);
-  known.set(run, replay(run, { changes: common, checkpoints }, checkpoint));
+  const end = originalReplay.changes.findIndex(({ event }) => event >= checkpoint.event);
+  const commonChanges = end < 0 ? originalReplay.changes : originalReplay.changes.slice(0, end);
+  const checkpoints = originalReplay.checkpoints.filter(({ event }) => event <= checkpoint.event);
+  replayCache.set(run, replay(run, { changes: commonChanges, checkpoints }, checkpoint));
 }
 
 /** The nodes' states before an event. */
@@ -45,55 +48,59 @@ interface Checkpoint {
   readonly states: ReadonlyMap<NodeId, Data>;
 }
 
-interface Replayed {
+interface ReplayResult {
   readonly changes: readonly Change[];
   readonly checkpoints: readonly Checkpoint[];
   byEvent?: ReadonlyMap<number, Change>;
 }
 
-/** A run is drawn more than once (a picture, a text, a player), and replaying it is most of the work. */
-const known = new WeakMap<Traced, Replayed>();
+/**
+ * Replays are cached, because a run is rendered several times (SVG, text, player) and replaying is most of the work.
+ */
+const replayCache = new WeakMap<Traced, ReplayResult>();
 
 /** The number of events between checkpoints. States are too large to store after each event. */
-const eventsApart = 500;
+const checkpointInterval = 500;
 
-function replayed(run: Traced): Replayed {
-  const before = known.get(run);
-  if (before) return before;
-  const found = replay(withoutFailedHandlers(run), { changes: [], checkpoints: [] });
-  known.set(run, found);
-  return found;
+function cachedReplay(run: Traced): ReplayResult {
+  const cached = replayCache.get(run);
+  if (cached) return cached;
+  const result = replay(withoutFailedHandlers(run), { changes: [], checkpoints: [] });
+  replayCache.set(run, result);
+  return result;
 }
 
-function replay(run: Traced, before: Replayed, from?: Checkpoint): Replayed {
-  const found = [...before.changes];
-  const checkpoints = [...before.checkpoints];
+function replay(run: Traced, prefix: ReplayResult, from?: Checkpoint): ReplayResult {
+  const viewChanges = [...prefix.changes];
+  const checkpoints = [...prefix.checkpoints];
   const states = new Map(from?.states);
-  let next = (from?.event ?? 0) + eventsApart;
+  let nextCheckpoint = (from?.event ?? 0) + checkpointInterval;
   for (const { event, node, state } of snapshots(run, from)) {
-    for (; event >= next; next += eventsApart) checkpoints.push({ event: next, states: new Map(states) });
+    for (; event >= nextCheckpoint; nextCheckpoint += checkpointInterval)
+      checkpoints.push({ event: nextCheckpoint, states: new Map(states) });
     states.set(node, state);
-    found.push({ event, node, view: state === null ? undefined : viewOf(ownField(run.protocols, node), state) });
+    viewChanges.push({ event, node, view: state === null ? undefined : viewOf(ownField(run.protocols, node), state) });
   }
-  return { changes: found, checkpoints };
+  return { changes: viewChanges, checkpoints };
 }
 
-/** A handler that threw would throw again when it is replayed: it is passed over, as one that left no state. */
+/** Marks the handlers that threw so that a replay skips them, since they would throw again. */
 function withoutFailedHandlers(run: Traced): Traced {
   if (!hasFailed(run)) return run;
   const events = [...run.trace.events];
   for (const [index, event] of events.entries()) {
     if (event.kind !== "fail") continue;
-    const handler = events.findLastIndex(
-      (earlier, at) => at < index && isHandled(earlier) && (event.node === undefined || earlier.node === event.node),
+    const handlerIndex = events.findLastIndex(
+      (earlier, earlierIndex) =>
+        earlierIndex < index && callsHandler(earlier) && (event.node === undefined || earlier.node === event.node),
     );
-    const handled = events[handler];
-    if (handled && isHandled(handled)) events[handler] = { ...handled, effectsKept: 0 };
+    const handlerEvent = events[handlerIndex];
+    if (handlerEvent && callsHandler(handlerEvent)) events[handlerIndex] = { ...handlerEvent, effectsKept: 0 };
   }
   return { ...run, trace: { ...run.trace, events } };
 }
 
-function isHandled(event: TraceEvent): event is Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }> {
+function callsHandler(event: TraceEvent): event is Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }> {
   return event.kind === "start" || event.kind === "timer" || event.kind === "deliver";
 }
 

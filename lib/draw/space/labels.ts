@@ -22,6 +22,7 @@ export interface Segment {
   readonly weight?: number;
 }
 
+/** A candidate position of a label. */
 export interface Place extends Box {
   /** This position's own penalty, besides that of crossed lines. Default 0. */
   readonly cost?: number;
@@ -45,40 +46,41 @@ export interface Obstacles {
 
 /** For each request the index of its chosen position, or -1 where there is none. */
 export function placeLabels(requests: readonly LabelRequest[], obstacles: Obstacles): readonly number[] {
-  const chosen = requests.map(() => -1);
-  const taken: Box[] = [...obstacles.boxes];
+  const chosenIndices = requests.map(() => -1);
+  const occupiedBoxes: Box[] = [...obstacles.boxes];
   const order = requests
     .map((_, index) => index)
     .toSorted((a, b) => requests[b]!.importance - requests[a]!.importance || a - b);
   for (const index of order) {
     const { places, costLimit = Infinity } = requests[index]!;
-    // A drawing is tall, and only what is at the label's own height can be in its way.
+    // For speed, consider only the obstacles in the vertical range of the label's candidates.
     const [top, bottom] = [
       Math.min(...places.map(({ y }) => y)),
       Math.max(...places.map(({ y, height }) => y + height)),
     ];
-    const boxes = taken.filter(({ y, height }) => y <= bottom && y + height >= top);
+    const boxes = occupiedBoxes.filter(({ y, height }) => y <= bottom && y + height >= top);
     const segments = obstacles.segments.filter(
       ({ y1, y2 }) => Math.min(y1, y2) <= bottom + 1 && Math.max(y1, y2) >= top - 1,
     );
     let best = -1;
-    let leastCost = costLimit;
-    for (const [at, place] of places.entries()) {
-      if (!inside(place, obstacles.frame) || boxes.some((box) => overlaps(box, place))) continue;
-      const cost = at * 0.35 + (place.cost ?? 0) + crossed(place, segments, leastCost);
-      if (cost < leastCost) [best, leastCost] = [at, cost];
+    let bestCost = costLimit;
+    for (const [rank, candidate] of places.entries()) {
+      if (!inside(candidate, obstacles.frame) || boxes.some((box) => overlaps(box, candidate))) continue;
+      const cost = rank * 0.35 + (candidate.cost ?? 0) + crossingCost(candidate, segments, bestCost);
+      if (cost < bestCost) [best, bestCost] = [rank, cost];
     }
-    chosen[index] = best;
-    if (best >= 0) taken.push(places[best]!);
+    chosenIndices[index] = best;
+    if (best >= 0) occupiedBoxes.push(places[best]!);
   }
-  return chosen;
+  return chosenIndices;
 }
 
-function crossed(place: Box, segments: readonly Segment[], enough: number): number {
+/** The total penalty of the lines that cross a box. Counting stops at `costLimit`. */
+function crossingCost(candidate: Box, segments: readonly Segment[], costLimit: number): number {
   let cost = 0;
   for (const segment of segments) {
-    if (cost >= enough) break;
-    if (touches(segment, place)) cost += segment.weight ?? 1;
+    if (cost >= costLimit) break;
+    if (touches(segment, candidate)) cost += segment.weight ?? 1;
   }
   return cost;
 }
@@ -92,32 +94,27 @@ export function inside(box: Box, frame: Box): boolean {
   );
 }
 
-export function overlaps(one: Box, other: Box): boolean {
-  return (
-    one.x < other.x + other.width &&
-    other.x < one.x + one.width &&
-    one.y < other.y + other.height &&
-    other.y < one.y + one.height
-  );
+export function overlaps(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** Whether a line goes through a box: Liang and Barsky's clipping, 1984. */
+/** Whether a line segment intersects a box, by the Liang–Barsky clipping algorithm (1984). */
 export function touches(line: Segment, box: Box): boolean {
   const dx = line.x2 - line.x1;
   const dy = line.y2 - line.y1;
-  let enters = 0;
-  let leaves = 1;
+  let tEnter = 0;
+  let tExit = 1;
   const sides: readonly (readonly [run: number, room: number])[] = [
     [-dx, line.x1 - box.x],
     [dx, box.x + box.width - line.x1],
     [-dy, line.y1 - box.y],
     [dy, box.y + box.height - line.y1],
   ];
-  for (const [run, room] of sides) {
-    if (run === 0) {
-      if (room < 0) return false;
-    } else if (run < 0) enters = Math.max(enters, room / run);
-    else leaves = Math.min(leaves, room / run);
+  for (const [delta, distance] of sides) {
+    if (delta === 0) {
+      if (distance < 0) return false;
+    } else if (delta < 0) tEnter = Math.max(tEnter, distance / delta);
+    else tExit = Math.min(tExit, distance / delta);
   }
-  return enters <= leaves;
+  return tEnter <= tExit;
 }

@@ -6,16 +6,18 @@
 /** Height of the strip with the nodes' names, which a player keeps in view; no label reaches into it. */
 export const headHeight = 36;
 
-/** The end of an arrow. `open` is a message still under way where the drawing ends. */
+/** How an arrow ends: `head` if delivered, `jagged` if corrupted, and `open` if in flight where the drawing ends. */
 export type ArrowEnd = "head" | "lost" | "jagged" | "open";
 
+/** A node's column. Other shapes refer to a lane by its index. */
 export interface Lane {
   readonly name: string;
   readonly x: number;
-  /** Index of its colour. */
+  /** The index of the node's colour in the palette. */
   readonly colour: number;
 }
 
+/** A segment of a node's lifeline. It is `thick` for a leader, and `dashed` for a candidate. */
 export interface Line {
   readonly lane: number;
   readonly weight: "thin" | "thick" | "dashed" | "down" | "paused";
@@ -24,9 +26,9 @@ export interface Line {
 }
 
 export interface Arrow {
-  /** Index of the trace's event that sent it. */
+  /** The trace index of the event that sent the message. */
   readonly sent: number;
-  /** Index of the event that ended it, or -1. */
+  /** The trace index of the event that delivered or lost the message, or -1. */
   readonly ended: number;
   readonly from: number;
   readonly to: number;
@@ -41,6 +43,7 @@ export interface Arrow {
   readonly title: string;
 }
 
+/** The symbol of an event. The kind `more` is a dot that replaces a message label for which there is no room. */
 export interface PlacedMark {
   readonly kind:
     | "crash"
@@ -73,20 +76,22 @@ export interface Label {
   readonly bold?: boolean;
 }
 
+/** A vertical barrier between two lanes, which shows a partition or cut links. */
 export interface PlacedWall {
   readonly event: number;
-  /** The id of its cut in the trace. */
+  /** The id of the `cut` event in the trace. */
   readonly cut?: number;
   readonly x: number;
   readonly y1: number;
   readonly y2: number;
   /** The blocked directions. */
   readonly ways: "both" | "right" | "left";
-  /** Only some of the links that pass here are cut. */
+  /** Whether only some of the links that cross the barrier are cut. */
   readonly partial?: boolean;
   readonly title: string;
 }
 
+/** A client's operation, from its call to its return. It is `open` if it never returned. */
 export interface PlacedBar {
   readonly event: number;
   readonly lane: number;
@@ -117,6 +122,7 @@ export interface Layout {
   readonly unit: string;
   readonly lanes: readonly Lane[];
   readonly ticks: readonly { readonly y: number; readonly text: string }[];
+  /** The breaks in the time axis where idle time is skipped, each with its duration as text. */
   readonly cuts: readonly { readonly y1: number; readonly y2: number; readonly text: string }[];
   readonly lines: readonly Line[];
   readonly walls: readonly PlacedWall[];
@@ -124,7 +130,7 @@ export interface Layout {
   readonly arrows: readonly Arrow[];
   readonly marks: readonly PlacedMark[];
   readonly labels: readonly Label[];
-  /** Lines under the drawing: what went wrong, what was left out, and where this comes from. */
+  /** The lines under the drawing: failure messages, the legend, remarks on omitted parts, and the run's origin. */
   readonly notes: readonly Note[];
   /** The event that is shown as the current one. */
   readonly highlight?: number;

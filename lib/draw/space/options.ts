@@ -4,22 +4,21 @@ import type { Data } from "../../model/data";
 
 /** Options of `spaceTime`. */
 export interface SpaceTimeOptions {
-  /** Which part of the run: in the trace's unit (milliseconds, or steps of the checker). Default: all of it. */
+  /**
+   * The time range to draw, in the trace's unit (milliseconds, or steps of the model checker). Default: the whole run.
+   */
   readonly window?: { readonly fromMs?: number; readonly toMs?: number };
-  /** Which nodes, from left to right. Default: all. */
+  /** The nodes to draw, from left to right. Default: all. */
   readonly nodes?: readonly NodeId[];
   /** The width in pixels, 240 to 2000. Default 780, more for more than 16 nodes. */
   readonly width?: number;
-  /** The greatest height in pixels, from 200. Default 1600. */
+  /** The maximum height in pixels, at least 200. Default 1600. */
   readonly heightMax?: number;
   /** The event to show as the current one: an index into `trace.events`. */
   readonly highlight?: number;
-  /**
-   * How many messages, marks and operations are drawn at most, with a note that says so where there are more. Default
-   * 300.
-   */
+  /** The maximum number of messages, marks and operations to draw. A note says if the run has more. Default 300. */
   readonly maxEvents?: number;
-  /** Which part is drawn of a run with more than `maxEvents`: its `beginning` (default), or its `end`. */
+  /** The part to draw if the run exceeds `maxEvents`: its `beginning` (default), or its `end`. */
   readonly part?: "beginning" | "end";
   /** A message's label; an empty string omits it. Default: its kind, with its value if that is one word. */
   readonly label?: (message: Data) => string;
@@ -28,12 +27,9 @@ export interface SpaceTimeOptions {
    * true for all. Messages are then labelled with all their values; `[]` does only that. Default: none.
    */
   readonly values?: boolean | readonly string[];
-  /**
-   * What to leave out: fields of messages, kinds of messages, and timers. Default: `["id"]` with `values`, else
-   * nothing.
-   */
+  /** The names of message fields, message kinds and timers to leave out. Default: `["id"]` with `values`, else none. */
   readonly hide?: readonly string[];
-  /** Whether to cut quiet stretches of time short: `cut` (default) or `keep` the scale even throughout. */
+  /** How idle periods are drawn: `cut` (default) shortens them, and `keep` keeps the time scale linear. */
   readonly quiet?: "cut" | "keep";
   /** The title for screen readers. Default: made from the run. */
   readonly title?: string;

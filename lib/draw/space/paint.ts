@@ -1,6 +1,6 @@
 /**
- * Draws a layout: plain shapes without markers, patterns or references, so that any number of drawings can share a
- * page.
+ * Paints a space-time diagram's layout as SVG. It uses no markers, patterns or other references to ids, so that any
+ * number of diagrams can share a page.
  */
 import { asMessages, canvas, letters, onLines } from "../canvas";
 import type { Shape } from "../element";
@@ -11,9 +11,11 @@ import type { Arrow, Label, Layout, Line, PlacedBar, PlacedWall } from "./layout
 import { paintArrow } from "./paint-arrows";
 import { paintMark } from "./paint-marks";
 
-/** A drawing's parts, from back to front; each list goes with the layout's list of that name. */
+/** A diagram's layers, from back to front. Most have the shapes for the layout's list of the same name. */
 export interface Painted {
+  /** The grid lines and the time axis. */
   readonly ground: readonly Shape[];
+  /** The column headings. */
   readonly heads: readonly Shape[];
   readonly walls: readonly Shape[];
   readonly lines: readonly Shape[];
@@ -27,7 +29,7 @@ export interface Painted {
 
 export function paintParts(layout: Layout): Painted {
   return {
-    ground: grid(layout),
+    ground: paintGrid(layout),
     heads: paintHeads(layout),
     walls: layout.walls.map((wall) => paintWall(wall)),
     lines: layout.lines.map((line) => paintLine(layout, line)),
@@ -40,14 +42,18 @@ export function paintParts(layout: Layout): Painted {
       const y = layout.height - 10 - (layout.notes.length - 1 - index) * 17;
       return element(
         "text",
-        { ...(bad ? { ...filled("bad"), ...type.verdict } : { ...filled("soft"), ...type.tick }), x: 12, y },
+        {
+          ...(bad ? { ...filled("bad"), ...textStyles.verdict } : { ...filled("soft"), ...textStyles.tick }),
+          x: 12,
+          y,
+        },
         text,
       );
     }),
   };
 }
 
-/** The whole picture. */
+/** Paints the whole diagram as an `<svg>` element. */
 export function paint(layout: Layout): Shape {
   const { width, height, title, description } = layout;
   const { ground, heads, walls, lines, cuts, bars, arrows, marks, labels, notes } = paintParts(layout);
@@ -67,7 +73,7 @@ function coloursOf(layout: Layout): ReadonlySet<Colour> {
   ]);
 }
 
-const type = {
+const textStyles = {
   ...letters,
   name: { "font-size": 14, "font-weight": 700 },
   verdict: { "font-size": 12, "font-weight": 600 },
@@ -81,13 +87,13 @@ function colourOf(layout: Layout, lane: number): Colour {
   return lane < 0 ? "bad" : nodeColour(layout.lanes[lane]!.colour);
 }
 
-function grid(layout: Layout): readonly Shape[] {
+function paintGrid(layout: Layout): readonly Shape[] {
   const { left, width, top, bottom, ticks } = layout;
   const right = width - 12;
   return [
     ...ticks.map(({ y }) => element("path", { ...stroked("line"), d: `M${left} ${written(y)}H${right}` })),
     ...ticks.map(({ y, text }) =>
-      element("text", { ...filled("soft"), ...type.tick, x: left - 10, y: y + 4, "text-anchor": "end" }, text),
+      element("text", { ...filled("soft"), ...textStyles.tick, x: left - 10, y: y + 4, "text-anchor": "end" }, text),
     ),
     bottom > top && element("path", { ...stroked("line"), d: `M${left} ${written(top)}V${written(bottom)}` }),
   ].filter((item) => item !== false);
@@ -96,9 +102,13 @@ function grid(layout: Layout): readonly Shape[] {
 /** The nodes' names, and the unit of time. */
 function paintHeads({ left, top, unit, lanes }: Layout): readonly Shape[] {
   return [
-    element("text", { ...filled("soft"), ...type.tick, x: left - 10, y: top - 24, "text-anchor": "end" }, unit),
+    element("text", { ...filled("soft"), ...textStyles.tick, x: left - 10, y: top - 24, "text-anchor": "end" }, unit),
     ...lanes.map(({ x, name, colour }) =>
-      element("text", { ...filled(nodeColour(colour)), ...type.name, x, y: top - 22, "text-anchor": "middle" }, name),
+      element(
+        "text",
+        { ...filled(nodeColour(colour)), ...textStyles.name, x, y: top - 22, "text-anchor": "middle" },
+        name,
+      ),
     ),
   ];
 }
@@ -106,15 +116,22 @@ function paintHeads({ left, top, unit, lanes }: Layout): readonly Shape[] {
 /** An axis break for skipped idle time: a wavy strip across all lanes, with its duration. */
 function paintCut({ left, width }: Layout, { y1, y2, text }: Layout["cuts"][number]): readonly Shape[] {
   const middle = (y1 + y2) / 2;
-  const more = Math.floor((width - 12 - left) / 18) - 1;
+  const extraWaves = Math.floor((width - 12 - left) / 18) - 1;
   // Each `t` mirrors the curve before it, which makes a wave.
-  const there = `M${left} ${written(middle - 4)}q9-5 18 0${"t18 0".repeat(more)}`;
-  const back = `v8q-9 5-18 0${"t-18 0".repeat(more)}z`;
+  const topEdge = `M${left} ${written(middle - 4)}q9-5 18 0${"t18 0".repeat(extraWaves)}`;
+  const bottomEdge = `v8q-9 5-18 0${"t-18 0".repeat(extraWaves)}z`;
   return [
-    element("path", { ...filled("bg"), ...stroked("line"), d: there + back }),
+    element("path", { ...filled("bg"), ...stroked("line"), d: topEdge + bottomEdge }),
     element(
       "text",
-      { ...filled("soft"), ...type.tick, "font-style": "italic", x: left - 10, y: middle + 4, "text-anchor": "end" },
+      {
+        ...filled("soft"),
+        ...textStyles.tick,
+        "font-style": "italic",
+        x: left - 10,
+        y: middle + 4,
+        "text-anchor": "end",
+      },
       text,
     ),
   ];
@@ -151,9 +168,10 @@ function hatch(colour: Colour, x: number, halfWidth: number, y1: number, y2: num
   return element("path", { ...stroked(colour), d, fill: "none", "stroke-width": 1.1, opacity });
 }
 
+/** A vertical barrier for a partition or cut links: hatched, or dashed if some messages still pass. */
 function paintWall({ x, y1, y2, ways, partial, title }: PlacedWall): Shape {
   const middle = (y1 + y2) / 2;
-  const way =
+  const directionArrow =
     ways === "right"
       ? `M${written(x - 12)} ${written(middle)}h8m-3-3l3 3l-3 3`
       : `M${written(x + 12)} ${written(middle)}h-8m3-3l-3 3l3 3`;
@@ -167,23 +185,23 @@ function paintWall({ x, y1, y2, ways, partial, title }: PlacedWall): Shape {
     element("title", {}, title),
     !partial && hatch("ink", x, 5, y1, y2, 0.42),
     line,
-    ways !== "both" && element("path", { ...stroked("ink"), d: way, fill: "none", "stroke-width": 1.4 }),
+    ways !== "both" && element("path", { ...stroked("ink"), d: directionArrow, fill: "none", "stroke-width": 1.4 }),
   );
 }
 
 /** An operation of a client; one that never returned stays open below. */
 function paintBar(layout: Layout, { lane, x, y1, y2, open, title }: PlacedBar): Shape {
   const colour = colourOf(layout, lane);
-  const words = element("title", {}, title);
+  const tooltip = element("title", {}, title);
   if (!open) {
     const height = Math.max(3, y2 - y1);
-    return element("rect", { ...filled(colour), x: x - 3.5, y: y1, width: 7, height, rx: 2, opacity: 0.8 }, words);
+    return element("rect", { ...filled(colour), x: x - 3.5, y: y1, width: 7, height, rx: 2, opacity: 0.8 }, tooltip);
   }
   const d = `M${written(x - 3.5)} ${written(y2)}V${written(y1)}h7V${written(y2)}`;
-  return element("path", { ...stroked(colour), d, fill: "none", "stroke-dasharray": "3 3" }, words);
+  return element("path", { ...stroked(colour), d, fill: "none", "stroke-dasharray": "3 3" }, tooltip);
 }
 
 function paintLabel(layout: Layout, { text, x, y, tone, lane, bold }: Label): Shape {
   const colour = tone === "lane" ? colourOf(layout, lane) : tone;
-  return element("text", { ...filled(colour), ...(bold ? type.strong : {}), x, y }, text);
+  return element("text", { ...filled(colour), ...(bold ? textStyles.strong : {}), x, y }, text);
 }

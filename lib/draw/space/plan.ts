@@ -1,4 +1,7 @@
-/** Computes the layout of a space-time diagram from its plan. */
+/**
+ * Computes the coordinates of a space-time diagram from its plan: the resolved options and the run's drawable items
+ * (its story). Each node has a column, called a lane; a wall is the barrier drawn for cut links.
+ */
 import type { NodeId } from "../../protocol";
 import { fitted, wrapped } from "../measure";
 import { tenth } from "../round";
@@ -17,15 +20,15 @@ export type { Plan } from "./shown";
 const margin = { left: 58, right: 18, top: 46, bottom: 16, note: 17 } as const;
 
 export function layoutOf(plan: Plan): Layout {
-  const shown = prepare(plan);
-  const { scale, lanes, story, walls } = shown;
+  const scaledPlan = scalePlan(plan);
+  const { scale, lanes, story, walls } = scaledPlan;
   const bottom = margin.top + scale.height;
-  const arrows = arrowsOf(shown);
-  const marks = marksOf(shown);
-  const bars = barsOf(shown);
-  const lines = linesOf(shown);
-  const placed = planLabels(shown, { arrows, marks, bars, walls, lines, bottom });
-  const notes = notesOf(shown);
+  const arrows = arrowsOf(scaledPlan);
+  const marks = marksOf(scaledPlan);
+  const bars = barsOf(scaledPlan);
+  const lines = linesOf(scaledPlan);
+  const labelLayout = planLabels(scaledPlan, { arrows, marks, bars, walls, lines, bottom });
+  const notes = notesOf(scaledPlan);
   const height = bottom + margin.bottom + notes.length * margin.note + (notes.length > 0 ? 6 : 0);
   const { title, description } = describe(plan);
   return {
@@ -41,89 +44,89 @@ export function layoutOf(plan: Plan): Layout {
     ticks: ticksOf(scale, story.time),
     cuts: scale.pieces
       .filter((piece) => piece.quiet)
-      .map(({ from, to, y1, y2 }) => ({ y1, y2, text: lengthText(to - from) })),
+      .map(({ from, to, y1, y2 }) => ({ y1, y2, text: formatDuration(to - from) })),
     lines,
     walls,
     bars,
     arrows,
-    marks: [...marks, ...placed.more],
-    labels: placed.labels,
+    marks: [...marks, ...labelLayout.more],
+    labels: labelLayout.labels,
     notes,
     ...(plan.highlight === undefined ? {} : { highlight: plan.highlight }),
   };
 }
 
 /** Formats a duration, short enough for the margin. */
-function lengthText(ms: number): string {
+function formatDuration(ms: number): string {
   const rounded = Number(ms.toPrecision(2));
   return rounded < 10_000 ? `${number(rounded)} ms` : `${number(rounded / 1000)} s`;
 }
 
 /** The notes under the diagram: failure messages in full, the legend, and the plan's own notes. */
 function notesOf({ story, from, to, width, notes, walls, laneOf }: Shown): readonly Note[] {
-  const wrong = story.marks.filter(
+  const failures = story.marks.filter(
     ({ kind, at }) => (kind === "violation" || kind === "fail") && at >= from && at <= to,
   );
-  const sentences = wrong
+  const sentences = failures
     .slice(0, 3)
     .map((mark) => (mark.kind === "fail" && mark.node ? `${mark.node}: ${mark.text}` : writtenText(mark)));
-  const lines = (text: string, size: number, bad: boolean): readonly Note[] =>
+  const wrapNote = (text: string, size: number, bad: boolean): readonly Note[] =>
     wrapped(text, width - 40, size, bad).map((line, index) => ({
       text: line,
       ...(bad ? { bad } : {}),
       ...(index > 0 ? { continues: true } : {}),
     }));
   const hasBars = story.bars.some(({ client }) => laneOf.has(client));
-  const signs = [...(hasBars ? ["Bar: a client waits for its operation → the result"] : []), ...wallNotes(walls)];
+  const legend = [...(hasBars ? ["Bar: a client waits for its operation → the result"] : []), ...wallNotes(walls)];
   return [
-    ...sentences.flatMap((text) => lines(text, 12, true)),
-    ...[signs.join(". "), ...notes].filter((note) => note !== "").flatMap((note) => lines(note, 11, false)),
+    ...sentences.flatMap((text) => wrapNote(text, 12, true)),
+    ...[legend.join(". "), ...notes].filter((note) => note !== "").flatMap((note) => wrapNote(note, 11, false)),
   ];
 }
 
 /** Returns the mapping from time to y coordinate in this plan's layout. */
 export function scaledHeights(plan: Plan): (at: number) => number {
-  const { scale, from, to } = prepare(plan);
-  return (at) => heightOf(scale, at, from, to);
+  const { scale, from, to } = scalePlan(plan);
+  return (at) => clampedY(scale, at, from, to);
 }
 
-function prepare(plan: Plan): Shown {
+function scalePlan(plan: Plan): Shown {
   const { story, nodes, width, from, to } = plan;
-  const gap = (width - margin.left - margin.right) / nodes.length;
+  const laneWidth = (width - margin.left - margin.right) / nodes.length;
   // With very many nodes, only every nth is labelled.
-  const every = Math.ceil(24 / gap);
+  const labelInterval = Math.ceil(24 / laneWidth);
   const lanes = nodes.map((name, index) => ({
-    name: index % every === 0 ? fitted(name, gap * every - 6, 14, true) : "",
-    x: Math.round(margin.left + gap * (index + 0.5)),
+    name: index % labelInterval === 0 ? fitted(name, laneWidth * labelInterval - 6, 14, true) : "",
+    x: Math.round(margin.left + laneWidth * (index + 0.5)),
     colour: Math.max(0, story.nodes.indexOf(name)),
   }));
   const laneOf = new Map(nodes.map((name, index) => [name, index]));
   const stories = plan.beside ? [story, plan.beside] : [story];
-  const busy = stories.map(({ messages }) =>
-    messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to)).flatMap(spansOf),
+  const flightSpans = stories.map(({ messages }) =>
+    messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to)).flatMap(flightSpansOf),
   );
   const scale = scaleOf({
     from,
     to,
     top: margin.top,
     time: story.time,
-    moments: stories.flatMap((one) => momentsOf({ ...plan, story: one })),
-    busy: busy.flat(),
-    messages: Math.max(...busy.map((spans) => spans.length)),
+    moments: stories.flatMap((runStory) => eventTimesOf({ ...plan, story: runStory })),
+    busy: flightSpans.flat(),
+    messages: Math.max(...flightSpans.map((spans) => spans.length)),
     heightMin: 220,
     heightMax: plan.heightMax,
     cutQuiet: plan.cutQuiet,
   });
-  const shown = { ...plan, scale, lanes, laneOf };
-  return { ...shown, walls: wallsOf(shown) };
+  const scaledPlan = { ...plan, scale, lanes, laneOf };
+  return { ...scaledPlan, walls: wallsOf(scaledPlan) };
 }
 
-function spansOf(message: Message): (readonly [number, number])[] {
+function flightSpansOf(message: Message): (readonly [number, number])[] {
   if (message.copies.length === 0) return [[message.sentAt, message.sentAt]];
   return message.copies.map((copy) => [message.sentAt, copy.at] as const);
 }
 
-function momentsOf({ story, from, to }: Plan): readonly number[] {
+function eventTimesOf({ story, from, to }: Plan): readonly number[] {
   const { marks, walls, bars, stretches } = story;
   return [
     ...marks.map(({ at }) => at),
@@ -150,14 +153,14 @@ function marksOf({ story, laneOf, lanes, scale, from, to, width }: Shown): reado
     .filter((mark) => mark.at >= from && mark.at <= to && (mark.node === undefined || laneOf.has(mark.node)))
     .map((mark) => {
       const lane = mark.node === undefined ? -1 : laneOf.get(mark.node)!;
-      const who = mark.node === undefined ? "" : `${mark.node}: `;
+      const nodePrefix = mark.node === undefined ? "" : `${mark.node}: `;
       return {
         kind: mark.kind,
         event: mark.event,
         lane,
         x: lane < 0 ? (margin.left + width - margin.right) / 2 : lanes[lane]!.x,
         y: scale.y(mark.at),
-        title: `${timeText(story.time, mark.at)} · ${who}${markText(mark.kind, mark.text)}`,
+        title: `${timeText(story.time, mark.at)} · ${nodePrefix}${markText(mark.kind, mark.text)}`,
       };
     });
 }
@@ -187,8 +190,8 @@ function barsOf({ story, laneOf, lanes, scale, from, to }: Shown): readonly Plac
     });
 }
 
-function arrowsOf(shown: Shown): readonly Arrow[] {
-  return drawnCopies(shown).map(({ message, copy, isCopy }) => arrowOf(shown, message, copy, isCopy));
+function arrowsOf(scaledPlan: Shown): readonly Arrow[] {
+  return drawnCopies(scaledPlan).map(({ message, copy, isCopy }) => arrowOf(scaledPlan, message, copy, isCopy));
 }
 
 /** One arrow of a message; `copy` is undefined while it is still on its way at the end of the trace. */
@@ -200,34 +203,35 @@ interface DrawnCopy {
 
 /** The message copies that get an arrow, in the order of the layout's arrows. */
 export function drawnCopies({ story, nodes, from, to }: Plan): readonly DrawnCopy[] {
-  const shown = new Set(nodes);
-  const drawn: DrawnCopy[] = [];
+  const drawnNodes = new Set(nodes);
+  const drawnArrows: DrawnCopy[] = [];
   for (const message of story.messages) {
-    if (!shown.has(message.from) || !shown.has(message.to) || message.sentAt > to) continue;
+    if (!drawnNodes.has(message.from) || !drawnNodes.has(message.to) || message.sentAt > to) continue;
     const copies: readonly (Copy | undefined)[] = message.copies.length > 0 ? message.copies : [undefined];
     for (const [index, copy] of copies.entries()) {
       // An instant message from a node to itself gets no arrow; the log shows it.
       if (message.from === message.to && copy?.at === message.sentAt) continue;
-      if ((copy === undefined ? message.sentAt : copy.at) >= from) drawn.push({ message, copy, isCopy: index > 0 });
+      if ((copy === undefined ? message.sentAt : copy.at) >= from)
+        drawnArrows.push({ message, copy, isCopy: index > 0 });
     }
   }
-  return drawn;
+  return drawnArrows;
 }
 
-/** How far from its lifeline's middle a message begins and ends: the line may be thick there. */
-function besideLine(story: Story, node: NodeId, at: number): number {
+/** The gap between the centre of a lifeline and the end of an arrow, which depends on the lifeline's thickness. */
+function lifelineOffset(story: Story, node: NodeId, at: number): number {
   let weight = "thin";
   for (const stretch of story.stretches) if (stretch.node === node && stretch.from <= at) weight = stretch.weight;
   return weight === "thick" ? 5 : weight === "dashed" ? 4 : weight === "down" ? 7 : 2;
 }
 
-function arrowOf(shown: Shown, message: Message, copy: Copy | undefined, isCopy: boolean): Arrow {
-  const { story, laneOf, scale, from, to } = shown;
+function arrowOf(scaledPlan: Shown, message: Message, copy: Copy | undefined, isCopy: boolean): Arrow {
+  const { story, laneOf, scale, from, to } = scaledPlan;
   const [lane, target] = [laneOf.get(message.from)!, laneOf.get(message.to)!];
   const arrivesAt = copy?.at ?? to;
-  const y1 = heightOf(scale, message.sentAt, from, to);
-  let { x1, x2 } = sidesOf(shown, message, copy);
-  let y2 = heightOf(scale, arrivesAt, from, to);
+  const y1 = clampedY(scale, message.sentAt, from, to);
+  let { x1, x2 } = arrowXRange(scaledPlan, message, copy);
+  let y2 = clampedY(scale, arrivesAt, from, to);
   let end: Arrow["end"] = message.corrupted ? "jagged" : "head";
   if (copy === undefined) [end, y2] = ["open", y1 + 9];
   else if (copy.fate !== "delivered") end = "lost";
@@ -250,34 +254,36 @@ function arrowOf(shown: Shown, message: Message, copy: Copy | undefined, isCopy:
   };
 }
 
-/** Where a message's line begins and ends: at the other lifeline, or where it was lost. */
-function sidesOf(shown: Shown, message: Message, copy: Copy | undefined): { x1: number; x2: number } {
-  const { story, laneOf, lanes } = shown;
+/**
+ * The x coordinates of an arrow's ends: from the sender's lifeline to the receiver's, or to where the message was lost.
+ */
+function arrowXRange(scaledPlan: Shown, message: Message, copy: Copy | undefined): { x1: number; x2: number } {
+  const { story, laneOf, lanes } = scaledPlan;
   const [start, target] = [lanes[laneOf.get(message.from)!]!.x, lanes[laneOf.get(message.to)!]!.x];
-  const way = Math.sign(target - start);
-  const x1 = start + way * besideLine(story, message.from, message.sentAt);
-  const x2 = target - way * besideLine(story, message.to, copy?.at ?? shown.to);
-  if (copy === undefined) return { x1, x2: x1 + way * 34 };
-  if (copy.fate === "cut") return { x1, x2: wallBetween(shown, message, copy.at) ?? (x1 + x2) / 2 };
+  const direction = Math.sign(target - start);
+  const x1 = start + direction * lifelineOffset(story, message.from, message.sentAt);
+  const x2 = target - direction * lifelineOffset(story, message.to, copy?.at ?? scaledPlan.to);
+  if (copy === undefined) return { x1, x2: x1 + direction * 34 };
+  if (copy.fate === "cut") return { x1, x2: wallBetween(scaledPlan, message, copy.at) ?? (x1 + x2) / 2 };
   if (copy.fate === "loss" || copy.fate === "drop") return { x1, x2: x1 + (x2 - x1) * 0.62 };
   return { x1, x2 };
 }
 
-/** The first wall on a message's way. */
-function wallBetween(shown: Shown, message: Message, at: number): number | undefined {
-  const [start, target] = [shown.laneOf.get(message.from)!, shown.laneOf.get(message.to)!];
-  const [low, high] = [shown.lanes[Math.min(start, target)]!.x, shown.lanes[Math.max(start, target)]!.x];
-  const y = shown.scale.y(at);
-  const between = shown.walls.filter((wall) => wall.x > low && wall.x < high && wall.y1 <= y && y <= wall.y2);
-  const nearest = start < target ? between[0] : between.at(-1);
+/** The x coordinate of the first wall between a message's sender and its receiver. */
+function wallBetween(scaledPlan: Shown, message: Message, at: number): number | undefined {
+  const [start, target] = [scaledPlan.laneOf.get(message.from)!, scaledPlan.laneOf.get(message.to)!];
+  const [low, high] = [scaledPlan.lanes[Math.min(start, target)]!.x, scaledPlan.lanes[Math.max(start, target)]!.x];
+  const y = scaledPlan.scale.y(at);
+  const crossedWalls = scaledPlan.walls.filter((wall) => wall.x > low && wall.x < high && wall.y1 <= y && y <= wall.y2);
+  const nearest = start < target ? crossedWalls[0] : crossedWalls.at(-1);
   return nearest?.x;
 }
 
-function heightOf(scale: Scale, at: number, from: number, to: number): number {
+function clampedY(scale: Scale, at: number, from: number, to: number): number {
   return scale.y(Math.min(to, Math.max(from, at)));
 }
 
-const fates: { readonly [fate in Copy["fate"]]: string } = {
+const fateTexts: { readonly [fate in Copy["fate"]]: string } = {
   delivered: "arrives",
   loss: "lost",
   drop: "dropped by the schedule",
@@ -285,14 +291,14 @@ const fates: { readonly [fate in Copy["fate"]]: string } = {
   down: "lost",
 };
 
-const reasons: { readonly [fate in Copy["fate"]]?: string } = {
+const lossReasons: { readonly [fate in Copy["fate"]]?: string } = {
   cut: ": the link is cut",
   down: ": its receiver is down",
 };
 
 function messageTitle(story: Story, message: Message, copy: Copy | undefined): string {
-  const sent = `${message.from} → ${message.to} at ${timeText(story.time, message.sentAt)}: ${phrase(message.message, 120)}`;
-  if (copy === undefined) return `${sent}; still on its way`;
+  const sendText = `${message.from} → ${message.to} at ${timeText(story.time, message.sentAt)}: ${phrase(message.message, 120)}`;
+  if (copy === undefined) return `${sendText}; still on its way`;
   const extra = `${message.corrupted ? ", corrupted" : ""}${message.duplicated ? ", duplicated" : ""}`;
-  return `${sent}; ${fates[copy.fate]} at ${timeText(story.time, copy.at)}${extra}${reasons[copy.fate] ?? ""}`;
+  return `${sendText}; ${fateTexts[copy.fate]} at ${timeText(story.time, copy.at)}${extra}${lossReasons[copy.fate] ?? ""}`;
 }

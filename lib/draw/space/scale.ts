@@ -1,7 +1,7 @@
 /**
- * The time scale, which maps time to y coordinates. Messages take milliseconds and timers wait for hundreds of them, so
- * a linear scale shows either no slant or mostly nothing. Stretches in which nothing is drawn and nothing is under way
- * are therefore cut short, and say how long they really are; between the cuts the scale is linear.
+ * The time scale of a space-time diagram, which maps time to y coordinates. Messages take milliseconds and timers wait
+ * for hundreds, so a linear scale would give either flat arrows or a mostly empty diagram. Idle (`quiet`) periods, with
+ * no event and no message in flight, are therefore compressed to axis breaks. Between the breaks the scale is linear.
  */
 import { tenth } from "../round";
 import { number } from "../words";
@@ -39,25 +39,30 @@ export interface ScaleOptions {
   readonly messages?: number;
   readonly heightMin: number;
   readonly heightMax: number;
+  /** Whether to compress idle periods. */
   readonly cutQuiet: boolean;
 }
 
-/** `message` is how much of the height each message should have, where many are under way at once. */
+/**
+ * Heights in pixels: of a message of median latency (`delay`), per message in a crowded diagram (`message`), of a model
+ * checker's step (`step`), and of an axis break (`quiet`). An idle period taller than `quietFrom` becomes a break.
+ */
 const pixels = { delay: 36, message: 13, step: 36, quiet: 36, quietFrom: 100 } as const;
 
-/** The scale for a run's moments. */
+/** Builds the scale that fits a run's events and messages. */
 export function scaleOf(options: ScaleOptions): Scale {
-  const perUnit = options.time === "steps" ? pixels.step : naturalScale(options);
-  const quiet = options.cutQuiet && options.time === "ms" ? quietStretches(options, pixels.quietFrom / perUnit) : [];
-  const stretches = alternate(options.from, options.to, quiet);
-  const active = stretches.reduce((sum, piece) => sum + (piece.quiet ? 0 : piece.to - piece.from), 0);
-  const quietHeight = quiet.length * pixels.quiet;
-  const least = options.time === "steps" ? 0 : options.heightMin - quietHeight;
-  const crowd = options.time === "ms" ? (options.messages ?? options.busy.length) * pixels.message : 0;
-  const roomy = Math.max(active * perUnit, crowd);
-  const wanted = Math.min(Math.max(roomy, least), options.heightMax - quietHeight);
-  const factor = active > 0 ? Math.max(wanted, 40) / active : 0;
-  return placed(stretches, options.top, factor);
+  const pixelsPerUnit = options.time === "steps" ? pixels.step : naturalScale(options);
+  const idlePeriods =
+    options.cutQuiet && options.time === "ms" ? findIdlePeriods(options, pixels.quietFrom / pixelsPerUnit) : [];
+  const intervals = splitAtIdlePeriods(options.from, options.to, idlePeriods);
+  const activeDuration = intervals.reduce((sum, piece) => sum + (piece.quiet ? 0 : piece.to - piece.from), 0);
+  const quietHeight = idlePeriods.length * pixels.quiet;
+  const minHeight = options.time === "steps" ? 0 : options.heightMin - quietHeight;
+  const heightForMessages = options.time === "ms" ? (options.messages ?? options.busy.length) * pixels.message : 0;
+  const preferredHeight = Math.max(activeDuration * pixelsPerUnit, heightForMessages);
+  const activeHeight = Math.min(Math.max(preferredHeight, minHeight), options.heightMax - quietHeight);
+  const factor = activeDuration > 0 ? Math.max(activeHeight, 40) / activeDuration : 0;
+  return buildScale(intervals, options.top, factor);
 }
 
 /** Pixels per unit of time, such that a message of median latency descends by `pixels.delay`. */
@@ -66,42 +71,46 @@ function naturalScale({ busy, from, to, heightMin }: ScaleOptions): number {
     .map(([sent, arrived]) => arrived - sent)
     .filter((delay) => delay > 0)
     .toSorted((a, b) => a - b);
-  const middle = delays[Math.floor(delays.length / 2)];
-  return middle === undefined ? heightMin / Math.max(to - from, 1e-9) : pixels.delay / middle;
+  const medianDelay = delays[Math.floor(delays.length / 2)];
+  return medianDelay === undefined ? heightMin / Math.max(to - from, 1e-9) : pixels.delay / medianDelay;
 }
 
-function quietStretches({ from, to, moments, busy }: ScaleOptions, longerThan: number): { from: number; to: number }[] {
-  const covered = [...moments.map((at) => [at, at] as const), ...busy, [from, from] as const, [to, to] as const]
+function findIdlePeriods(
+  { from, to, moments, busy }: ScaleOptions,
+  minDuration: number,
+): { from: number; to: number }[] {
+  const busyIntervals = [...moments.map((at) => [at, at] as const), ...busy, [from, from] as const, [to, to] as const]
     .filter(([start, end]) => end >= from && start <= to)
     .toSorted((a, b) => a[0] - b[0]);
-  const quiet: { from: number; to: number }[] = [];
-  let until = from;
+  const idlePeriods: { from: number; to: number }[] = [];
+  let busyUntil = from;
   // Leave some padding at both ends of a gap.
-  const margin = longerThan / 7;
-  for (const [start, end] of covered) {
-    if (start - until > longerThan) quiet.push({ from: until + margin, to: start - margin });
-    until = Math.max(until, end);
+  const margin = minDuration / 7;
+  for (const [start, end] of busyIntervals) {
+    if (start - busyUntil > minDuration) idlePeriods.push({ from: busyUntil + margin, to: start - margin });
+    busyUntil = Math.max(busyUntil, end);
   }
-  return quiet;
+  return idlePeriods;
 }
 
-function alternate(
+/** Splits a time range into alternating active and idle intervals. */
+function splitAtIdlePeriods(
   from: number,
   to: number,
-  quiet: readonly { from: number; to: number }[],
+  idlePeriods: readonly { from: number; to: number }[],
 ): Omit<Piece, "y1" | "y2">[] {
   const pieces: Omit<Piece, "y1" | "y2">[] = [];
   let at = from;
-  for (const gap of quiet) {
+  for (const gap of idlePeriods) {
     pieces.push({ from: at, to: gap.from, quiet: false }, { ...gap, quiet: true });
     at = gap.to;
   }
   return [...pieces, { from: at, to, quiet: false }];
 }
 
-function placed(stretches: readonly Omit<Piece, "y1" | "y2">[], top: number, factor: number): Scale {
+function buildScale(intervals: readonly Omit<Piece, "y1" | "y2">[], top: number, factor: number): Scale {
   let y = top;
-  const pieces = stretches.map((piece) => {
+  const pieces = intervals.map((piece) => {
     const y1 = tenth(y);
     y = y1 + (piece.quiet ? pixels.quiet : (piece.to - piece.from) * factor);
     return { ...piece, y1, y2: tenth(y) };
@@ -111,26 +120,26 @@ function placed(stretches: readonly Omit<Piece, "y1" | "y2">[], top: number, fac
 
 function heightAt(pieces: readonly Piece[], at: number): number {
   const piece = pieces.find(({ to }) => at <= to) ?? pieces.at(-1)!;
-  const share = piece.to === piece.from ? 0 : (at - piece.from) / (piece.to - piece.from);
-  return tenth(piece.y1 + share * (piece.y2 - piece.y1));
+  const fraction = piece.to === piece.from ? 0 : (at - piece.from) / (piece.to - piece.from);
+  return tenth(piece.y1 + fraction * (piece.y2 - piece.y1));
 }
 
-const apart = 44;
+const minTickSpacing = 44;
 
 /** Axis ticks at round times, evenly spaced within each linear piece. */
 export function ticksOf(scale: Scale, time: "ms" | "steps"): readonly Tick[] {
-  const even = scale.pieces.filter((piece) => !piece.quiet && piece.to > piece.from);
+  const linearPieces = scale.pieces.filter((piece) => !piece.quiet && piece.to > piece.from);
   // A very short piece has no height after rounding, so it cannot give the scale.
-  const first = even.find(({ y1, y2 }) => y2 > y1) ?? even[0];
+  const first = linearPieces.find(({ y1, y2 }) => y2 > y1) ?? linearPieces[0];
   if (!first) return [{ y: scale.pieces[0]?.y1 ?? 0, text: number(scale.pieces[0]?.from ?? 0) }];
-  const unit = (first.y2 - first.y1) / (first.to - first.from);
-  const step = roundStep(apart / unit, time);
+  const pixelsPerUnit = (first.y2 - first.y1) / (first.to - first.from);
+  const step = roundStep(minTickSpacing / pixelsPerUnit, time);
   const ticks: Tick[] = [];
-  for (const piece of even) {
-    const begin = Math.ceil(piece.from / step - 1e-9);
+  for (const piece of linearPieces) {
+    const firstIndex = Math.ceil(piece.from / step - 1e-9);
     const candidates: number[] = [];
-    for (let index = begin; index * step <= piece.to * (1 + 1e-12); index++) candidates.push(index * step);
-    // Between two cuts there may be no round time of that step: a finer one is better than none.
+    for (let index = firstIndex; index * step <= piece.to * (1 + 1e-12); index++) candidates.push(index * step);
+    // A short piece may contain no multiple of the step. It then gets one tick at a less round time.
     if (candidates.length === 0) candidates.push(finerTime(piece, step));
     for (const at of candidates) {
       const y = scale.y(at);
@@ -148,17 +157,17 @@ function tickText(at: number): string {
   return number(Number(at.toFixed(decimals)), 8);
 }
 
-function roundStep(atLeast: number, time: "ms" | "steps"): number {
-  if (time === "steps" && atLeast <= 2) return Math.max(1, Math.ceil(atLeast - 0.7));
-  const power = Math.floor(Math.log10(atLeast));
+function roundStep(minStep: number, time: "ms" | "steps"): number {
+  if (time === "steps" && minStep <= 2) return Math.max(1, Math.ceil(minStep - 0.7));
+  const power = Math.floor(Math.log10(minStep));
   const unit = Number(`1e${power}`);
-  const multiple = [1, 2, 5].find((factor) => factor * unit >= atLeast) ?? 10;
+  const multiple = [1, 2, 5].find((factor) => factor * unit >= minStep) ?? 10;
   return time === "steps" ? Math.max(1, multiple * unit) : multiple * unit;
 }
 
 function finerTime(piece: Piece, step: number): number {
-  for (let finer = step / 10; finer > step / 1e6; finer /= 10) {
-    const at = Math.ceil(piece.from / finer) * finer;
+  for (let finerStep = step / 10; finerStep > step / 1e6; finerStep /= 10) {
+    const at = Math.ceil(piece.from / finerStep) * finerStep;
     if (at <= piece.to) return at;
   }
   return piece.from;

@@ -1,4 +1,7 @@
-/** The plan of a space-time diagram, before and after its scale and lanes are computed. */
+/**
+ * The plan of a space-time diagram: the input of its layout, before and after the time scale and the lanes (the nodes'
+ * columns) are computed.
+ */
 import type { NodeId } from "../../protocol";
 import type { Lane, PlacedWall } from "./layout";
 import type { Scale } from "./scale";
@@ -6,6 +9,7 @@ import type { Message, Story } from "./story";
 
 /** Validated options with all defaults filled in. */
 export interface Plan {
+  /** The run's drawable items: messages, lifelines, event marks, partitions and operations. */
   readonly story: Story;
   /** Another run that is drawn to the same scale. */
   readonly beside?: Story;
@@ -14,6 +18,7 @@ export interface Plan {
   readonly nodes: readonly NodeId[];
   readonly width: number;
   readonly heightMax: number;
+  /** Whether to compress idle periods on the time axis. */
   readonly cutQuiet: boolean;
   readonly label: (message: Message) => string;
   readonly title: string | undefined;
@@ -21,7 +26,7 @@ export interface Plan {
   readonly notes: readonly string[];
 }
 
-/** A plan with its computed scale, lanes and partition walls. */
+/** A plan with its computed time scale, lanes and walls (the barriers drawn for partitions). */
 export interface Shown extends Plan {
   readonly scale: Scale;
   readonly lanes: readonly Lane[];

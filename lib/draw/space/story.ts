@@ -10,7 +10,10 @@ import { withS } from "../words";
 import type { Change } from "./changes";
 import { changesByEvent } from "./changes";
 
-/** The fate of one copy of a message. `event` is the index of the trace's event that says so. */
+/**
+ * The fate of one copy of a message; a duplicated message has several. `event` is the trace index of its delivery or
+ * loss.
+ */
 export interface Copy {
   readonly fate: "delivered" | "loss" | "drop" | "cut" | "down";
   readonly at: number;
@@ -24,17 +27,18 @@ export interface Message {
   readonly message: Data;
   readonly kind: string;
   readonly sentAt: number;
-  /** Index of the `send`. */
+  /** The trace index of the `send` event. */
   readonly event: number;
-  /** Empty while it is still under way at the end of the trace. */
+  /** The message's deliveries and losses. Empty if it is still in flight at the end of the trace. */
   readonly copies: Copy[];
   duplicated: boolean;
   corrupted: boolean;
 }
 
-/** How a lifeline is drawn for a while. */
+/** The line style of a part of a lifeline: `thick` for a leader, and `dashed` for a candidate. */
 export type Weight = "thin" | "thick" | "dashed" | "down" | "paused";
 
+/** A segment of a node's lifeline, during which its role and line style stay the same. */
 export interface Stretch {
   readonly node: NodeId;
   readonly weight: Weight;
@@ -43,6 +47,7 @@ export interface Stretch {
   to: number;
 }
 
+/** An event that is drawn as a symbol, such as a crash. */
 export interface Mark {
   readonly kind:
     | "crash"
@@ -64,18 +69,20 @@ export interface Mark {
   readonly words?: string;
 }
 
+/** A partition or a set of cut links, drawn as a barrier between lifelines. */
 export interface Wall {
-  /** The id of its cut in the trace. */
+  /** The id of the `cut` event in the trace. */
   readonly cut: number;
   readonly event: number;
   readonly links: readonly (readonly [from: NodeId, to: NodeId])[];
   readonly groups: readonly (readonly NodeId[])[] | undefined;
   readonly from: number;
-  /** When it was healed, or the end of the trace. */
+  /** The time when the links were restored, or the end of the trace. */
   to: number;
   isHealed: boolean;
 }
 
+/** A client's operation, drawn as a bar from its call to its return. */
 export interface Bar {
   readonly client: NodeId;
   readonly operation: Data;
@@ -99,30 +106,31 @@ export interface Story {
   readonly to: number;
 }
 
-const thickRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
+const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
 
 export function weightOf(role: string | undefined): Weight {
   if (role === undefined) return "thin";
-  if (thickRoles.has(role)) return "thick";
+  if (leaderRoles.has(role)) return "thick";
   return role === "candidate" ? "dashed" : "thin";
 }
 
-const told = new WeakMap<Traced, Story>();
+const storyCache = new WeakMap<Traced, Story>();
 
 /** Builds a run's story, and caches it. */
 export function storyOf(run: Traced): Story {
-  const before = told.get(run);
-  if (before) return before;
-  const teller = new Teller(run);
-  for (const [index, event] of run.trace.events.entries()) teller.tell(event, index);
-  const story = teller.end();
-  told.set(run, story);
+  const cached = storyCache.get(run);
+  if (cached) return cached;
+  const builder = new StoryBuilder(run);
+  for (const [index, event] of run.trace.events.entries()) builder.tell(event, index);
+  const story = builder.end();
+  storyCache.set(run, story);
   return story;
 }
 
 /** The part of a story that is visible between two times. */
 export function within(story: Story, from: number, to: number): Story {
-  const overlaps = (one: { readonly from: number; readonly to: number }): boolean => one.to >= from && one.from <= to;
+  const overlaps = (interval: { readonly from: number; readonly to: number }): boolean =>
+    interval.to >= from && interval.from <= to;
   return {
     ...story,
     messages: story.messages.filter(
@@ -135,7 +143,7 @@ export function within(story: Story, from: number, to: number): Story {
   };
 }
 
-class Teller {
+class StoryBuilder {
   private readonly messages = new Map<number, Message>();
   private readonly stretches: Stretch[] = [];
   private readonly current = new Map<NodeId, Stretch>();
@@ -159,9 +167,9 @@ class Teller {
 
   /** Starts a new stretch of a node's lifeline, if its style or role changes. */
   private enter(node: NodeId, weight: Weight, role: string | undefined, at: number): void {
-    const before = this.current.get(node);
-    if (before && before.weight === weight && before.role === role) return;
-    if (before) before.to = at;
+    const previous = this.current.get(node);
+    if (previous && previous.weight === weight && previous.role === role) return;
+    if (previous) previous.to = at;
     const stretch: Stretch = { node, weight, role, from: at, to: this.to };
     this.current.set(node, stretch);
     this.stretches.push(stretch);
@@ -233,7 +241,7 @@ class Teller {
     });
   }
 
-  /** A trace may begin in the middle, with messages that were sent before. */
+  /** Adds a message whose `send` event is missing, because the trace begins in the middle of a run. */
   private foundUnderWay(
     event: Extract<TraceEvent, { kind: "deliver" | "lose" | "duplicate" | "corrupt" }>,
     index: number,
@@ -276,15 +284,15 @@ class Teller {
     const change = this.changesByEvent.get(index);
     if (!change?.view) return;
     const { node, view } = change;
-    const before = this.views.get(node);
+    const previous = this.views.get(node);
     this.views.set(node, view);
     if (this.current.get(node)?.weight !== "paused") this.enter(node, weightOf(view.role), view.role, at);
-    if (view.role !== undefined && view.role !== before?.role && weightOf(view.role) === "thick") {
+    if (view.role !== undefined && view.role !== previous?.role && weightOf(view.role) === "thick") {
       this.mark("role", at, index, node, roleText(view));
     }
-    if (view.decided !== undefined && JSON.stringify(view.decided) !== JSON.stringify(before?.decided)) {
-      const words = view.decision === undefined ? {} : { words: withS(view.decision) };
-      this.marks.push({ kind: "decided", at, event: index, node, text: decidedText(view.decided), ...words });
+    if (view.decided !== undefined && JSON.stringify(view.decided) !== JSON.stringify(previous?.decided)) {
+      const customText = view.decision === undefined ? {} : { words: withS(view.decision) };
+      this.marks.push({ kind: "decided", at, event: index, node, text: decidedText(view.decided), ...customText });
     }
   }
 
@@ -327,10 +335,10 @@ class Teller {
   }
 }
 
-/** `leader · term 2`: the role, with the first field that is a number, which says which leader it is. */
+/** Labels a role with the node's first numeric field, which distinguishes successive leaders: `leader · term 2`. */
 function roleText(view: NodeView): string {
-  const numbered = Object.entries(view.fields ?? {}).find(([, value]) => typeof value === "number");
-  return numbered ? `${view.role} · ${numbered[0]} ${String(numbered[1])}` : view.role!;
+  const numericField = Object.entries(view.fields ?? {}).find(([, value]) => typeof value === "number");
+  return numericField ? `${view.role} · ${numericField[0]} ${String(numericField[1])}` : view.role!;
 }
 
 function decidedText(value: Data): string {

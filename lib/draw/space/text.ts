@@ -1,6 +1,6 @@
 /**
- * A run for a terminal: one line per event, with a column for each node. An arrow is drawn where a message arrives (or
- * is lost); sends are described in text.
+ * Renders a space-time diagram as text for a terminal: one line per event, with a column (lane) for each node. An arrow
+ * is drawn where a message arrives or is lost; sends are described in text.
  */
 import { padEnd, padStart } from "../measure";
 import { operation as called, data, list, number, phrase } from "../words";
@@ -12,8 +12,12 @@ interface TextLine {
   readonly at: number;
   readonly event: number;
   readonly words: string;
-  /** Columns that the line is about: an arrow from the first to the second, or a sign in one. */
+  /**
+   * An arrow between two lanes. It ends in a head, in a cross on the way (`lost`), or in one at a crashed node
+   * (`atDown`).
+   */
   readonly arrow?: { readonly from: number; readonly to: number; readonly ends: "head" | "lost" | "atDown" };
+  /** A symbol in one lane. */
   readonly sign?: { readonly lane: number; readonly sign: string };
 }
 
@@ -22,17 +26,17 @@ export function textOf(plan: Plan): string {
   const { title, description } = describe(plan);
   const lines = linesOf(plan)
     .filter((line) => line.at >= plan.from && line.at <= plan.to)
-    .toSorted((one, other) => one.at - other.at || one.event - other.event);
+    .toSorted((a, b) => a.at - b.at || a.event - b.event);
   const digits = story.time === "steps" ? 0 : digitsFor(lines);
   const times = lines.map((line) => line.at.toFixed(digits));
   const timeWidth = Math.max(2, story.time.length, ...times.map((time) => time.length));
   const laneWidth = Math.max(4, ...nodes.map((node) => Math.min(12, node.length) + 2));
-  const heads = nodes.map((node) => padEnd(node.slice(0, 12), laneWidth)).join("");
+  const nodeHeaders = nodes.map((node) => padEnd(node.slice(0, 12), laneWidth)).join("");
   const body = lines.map((line, index) =>
-    `${padStart(times[index]!, timeWidth)}  ${columnsOf(plan, line, laneWidth)} ${line.words}`.trimEnd(),
+    `${padStart(times[index]!, timeWidth)}  ${renderLanes(plan, line, laneWidth)} ${line.words}`.trimEnd(),
   );
-  const head = `${padStart(story.time === "ms" ? "ms" : "step", timeWidth)}  ${heads}`.trimEnd();
-  return [`${title}. ${description}`, "", head, ...body, ...plan.notes].join("\n");
+  const header = `${padStart(story.time === "ms" ? "ms" : "step", timeWidth)}  ${nodeHeaders}`.trimEnd();
+  return [`${title}. ${description}`, "", header, ...body, ...plan.notes].join("\n");
 }
 
 /** As many decimals as are needed to tell the times apart, and no more than three. */
@@ -45,7 +49,7 @@ function digitsFor(lines: readonly TextLine[]): number {
   return 3;
 }
 
-const columnOf: { readonly [weight in Weight]: string } = {
+const lifelineCharacters: { readonly [weight in Weight]: string } = {
   thin: "│",
   thick: "┃",
   dashed: "┊",
@@ -53,8 +57,8 @@ const columnOf: { readonly [weight in Weight]: string } = {
   paused: "·",
 };
 
-function columnsOf({ story, nodes }: Plan, line: TextLine, laneWidth: number): string {
-  const cells = nodes.map((node) => columnOf[weightAt(story, node, line.at)]);
+function renderLanes({ story, nodes }: Plan, line: TextLine, laneWidth: number): string {
+  const cells = nodes.map((node) => lifelineCharacters[lineStyleAt(story, node, line.at)]);
   const characters = cells.flatMap((cell) => [cell, ...Array.from({ length: laneWidth - 1 }, () => " ")]);
   if (line.sign) characters[line.sign.lane * laneWidth] = line.sign.sign;
   if (line.arrow) drawArrow(characters, line.arrow, laneWidth);
@@ -67,14 +71,15 @@ function drawArrow(characters: string[], { from, to, ends }: NonNullable<TextLin
     characters[start + 1] = ends === "head" ? "↺" : "✕";
     return;
   }
-  const way = end > start ? 1 : -1;
-  const onTheWay = start + way * Math.max(2, Math.floor(Math.abs(end - start) * 0.6));
-  const stop = ends === "lost" ? onTheWay : ends === "atDown" ? end : end - way;
-  for (let at = start + way; at !== stop; at += way) characters[at] = characters[at] === " " ? "─" : "┼";
-  characters[stop] = ends !== "head" ? "✕" : way > 0 ? "▶" : "◀";
+  const direction = end > start ? 1 : -1;
+  const lossColumn = start + direction * Math.max(2, Math.floor(Math.abs(end - start) * 0.6));
+  const stop = ends === "lost" ? lossColumn : ends === "atDown" ? end : end - direction;
+  for (let column = start + direction; column !== stop; column += direction)
+    characters[column] = characters[column] === " " ? "─" : "┼";
+  characters[stop] = ends !== "head" ? "✕" : direction > 0 ? "▶" : "◀";
 }
 
-function weightAt(story: Story, node: string, at: number): Weight {
+function lineStyleAt(story: Story, node: string, at: number): Weight {
   let weight: Weight = "thin";
   for (const stretch of story.stretches) if (stretch.node === node && stretch.from <= at) weight = stretch.weight;
   return weight;
@@ -83,18 +88,18 @@ function weightAt(story: Story, node: string, at: number): Weight {
 function linesOf(plan: Plan): readonly TextLine[] {
   const { story, nodes } = plan;
   const laneOf = new Map(nodes.map((node, index) => [node, index]));
-  const shown = story.messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to));
+  const visibleMessages = story.messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to));
   const marks = story.marks.filter((mark) => mark.node === undefined || laneOf.has(mark.node));
   return [
-    ...shown.flatMap((message) => message.copies.map((copy) => arrival(plan, message, copy, laneOf))),
-    ...sendings(plan, shown),
+    ...visibleMessages.flatMap((message) => message.copies.map((copy) => arrivalLine(plan, message, copy, laneOf))),
+    ...sendLines(plan, visibleMessages),
     ...marks.map((mark) => markLine(mark, laneOf)),
-    ...story.walls.flatMap((wall) => wallLines(wall)),
-    ...story.bars.filter((bar) => laneOf.has(bar.client)).flatMap((bar) => barLines(bar, laneOf)),
+    ...story.walls.flatMap((wall) => partitionLines(wall)),
+    ...story.bars.filter((bar) => laneOf.has(bar.client)).flatMap((bar) => operationLines(bar, laneOf)),
   ];
 }
 
-const fates: { readonly [fate in Copy["fate"]]: string } = {
+const fateTexts: { readonly [fate in Copy["fate"]]: string } = {
   delivered: "",
   loss: "lost",
   drop: "dropped",
@@ -102,23 +107,23 @@ const fates: { readonly [fate in Copy["fate"]]: string } = {
   down: "lost: its receiver is down",
 };
 
-function arrival({ story }: Plan, message: Message, copy: Copy, laneOf: ReadonlyMap<string, number>): TextLine {
+function arrivalLine({ story }: Plan, message: Message, copy: Copy, laneOf: ReadonlyMap<string, number>): TextLine {
   const notes = [
-    fates[copy.fate],
+    fateTexts[copy.fate],
     message.corrupted ? "corrupted" : "",
     message.copies.indexOf(copy) > 0 ? "duplicate" : "",
   ];
-  const sent =
+  const sentText =
     story.time === "ms" ? `sent at ${number(Number(message.sentAt.toFixed(3)), 8)}` : `sent in step ${message.sentAt}`;
-  const words = [
+  const parts = [
     `${message.from} → ${message.to}  ${phrase(message.message, 60)}`,
     ...notes.filter((note) => note !== ""),
-    sent,
+    sentText,
   ];
   return {
     at: copy.at,
     event: copy.event,
-    words: words.join(" · "),
+    words: parts.join(" · "),
     arrow: { from: laneOf.get(message.from)!, to: laneOf.get(message.to)!, ends: endOf(copy) },
   };
 }
@@ -128,7 +133,7 @@ function endOf({ fate }: Copy): "head" | "lost" | "atDown" {
 }
 
 /** One line for all messages of one kind that a node sends at the same time. */
-function sendings({ nodes }: Plan, messages: readonly Message[]): readonly TextLine[] {
+function sendLines({ nodes }: Plan, messages: readonly Message[]): readonly TextLine[] {
   const batches = new Map<string, Message[]>();
   for (const message of messages) {
     const key = `${message.from} ${message.sentAt} ${message.kind}`;
@@ -138,12 +143,12 @@ function sendings({ nodes }: Plan, messages: readonly Message[]): readonly TextL
   }
   return [...batches.values()].map((batch) => {
     const { from, sentAt, event, kind } = batch[0]!;
-    const words = `${from} sends ${kind} to ${list([...new Set(batch.map(({ to }) => to))])}`;
-    return { at: sentAt, event, words, sign: { lane: nodes.indexOf(from), sign: "•" } };
+    const description = `${from} sends ${kind} to ${list([...new Set(batch.map(({ to }) => to))])}`;
+    return { at: sentAt, event, words: description, sign: { lane: nodes.indexOf(from), sign: "•" } };
   });
 }
 
-const signs: { readonly [kind in Mark["kind"]]: string } = {
+const markSymbols: { readonly [kind in Mark["kind"]]: string } = {
   crash: "✕",
   fail: "✕",
   violation: "▲",
@@ -158,46 +163,48 @@ const signs: { readonly [kind in Mark["kind"]]: string } = {
 
 function markLine(mark: Mark, laneOf: ReadonlyMap<string, number>): TextLine {
   const { kind, at, event, node, text } = mark;
-  const who = node === undefined ? "" : `${node} `;
-  const words: { readonly [kind in Mark["kind"]]: string } = {
-    crash: `${who}crashes`,
-    restart: `${who}restarts`,
-    timer: `${who}timer ${text}`,
-    role: `${who}becomes ${text}`,
-    decided: who + (mark.words ?? `decides ${text}`),
-    save: `${who}${text}`,
-    condition: `${who}${text}`,
-    value: `${who}has ${text}`,
-    fail: `${who}fails: ${text}`,
+  const nodePrefix = node === undefined ? "" : `${node} `;
+  const textByKind: { readonly [kind in Mark["kind"]]: string } = {
+    crash: `${nodePrefix}crashes`,
+    restart: `${nodePrefix}restarts`,
+    timer: `${nodePrefix}timer ${text}`,
+    role: `${nodePrefix}becomes ${text}`,
+    decided: nodePrefix + (mark.words ?? `decides ${text}`),
+    save: `${nodePrefix}${text}`,
+    condition: `${nodePrefix}${text}`,
+    value: `${nodePrefix}has ${text}`,
+    fail: `${nodePrefix}fails: ${text}`,
     violation: `VIOLATION: ${text}`,
   };
   return {
     at,
     event,
-    words: words[kind],
-    ...(node === undefined ? {} : { sign: { lane: laneOf.get(node)!, sign: signs[kind] } }),
+    words: textByKind[kind],
+    ...(node === undefined ? {} : { sign: { lane: laneOf.get(node)!, sign: markSymbols[kind] } }),
   };
 }
 
-function wallLines({ event, from, to, isHealed, groups, links }: Story["walls"][number]): readonly TextLine[] {
-  const what = groups
+/** The lines for the start and the end of a partition or a set of cut links. */
+function partitionLines({ event, from, to, isHealed, groups, links }: Story["walls"][number]): readonly TextLine[] {
+  const linksText = groups
     ? groups.map((group) => group.join(" ")).join(" ‖ ")
-    : links.map(([one, other]) => `${one}→${other}`).join(" ");
+    : links.map(([sender, receiver]) => `${sender}→${receiver}`).join(" ");
   return [
-    { at: from, event, words: `══ cut: ${what}` },
-    { at: to, event: Number.MAX_SAFE_INTEGER, words: `══ ${isHealed ? "healed" : "still cut"}: ${what}` },
+    { at: from, event, words: `══ cut: ${linksText}` },
+    { at: to, event: Number.MAX_SAFE_INTEGER, words: `══ ${isHealed ? "healed" : "still cut"}: ${linksText}` },
   ];
 }
 
-function barLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, number>): readonly TextLine[] {
+/** The lines for the call and the return of a client's operation. */
+function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, number>): readonly TextLine[] {
   const lane = laneOf.get(bar.client)!;
-  const begins = {
+  const callLine = {
     at: bar.from,
     event: bar.event,
     words: `${bar.client} calls ${called(bar.operation, 50)}`,
     sign: { lane, sign: "┌" },
   };
-  if (bar.to === undefined) return [begins];
-  const words = `${bar.client} gets ${data(bar.result ?? null, 40)} for ${called(bar.operation, 40)}`;
-  return [begins, { at: bar.to, event: bar.event + 0.5, words, sign: { lane, sign: "└" } }];
+  if (bar.to === undefined) return [callLine];
+  const description = `${bar.client} gets ${data(bar.result ?? null, 40)} for ${called(bar.operation, 40)}`;
+  return [callLine, { at: bar.to, event: bar.event + 0.5, words: description, sign: { lane, sign: "└" } }];
 }

@@ -1,4 +1,7 @@
-/** The diagram options `values` and `hide`: adds node values beside the lifelines, and removes distracting fields. */
+/**
+ * Applies the diagram options `values` and `hide` to a run's drawable items (its `Story`): adds the nodes' values
+ * beside their lifelines, and removes distracting messages, timers and fields.
+ */
 import { ownField, sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";
@@ -11,62 +14,68 @@ type Fields = { readonly [field: string]: Data };
 const isRecord = (value: Data | undefined): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** Leaves out the messages and timers that have one of these names, and the fields of messages that do. */
+/** Removes the messages, timers and message fields whose names are in `hide`. */
 export function withoutHidden(story: Story, hide: readonly string[]): Story {
-  const shown = (message: Data): Data => {
+  const stripFields = (message: Data): Data => {
     if (!isRecord(message)) return message;
     const fields = Object.entries(message).filter(([name]) => name === "kind" || !hide.includes(name));
-    // An object that is all that a message carries needs no name: `save count 4`.
-    const [only, ...others] = fields.filter(([name]) => name !== "kind");
-    if (!only || others.length > 0 || !isRecord(only[1]) || "kind" in only[1]) return Object.fromEntries(fields);
-    return shown({ ...Object.fromEntries(fields.filter(([name]) => name === "kind")), ...only[1] });
+    // If a message's only field is an object, inline that object's fields: `save count 4`.
+    const [firstField, ...otherFields] = fields.filter(([name]) => name !== "kind");
+    if (!firstField || otherFields.length > 0 || !isRecord(firstField[1]) || "kind" in firstField[1])
+      return Object.fromEntries(fields);
+    return stripFields({ ...Object.fromEntries(fields.filter(([name]) => name === "kind")), ...firstField[1] });
   };
   return {
     ...story,
     messages: story.messages
       .filter(({ kind }) => !hide.includes(kind))
-      .map((one) => ({ ...one, message: shown(one.message) })),
+      .map((item) => ({ ...item, message: stripFields(item.message) })),
     marks: story.marks.filter(({ kind, text }) => kind !== "timer" || !hide.includes(text.replace(/ \d+$/, ""))),
   };
 }
 
-/** A message with all its values. The result of a call needs no name: `ok 130`; a word stands alone: `refused`. */
+/** Labels a message with all its values. A call's result is shortened: `ok 130`, or for a string just `refused`. */
 export function valuesLabel(message: Data): string {
-  const isWord = isRecord(message) && typeof message["result"] === "string" && message["result"] !== "";
-  return phrase(message).replace(/^ok result /, isWord ? "" : "ok ");
+  const hasStringResult = isRecord(message) && typeof message["result"] === "string" && message["result"] !== "";
+  return phrase(message).replace(/^ok result /, hasStringResult ? "" : "ok ");
 }
 
 /**
- * Adds a mark wherever a node's view shows other values than before, and one at `from` for what it holds then.
+ * Adds a mark wherever a node's displayed values change, and one at the time `from` with its values then.
  * @param names `count`, or `db.count` for one node; true for all fields
- * @throws RangeError where no node ever has a field of such a name
+ * @throws RangeError if no node ever has a field of such a name
  */
 export function withValues(story: Story, run: Traced, names: true | readonly string[], from: number): Story {
-  const unmet = new Set(names === true ? [] : names);
-  const isNamed = (node: NodeId, field: string): boolean => {
-    const given = [field, `${node}.${field}`].filter((name) => names === true || names.includes(name));
-    for (const name of given) unmet.delete(name);
-    return names === true ? field !== "waits for" : given.length > 0;
+  const unmatchedNames = new Set(names === true ? [] : names);
+  const isSelected = (node: NodeId, field: string): boolean => {
+    const matchingNames = [field, `${node}.${field}`].filter((name) => names === true || names.includes(name));
+    for (const name of matchingNames) unmatchedNames.delete(name);
+    return names === true ? field !== "waits for" : matchingNames.length > 0;
   };
-  const known = new Set<string>();
-  const held = new Map<NodeId, Fields>();
-  const atFirst = new Map<NodeId, Mark>();
-  const later: Mark[] = [];
+  const seenFields = new Set<string>();
+  const fieldsByNode = new Map<NodeId, Fields>();
+  const initialMarks = new Map<NodeId, Mark>();
+  const laterMarks: Mark[] = [];
   for (const { event, node, view } of changes(run)) {
     const { at } = run.trace.events[event]!;
-    const before = held.get(node) ?? {};
-    for (const field of Object.keys(view?.fields ?? {})) known.add(field);
-    const fields = Object.entries(view?.fields ?? {}).filter(([field]) => isNamed(node, field));
-    held.set(node, Object.fromEntries(fields));
-    const isNew = ([field, value]: [string, Data]): boolean =>
-      ownField(before, field) === undefined || !sameData(before[field], value);
-    const said = at <= from ? fields : fields.filter(isNew);
-    const text = said.map(([field, value]) => `${spaced(field)} = ${data(value, 40) || "–"}`).join(", ");
+    const previousFields = fieldsByNode.get(node) ?? {};
+    for (const field of Object.keys(view?.fields ?? {})) seenFields.add(field);
+    const fields = Object.entries(view?.fields ?? {}).filter(([field]) => isSelected(node, field));
+    fieldsByNode.set(node, Object.fromEntries(fields));
+    const hasChanged = ([field, value]: [string, Data]): boolean =>
+      ownField(previousFields, field) === undefined || !sameData(previousFields[field], value);
+    const fieldsToShow = at <= from ? fields : fields.filter(hasChanged);
+    const text = fieldsToShow.map(([field, value]) => `${spaced(field)} = ${data(value, 40) || "–"}`).join(", ");
     const mark: Mark = { kind: "value", at: Math.max(at, from), event, node, text };
-    if (at <= from) atFirst.set(node, mark);
-    else later.push(mark);
+    if (at <= from) initialMarks.set(node, mark);
+    else laterMarks.push(mark);
   }
-  if (unmet.size > 0)
-    throw new RangeError(`values has ${list([...unmet])}; the nodes show ${list([...known]) || "no fields"}`);
-  return { ...story, marks: [...story.marks, ...[...atFirst.values(), ...later].filter(({ text }) => text !== "")] };
+  if (unmatchedNames.size > 0)
+    throw new RangeError(
+      `values has ${list([...unmatchedNames])}; the nodes show ${list([...seenFields]) || "no fields"}`,
+    );
+  return {
+    ...story,
+    marks: [...story.marks, ...[...initialMarks.values(), ...laterMarks].filter(({ text }) => text !== "")],
+  };
 }

@@ -1,38 +1,42 @@
-/** Positions the walls that represent cut links and partitions. */
+/**
+ * Positions the walls of a space-time diagram: vertical barriers between the nodes' columns (lanes), which show cut
+ * links and partitions.
+ */
 import type { NodeId } from "../../protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
 import type { Story, Wall } from "./story";
 import type { Shown } from "./shown";
 
-type Ways = PlacedWall["ways"];
+type BlockedDirections = PlacedWall["ways"];
 
-/** Between two neighbouring lanes: which ways cut links pass there, and whether every link that passes is cut. */
+/** The gap to the right of `lane`, with the directions and the number of the cut links that cross it. */
 interface Gap {
   readonly lane: number;
-  readonly ways: Ways;
+  readonly ways: BlockedDirections;
   readonly links: number;
+  /** Whether every link that crosses the gap in those directions is cut. */
   readonly isWhole: boolean;
 }
 
 /**
- * A partition is a wall wherever one group ends and another begins; a thin one where other messages pass. Other cuts
- * are a wall where nothing at all gets through, one way or both; where there is no such place, a thin one where most of
- * the cut links pass.
+ * A partition gets a wall in each gap between two groups, marked `partial` if some messages still cross there. Any
+ * other cut gets a wall in each gap that it blocks completely, in one direction or both. If there is no such gap, it
+ * gets one partial wall in the gap that the most cut links cross.
  */
-export function wallsOf(shown: Omit<Shown, "walls">): readonly PlacedWall[] {
-  const { story, lanes, scale, from, to } = shown;
+export function wallsOf(plan: Omit<Shown, "walls">): readonly PlacedWall[] {
+  const { story, lanes, scale, from, to } = plan;
   return story.walls
     .filter((wall) => wall.to >= from && wall.from <= to)
     .flatMap((wall) =>
-      gapsOf(shown, wall).map(({ lane, ways, isWhole }) => ({
+      gapsOf(plan, wall).map(({ lane, ways, isWhole: isFullyBlocked }) => ({
         event: wall.event,
         cut: wall.cut,
         x: (lanes[lane]!.x + lanes[lane + 1]!.x) / 2,
         y1: scale.y(Math.max(from, wall.from)),
         y2: scale.y(Math.min(to, wall.to)),
         ways,
-        ...(isWhole ? {} : { partial: true }),
+        ...(isFullyBlocked ? {} : { partial: true }),
         title: wallTitle(story, wall),
       })),
     );
@@ -43,11 +47,11 @@ function gapsOf({ lanes, laneOf }: Omit<Shown, "walls">, wall: Wall): readonly G
   const groupOf = new Map(wall.groups?.flatMap((group, index) => group.map((node) => [node, index] as const)));
   const gaps = lanes.slice(1).flatMap((_, lane) => gapAt(wall.links, laneOf, lane) ?? []);
   if (wall.groups) return gaps.filter(({ lane }) => groupOf.get(nodes[lane]!) !== groupOf.get(nodes[lane + 1]!));
-  const whole = gaps.filter(({ isWhole }) => isWhole);
-  if (whole.length > 0) return whole;
-  const most = Math.max(...gaps.map(({ links }) => links));
-  const busiest = gaps.filter(({ links }) => links === most);
-  return busiest.slice(Math.floor((busiest.length - 1) / 2), Math.floor((busiest.length - 1) / 2) + 1);
+  const blockedGaps = gaps.filter(({ isWhole: isFullyBlocked }) => isFullyBlocked);
+  if (blockedGaps.length > 0) return blockedGaps;
+  const maxCutLinks = Math.max(...gaps.map(({ links }) => links));
+  const busiestGaps = gaps.filter(({ links }) => links === maxCutLinks);
+  return busiestGaps.slice(Math.floor((busiestGaps.length - 1) / 2), Math.floor((busiestGaps.length - 1) / 2) + 1);
 }
 
 function gapAt(
@@ -55,35 +59,42 @@ function gapAt(
   laneOf: ReadonlyMap<NodeId, number>,
   lane: number,
 ): Gap | undefined {
-  let [right, left] = [0, 0];
+  let [rightwardCuts, leftwardCuts] = [0, 0];
   for (const [from, to] of links) {
     const [start, end] = [laneOf.get(from), laneOf.get(to)];
     if (start === undefined || end === undefined) continue;
-    if (start <= lane && end > lane) right += 1;
-    if (end <= lane && start > lane) left += 1;
+    if (start <= lane && end > lane) rightwardCuts += 1;
+    if (end <= lane && start > lane) leftwardCuts += 1;
   }
-  if (right === 0 && left === 0) return undefined;
-  const all = (lane + 1) * (laneOf.size - lane - 1);
-  const isWhole = (right === 0 || right === all) && (left === 0 || left === all);
-  return { lane, ways: right > 0 && left > 0 ? "both" : right > 0 ? "right" : "left", links: right + left, isWhole };
+  if (rightwardCuts === 0 && leftwardCuts === 0) return undefined;
+  const linksPerDirection = (lane + 1) * (laneOf.size - lane - 1);
+  const isFullyBlocked =
+    (rightwardCuts === 0 || rightwardCuts === linksPerDirection) &&
+    (leftwardCuts === 0 || leftwardCuts === linksPerDirection);
+  return {
+    lane,
+    ways: rightwardCuts > 0 && leftwardCuts > 0 ? "both" : rightwardCuts > 0 ? "right" : "left",
+    links: rightwardCuts + leftwardCuts,
+    isWhole: isFullyBlocked,
+  };
 }
 
 /** The legend for the kinds of walls that are drawn. */
 export function wallNotes(walls: readonly PlacedWall[]): readonly string[] {
-  const whole = walls.filter(({ partial }) => !partial);
-  const oneWay = walls.some(({ ways }) => ways !== "both");
+  const fullWalls = walls.filter(({ partial }) => !partial);
+  const hasOneWayWall = walls.some(({ ways }) => ways !== "both");
   return [
-    ...(whole.length > 0 ? ["Hatched wall: no message gets through"] : []),
-    ...(whole.length < walls.length ? ["Dashed wall: only some messages get through"] : []),
-    ...(oneWay ? ["Arrow at a wall: the direction that is cut"] : []),
+    ...(fullWalls.length > 0 ? ["Hatched wall: no message gets through"] : []),
+    ...(fullWalls.length < walls.length ? ["Dashed wall: only some messages get through"] : []),
+    ...(hasOneWayWall ? ["Arrow at a wall: the direction that is cut"] : []),
   ];
 }
 
 function wallTitle(story: Story, wall: Wall): string {
-  const shown = wall.links.slice(0, 6).map(([from, to]) => `${from}→${to}`);
-  const what = wall.groups
+  const linkTexts = wall.links.slice(0, 6).map(([from, to]) => `${from}→${to}`);
+  const description = wall.groups
     ? `partition ${wall.groups.map((group) => group.join(" ")).join(" | ")}`
-    : `${count(wall.links.length, "link")} cut: ${shown.join(", ")}${wall.links.length > 6 ? " …" : ""}`;
-  const until = wall.isHealed ? timeText(story.time, wall.to) : "the end";
-  return `${timeText(story.time, wall.from)} to ${until} · ${what}`;
+    : `${count(wall.links.length, "link")} cut: ${linkTexts.join(", ")}${wall.links.length > 6 ? " …" : ""}`;
+  const endText = wall.isHealed ? timeText(story.time, wall.to) : "the end";
+  return `${timeText(story.time, wall.from)} to ${endText} · ${description}`;
 }

@@ -16,17 +16,18 @@ export interface TimelinePlan {
   readonly unit: string;
   readonly title: string;
   readonly description: string;
-  /** The sentence under the timeline, red where something is wrong. */
+  /** The explanation under the timeline. It is red if `isWrong`, that is, if the history has a violation. */
   readonly why: string | undefined;
   readonly isWrong: boolean;
   readonly notes: readonly string[];
-  /** When each operation took effect, by its index. */
+  /** The time of each operation's linearization point, by its index in the history. */
   readonly effects: ReadonlyMap<number, number>;
 }
 
 const sizes = { top: 16, row: 44, bar: 20, right: 22, font: 11.5, name: 13 } as const;
 
-interface Frame {
+/** The plot's edges, and the mappings from a time to x and from a row to y. */
+interface PlotArea {
   readonly plan: TimelinePlan;
   readonly left: number;
   readonly bottom: number;
@@ -36,10 +37,10 @@ interface Frame {
 
 export function paintTimeline(plan: TimelinePlan): Shape {
   const { rows, width, title, description } = plan;
-  const frame = frameOf(plan);
-  const sentences = foot(plan, frame);
-  const height = Math.ceil(frame.bottom + 34 + sentences.height);
-  const used = new Set<Colour>([
+  const area = plotAreaOf(plan);
+  const footer = paintFooter(plan, area);
+  const height = Math.ceil(area.bottom + 34 + footer.height);
+  const usedColours = new Set<Colour>([
     "bg",
     "ink",
     "soft",
@@ -49,40 +50,40 @@ export function paintTimeline(plan: TimelinePlan): Shape {
     "panel",
     ...rows.clients.map((_, index) => nodeColour(index)),
   ]);
-  return canvas({ width, height }, { title, description }, used, [
-    ...axis(frame),
-    ...names(frame),
-    ...effectLine(frame),
-    ...rows.bars.map((bar) => paintBar(frame, bar)),
-    ...effectPoints(frame),
-    element("g", { class: "halo" }, ...labels(frame)),
-    ...sentences.shapes,
+  return canvas({ width, height }, { title, description }, usedColours, [
+    ...paintAxis(area),
+    ...paintClientNames(area),
+    ...paintLinearizationLine(area),
+    ...rows.bars.map((bar) => paintBar(area, bar)),
+    ...paintLinearizationPoints(area),
+    element("g", { class: "halo" }, ...paintLabels(area)),
+    ...footer.shapes,
   ]);
 }
 
-const type = {
+const textStyles = {
   ...letters,
   name: { "font-size": 13, "font-weight": 700 },
   verdict: { "font-size": 13, "font-weight": 600 },
 };
 
-function frameOf(plan: TimelinePlan): Frame {
+function plotAreaOf(plan: TimelinePlan): PlotArea {
   const { rows, width } = plan;
   const left = Math.min(150, Math.max(48, ...rows.clients.map((name) => textWidth(name, sizes.name, true)))) + 26;
-  const last = Math.max(...rows.bars.map((bar) => bar.row));
+  const lastRow = Math.max(...rows.bars.map((bar) => bar.row));
   // Leave room for operations that never returned to extend past the last event.
-  const open = rows.bars.some((bar) => bar.to === undefined) ? 56 : 0;
-  const span = width - left - sizes.right - open;
+  const pendingWidth = rows.bars.some((bar) => bar.to === undefined) ? 56 : 0;
+  const span = width - left - sizes.right - pendingWidth;
   return {
     plan,
     left,
-    bottom: sizes.top + (last + 1) * sizes.row + 4,
+    bottom: sizes.top + (lastRow + 1) * sizes.row + 4,
     x: (at) => tenth(left + ((at - rows.from) / (rows.to - rows.from)) * span),
     y: (row) => sizes.top + row * sizes.row + sizes.row - sizes.bar - 4,
   };
 }
 
-function axis({ plan: { rows, width, unit }, left, bottom, x }: Frame): readonly Shape[] {
+function paintAxis({ plan: { rows, width, unit }, left, bottom, x }: PlotArea): readonly Shape[] {
   const step = roundUp(((rows.to - rows.from) / (width - left)) * 84);
   const ticks: number[] = [];
   for (let tick = Math.ceil(rows.from / step - 1e-9); tick * step <= rows.to * (1 + 1e-12); tick++)
@@ -92,33 +93,37 @@ function axis({ plan: { rows, width, unit }, left, bottom, x }: Frame): readonly
     ...ticks.map((at) =>
       element(
         "text",
-        { ...filled("soft"), ...type.tick, x: x(at), y: bottom + 16, "text-anchor": "middle" },
+        { ...filled("soft"), ...textStyles.tick, x: x(at), y: bottom + 16, "text-anchor": "middle" },
         number(Number(at.toPrecision(10)), 8),
       ),
     ),
-    element("text", { ...filled("soft"), ...type.tick, x: left - 22, y: bottom + 16, "text-anchor": "end" }, unit),
+    element(
+      "text",
+      { ...filled("soft"), ...textStyles.tick, x: left - 22, y: bottom + 16, "text-anchor": "end" },
+      unit,
+    ),
     element("path", { ...stroked("line"), d: `M${left} ${bottom}H${width - sizes.right}` }),
   ];
 }
 
-function names({ plan: { rows, width }, left, y }: Frame): readonly Shape[] {
+function paintClientNames({ plan: { rows, width }, left, y }: PlotArea): readonly Shape[] {
   return rows.clients.flatMap((name, client) => {
     const { first, count } = rows.spans[client]!;
     const middle = (y(first) + y(first + count - 1) + sizes.bar) / 2;
-    const under = y(first + count - 1) + sizes.bar + 7;
+    const dividerY = y(first + count - 1) + sizes.bar + 7;
     return [
       element(
         "text",
-        { ...filled(nodeColour(client)), ...type.name, x: left - 22, y: middle + 4.5, "text-anchor": "end" },
+        { ...filled(nodeColour(client)), ...textStyles.name, x: left - 22, y: middle + 4.5, "text-anchor": "end" },
         fitted(name, 150, sizes.name, true),
       ),
       client < rows.clients.length - 1 &&
-        element("path", { ...stroked("line"), d: `M${left - 12} ${written(under)}H${width - sizes.right}` }),
+        element("path", { ...stroked("line"), d: `M${left - 12} ${written(dividerY)}H${width - sizes.right}` }),
     ].filter((shape) => shape !== false);
   });
 }
 
-function toneClasses({ tone, client }: TimelineBar): {
+function barStyleOf({ tone, client }: TimelineBar): {
   readonly colour: Colour;
   readonly opacity: number;
   readonly stroke: number;
@@ -127,67 +132,70 @@ function toneClasses({ tone, client }: TimelineBar): {
   return { colour: nodeColour(client), opacity: tone === "faded" ? 0.45 : 1, stroke: 1.4 };
 }
 
-function paintBar({ x, y, plan: { width } }: Frame, bar: TimelineBar): Shape {
-  const { colour, opacity, stroke } = toneClasses(bar);
+function paintBar({ x, y, plan: { width } }: PlotArea, bar: TimelineBar): Shape {
+  const { colour, opacity, stroke } = barStyleOf(bar);
   const [left, top] = [x(bar.from), y(bar.row)];
-  const words = element("title", {}, bar.title);
+  const tooltip = element("title", {}, bar.title);
   if (bar.to !== undefined) {
     const right = Math.max(left + 3, x(bar.to));
     const box = { x: left, y: top, width: right - left, height: sizes.bar, rx: 4 };
     return element(
       "g",
       { opacity },
-      words,
+      tooltip,
       element("rect", { ...filled(colour), ...box, "fill-opacity": 0.16 }),
       element("rect", { ...stroked(colour), ...box, fill: "none", "stroke-width": stroke }),
     );
   }
-  return element("g", { opacity }, words, ...openBar(left, top, width - sizes.right, colour, stroke));
+  return element("g", { opacity }, tooltip, ...paintPendingBar(left, top, width - sizes.right, colour, stroke));
 }
 
 /** An operation that never returned fades out to the right: whether and when it takes effect is unknown. */
-function openBar(left: number, top: number, right: number, colour: Colour, stroke: number): readonly Shape[] {
+function paintPendingBar(left: number, top: number, right: number, colour: Colour, stroke: number): readonly Shape[] {
   const steps = 6;
-  const each = (right - left) / steps;
+  const stepWidth = (right - left) / steps;
   const parts = Array.from({ length: steps }, (_, step) => {
-    const from = left + step * each;
-    const d = `M${written(from)} ${written(top)}H${written(from + each)}M${written(from)} ${written(top + sizes.bar)}H${written(from + each)}`;
+    const from = left + step * stepWidth;
+    const d = `M${written(from)} ${written(top)}H${written(from + stepWidth)}M${written(from)} ${written(top + sizes.bar)}H${written(from + stepWidth)}`;
     const fade = (steps - step) / steps;
     return [
       element("rect", {
         ...filled(colour),
         x: from,
         y: top,
-        width: each,
+        width: stepWidth,
         height: sizes.bar,
         "fill-opacity": 0.16 * fade,
       }),
       element("path", { ...stroked(colour), d, "stroke-width": stroke, opacity: fade, "stroke-dasharray": "4 3" }),
     ];
   });
-  const begin = element("path", {
+  const leftEdge = element("path", {
     ...stroked(colour),
     d: `M${written(left)} ${written(top)}v${sizes.bar}`,
     "stroke-width": stroke,
   });
-  return [...parts.flat(), begin];
+  return [...parts.flat(), leftEdge];
 }
 
-/** Places each label inside its bar where there is room, else above it, else only a dot: the tooltip has it. */
-function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] {
+/**
+ * Places each label inside its bar, or else above it. A label that fits nowhere becomes a dot; the bar has a tooltip.
+ */
+function paintLabels({ plan: { rows, width }, x, y, left }: PlotArea): readonly Shape[] {
   const requests = rows.bars.map((bar) => {
     const text = fitted(bar.text, 240, sizes.font, bar.tone === "wrong");
-    const wide = textWidth(text, sizes.font, bar.tone === "wrong") + 6;
+    const labelWidth = textWidth(text, sizes.font, bar.tone === "wrong") + 6;
     const [from, to, top] = [x(bar.from), bar.to === undefined ? width - sizes.right : x(bar.to), y(bar.row)];
     const box = (at: number, dy: number): { x: number; y: number; width: number; height: number } => ({
       x: at,
       y: top + dy,
-      width: wide,
+      width: labelWidth,
       height: 14,
     });
-    const inside = to - from >= wide + 2 ? [box(bar.to === undefined ? from + 5 : (from + to - wide) / 2, 3)] : [];
-    const above = [from, (from + to - wide) / 2, to - wide].map((at) =>
-      box(Math.max(left - 4, Math.min(at, width - wide - 6)), -16),
+    const inside =
+      to - from >= labelWidth + 2 ? [box(bar.to === undefined ? from + 5 : (from + to - labelWidth) / 2, 3)] : [];
+    const above = [from, (from + to - labelWidth) / 2, to - labelWidth].map((at) =>
+      box(Math.max(left - 4, Math.min(at, width - labelWidth - 6)), -16),
     );
     return {
       bar,
@@ -197,11 +205,11 @@ function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] 
     };
   });
   const frame = { x: 0, y: 0, width, height: y(rows.bars.length) + 1000 };
-  const chosen = placeLabels(requests, { boxes: [], segments: [], frame });
+  const chosenIndices = placeLabels(requests, { boxes: [], segments: [], frame });
   return requests.map(({ bar, text, places }, index) => {
-    const place = places[chosen[index]!];
-    const { colour, opacity } = toneClasses(bar);
-    if (!place)
+    const position = places[chosenIndices[index]!];
+    const { colour, opacity } = barStyleOf(bar);
+    if (!position)
       return element("circle", {
         ...filled(colour),
         cx: (x(bar.from) + x(bar.to ?? bar.from)) / 2,
@@ -214,9 +222,9 @@ function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] 
       "text",
       {
         ...filled(isWrong ? "bad" : "ink"),
-        ...(isWrong ? type.strong : {}),
-        x: tenth(place.x + 3),
-        y: tenth(place.y + 11),
+        ...(isWrong ? textStyles.strong : {}),
+        x: tenth(position.x + 3),
+        y: tenth(position.y + 11),
         ...(bar.tone === "faded" ? { opacity: 0.6 } : {}),
       },
       text,
@@ -225,8 +233,8 @@ function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] 
 }
 
 /** The order that explains every result, as a line through the linearization points. */
-function effectLine(frame: Frame): readonly Shape[] {
-  const points = effectPlaces(frame);
+function paintLinearizationLine(area: PlotArea): readonly Shape[] {
+  const points = linearizationCoordinates(area);
   if (points.length < 2) return [];
   return [
     element("path", {
@@ -239,13 +247,13 @@ function effectLine(frame: Frame): readonly Shape[] {
   ];
 }
 
-function effectPoints(frame: Frame): readonly Shape[] {
-  return effectPlaces(frame).map(([x, y]) =>
+function paintLinearizationPoints(area: PlotArea): readonly Shape[] {
+  return linearizationCoordinates(area).map(([x, y]) =>
     element("circle", { ...filled("good"), ...stroked("bg"), cx: x, cy: y, r: 4, "stroke-width": 1.5 }),
   );
 }
 
-function effectPlaces({ plan: { rows, effects }, x, y }: Frame): readonly (readonly [number, number])[] {
+function linearizationCoordinates({ plan: { rows, effects }, x, y }: PlotArea): readonly (readonly [number, number])[] {
   const byIndex = new Map(rows.bars.map((bar) => [bar.index, bar]));
   return [...effects].flatMap(([index, at]) => {
     const bar = byIndex.get(index);
@@ -253,23 +261,23 @@ function effectPlaces({ plan: { rows, effects }, x, y }: Frame): readonly (reado
   });
 }
 
-function foot(
+function paintFooter(
   { why, isWrong, notes, width }: TimelinePlan,
-  { bottom }: Frame,
+  { bottom }: PlotArea,
 ): { readonly shapes: readonly Shape[]; readonly height: number } {
   const lines = why === undefined ? [] : wrapped(why, width - 40, 13, true);
   const shapes = [
     ...lines.map((line, index) =>
       element(
         "text",
-        { ...filled(isWrong ? "bad" : "good"), ...type.verdict, x: 16, y: bottom + 44 + index * 18 },
+        { ...filled(isWrong ? "bad" : "good"), ...textStyles.verdict, x: 16, y: bottom + 44 + index * 18 },
         line,
       ),
     ),
     ...notes.map((note, index) =>
       element(
         "text",
-        { ...filled("soft"), ...type.tick, x: 16, y: bottom + 44 + lines.length * 18 + index * 16 },
+        { ...filled("soft"), ...textStyles.tick, x: 16, y: bottom + 44 + lines.length * 18 + index * 16 },
         note,
       ),
     ),

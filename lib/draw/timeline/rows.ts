@@ -1,4 +1,7 @@
-/** A history as rows of bars: one row per client, more where its operations overlap because one never returned. */
+/**
+ * Arranges a history as the rows of a timeline, with a bar per operation. A client has one row, or more if its
+ * operations overlap because one never returned.
+ */
 import type { Operation } from "../../protocol";
 import { data, operation as called } from "../words";
 
@@ -12,6 +15,7 @@ export interface TimelineBar {
   readonly to: number | undefined;
   readonly text: string;
   readonly title: string;
+  /** The bar's emphasis: `wrong` is part of a violation, and `origin` shows where one of its values came from. */
   readonly tone: "plain" | "wrong" | "origin" | "faded";
 }
 
@@ -30,29 +34,29 @@ export function operationText({ operation, result, returned }: Operation): strin
   return returned === undefined ? call : `${call} → ${data(result ?? null, 24)}`;
 }
 
-/** @param shown indices of the operations to show */
+/** @param visibleIndices indices of the operations to show */
 export function rowsOf(
   history: readonly Operation[],
-  shown: readonly number[],
+  visibleIndices: readonly number[],
   wrong: ReadonlySet<number>,
   origins: ReadonlySet<number>,
   label: (operation: Operation) => string,
 ): TimelineRows {
-  const clients = [...new Set(shown.map((index) => history[index]!.client))];
-  const from = Math.min(...shown.map((index) => history[index]!.invoked));
-  const to = Math.max(...shown.map((index) => history[index]!.returned ?? history[index]!.invoked));
+  const clients = [...new Set(visibleIndices.map((index) => history[index]!.client))];
+  const from = Math.min(...visibleIndices.map((index) => history[index]!.invoked));
+  const to = Math.max(...visibleIndices.map((index) => history[index]!.returned ?? history[index]!.invoked));
   const bars: TimelineBar[] = [];
   const spans: { first: number; count: number }[] = [];
   for (const [client, name] of clients.entries()) {
     const first = (spans.at(-1)?.first ?? 0) + (spans.at(-1)?.count ?? 0);
-    const own = shown
+    const clientOperations = visibleIndices
       .filter((index) => history[index]!.client === name)
-      .toSorted((one, other) => history[one]!.invoked - history[other]!.invoked);
+      .toSorted((a, b) => history[a]!.invoked - history[b]!.invoked);
     const rowEnds: number[] = [];
-    for (const index of own) {
+    for (const index of clientOperations) {
       const operation = history[index]!;
-      const free = rowEnds.findIndex((end) => end <= operation.invoked);
-      const row = free < 0 ? rowEnds.length : free;
+      const freeRow = rowEnds.findIndex((end) => end <= operation.invoked);
+      const row = freeRow < 0 ? rowEnds.length : freeRow;
       rowEnds[row] = operation.returned ?? Infinity;
       bars.push({ ...barOf(operation, index, label), client, row: first + row, tone: toneOf(index, wrong, origins) });
     }
@@ -78,6 +82,7 @@ function barOf(
   };
 }
 
+/** Formats a time with at most two decimals. */
 export function short(at: number): string {
   return String(Number(at.toFixed(2)));
 }
@@ -89,27 +94,27 @@ function toneOf(index: number, wrong: ReadonlySet<number>, origins: ReadonlySet<
 }
 
 /**
- * When each operation may have taken effect, given an order that explains the results: as early as the order and its
- * own call allow, and evenly apart where several fall together. By index into the history.
+ * Picks a linearization point for each operation of `order`: as early as possible, but `minSpacing` after its call and
+ * after the previous point if there is room. Returns the times by index into the history.
  */
 export function effectTimes(
   history: readonly Operation[],
   order: readonly number[],
-  least: number,
+  minSpacing: number,
 ): ReadonlyMap<number, number> {
-  const latest: number[] = [];
+  const latestTimes: number[] = [];
   let bound = Infinity;
-  for (let at = order.length - 1; at >= 0; at--) {
-    bound = Math.min(bound - least / 50, history[order[at]!]!.returned ?? Infinity);
-    latest[at] = bound;
+  for (let position = order.length - 1; position >= 0; position--) {
+    bound = Math.min(bound - minSpacing / 50, history[order[position]!]!.returned ?? Infinity);
+    latestTimes[position] = bound;
   }
   const times = new Map<number, number>();
-  let before = -Infinity;
-  for (const [at, index] of order.entries()) {
-    const earliest = Math.max(before, history[index]!.invoked);
-    const wanted = Math.max(before + least, history[index]!.invoked + least);
-    before = Math.max(earliest, Math.min(wanted, latest[at]!));
-    times.set(index, before);
+  let previousTime = -Infinity;
+  for (const [position, index] of order.entries()) {
+    const earliest = Math.max(previousTime, history[index]!.invoked);
+    const preferredTime = Math.max(previousTime + minSpacing, history[index]!.invoked + minSpacing);
+    previousTime = Math.max(earliest, Math.min(preferredTime, latestTimes[position]!));
+    times.set(index, previousTime);
   }
   return times;
 }

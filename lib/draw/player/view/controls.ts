@@ -10,7 +10,7 @@ export interface Actions {
   speed(factor: number): void;
 }
 
-const signs = {
+const iconPaths = {
   begin: "M2 2h2v10H2zM12 2v10L5 7z",
   back: "M10.5 2v10L3 7z",
   play: "M3 1.5v11L12.5 7z",
@@ -19,16 +19,20 @@ const signs = {
   end: "M10 2h2v10h-2zM2 2v10l7-5z",
 } as const;
 
-function sign(name: keyof typeof signs): SVGElement {
+function icon(name: keyof typeof iconPaths): SVGElement {
   return svgElement(
-    element("svg", { viewBox: "0 0 14 14", "aria-hidden": "true" }, element("path", { d: signs[name] })),
+    element("svg", { viewBox: "0 0 14 14", "aria-hidden": "true" }, element("path", { d: iconPaths[name] })),
   );
 }
 
-function button(name: keyof typeof signs, label: string, keys: string, onPress: () => void): HTMLButtonElement {
-  const made = html("button", { type: "button", "aria-label": label, title: `${label} (${keys})` }, sign(name));
-  made.addEventListener("click", onPress);
-  return made;
+function button(name: keyof typeof iconPaths, label: string, shortcut: string, onPress: () => void): HTMLButtonElement {
+  const buttonElement = html(
+    "button",
+    { type: "button", "aria-label": label, title: `${label} (${shortcut})` },
+    icon(name),
+  );
+  buttonElement.addEventListener("click", onPress);
+  return buttonElement;
 }
 
 export class Controls {
@@ -38,16 +42,19 @@ export class Controls {
   private readonly back: HTMLButtonElement;
   private readonly forward: HTMLButtonElement;
   private readonly toEnd: HTMLButtonElement;
+  /** The slider that selects a step. */
   protected readonly scrub: HTMLInputElement;
   private readonly time = html("span");
+  /** The current step's title. */
   private readonly words = html("strong");
+  /** The live region with the current step's time and title. */
   protected readonly now: HTMLElement;
 
   constructor(
     protected steps: number,
     actions: Actions,
     /** An extra element, shown beside the speed menu. */
-    own?: HTMLElement,
+    extraControl?: HTMLElement,
   ) {
     this.toBegin = button("begin", "To the beginning", "Home", () => actions.goTo(0));
     this.back = button("back", "Step back", "←", () => actions.step(-1));
@@ -77,17 +84,17 @@ export class Controls {
       this.toEnd,
       this.scrub,
       speed,
-      ...(own ? [own] : []),
+      ...(extraControl ? [extraControl] : []),
       this.now,
     );
   }
 
-  show(index: number, time: string, words: string, bad: boolean): void {
+  show(index: number, time: string, title: string, isFailure: boolean): void {
     this.scrub.value = String(index);
-    this.scrub.setAttribute("aria-valuetext", `${time}, ${words}`);
+    this.scrub.setAttribute("aria-valuetext", `${time}, ${title}`);
     this.time.textContent = time;
-    this.words.textContent = words;
-    this.words.classList.toggle("bad", bad);
+    this.words.textContent = title;
+    this.words.classList.toggle("bad", isFailure);
     const focused = this.element.querySelector<HTMLButtonElement>("button:focus");
     this.back.disabled = this.toBegin.disabled = index <= 0;
     this.forward.disabled = this.toEnd.disabled = index >= this.steps - 1;
@@ -99,7 +106,7 @@ export class Controls {
   showPlaying(playing: boolean): void {
     const label = playing ? "Pause" : "Play";
     if (this.play.getAttribute("aria-label") === label) return;
-    this.play.replaceChildren(sign(playing ? "pause" : "play"));
+    this.play.replaceChildren(icon(playing ? "pause" : "play"));
     this.play.setAttribute("aria-label", label);
     this.play.title = `${label} (space)`;
     this.now.setAttribute("aria-live", playing ? "off" : "polite");

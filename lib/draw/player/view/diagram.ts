@@ -1,4 +1,4 @@
-/** The player's diagram. An overlay, the veil, hides the events after the current step. */
+/** The player's space-time diagram. An overlay, the veil, hides or fades the events after the current step. */
 import { asMessages, letters, onLines } from "../../canvas";
 import { element, written } from "../../element";
 import type { Arrow, Layout } from "../../space/layout";
@@ -11,17 +11,18 @@ import { html, svgElement } from "./dom";
 
 /** The playback position: at a step, or between two of them while it plays. */
 export interface Moment {
-  /** -1 before the first step. */
+  /** The index of the current step, or -1 before the first step. */
   readonly index: number;
   readonly y: number;
   /** Whether the whole run is shown, with nothing hidden or faded. */
   readonly whole: boolean;
 }
 
-const veilBelow = 7;
+/** The distance from the playhead (the line that marks the current time) down to the veil. */
+const veilOffset = 7;
 
-/** Room below for arrows that are still under way at the end. */
-const below = 14;
+/** Extra height for the arrows of messages that are still in flight at the end. */
+const bottomPadding = 14;
 
 export class Diagram {
   readonly element: HTMLElement;
@@ -30,6 +31,7 @@ export class Diagram {
   private readonly veil = svgElement(element("rect", { ...filled("bg"), class: "dlp-line" }));
   /** The nodes' lifelines, drawn on top of the veil. */
   private readonly lanes = svgElement(element("path", { ...stroked("line"), class: "dlp-lanes", "stroke-width": 2 }));
+  /** The playhead. */
   private readonly line = svgElement(
     element("path", { ...stroked("accent"), class: "dlp-line", "stroke-width": 1.5, "stroke-dasharray": "2 3" }),
   );
@@ -43,7 +45,7 @@ export class Diagram {
     this.layout = model.layout;
     const { width, bottom } = this.layout;
     const parts = paintParts(this.layout);
-    const head = svgElement(
+    const header = svgElement(
       element(
         "svg",
         { class: "dlp-head", viewBox: `0 0 ${width} ${headHeight}`, "aria-hidden": "true" },
@@ -56,7 +58,7 @@ export class Diagram {
         {
           class: "dlp-main",
           ...letters.label,
-          viewBox: `0 ${headHeight} ${width} ${written(bottom + below - headHeight)}`,
+          viewBox: `0 ${headHeight} ${width} ${written(bottom + bottomPadding - headHeight)}`,
           role: "img",
           "aria-label": `${this.layout.title}. ${this.layout.description}`,
         },
@@ -79,7 +81,7 @@ export class Diagram {
       this.dots,
       this.ring,
     );
-    // The veil is opaque if the reader is to predict what follows.
+    // Unless the whole run is meant to be visible, the veil is opaque, so that the reader can predict what follows.
     this.veil.setAttribute("opacity", model.whole ? "0.7" : "1");
     this.veil.setAttribute("x", "0");
     this.veil.setAttribute("width", String(width));
@@ -87,20 +89,26 @@ export class Diagram {
     this.element = html(
       "div",
       { class: "dlp-scroll", tabindex: 0, role: "region", "aria-label": "Diagram" },
-      head,
+      header,
       this.main,
     );
   }
 
-  /** Draws a moment. @param follow whether the part in view follows the time line */
+  /**
+   * Draws a playback position.
+   * @param follow whether to scroll so that the playhead stays in view
+   */
   show(moment: Moment, follow: boolean): void {
     const { y, whole, index } = moment;
     const { bottom } = this.layout;
-    // Labels and marks of this very moment reach a little below it.
-    this.veil.setAttribute("y", written(y + veilBelow));
-    this.veil.setAttribute("height", written(whole ? 0 : Math.max(0, bottom + below - y - veilBelow)));
-    const ahead = whole || this.model.whole ? [] : this.layout.lanes;
-    this.lanes.setAttribute("d", ahead.map(({ x }) => `M${x} ${Math.min(bottom, y + veilBelow)}V${bottom}`).join(""));
+    // The veil starts a little lower, because the current step's labels and marks extend below the playhead.
+    this.veil.setAttribute("y", written(y + veilOffset));
+    this.veil.setAttribute("height", written(whole ? 0 : Math.max(0, bottom + bottomPadding - y - veilOffset)));
+    const veiledLanes = whole || this.model.whole ? [] : this.layout.lanes;
+    this.lanes.setAttribute(
+      "d",
+      veiledLanes.map(({ x }) => `M${x} ${Math.min(bottom, y + veilOffset)}V${bottom}`).join(""),
+    );
     this.line.setAttribute("transform", `translate(0 ${written(y)})`);
     for (const arrow of this.arrows) this.showArrow(arrow, moment);
     this.showRing(index);
@@ -126,22 +134,22 @@ export class Diagram {
   private showRing(index: number): void {
     const step = this.model.steps[index];
     const lane = step?.log.find((line) => line.lane >= 0)?.lane;
-    const place = lane === undefined ? undefined : this.layout.lanes[lane];
-    this.ring.setAttribute("visibility", place && step ? "visible" : "hidden");
-    if (!place || !step) return;
-    this.ring.setAttribute("cx", String(place.x));
+    const laneLayout = lane === undefined ? undefined : this.layout.lanes[lane];
+    this.ring.setAttribute("visibility", laneLayout && step ? "visible" : "hidden");
+    if (!laneLayout || !step) return;
+    this.ring.setAttribute("cx", String(laneLayout.x));
     this.ring.setAttribute("cy", written(step.y));
   }
 
   /** Draws a dot for each message in flight. */
   private showDots({ y, index, whole }: Moment): void {
-    const flying = whole
+    const inFlight = whole
       ? []
       : this.arrows.filter(
           ({ arrow }) => arrow.y1 < y && y < arrow.y2 && arrow.from !== arrow.to && arrow.sent <= index,
         );
     this.dots.replaceChildren(
-      ...flying.map(({ arrow: { x1, x2, y1, y2, from } }) => {
+      ...inFlight.map(({ arrow: { x1, x2, y1, y2, from } }) => {
         const colour = nodeColour(this.layout.lanes[from]!.colour);
         return svgElement(
           element("circle", {
@@ -157,7 +165,7 @@ export class Diagram {
     );
   }
 
-  /** Keeps the time line in the middle part of what is in view. Only this box scrolls, never the page. */
+  /** Scrolls to keep the playhead near the middle of the viewport. Only the diagram scrolls, never the page. */
   private follow(y: number): void {
     const box = this.element;
     const scale = this.main.getBoundingClientRect().width / this.layout.width;
@@ -173,6 +181,7 @@ export class Diagram {
     return headHeight + ((event.clientY - box.top) / box.width) * this.layout.width;
   }
 
+  /** Calls `listener` with the y coordinate of each click on the diagram. */
   onPoint(listener: (y: number) => void): void {
     this.main.addEventListener("click", (event) => listener(this.heightAt(event)));
   }

@@ -1,6 +1,6 @@
 /**
- * The player: puts a run that can be played into an element of a page. It needs nothing but a document, so that the
- * course's page and an output of a notebook show the same one.
+ * The interactive player, mounted into an element of a page. It depends only on the DOM, so the course's page and a
+ * notebook's HTML output use the same code.
  */
 import { advance, stepAtHeight, timeOf } from "../playback";
 import type { PlayerModel } from "../model";
@@ -12,22 +12,22 @@ import { html } from "./dom";
 import { Panel } from "./panel";
 import { playerStyle } from "./style";
 
-/** A player that is in a page. */
+/** A handle to a mounted player. */
 export interface MountedPlayer {
   /** Shows the step at `index`. */
   goTo(index: number): void;
-  /** Stops it and takes it out of the page. */
+  /** Stops playback and removes the player from the page. */
   destroy(): void;
 }
 
-/** Replaces the contents of `place` with a player, or with an error message if `model` cannot be shown. */
-export function mountPlayer(place: HTMLElement, model: unknown): MountedPlayer {
-  const read = readModel(model);
-  if (typeof read === "string") {
-    place.replaceChildren(html("p", {}, read));
-    return { goTo: () => undefined, destroy: () => place.replaceChildren() };
+/** Replaces an element's contents with a player, or with an error message if `model` cannot be shown. */
+export function mountPlayer(container: HTMLElement, model: unknown): MountedPlayer {
+  const parsed = readModel(model);
+  if (typeof parsed === "string") {
+    container.replaceChildren(html("p", {}, parsed));
+    return { goTo: () => undefined, destroy: () => container.replaceChildren() };
   }
-  return new Player(place, read).begin();
+  return new Player(container, parsed).begin();
 }
 
 /** How long each step is shown under `prefers-reduced-motion`. */
@@ -40,7 +40,9 @@ export class Player implements MountedPlayer {
   protected diagram!: Diagram;
   protected panel!: Panel;
   protected controls!: Controls;
+  /** The index of the current step. */
   protected index: number;
+  /** The y coordinate of the current time in the diagram. During playback it lies between two steps. */
   protected y: number;
   /** True until the reader plays or steps; the whole run is visible meanwhile. */
   protected untouched: boolean;
@@ -50,6 +52,7 @@ export class Player implements MountedPlayer {
   protected lastFrameMs: number | undefined;
 
   constructor(
+    /** The container element. */
     protected readonly place: HTMLElement,
     protected model: PlayerModel,
   ) {
@@ -131,7 +134,7 @@ export class Player implements MountedPlayer {
 
   protected tick(atMs: number): void {
     const seconds = this.lastFrameMs === undefined ? 0 : Math.min(0.1, (atMs - this.lastFrameMs) / 1000);
-    const ended = isStill() ? this.tickStill(atMs) : this.tickMoving(seconds, atMs);
+    const ended = prefersReducedMotion() ? this.tickStill(atMs) : this.tickMoving(seconds, atMs);
     if (!this.root.isConnected) return this.pause();
     this.show(true);
     if (ended) {
@@ -157,6 +160,7 @@ export class Player implements MountedPlayer {
     return this.index >= this.model.steps.length - 1;
   }
 
+  /** The step that the panel and the toolbar last rendered. */
   protected shownIndex: number | undefined;
 
   protected show(follow: boolean): void {
@@ -169,42 +173,42 @@ export class Player implements MountedPlayer {
     this.controls.show(this.placeOf(this.index), timeOf(this.model, this.index), step.text, step.bad === true);
   }
 
-  /** Where a step is on the slider. */
+  /** A step's position on the slider. */
   protected placeOf(index: number): number {
     return index;
   }
 
   protected onKey(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.target instanceof HTMLSelectElement) return;
-    const onButton = event.target instanceof HTMLButtonElement;
-    const byKey: { readonly [key: string]: (() => void) | undefined } = {
+    const isOnButton = event.target instanceof HTMLButtonElement;
+    const actionByKey: { readonly [key: string]: (() => void) | undefined } = {
       ArrowLeft: () => this.goTo(this.index - 1),
       ArrowRight: () => this.goTo(this.index + 1),
       Home: () => this.goTo(0),
       End: () => this.goTo(this.model.steps.length - 1),
       // On a button, the space key presses that button.
-      " ": onButton ? undefined : () => this.toggle(),
+      " ": isOnButton ? undefined : () => this.toggle(),
     };
-    const action = byKey[event.key];
+    const action = actionByKey[event.key];
     if (action === undefined) return;
-    // The page has keys of its own, and arrows would scroll.
+    // Keep the key from triggering the page's own shortcuts, or from scrolling.
     event.preventDefault();
     event.stopPropagation();
     action();
   }
 }
 
-/** The notes under the diagram: what went wrong in full, what the walls mean, what is left out. */
+/** Renders the notes under the diagram: full failure messages, the legend, and remarks on omitted parts. */
 export function notesOf({ layout: { notes } }: PlayerModel): readonly HTMLElement[] {
-  const shown: HTMLElement[] = [];
+  const paragraphs: HTMLElement[] = [];
   for (const { text, bad, continues } of notes) {
-    const last = shown.at(-1);
+    const last = paragraphs.at(-1);
     if (continues && last) last.append(` ${text}`);
-    else shown.push(html("p", bad ? { class: "bad" } : {}, text));
+    else paragraphs.push(html("p", bad ? { class: "bad" } : {}, text));
   }
-  return shown;
+  return paragraphs;
 }
 
-function isStill(): boolean {
+function prefersReducedMotion(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }

@@ -5,7 +5,7 @@ import { logUpTo, statesAt } from "../playback";
 import { nodeColour } from "../../theme";
 import { html } from "./dom";
 
-const linesMost = 14;
+const maxLogLines = 14;
 
 export class Panel {
   readonly element: HTMLElement;
@@ -17,11 +17,12 @@ export class Panel {
     readonly fields: HTMLElement;
     readonly button: HTMLElement;
   }[];
+  /** The index of the node by which the reader has filtered the log, if any. */
   private chosen: number | undefined;
 
   constructor(
     private readonly model: PlayerModel,
-    onChoose: () => void,
+    onFilterChange: () => void,
   ) {
     this.items = model.layout.lanes.map(({ name, colour }, lane) => {
       const role = html("span");
@@ -35,7 +36,7 @@ export class Panel {
       );
       button.addEventListener("click", () => {
         this.chosen = this.chosen === lane ? undefined : lane;
-        onChoose();
+        onFilterChange();
       });
       return { item: html("li", { class: "dlp-node" }, button), role, fields, button };
     });
@@ -48,34 +49,34 @@ export class Panel {
     for (const node of statesAt(this.model, index)) this.showNode(node);
     this.showLog(index);
     // Scroll the current node into view, without scrolling the page.
-    const now = this.nodes.querySelector<HTMLElement>("[data-now]");
-    if (!now) return;
-    const least = now.offsetTop + now.offsetHeight - this.nodes.clientHeight;
-    this.nodes.scrollTop = Math.min(now.offsetTop, Math.max(least, this.nodes.scrollTop));
+    const current = this.nodes.querySelector<HTMLElement>("[data-now]");
+    if (!current) return;
+    const minScrollTop = current.offsetTop + current.offsetHeight - this.nodes.clientHeight;
+    this.nodes.scrollTop = Math.min(current.offsetTop, Math.max(minScrollTop, this.nodes.scrollTop));
   }
 
   private showNode({ lane, role, condition, fields, isCurrent, roleChanged }: ShownNode): void {
-    const { item, role: place, fields: list, button } = this.items[lane]!;
-    const words =
+    const { item, role: statusLabel, fields: list, button } = this.items[lane]!;
+    const statusText =
       condition === "down" ? "down" : condition === "paused" ? `${role === "" ? "" : `${role}, `}paused` : role;
-    place.replaceChildren(
+    statusLabel.replaceChildren(
       roleChanged
-        ? html("mark", { style: "background:none;color:inherit;box-shadow:inset 0 -2px var(--dl-accent)" }, words)
-        : words,
+        ? html("mark", { style: "background:none;color:inherit;box-shadow:inset 0 -2px var(--dl-accent)" }, statusText)
+        : statusText,
     );
-    place.classList.toggle("bad", condition === "down");
+    statusLabel.classList.toggle("bad", condition === "down");
     item.toggleAttribute("data-now", isCurrent);
     button.setAttribute("aria-pressed", String(this.chosen === lane));
     list.replaceChildren(...fields.flatMap((field, at) => [...(at === 0 ? [] : [" · "]), ...fieldNodes(field)]));
   }
 
   private showLog(index: number): void {
-    const lines = logUpTo(this.model, index, this.chosen, linesMost);
+    const lines = logUpTo(this.model, index, this.chosen, maxLogLines);
     this.log.replaceChildren(
       ...lines.map(({ lane, text, step, bad }) => {
-        const place = this.model.layout.lanes[lane];
-        const name = place
-          ? html("b", { style: `color:var(--dl-${nodeColour(place.colour)})` }, place.name, " ")
+        const laneLayout = this.model.layout.lanes[lane];
+        const name = laneLayout
+          ? html("b", { style: `color:var(--dl-${nodeColour(laneLayout.colour)})` }, laneLayout.name, " ")
           : html("span");
         const item = html("li", bad ? { class: "bad" } : {}, name, html("span", {}, text));
         item.toggleAttribute("data-now", step === index);
@@ -87,7 +88,7 @@ export class Panel {
   }
 }
 
-/** `term 1 → 2`, with the new value marked where this step changed it. */
+/** Renders a field. If the current step changed it, the new value is highlighted: `term 1 → 2`. */
 function fieldNodes({ name, value, before, isNew }: ShownField): readonly (Node | string)[] {
   if (!isNew) return [`${name} ${value}`];
   const old = before === undefined ? [] : [html("del", { "aria-label": `was ${before}` }, before), " → "];

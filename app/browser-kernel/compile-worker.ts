@@ -2,8 +2,8 @@
 import { answerText } from "../../lib/grade/compiler/answer-text";
 import type { BundleOptions } from "../../lib/grade/check-answer";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
-import type { Bundled } from "../../lib/grade/compiler/compile";
-import { faultsBy } from "../../lib/grade/compiler/type-service";
+import type { AnswerCompileResult } from "../../lib/grade/compiler/compile";
+import { findTypeErrors } from "../../lib/grade/compiler/type-service";
 import { Compiler } from "../kernel/compiler";
 import { completeReply, inspectReply } from "../kernel/language";
 import { setCompilerFiles } from "./compiler-system";
@@ -24,7 +24,7 @@ const narrowingErrorPattern = /\||\b(?:null|undefined|unknown)\b/;
 function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   if (request.kind === "answer") return compileExerciseAnswer(compiler, request.answer, request.library);
   if (request.kind === "types") {
-    const errors = faultsBy(compiler.tslab.typescript, courseRoot, request.path, request.content);
+    const errors = findTypeErrors(compiler.tslab.typescript, courseRoot, request.path, request.content);
     return errors.filter(({ message }) => !narrowingErrorPattern.test(message));
   }
   if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
@@ -37,7 +37,7 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
 }
 
 /** Compiles an exercise's answer to a script that counts its steps. */
-function compileExerciseAnswer(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
+function compileExerciseAnswer(compiler: Compiler, answer: BundleOptions, library: string | null): AnswerCompileResult {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
   const { name, exports = [], imports = [], lines = false } = answer;

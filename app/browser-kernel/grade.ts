@@ -3,10 +3,10 @@
  * an answer, so it asks the page to compile answers and to run their checks in another worker.
  */
 import type { TypeFault } from "../../lib/grade/check-answer";
-import type { Bundled, Program } from "../../lib/grade/compiler/compile";
+import type { AnswerCompileResult, Program } from "../../lib/grade/compiler/compile";
 import type { Confinement } from "../../lib/grade/processes/judge";
 import type { GraderParts } from "../../lib/grade/parts";
-import type { Found, Task } from "../../lib/grade/processes/messages";
+import type { JudgeReport, Task } from "../../lib/grade/processes/messages";
 import { evaluate } from "./evaluate";
 import { mkdirSync, readFileSync, writeFileSync } from "./node/fs";
 import { requireFrom } from "./node/require";
@@ -24,10 +24,10 @@ const checks = new Map<string, string>();
 const readText = (path: string): string => String(readFileSync(path, "utf8"));
 
 const browserGraderParts: GraderParts = {
-  compile: (answer) => requestFromPage({ compile: answer }) as Promise<Bundled>,
+  compile: (answer) => requestFromPage({ compile: answer }) as Promise<AnswerCompileResult>,
   typeFaults: ({ root, path, content = readText(path) }) =>
     requestFromPage({ types: { root, path, content } }) as Promise<readonly TypeFault[]>,
-  judge: (task, limits) => requestFromPage({ judge: task, limits }) as Promise<Found>,
+  judge: (task, limits) => requestFromPage({ judge: task, limits }) as Promise<JudgeReport>,
   checksText: (_root, path) => checks.get(path) ?? "",
 
   async answerModule(root, path, id) {

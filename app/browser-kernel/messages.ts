@@ -1,9 +1,9 @@
 /** The messages between the page and its two workers: one worker compiles cells, the other runs them. */
 import type { ExerciseResult } from "../course/contract";
 import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-answer";
-import type { Bundled } from "../../lib/grade/compiler/compile";
+import type { AnswerCompileResult } from "../../lib/grade/compiler/compile";
 import type { Outline } from "../../lib/grade/score";
-import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/processes/messages";
+import type { JudgeReport, JudgeLimits, Task, JudgeMessage } from "../../lib/grade/processes/messages";
 import type { CellDraft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
@@ -83,7 +83,7 @@ export type PageRequest =
   | { readonly recordedCheck: string; readonly isQuick: boolean }
   | { readonly judge: Task; readonly limits: JudgeLimits };
 
-export type PageReply = Bundled | readonly TypeFault[] | Found | ExerciseResult | null;
+export type PageReply = AnswerCompileResult | readonly TypeFault[] | JudgeReport | ExerciseResult | null;
 
 export type FromCellsWorker =
   /** An output of a run, as a Jupyter message whose content is JSON text. */
@@ -91,7 +91,7 @@ export type FromCellsWorker =
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
   | ({ readonly kind: "request"; readonly number: number } & PageRequest)
   /** A progress report or result from the checks that a `judge` message started. */
-  | { readonly kind: "told"; readonly told: Told }
+  | { readonly kind: "told"; readonly told: JudgeMessage }
   /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
   /** The reply to an `LibraryRequest`; `answer` is null if no handler replied. */

@@ -19,7 +19,7 @@ const task = workerData as SeedsWorkerData;
 /** A request to a thread: `try` checks seeds; `tell` shrinks the first failing runs and formats the report. */
 export type SeedsRequest =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
-  | { readonly kind: "tell"; readonly found: SeedResults; readonly seedsToShrink: readonly number[] };
+  | { readonly kind: "tell"; readonly results: SeedResults; readonly seedsToShrink: readonly number[] };
 
 /** The result of checking some seeds, without shrinking. */
 export type SeedResults = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
@@ -46,7 +46,7 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
     return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
   const shrunkReport = request.seedsToShrink.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.seedsToShrink });
-  const report = new SeedsReport({ ...shrunkReport, ...request.found });
+  const report = new SeedsReport({ ...shrunkReport, ...request.results });
   const diagrams = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
   // The generated replay code calls `run(seed)`. If the file exports no `run`, use its `setup` instead.
   const replay = file.runExport

@@ -31,7 +31,7 @@ export interface ClusterProtocol {
   /** For a user's file: the bundle that each process loads, and the requested number of nodes. */
   readonly module?: { readonly url: string; readonly nodes: number | undefined };
   /** The properties to check on the merged trace, and the nodes whose states they see. */
-  readonly judged?: { readonly properties: readonly Property[]; readonly nodes: readonly NodeId[] };
+  readonly propertyCheck?: { readonly properties: readonly Property[]; readonly nodes: readonly NodeId[] };
 }
 
 /** Longer timeouts than in a simulation: processes share two cores, and an fsync may take tens of milliseconds. */

@@ -85,6 +85,6 @@ function fromExploreOptions(setup: ExploreOptions, requestedNodes: number | unde
     summary: "a protocol",
     defaultNodeCount: members.length,
     servers: () => allProtocols,
-    judged: { properties: simulation.properties ?? [], nodes: members },
+    propertyCheck: { properties: simulation.properties ?? [], nodes: members },
   };
 }

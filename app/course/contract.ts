@@ -41,13 +41,13 @@
 // A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then identifies the output's cell.
 
 import type { Cell } from "../notebook/nbformat";
-import type { Watching } from "../../lib/grade/processes/messages";
+import type { CheckProgressOptions } from "../../lib/grade/processes/messages";
 import type { CheckProgress, ExerciseResult } from "../../lib/grade/result";
 
 export type { CheckProgress, ExerciseResult };
 
 /** The options with which the page requests a check of an answer. */
-export interface CheckRequest extends Watching {
+export interface CheckRequest extends CheckProgressOptions {
   /** Requests the thorough check of an exercise with stages. Default: the quick check. */
   readonly isThorough?: boolean;
 }

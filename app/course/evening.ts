@@ -10,14 +10,14 @@ export interface TourLink {
   readonly target: { readonly section: string } | { readonly cell: string } | null;
   readonly title: string;
   /** One sentence, which must not reveal the answer to any of the chapter's prediction questions. */
-  readonly why: string;
+  readonly description: string;
 }
 
 export interface TourStop extends TourLink {
   /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
   /** The heading at which the reader stops. An exercise has none. */
-  readonly until: string | null;
+  readonly endHeading: string | null;
 }
 
 const stops: readonly TourStop[] = [
@@ -25,57 +25,57 @@ const stops: readonly TourStop[] = [
     chapter: "05-two-generals",
     target: { section: "one-row" },
     title: "A message is lost",
-    why: "One database sends a row to another, hears nothing, and has to decide whether to send it again.",
+    description: "One database sends a row to another, hears nothing, and has to decide whether to send it again.",
     minutes: 30,
-    until: "The same id, while the first request is still running",
+    endHeading: "The same id, while the first request is still running",
   },
   {
     chapter: "05-two-generals",
     target: { cell: "task-idempotent-receiver" },
     title: "Exercise: make a retry safe",
-    why: "Write the receiver yourself, and test it on a network that loses, repeats and reorders messages.",
+    description: "Write the receiver yourself, and test it on a network that loses, repeats and reorders messages.",
     minutes: 30,
-    until: null,
+    endHeading: null,
   },
   {
     chapter: "06-failure-detection",
     target: { section: "heartbeats-and-a-timeout" },
     title: "A server is silent",
-    why: "Retrying does not help if the server has crashed, so you try to find out whether it has.",
+    description: "Retrying does not help if the server has crashed, so you try to find out whether it has.",
     minutes: 15,
-    until: "What a timeout costs",
+    endHeading: "What a timeout costs",
   },
   {
     chapter: "08-replication",
     target: { section: "one-leader" },
     title: "A backup takes over",
-    why: "An operator replaces the silent server with a backup, and you check what happens to the last write.",
+    description: "An operator replaces the silent server with a backup, and you check what happens to the last write.",
     minutes: 15,
-    until: "Reading from a backup",
+    endHeading: "Reading from a backup",
   },
   {
     chapter: "14-raft-election",
     target: { section: "the-leader-crashes" },
     title: "The servers vote",
-    why: "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
+    description: "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
     minutes: 30,
-    until: "How many servers?",
+    endHeading: "How many servers?",
   },
   {
     chapter: "14-raft-election",
     target: { cell: "task-two-leaders" },
     title: "Exercise: break an election",
-    why: "Now you are the network: choose each step until one term has two leaders.",
+    description: "Now you are the network: choose each step until one term has two leaders.",
     minutes: 20,
-    until: null,
+    endHeading: null,
   },
   {
     chapter: "15-raft-log",
     target: { section: "one-seat" },
     title: "The last seat on the train",
-    why: "Two customers book the same seat on opposite sides of a broken cable, and both wait for an answer.",
+    description: "Two customers book the same seat on opposite sides of a broken cable, and both wait for an answer.",
     minutes: 10,
-    until: "How logs are repaired",
+    endHeading: "How logs are repaired",
   },
 ];
 
@@ -84,19 +84,19 @@ const furtherReading: readonly TourLink[] = [
     chapter: "01-why-distribute",
     target: null,
     title: "Begin the whole course",
-    why: "Its first chapter asks whether you need a second machine at all.",
+    description: "Its first chapter asks whether you need a second machine at all.",
   },
   {
     chapter: "15-raft-log",
     target: { section: "how-logs-are-repaired" },
     title: "Read the rest of Raft",
-    why: "Three rules make sure that a confirmed booking is never lost.",
+    description: "Three rules make sure that a confirmed booking is never lost.",
   },
   {
     chapter: "24-build-a-store",
     target: null,
     title: "Write a replicated store",
-    why: "After the rest of Raft, you can build one from an empty file.",
+    description: "After the rest of Raft, you can build one from an empty file.",
   },
 ];
 
@@ -107,18 +107,18 @@ export const eveningTour = {
   ending:
     "At the end of the evening, you can make a request safe to repeat, and explain why a timeout does not prove that a server has crashed. " +
     "You also know what to ask about any failover: which writes can it lose, and what stops the old leader?",
-  next: furtherReading,
+  furtherReading,
 };
 
 /** The id of the first cell after a stop. An exercise has two cells: its task and its check. */
-export function cellAfterStop({ target, until: endHeading }: TourStop, notebook: Notebook): string | undefined {
+export function cellAfterStop({ target, endHeading }: TourStop, notebook: Notebook): string | undefined {
   if (endHeading !== null) return outline(notebook).find(({ text }) => text === endHeading)?.cellId;
   const taskIndex = notebook.cells.findIndex(({ id }) => target !== null && "cell" in target && id === target.cell);
   return taskIndex < 0 ? undefined : notebook.cells[taskIndex + 2]?.id;
 }
 
 /** A sentence that says where a stop ends, for readers without JavaScript. */
-export const describeStopEnd = ({ until: endHeading }: TourStop): string =>
+export const describeStopEnd = ({ endHeading }: TourStop): string =>
   endHeading === null ? "Come back when all checks pass." : `Stop at the heading “${endHeading}” and come back.`;
 
 /** Whether the course has all chapters of the route. A customised course may not. */

@@ -18,7 +18,7 @@ export interface FamousFailure {
   /** The first answer, as Markdown: what goes wrong next. */
   readonly outcome: string;
   /** The second answer, as Markdown paragraphs: a change that prevents the failure, then further remarks. */
-  readonly rescue: readonly string[];
+  readonly prevention: readonly string[];
 }
 
 const paragraphsOf = (text = ""): readonly string[] =>

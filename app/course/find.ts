@@ -165,14 +165,14 @@ interface IndexedChapter {
   readonly title: string;
   readonly question: string | null;
   readonly exercises: readonly { readonly id: string; readonly title: string }[];
-  readonly places: readonly NotebookSearchEntry[];
+  readonly searchEntries: readonly NotebookSearchEntry[];
 }
 
 /** The search index in reading order. A function is listed only at its first use, and a term once per chapter. */
 export async function buildSearchIndex(chapters: readonly IndexedChapter[], libraryFolder: string): Promise<SearchIndexEntry[]> {
   const functionSummaries = await (summaryCache[libraryFolder] ??= readFunctionSummaries(libraryFolder));
   const seen = new Set<string>();
-  return chapters.flatMap(({ id: chapter, title, question, exercises, places: searchEntries }): SearchIndexEntry[] => [
+  return chapters.flatMap(({ id: chapter, title, question, exercises, searchEntries }): SearchIndexEntry[] => [
     // A short answer needs no chapter entry, since its title is already indexed as a question.
     ...(searchEntries[0]?.kind === "question"
       ? []

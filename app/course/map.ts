@@ -35,7 +35,7 @@ export interface ChapterInfo {
   /** Predictions with their correct answers. Must not be shown to a reader who has not answered. */
   readonly questions: readonly ChapterQuestion[];
   /** The chapter's search entries. */
-  readonly places: readonly NotebookSearchEntry[];
+  readonly searchEntries: readonly NotebookSearchEntry[];
   /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
   /** The error message if the notebook cannot be read, or else null. */
@@ -108,7 +108,7 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): Chapte
     exercises: asArray(fields["exercises"]).flatMap((entry) => parseExerciseInfo(entry, id) ?? []),
     cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (asText(cell["id"]) ?? []) : [])),
     questions: questionsIn(model),
-    places: scope === "all" ? searchEntriesIn(model) : [],
+    searchEntries: scope === "all" ? searchEntriesIn(model) : [],
     own: isReadersNotebook(id, metadata),
     fault: null,
   };
@@ -125,7 +125,7 @@ async function readChapter(path: string, id: string, scope: ReadScope): Promise<
       exercises: [],
       cells: [],
       questions: [],
-      places: [],
+      searchEntries: [],
     };
     const message = error instanceof Error ? error.message : String(error);
     return {

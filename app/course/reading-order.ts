@@ -1,13 +1,13 @@
 /** The order and grouping of the course's notebooks. Chapters are read by number, and are grouped into these parts. */
-const parts: readonly { readonly title: string; readonly first: number }[] = [
-  { title: "Why distribute, and what goes wrong", first: 1 },
-  { title: "What can be known", first: 5 },
-  { title: "Replication", first: 8 },
-  { title: "Agreement", first: 12 },
-  { title: "Transactions", first: 17 },
-  { title: "In practice", first: 19 },
-  { title: "Further subjects", first: 21 },
-  { title: "Build it yourself", first: 24 },
+const parts: readonly { readonly title: string; readonly firstChapter: number }[] = [
+  { title: "Why distribute, and what goes wrong", firstChapter: 1 },
+  { title: "What can be known", firstChapter: 5 },
+  { title: "Replication", firstChapter: 8 },
+  { title: "Agreement", firstChapter: 12 },
+  { title: "Transactions", firstChapter: 17 },
+  { title: "In practice", firstChapter: 19 },
+  { title: "Further subjects", firstChapter: 21 },
+  { title: "Build it yourself", firstChapter: 24 },
 ];
 
 /** The subjects by which short answers (brief notebooks on one question) are grouped, in display order. */
@@ -33,7 +33,7 @@ export const inReadingOrder = (ids: readonly string[]): string[] =>
 
 /** The title of the part that a chapter belongs to. */
 export const partTitleOf = (id: string): string =>
-  parts.findLast(({ first: firstChapter }) => firstChapter <= chapterNumberOf(id))!.title;
+  parts.findLast(({ firstChapter }) => firstChapter <= chapterNumberOf(id))!.title;
 
 /** The time needed to build each lab's system, in addition to the chapter's reading time. */
 const labDurations = new Map([

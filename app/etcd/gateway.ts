@@ -9,7 +9,7 @@ export type ReadConsistency = "linearizable" | "serializable";
 
 export interface EtcdStatus {
   readonly version: string;
-  readonly leads: boolean;
+  readonly isLeader: boolean;
 }
 
 type ResponseBody = { readonly [field: string]: unknown };
@@ -85,7 +85,7 @@ export async function statusOf(address: string): Promise<EtcdStatus | undefined>
   try {
     const { version, leader, header } = await post(address, "/maintenance/status", {}, 500);
     const self = (header as { member_id?: unknown } | undefined)?.member_id;
-    return { version: String(version), leads: leader !== undefined && leader === self };
+    return { version: String(version), isLeader: leader !== undefined && leader === self };
   } catch {
     return undefined;
   }

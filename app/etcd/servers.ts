@@ -110,7 +110,7 @@ export class EtcdServers {
     const attempts = Math.ceil(timeoutMs / 20);
     for (let attempt = 0; attempt < attempts && !this.ended; attempt++) {
       for (const { name, gateway, child } of this.members) {
-        if (child !== undefined && (await statusOf(gateway))?.leads === true) return name;
+        if (child !== undefined && (await statusOf(gateway))?.isLeader === true) return name;
       }
       await sleep(20);
     }

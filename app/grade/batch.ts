@@ -114,7 +114,7 @@ interface BatchContext {
   readonly scratch: string;
   readonly judges: ReadonlyMap<string, Judge>;
   /** A cache of verdicts by exercise, source and seeds, so that identical answers are judged once. */
-  readonly judged: Map<string, Promise<Verdict>>;
+  readonly verdictCache: Map<string, Promise<Verdict>>;
   readonly fileOf: (learner: string) => string;
   readonly lock: SharedLock;
 }
@@ -131,7 +131,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
     const { submissions, exercises, remarks } = await readSubmissions(options.paths, courseOf(options));
     const judges = await judgesFor(exercises, options, scratch);
     const fileOf = fileNames(submissions.map(({ learner }) => learner));
-    const context: BatchContext = { options, sandbox, scratch, judges, judged: new Map(), fileOf, lock: new SharedLock() };
+    const context: BatchContext = { options, sandbox, scratch, judges, verdictCache: new Map(), fileOf, lock: new SharedLock() };
     await mkdir(join(options.out, "results"), { recursive: true });
     const results = await gradeAll(submissions, context);
     const gradedLearners = new Set(results.map(({ learner }) => learner));
@@ -314,7 +314,7 @@ async function gradeSubmission(
  */
 async function judgeWithCache(
   jobs: readonly JudgeJob[],
-  { judged: verdictCache }: BatchContext,
+  { verdictCache }: BatchContext,
   settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Verdict>> {
   const keyOf = ({ answer }: JudgeJob): string => [answer.id, settings.seedOffset, digest(answer.source)].join(" ");

@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "esbuild";
-import { onlyWhatIsUsed } from "../../lib/grade/compiler/bundle";
+import { treeShakeLibrary } from "../../lib/grade/compiler/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
 import { exerciseModule } from "../../lib/grade/modules";
 import { digest } from "../work/disk/files";
@@ -49,7 +49,7 @@ export async function makeJudges(root: string, checks: readonly string[], scratc
     format: "cjs",
     target: "node20.19",
     minifySyntax: true,
-    plugins: [exerciseModules(root, checks), omitUnusedPackages(root), onlyWhatIsUsed(root)],
+    plugins: [exerciseModules(root, checks), omitUnusedPackages(root), treeShakeLibrary(root)],
     logLevel: "silent",
   });
   const text = outputFiles[0]!.text;

@@ -7,10 +7,10 @@ import { performance } from "node:perf_hooks";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import type { Exercise } from "../../lib/grade/exercise";
 import { judgeScript } from "../../lib/grade/processes/judge";
-import type { Judgement, Told } from "../../lib/grade/processes/judge";
+import type { JudgeScriptOptions, JudgeMessage } from "../../lib/grade/processes/judge";
 
 /** The judge's input, read from stdin. */
-export interface JudgeTask extends Omit<Judgement, "script"> {
+export interface JudgeTask extends Omit<JudgeScriptOptions, "script"> {
   /** A secret that is new for each run. Every line of the report begins with it. */
   readonly nonce: string;
   /** One person's answers. */
@@ -25,7 +25,7 @@ export interface CompiledAnswer {
 }
 
 /** A line of the report. */
-export type ReportLine = Told & {
+export type ReportLine = JudgeMessage & {
   readonly nonce: string;
   /** The exercise's id. */
   readonly id: string;

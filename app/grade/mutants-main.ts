@@ -87,7 +87,7 @@ async function examineAll(
   const typeErrors = await typeCheckMutants(root, ids);
   return concurrencyLimit.map(ids, async (id) => {
     const checkResults = await examine(root, id, show);
-    const examination = { ...checkResults, missing: [...checkResults.missing, ...(typeErrors.get(id) ?? [])] };
+    const examination = { ...checkResults, missing: [...checkResults.otherProblems, ...(typeErrors.get(id) ?? [])] };
     if (!json) console.log(show ? formatFeedback(examination) : formatSummary(examination));
     return examination;
   });
@@ -98,10 +98,10 @@ const concurrencyLimit = pLimit(2);
 const answersOf = ({ stub, wrong, right }: Examination): readonly JudgedAnswer[] => [stub, ...wrong, ...right];
 
 function problemsOf(examination: Examination): readonly string[] {
-  const answerProblems = answersOf(examination).flatMap(({ where, problem }) =>
+  const answerProblems = answersOf(examination).flatMap(({ label: where, problem }) =>
     problem === undefined ? [] : [`${where} ${problem}`],
   );
-  return [...examination.readErrors, ...examination.missing, ...answerProblems];
+  return [...examination.readErrors, ...examination.otherProblems, ...answerProblems];
 }
 
 function formatSummary(examination: Examination): string {

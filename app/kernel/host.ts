@@ -30,7 +30,7 @@ import { loadTslabDisplay } from "./tslab-display";
 import { Widgets } from "./widgets/widgets";
 import { courseRoot } from "../course/paths";
 import { formatUncaughtError } from "../notebook/uncaught";
-import { answerInterrupts, cleanUpTo } from "../../lib/step/interrupt";
+import { installInterruptCheck, cleanUpTo } from "../../lib/step/interrupt";
 
 type Content = { readonly [field: string]: unknown };
 
@@ -111,7 +111,7 @@ export class Host {
     });
     installControlHook();
     installCheckRecorder();
-    answerInterrupts(() => this.#throwIfInterrupted());
+    installInterruptCheck(() => this.#throwIfInterrupted());
     Reflect.set(globalThis, Symbol.for("distlab.answerSource"), async (id: string, exports: readonly string[]) =>
       (await import("./answer-source")).answerSource(id, exports, this.#history.inputs()),
     );

@@ -17,7 +17,7 @@ interface CellStatement {
   readonly declares: readonly string[];
   /** The variables that the statement mutates (`seen.add(1)`, `count += 1`). Empty if it declares a name. */
   readonly changes: readonly string[];
-  readonly needs: readonly string[];
+  readonly usedNames: readonly string[];
   readonly isAnswer: boolean;
   /** Whether the statement is an import or a type, and so harmless if unused. */
   readonly isImportOrType: boolean;
@@ -50,7 +50,7 @@ export function extractAnswerSource(cells: readonly AnswerCell[], requiredNames:
       changes.some((changed) => statement.declares.includes(changed)),
     );
     for (const item of [statement, ...mutations]) included.add(item);
-    for (const item of [statement, ...mutations]) for (const usedName of item.needs) include(usedName);
+    for (const item of [statement, ...mutations]) for (const usedName of item.usedNames) include(usedName);
   };
   for (const name of rootNames) include(name);
   const isSelfContained = statements.every((statement) =>
@@ -77,7 +77,7 @@ function splitCell({ source, isAnswer }: AnswerCell): readonly CellStatement[] {
         text,
         declares: names,
         changes: hasTopLevelAwait || names.length > 0 ? [] : changedNames,
-        needs: [...immediateUses.keys(), ...deferredUses.keys()],
+        usedNames: [...immediateUses.keys(), ...deferredUses.keys()],
         isAnswer,
         isImportOrType: /^(?:export\s+)?(?:import|type|interface)\b/.test(source.slice(from, to)),
       };

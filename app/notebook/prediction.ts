@@ -1,5 +1,5 @@
 /** Reads predictions, the multiple-choice questions that a chapter asks before a run, from outputs and metadata. */
-import { inTodaysForm, isSameChoice } from "../../lib/draw/units";
+import { normalisePercentSpacing, isSameChoice } from "../../lib/draw/units";
 import { predictMime } from "./display";
 import { type Cell } from "./notebook";
 import { isObject } from "./json";
@@ -70,10 +70,10 @@ export function predictionSolutionOf(cell: Cell): PredictionSolution | null {
 
 /** Maps a stored answer to the current wording of its choice. */
 export function currentChoiceText(answer: string, solution: PredictionSolution | null): string {
-  if (solution === null) return inTodaysForm(answer);
+  if (solution === null) return normalisePercentSpacing(answer);
   const choice = Object.entries(solution.formerly).find(([oldText]) => isSameChoice(answer, oldText))?.[1] ?? answer;
   // The reader's copy of the chapter may still have the old wording, so return the correct choice as it is there.
-  return isSameChoice(choice, solution.right) ? solution.right : inTodaysForm(choice);
+  return isSameChoice(choice, solution.right) ? solution.right : normalisePercentSpacing(choice);
 }
 
 /** The label shown instead of a folded cell's code; null if the cell is not folded. */

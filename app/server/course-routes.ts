@@ -47,7 +47,7 @@ export async function courseMap({
 }: Pick<CourseServices, "answers" | "grader" | "places" | "reader" | "records">): Promise<CourseMap> {
   const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.bestScores() ?? {}]);
   const courseInfo = { title: courseTitle, homepage: homepageOf(places.course) };
-  const chapters = infos.map(({ places: _places, ...info }) => info);
+  const chapters = infos.map(({ searchEntries: _places, ...info }) => info);
   return courseMapWithProgress(courseInfo, chapters, { answers, records, scores: bestScores });
 }
 
@@ -93,7 +93,7 @@ function chapterRoutes(app: FastifyInstance, { reader, library, places }: Course
     const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id);
     const original = chapterExists ? await backUpAndReadOriginal(places, `${id}.ipynb`, new Date()) : null;
     if (original === null) throw notFound(`The course has no chapter "${id}".`);
-    return { notebook: parseNotebook(original.content.toString("utf8")), kept: original.kept };
+    return { notebook: parseNotebook(original.content.toString("utf8")), kept: original.backupPath };
   });
 }
 

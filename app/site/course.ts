@@ -38,7 +38,7 @@ function readExercise(root: string, id: string, withSolutions: boolean, releases
 
 /** A chapter's entry in the table of contents. Every page embeds that table, so unused fields are dropped. */
 const toMapEntry = (
-  { questions, places: _searchEntries, ...info }: ChapterInfo,
+  { questions, searchEntries: _searchEntries, ...info }: ChapterInfo,
   exercises: SiteExercises,
 ): Chapter => ({
   ...info,

@@ -35,12 +35,12 @@ const optionalFiles: readonly (readonly [word: RegExp, names: readonly string[]]
 
 const chunkSize = 0x80_00;
 /** The offset of gzip's OS header byte, and the value for Unix. It is fixed so that builds are reproducible. */
-const gzipOsByte = { at: 9, unix: 3 } as const;
+const gzipOsByte = { offset: 9, unix: 3 } as const;
 
 async function gzipToBase64(content: string | ArrayBuffer): Promise<string> {
   const zipped = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
   const bytes = new Uint8Array(await new Response(zipped).arrayBuffer());
-  bytes[gzipOsByte.at] = gzipOsByte.unix;
+  bytes[gzipOsByte.offset] = gzipOsByte.unix;
   let binaryString = "";
   for (let offset = 0; offset < bytes.length; offset += chunkSize)
     binaryString += String.fromCodePoint(...bytes.subarray(offset, offset + chunkSize));

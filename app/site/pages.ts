@@ -41,7 +41,7 @@ function preloadLinks(path: string, files: SiteManifest["files"]): string {
 
 const courseDescription = "A runnable course in distributed systems: every claim is a cell that runs.";
 
-function renderLinkItem({ chapter, target, title, why: description }: TourLink, note = ""): string {
+function renderLinkItem({ chapter, target, title, description }: TourLink, note = ""): string {
   const anchor = target === null ? "" : "section" in target ? `#section-${target.section}` : `#cell-${target.cell}`;
   return `<li><a href="${chapter}.html${anchor}">${escapeXml(title)}</a><br />${escapeXml(`${description} ${note}`.trim())}</li>`;
 }
@@ -52,7 +52,7 @@ const renderEveningTour = (): string =>
     `<p>${escapeXml(eveningTour.summary)}</p>`,
     `<ol>${eveningTour.stops.map((stop) => renderLinkItem(stop, `${stop.minutes} min. ${describeStopEnd(stop)}`)).join("\n")}</ol>`,
     `<p>${escapeXml(eveningTour.ending)}</p>`,
-    `<ul>${eveningTour.next.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
+    `<ul>${eveningTour.furtherReading.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
   ].join("\n");
 
 /** The site's home page, with a chapter list for search engines and readers without JavaScript. */

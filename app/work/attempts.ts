@@ -2,7 +2,7 @@
  * Checks the reader's answers, and stores a record for each exercise: points, the last result, opened hints, and
  * whether the solution was shown. The server, the command line and a static site's page all use this class.
  */
-import type { StagedHow } from "../../lib/grade/processes/messages";
+import type { StageCheckOptions } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
 import { fingerprintOf } from "../notebook/needs/fingerprint";
@@ -28,7 +28,7 @@ export interface AttemptRecord {
   readonly stage?: number;
   readonly stageHints?: { readonly [stage: string]: number };
   /** Each check's last failing run, by check name. The grader gets these runs back at the next check. */
-  readonly kept?: StagedHow["kept"];
+  readonly kept?: StageCheckOptions["kept"];
   /** The measurements of each answer version that had any, oldest first. */
   readonly attempts?: readonly (MeasuredAttempt & { readonly version: string })[];
   /** Each checked version of the answer, with the number of stages that it passed, oldest first. */
@@ -58,7 +58,7 @@ export interface ExerciseChecker<CheckOptions = void> {
   solution(id: string): Promise<string | null>;
   /** A stage's solution; null if the stage or the course has none. */
   stageSolution?(id: string, stage: number): Promise<string | null>;
-  check(id: string, answer: string, options: CheckOptions, failingRuns: StagedHow["kept"]): Promise<ExerciseResult>;
+  check(id: string, answer: string, options: CheckOptions, failingRuns: StageCheckOptions["kept"]): Promise<ExerciseResult>;
 }
 
 /** Attempt records by exercise id. */

@@ -84,7 +84,7 @@ export interface MergedRecords {
   /** The numbers of run cells, predictions and exercises in the other copy's records. */
   readonly counts: { readonly ran: number; readonly predictions: number; readonly exercises: number };
   /** How many predictions lost to a newer answer, and the path of their backup. */
-  readonly superseded: { readonly count: number; readonly kept: string } | null;
+  readonly superseded: { readonly count: number; readonly backupPath: string } | null;
   /** The paths of the other copy's record files that cannot be parsed. */
   readonly damagedPaths: readonly string[];
 }
@@ -121,7 +121,7 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   const ranCount = Object.values(parseProgress(progress).chapters).reduce((sum, chapter) => sum + chapter.ran.length, 0);
   return {
     counts: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length },
-    superseded: backupPath === null ? null : { count: superseded.length, kept: backupPath },
+    superseded: backupPath === null ? null : { count: superseded.length, backupPath },
     damagedPaths,
   };
 }

@@ -6,7 +6,7 @@
 import type { Adversary, LiveRun } from "../sim";
 import { Attacks } from "./attacks";
 import { degradeLinks, driftClocks } from "./network";
-import { checkOptions, limitsOf, ownCard } from "./options";
+import { checkOptions, limitsOf, protocolContractOf } from "./options";
 import type { AdversaryOptions } from "./options";
 import { chainOutages, churn } from "./outages";
 import { attackAfterSteps, attackWithinSteps } from "./reactions";
@@ -40,6 +40,6 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
     if (random.chance(0.3)) churn(attacks, crashableClients, 1 / 2);
   };
   const keepsOrder = (protocols: LiveRun["protocols"]): boolean =>
-    (options.card?.links?.reordering ?? ownCard(options, protocols)?.links.reordering) === false;
+    (options.card?.links?.reordering ?? protocolContractOf(options, protocols)?.links.reordering) === false;
   return Object.assign(attack, { keepsOrder });
 }

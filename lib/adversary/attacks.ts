@@ -16,14 +16,14 @@ const leaderRoles: ReadonlySet<string | undefined> = new Set([
 
 export class Attacks {
   readonly random: Random;
-  private stopsLeft: number;
+  private permanentCrashesLeft: number;
 
   constructor(
     readonly run: LiveRun,
     readonly limits: Limits,
   ) {
     this.random = createRandom(run.seed, "adversary");
-    this.stopsLeft = limits.stopsMax;
+    this.permanentCrashesLeft = limits.stopsMax;
   }
 
   /** Whether the fault period, the first part of the run in which faults are injected, is over. */
@@ -56,8 +56,8 @@ export class Attacks {
     const { run, limits } = this;
     if (this.isCalm || !limits.victims.includes(node) || !run.isUp(node)) return undefined;
     if (limits.restarts) return { restartAfterMs: Math.min(forMs, limits.untilMs - run.soonMs) };
-    if (this.stopsLeft === 0 || !limits.servers.includes(node)) return undefined;
-    this.stopsLeft -= 1;
+    if (this.permanentCrashesLeft === 0 || !limits.servers.includes(node)) return undefined;
+    this.permanentCrashesLeft -= 1;
     return {};
   }
 

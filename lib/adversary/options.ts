@@ -93,7 +93,7 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
   checkNodes("servers", servers, nodes);
   checkNodes("spared", spared, run.nodes);
   if (untilMs > run.untilMs) throw new OptionError("untilMs", untilMs, `at most the run's untilMs, ${run.untilMs}`);
-  const protocolCard = ownCard(options, run.protocols);
+  const protocolCard = protocolContractOf(options, run.protocols);
   const failures = card?.failures ?? protocolCard?.failures ?? "recovery";
   const sparedNodes = [...spared, ...(card?.spared ?? protocolCard?.spared ?? [])];
   const allows = (faultKind: keyof Contract["links"]): boolean =>
@@ -127,7 +127,7 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
 }
 
 /** The contract card of the servers, or else of any node. */
-export function ownCard({ servers = [] }: AdversaryOptions, protocols: LiveRun["protocols"]): Contract | undefined {
+export function protocolContractOf({ servers = [] }: AdversaryOptions, protocols: LiveRun["protocols"]): Contract | undefined {
   return [...servers, ...Object.keys(protocols)].map((node) => protocols[node]?.contract).find(Boolean);
 }
 

@@ -20,9 +20,9 @@ export function attackAfterSteps(attacks: Attacks): void {
     if (attacks.isCalm || step.input.kind === "start" || !step.effects.some(survivesCrash)) return;
     const { node } = step;
     const shape = shapeOf(step);
-    if (crashes.hits(shape, 0.12)) {
+    if (crashes.shouldAttack(shape, 0.12)) {
       attacks.crash(node, random.chance(0.8) ? attacks.moment() : attacks.duration(1 / 40, 1 / 4));
-    } else if (limits.servers.includes(node) && isolations.hits(shape, 0.15)) {
+    } else if (limits.servers.includes(node) && isolations.shouldAttack(shape, 0.15)) {
       attacks.isolate([node], attacks.duration(1 / 30, 1 / 6));
     }
   });
@@ -35,7 +35,7 @@ export function attackWithinSteps(attacks: Attacks): void {
     if (attacks.isCalm || !survivesCrash(effect) || !step.effects.some(survivesCrash)) return undefined;
     // Target saves more often: saving only after sending a message is a common bug.
     const targetFraction = effect.kind === "save" ? 0.5 : 0.12;
-    const isHit = targets.hits(`${shapeOf(step)} | ${effectLabelOf(effect)}`, targetFraction);
+    const isHit = targets.shouldAttack(`${shapeOf(step)} | ${effectLabelOf(effect)}`, targetFraction);
     return isHit ? attacks.downtime(step.node, attacks.moment()) : undefined;
   });
 }
@@ -43,24 +43,24 @@ export function attackWithinSteps(attacks: Attacks): void {
 /** Picks the step shapes that one kind of attack targets in a run, and limits the attacks on each. */
 class TargetShapes {
   /** How many more attacks each shape that has been seen will get. */
-  private readonly left = new Map<string, number>();
-  private readonly chance: number;
+  private readonly attacksLeft = new Map<string, number>();
+  private readonly attackProbability: number;
 
   constructor(private readonly attacks: Attacks) {
-    this.chance = attacks.random.pick([1, 0.5, 0.2]);
+    this.attackProbability = attacks.random.pick([1, 0.5, 0.2]);
   }
 
   /**
    * Whether to attack this time.
    * @param targetFraction the fraction of shapes that become targets
    */
-  hits(shape: string, targetFraction: number): boolean {
+  shouldAttack(shape: string, targetFraction: number): boolean {
     const { random } = this.attacks;
-    let attacksLeft = this.left.get(shape);
+    let attacksLeft = this.attacksLeft.get(shape);
     if (attacksLeft === undefined)
-      this.left.set(shape, (attacksLeft = random.chance(targetFraction) ? maxAttacksPerShape : 0));
-    if (attacksLeft === 0 || !random.chance(this.chance)) return false;
-    this.left.set(shape, attacksLeft - 1);
+      this.attacksLeft.set(shape, (attacksLeft = random.chance(targetFraction) ? maxAttacksPerShape : 0));
+    if (attacksLeft === 0 || !random.chance(this.attackProbability)) return false;
+    this.attacksLeft.set(shape, attacksLeft - 1);
     return true;
   }
 }

@@ -4,10 +4,10 @@
  */
 import { challengeRules } from "../labs/challenges/audit";
 import { afterTheDeadline } from "../labs/challenges/challenge";
-import type { Cast, Challenge, ChallengeScore, Servers, Trial } from "../labs/challenges/challenge";
+import type { ChallengeNodes, Challenge, ChallengeScore, Servers, Trial } from "../labs/challenges/challenge";
 import { judgeLevel, kindOfFailure, systemsOf } from "../labs/challenges/judge";
 import type { ChallengeRun, LevelReport } from "../labs/challenges/judge";
-import { castOf, planOf } from "../labs/challenges/play";
+import { challengeNodesOf, planOf } from "../labs/challenges/play";
 import * as judge from "../labs/judge/play";
 import { always } from "../protocol";
 import type { AnyProtocol, Millis, Property, World } from "../protocol";
@@ -17,7 +17,7 @@ import type { Run, SimulateOptions } from "../sim";
 export interface Scene {
   readonly challenge: Challenge;
   readonly trial: Trial;
-  readonly cast: Cast;
+  readonly cast: ChallengeNodes;
   readonly seed: number;
 }
 
@@ -45,7 +45,7 @@ export const sceneOf = (challenge: Challenge, trial: Trial, seed: number): Scene
   challenge,
   trial,
   seed,
-  cast: castOf(challenge, trial),
+  cast: challengeNodesOf(challenge, trial),
 });
 
 function setupOf({ challenge, trial, seed }: Scene, protocol: AnyProtocol): judge.Setup {
@@ -54,7 +54,7 @@ function setupOf({ challenge, trial, seed }: Scene, protocol: AnyProtocol): judg
 }
 
 export function simulationOf(scene: Scene, server: AnyProtocol): SimulateOptions {
-  const staged = judge.stage(setupOf(scene, server));
+  const staged = judge.prepareRun(setupOf(scene, server));
   const untilMs = scene.trial.calmAtMs + judge.deadlineOf(staged.scene);
   return { ...judge.simulationOf(staged, server), untilMs, maxEvents: judge.eventsMaxOf(staged.scene) };
 }
@@ -75,7 +75,7 @@ export function explain(
     .run;
 }
 
-export function auditOf(challenge: Challenge, cast: Cast): Audit {
+export function auditOf(challenge: Challenge, cast: ChallengeNodes): Audit {
   const { safety, liveness } = challengeRules(challenge, cast);
   return {
     property: always(challenge.rule, (world) => safety(world)?.sentence ?? true),

@@ -4,11 +4,11 @@
  * what the servers have committed.
  */
 import * as judge from "../labs/judge/play";
-import { shownPass } from "../labs/judge/report";
+import { passWithRun } from "../labs/judge/report";
 import type { LabRun } from "../labs/judge/report";
-import { repeated, rulesOf, withFewerSteps } from "../labs/judge/shrink";
+import { replayOptionsOf, rulesOf, withFewerSteps } from "../labs/judge/shrink";
 import type { LabStall, LabSystems } from "../labs/scene";
-import { leaderGap } from "../labs/store/calm";
+import { leadershipProblem } from "../labs/store/calm";
 import { stageOfSeed } from "../labs/store/judge-stage";
 import { Ledger, rules } from "../labs/store/ledger";
 import type { Breach } from "../labs/store/ledger";
@@ -25,7 +25,7 @@ import { simulate } from "../sim";
 import type { Run } from "../sim";
 
 /** The set-up of one run: the learner's system, its configuration, the clients and the scenario. */
-export interface Cast extends judge.Staged {
+export interface Cast extends judge.PreparedRun {
   readonly config: StoreConfig;
   readonly clients: { readonly [client: NodeId]: AnyProtocol };
   readonly conditions: Conditions;
@@ -56,7 +56,7 @@ export interface Replay {
 }
 
 export function castOf(systems: StoreSystems, conditions: Conditions, trial: Trial, seed: number): Cast {
-  const staged = judge.stage({ systems: systems as LabSystems, trial: labTrial(trial, conditions), seed, omitted: [] });
+  const staged = judge.prepareRun({ systems: systems as LabSystems, trial: labTrial(trial, conditions), seed, omitted: [] });
   const { config, clients } = staged.scene;
   return {
     ...staged,
@@ -85,7 +85,7 @@ export function attempt(systems: StoreSystems, seed: number): Attempt {
   return { ...play(cast, trial.script), cast, trial };
 }
 
-const playedOf = (cast: Cast, run: Run, finding?: judge.Finding): judge.Played => ({
+const playedOf = (cast: Cast, run: Run, finding?: judge.Finding): judge.JudgedRun => ({
   ...cast,
   run,
   finding,
@@ -116,13 +116,13 @@ export function shownFailure({ run, sentence, lines, size, wrongEvent }: ShrunkF
 
 /** Simulates a run again to show it in full, with `sentence` as its message. */
 export function shownWhole(cast: Cast, run: Run, sentence: string): LabRun {
-  const again = { ...repeated(playedOf(cast, run), cast.system.withStates), maxEvents: Math.max(1, run.events) };
-  return { ...shownPass(cast, simulate(again)).run!, sentence };
+  const again = { ...replayOptionsOf(playedOf(cast, run), cast.system.withStates), maxEvents: Math.max(1, run.events) };
+  return { ...passWithRun(cast, simulate(again)).run!, sentence };
 }
 
 /** True if the connected servers have one leader; otherwise a message that says what is wrong. */
 export const hasOneLeader = (ledger: Ledger, connected: readonly NodeId[]): true | string =>
-  leaderGap(ledger, connected) ?? true;
+  leadershipProblem(ledger, connected) ?? true;
 
 /** True if all connected servers have committed up to `position`; otherwise a message about one that has not. */
 export function haveCommitted(ledger: Ledger, connected: readonly NodeId[], position: number): true | string {

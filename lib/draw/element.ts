@@ -22,7 +22,7 @@ export function element(
 }
 
 /** Formats a number for SVG, with at most two decimals, so that no digit differs between machines. */
-export function written(value: number): string {
+export function formatCoordinate(value: number): string {
   const rounded = Math.round(value * 100) / 100;
   return String(rounded === 0 ? 0 : rounded);
 }
@@ -43,7 +43,7 @@ export function markup(node: Shape | string): string {
   let text = `<${node.tag}`;
   for (const [name, value] of Object.entries(node.attributes)) {
     if (value === undefined) continue;
-    text += ` ${name}="${typeof value === "number" ? written(value) : escaped(value)}"`;
+    text += ` ${name}="${typeof value === "number" ? formatCoordinate(value) : escaped(value)}"`;
   }
   if (node.children.length === 0) return `${text}/>`;
   const innerMarkup =

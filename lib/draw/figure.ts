@@ -17,7 +17,7 @@ import type { RingOptions } from "./figure/ring";
 import { readRing, ring } from "./figure/ring";
 import type { SetsOptions } from "./figure/sets";
 import { readSets, sets } from "./figure/sets";
-import type { Kind } from "./figure/sheet";
+import type { FigureKind } from "./figure/sheet";
 import type { Frame } from "./figure/strip";
 import type { Figure, FigureOptions } from "./figure/types";
 
@@ -28,7 +28,7 @@ const missingMomentFrame: Frame = {
   spec: readBoxes({ boxes: [{ name: "This does not happen in this run.", shape: "text", tone: "warn" }] }),
 };
 
-const singleFrameFigure = <Spec extends FigureOptions>(kind: Kind<Spec>, spec: Spec): Figure =>
+const singleFrameFigure = <Spec extends FigureOptions>(kind: FigureKind<Spec>, spec: Spec): Figure =>
   figureOf({ frames: [{ kind, spec }], caption: spec.caption });
 
 /** A figure that shows several frames side by side. */
@@ -93,7 +93,7 @@ export const figure = {
   ): Figure {
     is.where((value) => typeof value === "function", "a function that returns a figure")(draw, "draw");
     const checkMoments = is.listOf(
-      is.record({ at: (when) => when }, { title: is.words, note: is.words }),
+      is.record({ at: (when) => when }, { title: is.displayText, note: is.displayText }),
       1,
       maxFrames,
     );

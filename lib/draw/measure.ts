@@ -28,7 +28,7 @@ export function textWidth(text: string, fontSize: number, bold = false): number 
 }
 
 /** Truncates `text` with an ellipsis if it is wider than `widthMax`. */
-export function fitted(text: string, widthMax: number, fontSize: number, bold = false): string {
+export function truncateToWidth(text: string, widthMax: number, fontSize: number, bold = false): string {
   if (textWidth(text, fontSize, bold) <= widthMax) return text;
   const characters = [...text];
   while (characters.length > 1 && textWidth(`${characters.join("")}…`, fontSize, bold) > widthMax) characters.pop();

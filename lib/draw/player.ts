@@ -5,8 +5,8 @@ import type { MimeBundle, Picture } from "./drawing";
 import { picture } from "./drawing";
 import type { Shape } from "./element";
 import { markup } from "./element";
-import type { Still } from "./machines/still";
-import { stillOf } from "./machines/still";
+import type { MachinesSnapshot } from "./machines/still";
+import { renderMachinesSnapshot } from "./machines/still";
 import { modelOf } from "./player/build";
 import { playerHtml, viewScript } from "./player/html";
 import { checkMeaning, withFigures, withFiguresIfPossible } from "./player/meaning";
@@ -55,7 +55,7 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
   if (initialView === "diagram")
     return picture({ svg, text: () => textOf(plan), richer: () => interactiveOutputs(run, options, svg()) });
-  const machinesSnapshot = (): Still => stillOf(playerModel(run, options), begin !== undefined && begin !== "start");
+  const machinesSnapshot = (): MachinesSnapshot => renderMachinesSnapshot(playerModel(run, options), begin !== undefined && begin !== "start");
   return picture({
     svg: () => machinesSnapshot().svg,
     text: () => `${machinesSnapshot().words}\n\n${textOf(plan)}`,
@@ -76,7 +76,7 @@ function withoutTooltips(diagram: Shape): Shape {
   };
 }
 
-function interactiveOutputs(run: Traced, options: PlayerOptions, svg: string, machinesSnapshot?: Still): MimeBundle {
+function interactiveOutputs(run: Traced, options: PlayerOptions, svg: string, machinesSnapshot?: MachinesSnapshot): MimeBundle {
   const model = playerModel(run, options);
   const { name, html } = playerHtml(model, svg, viewScript(), machinesSnapshot);
   rememberRun(name, { run, options });

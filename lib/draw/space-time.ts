@@ -18,7 +18,7 @@ import type { Story } from "./space/story";
 import { storyOf, within } from "./space/story";
 import { textOf } from "./space/text";
 import { valuesLabel, withoutHidden, withValues } from "./space/values";
-import { brief, list, number } from "./words";
+import { shortMessageLabel, list, number } from "./words";
 import type { SpaceTimeOptions } from "./space/options";
 
 export type { SpaceTimeOptions } from "./space/options";
@@ -89,7 +89,7 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
     options.maxEvents ?? defaultMaxEvents,
     options.part ?? "beginning",
   );
-  const label = options.label ?? (values === false ? brief : valuesLabel);
+  const label = options.label ?? (values === false ? shortMessageLabel : valuesLabel);
   return {
     story: within(values === false ? story : withValues(story, run, values, from), from, to),
     from,

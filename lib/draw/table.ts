@@ -10,7 +10,7 @@ import { fingerprint } from "./player/fingerprint";
 import { tableMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
 import { TableVerdict } from "./verdict";
-import { data, list, number } from "./words";
+import { formatCompactData, list, number } from "./words";
 import type { Data } from "../model/data";
 
 /** A cell's value. `undefined` is an empty cell. */
@@ -152,7 +152,7 @@ function cellText(row: TableRow, column: TableColumn): string {
   if (value instanceof TableVerdict) return value.toString();
   if (typeof value === "number") return number(value, column.digits ?? 4);
   // Strings get a higher limit, so that sentences are not truncated.
-  return data(value, typeof value === "string" ? 240 : 80);
+  return formatCompactData(value, typeof value === "string" ? 240 : 80);
 }
 
 function renderText({ heads, numeric, cells, caption }: FormattedTable): string {

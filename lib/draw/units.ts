@@ -7,11 +7,11 @@ export function withUnit(value: string, unit = ""): string {
 }
 
 /** Normalises `20 %` to `20%`: learners' saved answers may have the older spelling. */
-export function inTodaysForm(text: string): string {
+export function normalisePercentSpacing(text: string): string {
   return text.replaceAll(/(?<=\d) %/g, "%");
 }
 
 /** Whether an answer names this choice, ignoring a space before `%`. */
 export function isSameChoice(answer: string, choice: string): boolean {
-  return inTodaysForm(answer) === inTodaysForm(choice);
+  return normalisePercentSpacing(answer) === normalisePercentSpacing(choice);
 }

@@ -46,7 +46,7 @@ export function list(items: readonly string[]): string {
 }
 
 /** Formats plain data compactly: `{term: 2, from: A}`. Cut with an ellipsis after `maxLength`. */
-export function data(value: Data | undefined, maxLength = 60): string {
+export function formatCompactData(value: Data | undefined, maxLength = 60): string {
   const text = value === undefined ? "" : value === null ? "–" : formatValue(value, drawingStyle);
   return truncate(text, maxLength);
 }
@@ -54,10 +54,10 @@ export function data(value: Data | undefined, maxLength = 60): string {
 const drawingStyle: ValueStyle = { text: (value) => (typeof value === "number" ? number(value, 6) : undefined) };
 
 /** Formats a message or an operation, its kind first: `Pay amount 30`. */
-export function phrase(value: Data, maxLength = 60): string {
-  if (!isFields(value)) return data(value, maxLength);
+export function formatKindAndFields(value: Data, maxLength = 60): string {
+  if (!isFields(value)) return formatCompactData(value, maxLength);
   const kind = value["kind"];
-  if (typeof kind !== "string") return data(value, maxLength);
+  if (typeof kind !== "string") return formatCompactData(value, maxLength);
   const otherFields = Object.entries(value).filter(([name]) => name !== "kind");
   const text = [kind, ...otherFields.map(([name, item]) => `${name} ${formatValue(item, drawingStyle)}`)].join(" ");
   return truncate(text, maxLength);
@@ -65,7 +65,7 @@ export function phrase(value: Data, maxLength = 60): string {
 
 /** Formats an operation, without field names if it has at most three primitive values: `write 3`, `put x 3`. */
 export function operation(value: Data, maxLength = 40): string {
-  if (!isFields(value)) return data(value, maxLength);
+  if (!isFields(value)) return formatCompactData(value, maxLength);
   const { kind, ...otherFields } = value;
   const values = Object.values(otherFields);
   if (
@@ -73,7 +73,7 @@ export function operation(value: Data, maxLength = 40): string {
     values.length > 3 ||
     values.some((item) => typeof item === "object" && item !== null)
   ) {
-    return phrase(value, maxLength);
+    return formatKindAndFields(value, maxLength);
   }
   return truncate(
     [kind, ...values.map((item) => formatValue(item === null ? "–" : item, drawingStyle))].join(" "),
@@ -84,7 +84,7 @@ export function operation(value: Data, maxLength = 40): string {
 /**
  * A message's kind, with its value where that is one word: `Pay 30`, `Decision commit`, `Vote yes`, `Vote, not yes`.
  */
-export function brief(message: Data): string {
+export function shortMessageLabel(message: Data): string {
   const kind = kindOf(message);
   if (!isFields(message)) return kind;
   const otherFields = Object.entries(message).filter(([name]) => name !== "kind");
@@ -98,13 +98,13 @@ export function brief(message: Data): string {
 }
 
 /** A node's decision as a verb phrase in the plural: `decide attack`, `commit up to entry 2`. */
-export const decisionText = ({ decided, decision }: NodeView): string => decision ?? `decide ${data(decided, 40)}`;
+export const decisionText = ({ decided, decision }: NodeView): string => decision ?? `decide ${formatCompactData(decided, 40)}`;
 
 /** Puts a verb phrase into the third person singular: `decides attack`. */
-export const withS = (verbPhrase: string): string => verbPhrase.replace(/^\S+/, "$&s");
+export const toThirdPerson = (verbPhrase: string): string => verbPhrase.replace(/^\S+/, "$&s");
 
 /** Splits a camel-case name into words: `votedFor` becomes `voted for`. */
-export const spaced = (name: string): string =>
+export const splitCamelCase = (name: string): string =>
   name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 /** Negates a flag's name: `vote not granted`, `is not leader`, `not read only`. */
@@ -113,26 +113,26 @@ function negateFlag(flagName: string): string {
 }
 
 /** A message's kind, with its most distinctive fields: `Store (lamp)`, `Vote (term 2, not granted)`. */
-export function gist(message: Data): string {
-  if (!isFields(message)) return data(message, 30);
+export function summariseMessage(message: Data): string {
+  if (!isFields(message)) return formatCompactData(message, 30);
   const { kind: _, ...fields } = message;
-  if (Object.keys(fields).length === 1 && brief(message) !== kindOf(message)) return brief(message);
+  if (Object.keys(fields).length === 1 && shortMessageLabel(message) !== kindOf(message)) return shortMessageLabel(message);
   const details = Object.entries(fields).flatMap(([name, value]) => {
-    if (typeof value === "boolean") return value ? spaced(name) : negateFlag(spaced(name));
+    if (typeof value === "boolean") return value ? splitCamelCase(name) : negateFlag(splitCamelCase(name));
     const payload = name === "value" ? value : isFields(value) ? value["value"] : undefined;
-    if (payload !== undefined && typeof payload !== "object") return data(payload, 16);
-    return /^(?:term|ballot|round|view|epoch|token)$/.test(name) ? `${name} ${data(value, 24)}` : [];
+    if (payload !== undefined && typeof payload !== "object") return formatCompactData(payload, 16);
+    return /^(?:term|ballot|round|view|epoch|token)$/.test(name) ? `${name} ${formatCompactData(value, 24)}` : [];
   });
   return details.length === 0 ? kindOf(message) : `${kindOf(message)} (${details.slice(0, 3).join(", ")})`;
 }
 
 /** Formats a node's saved data: `current term 1, voted for A and its log`. A long value is only named. */
-export function contents(value: Data): string {
-  if (!isFields(value) || Object.keys(value).length === 0) return data(value, 70);
+export function formatSavedData(value: Data): string {
+  if (!isFields(value) || Object.keys(value).length === 0) return formatCompactData(value, 70);
   const fields = Object.entries(value).map(([name, item]) => {
     const text = item === null ? "none" : formatValue(item, drawingStyle);
-    if (text.length <= 24) return `${spaced(name)} ${text}`;
-    return Array.isArray(item) ? `${spaced(name)} (${count(item.length, "item")})` : `its ${spaced(name)}`;
+    if (text.length <= 24) return `${splitCamelCase(name)} ${text}`;
+    return Array.isArray(item) ? `${splitCamelCase(name)} (${count(item.length, "item")})` : `its ${splitCamelCase(name)}`;
   });
   return truncate(list(fields), 100);
 }

@@ -2,7 +2,7 @@
 import type { Drawing } from "../draw/drawing";
 import { table } from "../draw/table";
 import { verdict } from "../draw/verdict";
-import { data, list } from "../draw/words";
+import { formatCompactData, list } from "../draw/words";
 import { frozenCopy, sameData } from "../model/data";
 import type { Nodes, StatesOf } from "../model/node-states";
 import { checkOneOf, checkTime } from "../options/errors";
@@ -129,7 +129,7 @@ function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): 
   const resultTable = table(
     calls.map((call) => {
       const callRuns = runsAfter(call);
-      const column = (name: string): string => callRuns.map(({ value }) => data(namedValues(value)[name])).join(", ");
+      const column = (name: string): string => callRuns.map(({ value }) => formatCompactData(namedValues(value)[name])).join(", ");
       return {
         "crash after": call,
         ...Object.fromEntries(names.map((name) => [`final ${name}, one per run`, column(name)])),

@@ -1,7 +1,7 @@
 /** `endings`: every result with which a system can end, found by the model checker. */
 import type { Drawing } from "../draw/drawing";
 import { textual } from "../draw/drawing";
-import { count, data, list } from "../draw/words";
+import { count, formatCompactData, list } from "../draw/words";
 import { canonical, frozenCopy } from "../model/data";
 import type { Nodes } from "../model/node-states";
 import { option, readOptions } from "../options/table";
@@ -194,7 +194,7 @@ function formatValues(values: readonly Data[]): string {
   const names = [...new Set(rows.flatMap((row) => Object.keys(row)))];
   const formatAlternatives = (name: string): string => {
     const fieldValues = rows.flatMap((row) => (name in row ? [row[name]!] : [])).toSorted(compareValues);
-    return [...new Set(fieldValues.map((value) => (value === null ? "none" : data(value))))].join(" or ");
+    return [...new Set(fieldValues.map((value) => (value === null ? "none" : formatCompactData(value))))].join(" or ");
   };
   return names.map((name) => `${name}: ${formatAlternatives(name)}`).join("; ");
 }

@@ -3,15 +3,15 @@
  * the points. The compiler and the judge are passed in and no Node API is used, so this file also runs in a browser.
  */
 import type { CodeFile } from "../lines/model";
-import type { Bundled } from "./compiler/compile";
+import type { AnswerCompileResult } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
-import { exerciseResult, notJudged, unjudgedBy, upToStage } from "./score";
+import { exerciseResult, notJudgedMessage, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
 import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
 import { withLines } from "./feedback/story-lines";
-import { nothingYet } from "./processes/messages";
-import type { ChecksModule, Found, JudgeLimits, StagedHow, Task, Watching } from "./processes/messages";
+import { emptyJudgeReport } from "./processes/messages";
+import type { ChecksModule, JudgeReport, JudgeLimits, StageCheckOptions, Task, CheckProgressOptions } from "./processes/messages";
 
 /** An answer that is to be compiled. */
 export interface BundleOptions {
@@ -51,11 +51,11 @@ export interface TypeFault {
 /** The platform's compiler and judge: in Node a thread and a process (parts.ts), in a browser two workers. */
 export interface CheckParts {
   /** Compiles an answer into a script that counts its own steps. */
-  compile(answer: BundleOptions): Promise<Bundled>;
+  compile(answer: BundleOptions): Promise<AnswerCompileResult>;
   /** The file's type errors; none if the compiler is unavailable. */
   typeFaults(file: TypedFile): Promise<readonly TypeFault[]>;
   /** Runs the checks in a process or worker that can be killed, whatever the answer does. */
-  judge(task: Task, limits: JudgeLimits, root: string, progressOptions?: Watching): Promise<Found>;
+  judge(task: Task, limits: JudgeLimits, root: string, progressOptions?: CheckProgressOptions): Promise<JudgeReport>;
 }
 
 /** An answer, and the exercise that it belongs to. */
@@ -70,7 +70,7 @@ export interface AnswerToCheck {
 }
 
 /** Options of `checkAnswer`. */
-export interface HowToCheck extends StagedHow, Watching {
+export interface CheckAnswerOptions extends StageCheckOptions, CheckProgressOptions {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
   /** Which failing runs are drawn. Default: the smallest. */
@@ -115,7 +115,7 @@ function formatNewTypeErrors(diagnostics: readonly TypeFault[], failures: readon
 export async function checkAnswer(
   parts: CheckParts,
   answer: AnswerToCheck,
-  options: HowToCheck = {},
+  options: CheckAnswerOptions = {},
 ): Promise<ExerciseResult> {
   const startMs = performance.now();
   const { root, path, source, checks } = answer;
@@ -143,9 +143,9 @@ export async function checkAnswer(
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const report: Found =
+  const report: JudgeReport =
     compiled.kind === "refused"
-      ? { ...nothingYet(), problems: [...compiled.problems] }
+      ? { ...emptyJudgeReport(), problems: [...compiled.problems] }
       : await parts.judge(
           { checks, judgement: { script: compiled.script, ...judgement } },
           { timeMsMax, memoryMbMax },
@@ -159,7 +159,7 @@ export async function checkAnswer(
   if (unfinished.length > 0) {
     const reportedNames = new Set(results.map(({ name }) => name));
     const interruptedCheck = exercise.checks.find(({ name }) => !reportedNames.has(name) && (only ?? name) === name);
-    problems.push(notJudged(unfinished, interruptedCheck?.name));
+    problems.push(notJudgedMessage(unfinished, interruptedCheck?.name));
   }
   const typeErrors = formatNewTypeErrors(await diagnostics, [...problems, ...results.map(({ message }) => message)]);
   const milliseconds = Math.round(performance.now() - startMs);

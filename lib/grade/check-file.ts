@@ -1,13 +1,13 @@
 /** `checkFile` grades the answer in a file, and `diagnose` type-checks it. Both are part of the `grading` API. */
 import { readFileSync } from "node:fs";
 import { checkAnswer, defaultLimits } from "./check-answer";
-import type { HowToCheck, TypeFault } from "./check-answer";
+import type { CheckAnswerOptions, TypeFault } from "./check-answer";
 import { checksOf, exerciseFiles, exerciseOf } from "./loader";
 import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 
 /** Options of `checkFile`. */
-export interface CheckFileOptions extends HowToCheck {
+export interface CheckFileOptions extends CheckAnswerOptions {
   readonly root: string;
   /** The exercise's id: `NN-slug/name`. */
   readonly id: string;

@@ -143,15 +143,15 @@ export class Wrong extends Error {
  * Whether an error is a TypeError, as when a check reads a field of a malformed result. Compares the name, since the
  * checks may run in another realm.
  */
-export function isOtherForm(error: unknown): boolean {
+export function isTypeError(error: unknown): boolean {
   return (error as Partial<Error> | null)?.name === "TypeError";
 }
 
 /** The description of a malformed result in messages. */
-export const otherForm = "nothing, or a result that does not have the form that the task asks for";
+export const malformedResultText = "nothing, or a result that does not have the form that the task asks for";
 
 /** The feedback for an error in the check's own code. */
-export function ownFault(check: string, error: unknown): Omit<Outcome, "passed"> {
+export function checkErrorFeedback(check: string, error: unknown): Omit<Outcome, "passed"> {
   return {
     message: `the check itself failed: ${String(error)}`,
     hint: `If your answer has the form that the task describes, the mistake is in the check "${check}".`,

@@ -12,7 +12,7 @@ export { codeText, numberedSteps } from "./feedback/call-text";
 export { callFrozen } from "./checks/pure";
 export { counted } from "../verify/explore/limits";
 export { example, exhaustive, expectBetween, expectEqual, expectTrue, seeds, simulation } from "./checks/kinds";
-export { shown as failingRun, simulated as failingSimulation } from "./checks/kinds";
+export { toFailingRun as failingRun, toFailingSimulation as failingSimulation } from "./checks/kinds";
 export type { CheckOptions, ExampleOptions, ExhaustiveOptions, SeedsOptions } from "./checks/kinds";
 export { breaks, expectBroken, expectShort, possible, short } from "./checks/schedules";
 export type { PossibleOptions, ScheduleEnd, ScheduleOptions, ShortOptions } from "./checks/schedules";

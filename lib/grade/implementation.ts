@@ -8,7 +8,7 @@ import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 import { runChecks } from "./checks/run-checks";
 import type { RunOptions } from "./checks/run-checks";
-import { exerciseResult, notJudged, unjudgedBy } from "./score";
+import { exerciseResult, notJudgedMessage, unjudgedBy } from "./score";
 import { tookLonger } from "./processes/messages";
 
 /** Options of `judgeImplementation`. */
@@ -41,7 +41,7 @@ export function judgeImplementation(
   const finishedResults = results.filter(({ name }) => !unfinished.has(name));
   const [firstUnfinished] = unfinished;
   const limitText = firstUnfinished?.[1].includes("longer") === true ? tookLonger(timeMsMax) : firstUnfinished?.[1];
-  const problems = firstUnfinished === undefined ? [] : [notJudged([`the answer ${limitText}`], firstUnfinished[0])];
+  const problems = firstUnfinished === undefined ? [] : [notJudgedMessage([`the answer ${limitText}`], firstUnfinished[0])];
   return exerciseResult(exercise, finishedResults, {
     printed: answer.printed(),
     problems,

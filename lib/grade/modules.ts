@@ -31,7 +31,7 @@ function titleOf(stub: string): string {
 }
 
 /** Bundles a module with all its imports except the library. @param contents the module's source */
-export function bundled(root: string, contents: string): string {
+export function bundleCourseModule(root: string, contents: string): string {
   return scriptOf(join(root, "package.json"), {
     stdin: { contents, resolveDir: root, loader: "ts" },
     platform: "node",

@@ -4,8 +4,8 @@
  */
 import type { CheckParts } from "./check-answer";
 import { bundledInThread, startCompiler, typeFaultsInThread } from "./compiler/thread";
-import { bundled, exerciseModule, runModule } from "./modules";
-import { judgedApart, prepareJudge } from "./processes/pool";
+import { bundleCourseModule, exerciseModule, runModule } from "./modules";
+import { judgeInChildProcess, prepareJudge } from "./processes/pool";
 import { withTimeLimit } from "./realm/realm";
 
 export interface GraderParts extends CheckParts {
@@ -26,9 +26,9 @@ let parts: GraderParts = {
   },
   compile: bundledInThread,
   typeFaults: typeFaultsInThread,
-  judge: judgedApart,
-  checksText: (root, path) => bundled(root, exerciseModule(path)),
-  answerModule: async (root, path) => runModule(bundled(root, `export * from ${JSON.stringify(path)};`), path),
+  judge: judgeInChildProcess,
+  checksText: (root, path) => bundleCourseModule(root, exerciseModule(path)),
+  answerModule: async (root, path) => runModule(bundleCourseModule(root, `export * from ${JSON.stringify(path)};`), path),
   withTimeLimit,
 };
 

@@ -102,7 +102,7 @@ function clampPoints(points: unknown, max: number): number {
  * @param reasons one or more sentences, such as "the answer took longer than 30 s"
  * @param runningCheck the name of the check that was running
  */
-export function notJudged(reasons: readonly string[], runningCheck?: string): string {
+export function notJudgedMessage(reasons: readonly string[], runningCheck?: string): string {
   const reasonText = reasons.join("; ");
   const checkClause =
     runningCheck === undefined || reasonText.includes(`"${runningCheck}"`)

@@ -1,5 +1,5 @@
 /** Derives stage states and summary texts from the result of an exercise with stages. It uses no Node API. */
-import { wasStopped } from "./processes/messages";
+import { checkStoppedMessage } from "./processes/messages";
 import type { CheckProgress, CheckResult, ExerciseResult } from "./result";
 
 /** One of the successive tasks of an exercise. Checks refer to their stage by its number. */
@@ -27,7 +27,7 @@ export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): n
 
 /** Whether the learner or a timeout stopped the checking before this check had a verdict. */
 export const isStopped = ({ passed, message, unjudged }: CheckResult): boolean =>
-  !passed && (unjudged ?? message === wasStopped);
+  !passed && (unjudged ?? message === checkStoppedMessage);
 
 /** The label of the progress bar. */
 export const progressText = ({ stage, check }: CheckProgress): string =>
@@ -46,7 +46,7 @@ export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">):
 }
 
 /** A result's one-line summary. A quick check names no points, since it awards none. */
-export function standing(
+export function scoreSummary(
   result: Pick<ExerciseResult, "stages" | "isQuick" | "score" | "maxScore" | "unjudged">,
 ): string {
   if (result.unjudged) return "Not judged: try again";

@@ -17,7 +17,7 @@ interface SiteNode {
 }
 
 /** Instrumented code, and the source file whose `sites` the counters' numbers refer to. */
-export interface Counted {
+export interface InstrumentedCode {
   readonly file: CodeFile;
   readonly code: string;
 }
@@ -44,19 +44,19 @@ export function withCounters(
   { name, text }: Pick<CodeFile, "name" | "text">,
   fileExpression: string,
   compiled?: Compiled,
-): Counted {
+): InstrumentedCode {
   const original = new SiteCollector(typescript, text, "written.ts");
-  const file = { name, text, rules: original.rules, sites: original.found.map(({ site }) => site) };
-  if (!compiled) return { file, code: insertCounters(text, [...original.found.entries()], fileExpression) };
+  const file = { name, text, rules: original.rules, sites: original.siteNodes.map(({ site }) => site) };
+  if (!compiled) return { file, code: insertCounters(text, [...original.siteNodes.entries()], fileExpression) };
   const emitted = new SiteCollector(typescript, compiled.code, "emitted.js");
   const siteNumbers = new Map<string, number[]>();
   const keyOf = ({ site }: SiteNode, { line, column }: Position): string => `${site.kind} ${line} ${column}`;
-  for (const [number, siteNode] of original.found.entries()) {
+  for (const [number, siteNode] of original.siteNodes.entries()) {
     const key = keyOf(siteNode, original.positionOf(siteNode));
     siteNumbers.set(key, [...(siteNumbers.get(key) ?? []), number]);
   }
   // Code that the compiler generated has no source position, and gets no counter.
-  const mappedSites = emitted.found.flatMap((siteNode) => {
+  const mappedSites = emitted.siteNodes.flatMap((siteNode) => {
     const position = compiled.source(emitted.positionOf(siteNode));
     const number = position && siteNumbers.get(keyOf(siteNode, position))?.shift();
     return number === undefined ? [] : [[number, siteNode] as const];
@@ -94,7 +94,7 @@ function insertCounters(
 /** Walks a source text, and collects its functions (`rules`) and its sites. */
 class SiteCollector {
   readonly rules: Rule[] = [];
-  readonly found: SiteNode[] = [];
+  readonly siteNodes: SiteNode[] = [];
   private readonly tree: ts.SourceFile;
   /** The conditions that the traversal has yet to visit, with their kinds. */
   private readonly conditions = new Map<ts.Node, Site["kind"]>();
@@ -116,44 +116,44 @@ class SiteCollector {
   }
 
   private visit(node: ts.Node, rule: number): void {
-    if (rule >= 0) this.note(node, rule);
+    if (rule >= 0) this.collectSites(node, rule);
     const innerRule = this.beginsRule(node, rule) ? this.rules.push(this.ruleOf(node)) - 1 : rule;
     this.ts.forEachChild(node, (child) => this.visit(child, innerRule));
   }
 
-  private note(node: ts.Node, rule: number): void {
+  private collectSites(node: ts.Node, rule: number): void {
     const { ts } = this;
     const add = (kind: Site["kind"], wrap: SiteNode["wrap"], end: number, guard?: string): void => {
       const site = { kind, rule, start: node.getStart(), end, ...(guard === undefined ? {} : { guard }) };
-      this.found.push({ site, node, wrap });
+      this.siteNodes.push({ site, node, wrap });
     };
     const wrap = this.wrapOf(node);
     if (wrap) add("statement", wrap, this.endOfHead(node));
-    if (ts.isIfStatement(node)) this.expect(node.expression, "if", true);
-    else if (ts.isConditionalExpression(node)) this.expect(node.condition, "test", true);
-    else if (this.isChain(node) && this.guardOf(node.parent) === undefined) this.expect(node, "test", false);
+    if (ts.isIfStatement(node)) this.markCondition(node.expression, "if", true);
+    else if (ts.isConditionalExpression(node)) this.markCondition(node.condition, "test", true);
+    else if (this.isAndOr(node) && this.guardOf(node.parent) === undefined) this.markCondition(node, "test", false);
     const guard = this.guardOf(node);
     const kind = this.conditions.get(node) ?? (guard === undefined ? undefined : "test");
     if (kind) add(kind, "outcome", node.end, guard);
   }
 
   /** @param isTested whether only the condition's truthiness is used. Otherwise, only boolean parts get counters. */
-  private expect(condition: ts.Expression, kind: Site["kind"], isTested: boolean): void {
+  private markCondition(condition: ts.Expression, kind: Site["kind"], isTested: boolean): void {
     const { ts } = this;
-    const node = this.bare(condition);
+    const node = this.skipParentheses(condition);
     const isNot = ts.isPrefixUnaryExpression(node) && node.operator === ts.SyntaxKind.ExclamationToken;
-    if (this.isChain(node)) for (const part of [node.left, node.right]) this.expect(part, kind, isTested);
-    else if (isNot && (this.isChain(this.bare(node.operand)) || this.guardOf(node.operand) !== undefined))
-      this.expect(node.operand, kind, true);
+    if (this.isAndOr(node)) for (const part of [node.left, node.right]) this.markCondition(part, kind, isTested);
+    else if (isNot && (this.isAndOr(this.skipParentheses(node.operand)) || this.guardOf(node.operand) !== undefined))
+      this.markCondition(node.operand, kind, true);
     else if (!this.conditions.has(node) && (isTested || isNot || this.isComparison(node)))
       this.conditions.set(node, kind);
   }
 
-  private bare(node: ts.Expression): ts.Expression {
-    return this.ts.isParenthesizedExpression(node) ? this.bare(node.expression) : node;
+  private skipParentheses(node: ts.Expression): ts.Expression {
+    return this.ts.isParenthesizedExpression(node) ? this.skipParentheses(node.expression) : node;
   }
 
-  private isChain(node: ts.Node): node is ts.BinaryExpression {
+  private isAndOr(node: ts.Node): node is ts.BinaryExpression {
     return this.ts.isBinaryExpression(node) && /^(?:&&|\|\|)$/.test(node.operatorToken.getText());
   }
 
@@ -198,7 +198,7 @@ class SiteCollector {
   }
 
   /** In `const ann = sequential(function* () { … })`, the function is named after the variable. */
-  private nameAround({ parent }: ts.Node): string {
+  private nameFromParent({ parent }: ts.Node): string {
     const { ts } = this;
     const holder = ts.isCallExpression(parent) ? parent.parent : parent;
     const isNamed = ts.isVariableDeclaration(holder) || ts.isPropertyAssignment(holder);
@@ -212,7 +212,7 @@ class SiteCollector {
     const declaration = ts.isVariableDeclaration(namedNode) ? namedNode.parent.parent : namedNode;
     const name = ts.isConstructorDeclaration(node)
       ? "constructor"
-      : (ts.getNameOfDeclaration(namedNode as ts.Declaration)?.getText() ?? this.nameAround(node));
+      : (ts.getNameOfDeclaration(namedNode as ts.Declaration)?.getText() ?? this.nameFromParent(node));
     const lineAt = (offset: number): number => tree.getLineAndCharacterOfPosition(offset).line + 1;
     const comment = ts.getLeadingCommentRanges(tree.text, declaration.pos)?.at(-1);
     const commentText = comment ? tree.text.slice(comment.pos, comment.end) : "";

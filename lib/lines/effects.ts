@@ -58,10 +58,10 @@ export function keyLinesOf(files: readonly CodeFile[], step: StepLines): readonl
       return executedLines.filter(({ sites }) => hits.some(([, site]) => sites.includes(site)));
     };
     const effects = linesWhere((code, { kind }) => kind === "statement" && hasEffect(code, changedNames));
-    return { file, rule, name: source.rules[rule]!.name, ran: executedLines, where: linesWhere, effects };
+    return { file, rule, name: source.rules[rule]!.name, executedLines, linesWhere, effects };
   });
   const rulesWithEffects = rules.filter(({ effects }) => effects.length > 0).map(({ name }) => name);
-  return rules.flatMap(({ file, rule, ran: executedLines, where: linesWhere, effects }) => {
+  return rules.flatMap(({ file, rule, executedLines, linesWhere, effects }) => {
     const calls = linesWhere((code) =>
       [...code.matchAll(/([\w$]+)\(/g)].some(([, name]) => rulesWithEffects.includes(name!)),
     );

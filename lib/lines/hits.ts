@@ -7,19 +7,19 @@ import type { FieldChange, Hit } from "./model";
 
 /** Collects calls of the coverage counter `__ran`. Each site and outcome is stored once, however often it runs. */
 export class Hits {
-  private readonly noted = new Map<number, Hit>();
+  private readonly hitsByKey = new Map<number, Hit>();
 
   add(file: number, site: number, outcome?: 0 | 1): void {
     const key = (file * 1_000_000 + site) * 2 + (outcome ?? 0);
-    if (outcome === undefined) return void this.noted.set(key, [file, site]);
-    this.noted.delete(key);
-    this.noted.set(key, [file, site, outcome]);
+    if (outcome === undefined) return void this.hitsByKey.set(key, [file, site]);
+    this.hitsByKey.delete(key);
+    this.hitsByKey.set(key, [file, site, outcome]);
   }
 
   /** Returns the hits since the last call, and clears them. */
   take(): readonly Hit[] {
-    const hits = [...this.noted.values()];
-    this.noted.clear();
+    const hits = [...this.hitsByKey.values()];
+    this.hitsByKey.clear();
     return hits;
   }
 }
@@ -53,7 +53,7 @@ const stateStyle: ValueStyle = {
 };
 
 /** Formats a value as truncated source code; null for undefined. */
-export function briefly(value: unknown): string | null {
+export function formatStateValue(value: unknown): string | null {
   if (value === undefined) return null;
   const text = formatValue(value, stateStyle);
   return text.length > maxValueLength ? `${text.slice(0, maxValueLength)} …` : text;
@@ -80,7 +80,7 @@ function differences(before: unknown, after: unknown, field: string): FieldChang
   // A short list of names or numbers reads best as a whole.
   const isShort = (value: unknown): boolean => Array.isArray(value) && value.length <= 8 && !value.some(isObject);
   if (!isObject(before) || !isObject(after) || Array.isArray(before) !== isList || (isShort(before) && isShort(after)))
-    return [{ field: field || "state", before: briefly(before), after: briefly(after) }];
+    return [{ field: field || "state", before: formatStateValue(before), after: formatStateValue(after) }];
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((name) =>
     differences(before[name], after[name], isList ? `${field}[${name}]` : field ? `${field}.${name}` : name),
   );

@@ -27,7 +27,7 @@ export function allowCounters(): void {
 }
 
 /** Runs `work` with the counters switched on: each counter that is reached calls `count`. */
-export function counting<File, Result>(
+export function runWithCounters<File, Result>(
   count: (file: File, site: number, outcome?: 0 | 1) => void,
   work: () => Result,
 ): Result {

@@ -11,8 +11,8 @@ import type { Transition } from "../step";
 import { stepAgain } from "../trace/replay";
 import type { Traced } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
-import { briefly, changesBetween, Hits, isSame } from "./hits";
-import { counting } from "./marks";
+import { formatStateValue, changesBetween, Hits, isSame } from "./hits";
+import { runWithCounters } from "./marks";
 import type { CodeFile, RunLines, StepLines } from "./model";
 
 /** A long run is processed in parts of this many events. */
@@ -65,7 +65,7 @@ export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> 
       when: run.trace.time === "ms" ? `${Number(at.toFixed(1))} ms` : `step ${at}`,
       hits: stepHits,
       changes: transition ? changesBetween(ownFields(before), ownFields(transition.state)) : [],
-      ...(event.kind === "deliver" ? { locals: [`from ${event.from}: ${briefly(event.message)}`] } : {}),
+      ...(event.kind === "deliver" ? { locals: [`from ${event.from}: ${formatStateValue(event.message)}`] } : {}),
       ...(silence === undefined ? {} : { silence }),
       ...(note === undefined ? {} : { note }),
     });
@@ -75,7 +75,7 @@ export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> 
     for (let index = from; index <= to; index++) if (!replay(index)) return index;
     return undefined;
   };
-  const differsAt = findDivergence(0, first - 1) ?? counting(recordHit, () => findDivergence(first, last));
+  const differsAt = findDivergence(0, first - 1) ?? runWithCounters(recordHit, () => findDivergence(first, last));
   return differsAt === undefined ? lines : { ...lines, differsAt };
 }
 

@@ -10,17 +10,17 @@ export class OptionError extends RangeError {
     readonly option: string,
     value: unknown,
     allowed: string,
-    message = `${option} is ${printed(value)}; it must be ${allowed}`,
+    message = `${option} is ${formatForError(value)}; it must be ${allowed}`,
   ) {
     super(message);
   }
 }
 
 /** Formats a value for an error message. */
-export function printed(value: unknown): string {
+export function formatForError(value: unknown): string {
   if (typeof value === "number" || value === undefined || typeof value === "bigint") return String(value);
   if (typeof value === "function") return `a function (${value.name || "nameless"})`;
-  if (Array.isArray(value)) return `[${value.map(printed).join(", ")}]`;
+  if (Array.isArray(value)) return `[${value.map(formatForError).join(", ")}]`;
   const text = JSON.stringify(value as Data) ?? String(value);
   return text.length > 200 ? `${text.slice(0, 199)}…` : text;
 }

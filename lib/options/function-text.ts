@@ -5,7 +5,7 @@
  */
 
 /** The result of analysing a function. The functions that it calls are not analysed. */
-export interface Reading {
+export interface FunctionAnalysis {
   /**
    * An assignment to the first parameter, or to a field destructured from it. `isNewValue`: the whole parameter gets an
    * object or array literal, or a compound assignment such as `+=`.
@@ -35,20 +35,20 @@ const isOpeningBracket = (text = ""): boolean => text === "(" || text === "[" ||
 const isClosingBracket = (text = ""): boolean => text === ")" || text === "]" || text === "}";
 
 /** A cache by source text, since a protocol may be rebuilt for each seed. Keyed by length, to avoid hashing. */
-const analysisCache = new Map<number, { readonly text: string; readonly reading: Reading }[]>();
+const analysisCache = new Map<number, { readonly text: string; readonly analysis: FunctionAnalysis }[]>();
 const maxEntriesPerLength = 8;
 
 /** Analyses a function's source text, or returns the cached analysis. */
-export function readFunction(code: (...args: never[]) => unknown): Reading {
+export function readFunction(code: (...args: never[]) => unknown): FunctionAnalysis {
   const text = Function.prototype.toString.call(code);
   const bucket = analysisCache.get(text.length) ?? [];
-  for (const entry of bucket) if (entry.text === text) return entry.reading;
+  for (const entry of bucket) if (entry.text === text) return entry.analysis;
   const analysis = analyseSource(text);
   analysisCache.set(text.length, [{ text, reading: analysis }, ...bucket].slice(0, maxEntriesPerLength));
   return analysis;
 }
 
-function analyseSource(text: string): Reading {
+function analyseSource(text: string): FunctionAnalysis {
   const tokens = (text.match(tokenPattern) ?? []).filter((token) => !/^\/[/*]/.test(token));
   const parametersStart = tokens[1] === "=>" ? 0 : tokens.indexOf("(");
   const bodyStart = skipBalanced(tokens, parametersStart);

@@ -18,12 +18,12 @@ export const nothingHappens =
 export const remarkLine = (remark: string): string => `! ${remark}`;
 
 /** Whether the remark says that something never happened, which one more run can refute. */
-export const isOfAbsence = (remark: string): boolean => /^No(?:thing)? /.test(remark);
+export const isAbsenceRemark = (remark: string): boolean => /^No(?:thing)? /.test(remark);
 
 /** Merges the remarks of two sets of runs. A remark that something never happened stays only if both sets have it. */
 export function remarksOfBoth(left: readonly string[], right: readonly string[]): readonly string[] {
   const stillApplies = (remark: string): boolean =>
-    !isOfAbsence(remark) || (left.includes(remark) && right.includes(remark));
+    !isAbsenceRemark(remark) || (left.includes(remark) && right.includes(remark));
   return [...new Set([...left, ...right])].filter(stillApplies);
 }
 

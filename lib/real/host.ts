@@ -82,10 +82,10 @@ const lowWatermark = 5_000;
 export class RealHost {
   private readonly nodes = new Map<NodeId, RealNode>();
   private readonly transport: Transport;
-  private refused = 0;
-  private holds = false;
+  private refusalCount = 0;
+  private isReadingPaused = false;
   /** Messages that arrived before `start`; undefined afterwards. */
-  private early: Parcel[] | undefined = [];
+  private earlyParcels: Parcel[] | undefined = [];
 
   private constructor(
     private readonly options: RealHostOptions,
@@ -102,7 +102,7 @@ export class RealHost {
         trace.add({ kind: "lose", at: clock.nowMs(), id, from, to, message, why }),
       onRefusal: (why) => this.refuse(why),
     });
-    for (const [id, protocol] of Object.entries(options.nodes)) this.nodes.set(id, this.node(id, protocol));
+    for (const [id, protocol] of Object.entries(options.nodes)) this.nodes.set(id, this.createNode(id, protocol));
   }
 
   /**
@@ -136,7 +136,7 @@ export class RealHost {
     return new RealHost(options, clock, traceLevel === "history" ? onlyHistory(writer) : writer, saveFiles);
   }
 
-  private node(id: NodeId, protocol: AnyProtocol): RealNode {
+  private createNode(id: NodeId, protocol: AnyProtocol): RealNode {
     const { life, onFailure } = this.options;
     const saveFile = this.saveFiles.get(id)!;
     const fail = (error: Error): void => {
@@ -179,8 +179,8 @@ export class RealHost {
   /** Boots the nodes. */
   start(): void {
     for (const node of this.nodes.values()) node.start();
-    const earlyParcels = this.early ?? [];
-    this.early = undefined;
+    const earlyParcels = this.earlyParcels ?? [];
+    this.earlyParcels = undefined;
     for (const parcel of earlyParcels) this.deliver(parcel);
     this.trace.flush();
   }
@@ -215,7 +215,7 @@ export class RealHost {
     }
     const nodesWithResults = [...this.nodes].filter(([, node]) => node.counts.completed > 0);
     const results = Object.fromEntries(nodesWithResults.map(([id, { result }]) => [id, result]));
-    return { process: this.options.process, nodes, results, counts: { ...counts, refused: this.refused } };
+    return { process: this.options.process, nodes, results, counts: { ...counts, refused: this.refusalCount } };
   }
 
   /** Shuts down cleanly: like a crash, but with nothing left half-written. */
@@ -230,27 +230,27 @@ export class RealHost {
     const node = this.nodes.get(parcel.to);
     if (node === undefined)
       return this.refuse(`${parcel.from} sent a message to ${parcel.to}, which does not run in this process`);
-    if (this.early === undefined) node.deliver(parcel);
-    else if (this.early.length < highWatermark) this.early.push(parcel);
-    if (node.waiting > highWatermark) this.hold();
+    if (this.earlyParcels === undefined) node.deliver(parcel);
+    else if (this.earlyParcels.length < highWatermark) this.earlyParcels.push(parcel);
+    if (node.waiting > highWatermark) this.pauseReading();
   }
 
   /** Back pressure: pauses reading from the network until the disk has caught up. */
-  private hold(): void {
-    if (this.holds) return;
-    this.holds = true;
+  private pauseReading(): void {
+    if (this.isReadingPaused) return;
+    this.isReadingPaused = true;
     this.transport.holdAll(true);
     const resumeIfDrained = (): void => {
       if ([...this.nodes.values()].some((node) => node.isUp && node.waiting > lowWatermark))
         return void setTimeout(resumeIfDrained, 5);
-      this.holds = false;
+      this.isReadingPaused = false;
       this.transport.holdAll(false);
     };
     resumeIfDrained();
   }
 
   private refuse(reason: string): void {
-    this.refused += 1;
+    this.refusalCount += 1;
     const [node] = this.nodes.keys();
     const event: TraceEvent = {
       kind: "condition",

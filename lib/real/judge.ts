@@ -38,7 +38,7 @@ export function judgeTrace(run: Traced, properties: readonly Property[], nodes: 
   for (let index = 0; index < events.length && violation === undefined; index++) {
     atMs = events[index]!.at;
     world.apply(events[index]!);
-    if (!world.hasBegun || isEffect(events[index + 1])) continue;
+    if (!world.allNodesStarted || isEffect(events[index + 1])) continue;
     checksMade += 1;
     const failure = checker.judge();
     violation = failure && { ...failure, atMs };
@@ -53,8 +53,8 @@ const isEffect = (event: TraceEvent | undefined): boolean =>
 class TracedWorld implements World {
   private readonly states = new Map<NodeId, Data>();
   private readonly disks = new Map<NodeId, Data>();
-  private readonly onTheirWay = new Map<number, Envelope>();
-  private readonly places = new Map<number, number>();
+  private readonly inFlight = new Map<number, Envelope>();
+  private readonly historyIndexByOp = new Map<number, number>();
   readonly history: Operation[] = [];
 
   constructor(
@@ -62,7 +62,7 @@ class TracedWorld implements World {
     readonly nodes: readonly NodeId[],
   ) {}
 
-  get hasBegun(): boolean {
+  get allNodesStarted(): boolean {
     return this.nodes.every((node) => this.states.has(node));
   }
 
@@ -75,22 +75,22 @@ class TracedWorld implements World {
   }
 
   get messages(): readonly Envelope[] {
-    return [...this.onTheirWay.values()];
+    return [...this.inFlight.values()];
   }
 
   apply(event: TraceEvent): void {
-    if (event.kind === "deliver" || event.kind === "lose") this.onTheirWay.delete(event.id);
+    if (event.kind === "deliver" || event.kind === "lose") this.inFlight.delete(event.id);
     if (event.kind === "start") this.disks.set(event.node, event.saved);
     if (event.kind === "start" || event.kind === "deliver" || event.kind === "timer") this.step(event);
     else if (event.kind === "crash") this.states.set(event.node, null);
     else if (event.kind === "save") this.disks.set(event.node, event.saved);
     else if (event.kind === "send") {
-      this.onTheirWay.set(event.id, { from: event.node, to: event.to, message: event.message });
+      this.inFlight.set(event.id, { from: event.node, to: event.to, message: event.message });
     } else if (event.kind === "invoke") {
-      this.places.set(event.op, this.history.length);
+      this.historyIndexByOp.set(event.op, this.history.length);
       this.history.push({ client: event.node, operation: event.operation, invoked: event.at });
     } else if (event.kind === "complete") {
-      const index = this.places.get(event.op);
+      const index = this.historyIndexByOp.get(event.op);
       if (index !== undefined)
         this.history[index] = { ...this.history[index]!, result: event.result, returned: event.at };
     }

@@ -50,18 +50,18 @@ interface Cursor {
 }
 
 class TraceMerger {
-  private readonly heads: readonly Cursor[];
+  private readonly cursors: readonly Cursor[];
   private readonly events: TraceEvent[] = [];
   /** The new id of each message, by its sender and its process-local id. */
-  private readonly messages = new Map<string, number>();
-  private readonly operations = new Map<string, number>();
+  private readonly messageIds = new Map<string, number>();
+  private readonly operationIds = new Map<string, number>();
   /** The keys of the messages whose send event is in one of the traces. */
-  private readonly told: ReadonlySet<string>;
+  private readonly recordedSends: ReadonlySet<string>;
   private nowMs: Millis = 0;
 
   constructor(traces: readonly ProcessTrace[]) {
-    this.heads = traces.map(({ events }) => ({ events, next: 0 }));
-    this.told = new Set(
+    this.cursors = traces.map(({ events }) => ({ events, next: 0 }));
+    this.recordedSends = new Set(
       traces.flatMap(({ events }) =>
         events.flatMap((event) => (event.kind === "send" ? [localKeyOf(event.node, event.id)] : [])),
       ),
@@ -69,7 +69,7 @@ class TraceMerger {
   }
 
   run(): readonly TraceEvent[] {
-    for (let cursor = this.choose(); cursor !== undefined; cursor = this.choose()) {
+    for (let cursor = this.pickNext(); cursor !== undefined; cursor = this.pickNext()) {
       this.emit(cursor.events[cursor.next++]!);
     }
     return this.events;
@@ -78,24 +78,24 @@ class TraceMerger {
   /**
    * Picks the earliest event that causality allows. If there is none, a trace is damaged: picks the earliest of all.
    */
-  private choose(): Cursor | undefined {
+  private pickNext(): Cursor | undefined {
     let earliestReady: Cursor | undefined;
     let earliest: Cursor | undefined;
-    for (const cursor of this.heads) {
+    for (const cursor of this.cursors) {
       const event = cursor.events[cursor.next];
       if (event === undefined) continue;
       if (earliest === undefined || event.at < earliest.events[earliest.next]!.at) earliest = cursor;
-      if (!this.mayCome(event)) continue;
+      if (!this.isCausallyReady(event)) continue;
       if (earliestReady === undefined || event.at < earliestReady.events[earliestReady.next]!.at)
         earliestReady = cursor;
     }
     return earliestReady ?? earliest;
   }
 
-  private mayCome(event: TraceEvent): boolean {
+  private isCausallyReady(event: TraceEvent): boolean {
     if (event.kind !== "deliver" && event.kind !== "lose") return true;
     const messageKey = localKeyOf(event.from, event.id);
-    return this.messages.has(messageKey) || !this.told.has(messageKey);
+    return this.messageIds.has(messageKey) || !this.recordedSends.has(messageKey);
   }
 
   private emit(event: TraceEvent): void {
@@ -103,7 +103,7 @@ class TraceMerger {
     const at = this.nowMs;
     switch (event.kind) {
       case "send":
-        this.events.push({ ...event, at, id: this.number(this.messages, localKeyOf(event.node, event.id)) });
+        this.events.push({ ...event, at, id: this.assignId(this.messageIds, localKeyOf(event.node, event.id)) });
         return;
       case "deliver":
         this.events.push({ ...event, at, id: this.deliveredId(event) });
@@ -111,11 +111,11 @@ class TraceMerger {
       case "lose":
       case "duplicate":
       case "corrupt":
-        this.events.push({ ...event, at, id: this.number(this.messages, localKeyOf(event.from, event.id)) });
+        this.events.push({ ...event, at, id: this.assignId(this.messageIds, localKeyOf(event.from, event.id)) });
         return;
       case "invoke":
       case "complete":
-        this.events.push({ ...event, at, op: this.number(this.operations, localKeyOf(event.node, event.op)) });
+        this.events.push({ ...event, at, op: this.assignId(this.operationIds, localKeyOf(event.node, event.op)) });
         return;
       default:
         this.events.push({ ...event, at });
@@ -125,21 +125,21 @@ class TraceMerger {
   /** The new id of a delivered message. Adds its send event if the sender failed to record it. */
   private deliveredId({ from, node: to, id, message }: DeliverEvent): number {
     const messageKey = localKeyOf(from, id);
-    if (!this.messages.has(messageKey)) {
+    if (!this.messageIds.has(messageKey)) {
       const sendEvent: SendEvent = {
         kind: "send",
         at: this.nowMs,
         node: from,
-        id: this.number(this.messages, messageKey),
+        id: this.assignId(this.messageIds, messageKey),
         to,
         message,
       };
       this.events.push(sendEvent);
     }
-    return this.messages.get(messageKey)!;
+    return this.messageIds.get(messageKey)!;
   }
 
-  private number(ids: Map<string, number>, localKey: string): number {
+  private assignId(ids: Map<string, number>, localKey: string): number {
     const existingId = ids.get(localKey);
     if (existingId !== undefined) return existingId;
     ids.set(localKey, ids.size + 1);

@@ -43,20 +43,20 @@ export class RealNode implements EffectSink {
   private readonly recorder: Recorder;
   private readonly timers: Timers;
   /** Effects that are queued until the disk confirms the save before them. */
-  private leaving: QueuedEffect[] = [];
+  private effectQueue: QueuedEffect[] = [];
   /** The index of the first queued effect that has not been performed yet. */
-  private left = 0;
+  private queueHead = 0;
   private nextId: number;
   private nextOperation: number;
-  private openOperation = 0;
+  private pendingOperation = 0;
   /** The local time of the running handler: constant during the step, as in a simulation. */
-  private readsMs = 0;
+  private stepTimeMs = 0;
 
   constructor(private readonly options: RealNodeOptions) {
     const { clock, random, firstId } = options;
     this.nextId = this.nextOperation = firstId;
     const choose = (count: number): number => Math.floor(random() * count);
-    this.recorder = new Recorder({ localTime: () => this.readsMs, choose }, this);
+    this.recorder = new Recorder({ localTime: () => this.stepTimeMs, choose }, this);
     this.timers = new Timers({ clock, random, onTimer: (timer) => this.fire(timer) });
   }
 
@@ -82,8 +82,8 @@ export class RealNode implements EffectSink {
   /** Stops the node, and discards the effects that wait for the disk. */
   stop(): void {
     this.up = false;
-    this.leaving = [];
-    this.left = 0;
+    this.effectQueue = [];
+    this.queueHead = 0;
     this.timers.cancelAll();
   }
 
@@ -108,25 +108,25 @@ export class RealNode implements EffectSink {
 
   private handle(input: Input, eventAt: (at: number) => TraceEvent): void {
     const { protocol, trace, clock } = this.options;
-    this.readsMs = clock.nowMs();
+    this.stepTimeMs = clock.nowMs();
     try {
       this.state = this.recorder.perform(protocol, this.id, this.state, input);
     } catch (error) {
-      trace.add(eventAt(this.readsMs));
+      trace.add(eventAt(this.stepTimeMs));
       return this.fail(error as Error);
     }
     const { choices, readClock } = this.recorder;
-    const event = eventAt(this.readsMs);
+    const event = eventAt(this.stepTimeMs);
     trace.add(
       choices.length === 0 && !readClock
         ? event
         : ({
             ...event,
             ...(choices.length > 0 ? { choices } : {}),
-            ...(readClock ? { clockMs: this.readsMs } : {}),
+            ...(readClock ? { clockMs: this.stepTimeMs } : {}),
           } as TraceEvent),
     );
-    this.release();
+    this.flushEffects();
   }
 
   private fail(error: Error): void {
@@ -138,7 +138,7 @@ export class RealNode implements EffectSink {
 
   send(to: NodeId, message: Data): void {
     if (!this.options.knows(to)) throw new Refusal(`send: to is ${to}, which is not a node of this cluster`);
-    this.leaving.push({ kind: "send", to, message });
+    this.effectQueue.push({ kind: "send", to, message });
   }
 
   setTimer(timer: string, minMs: number, maxMs: number): void {
@@ -150,47 +150,47 @@ export class RealNode implements EffectSink {
   }
 
   save(saved: Data): void {
-    this.leaving.push({ kind: "save", saved });
-    this.options.saveFile.save(saved, () => this.confirmed());
+    this.effectQueue.push({ kind: "save", saved });
+    this.options.saveFile.save(saved, () => this.onSaveDurable());
   }
 
   invoke(operation: Data): void {
-    this.leaving.push({ kind: "invoke", operation });
+    this.effectQueue.push({ kind: "invoke", operation });
   }
 
   complete(result: Data): void {
-    this.leaving.push({ kind: "complete", result });
+    this.effectQueue.push({ kind: "complete", result });
   }
 
   /** How many effects wait for the disk. */
   get waiting(): number {
-    return this.leaving.length - this.left;
+    return this.effectQueue.length - this.queueHead;
   }
 
   /** Called when the oldest queued save has become durable. */
-  private confirmed(): void {
+  private onSaveDurable(): void {
     if (!this.up) return;
     const { trace, clock } = this.options;
-    const save = this.leaving[this.left++];
+    const save = this.effectQueue[this.queueHead++];
     if (save?.kind === "save") trace.add({ kind: "save", at: clock.nowMs(), node: this.id, saved: save.saved });
-    this.release();
+    this.flushEffects();
   }
 
   /** Performs the queued effects up to the next save. */
-  private release(): void {
-    const { leaving: effectQueue } = this;
-    while (this.left < effectQueue.length && effectQueue[this.left]!.kind !== "save")
-      this.carryOut(effectQueue[this.left++]!);
-    if (this.left === effectQueue.length) {
-      this.leaving = [];
-      this.left = 0;
-    } else if (this.left > 1000 && this.left * 2 > effectQueue.length) {
-      this.leaving = effectQueue.slice(this.left);
-      this.left = 0;
+  private flushEffects(): void {
+    const { effectQueue } = this;
+    while (this.queueHead < effectQueue.length && effectQueue[this.queueHead]!.kind !== "save")
+      this.performEffect(effectQueue[this.queueHead++]!);
+    if (this.queueHead === effectQueue.length) {
+      this.effectQueue = [];
+      this.queueHead = 0;
+    } else if (this.queueHead > 1000 && this.queueHead * 2 > effectQueue.length) {
+      this.effectQueue = effectQueue.slice(this.queueHead);
+      this.queueHead = 0;
     }
   }
 
-  private carryOut(effect: QueuedEffect): void {
+  private performEffect(effect: QueuedEffect): void {
     const { trace, clock } = this.options;
     const at = clock.nowMs();
     const node = this.id;
@@ -203,13 +203,13 @@ export class RealNode implements EffectSink {
         return this.options.send({ from: node, to, id, message });
       }
       case "invoke":
-        this.openOperation = this.nextOperation++;
+        this.pendingOperation = this.nextOperation++;
         this.counts.invoked += 1;
-        return trace.add({ kind: "invoke", at, node, op: this.openOperation, operation: effect.operation });
+        return trace.add({ kind: "invoke", at, node, op: this.pendingOperation, operation: effect.operation });
       case "complete":
         this.counts.completed += 1;
         this.result = effect.result;
-        return trace.add({ kind: "complete", at, node, op: this.openOperation, result: effect.result });
+        return trace.add({ kind: "complete", at, node, op: this.pendingOperation, result: effect.result });
       case "save":
         return undefined;
     }
@@ -243,11 +243,11 @@ interface TimersOptions {
 
 /** A node's real timers, on its monotonic clock. Each fires once: never early, but late if the process was paused. */
 export class Timers {
-  private readonly running = new Map<string, ActiveTimer>();
-  private readonly later: Later;
+  private readonly activeTimers = new Map<string, ActiveTimer>();
+  private readonly schedule: Later;
 
   constructor(private readonly options: TimersOptions) {
-    this.later = options.later ?? scheduleWithTimeout;
+    this.schedule = options.later ?? scheduleWithTimeout;
   }
 
   /** Sets a timer that fires once, after a random time from the range. Replaces a timer of the same name. */
@@ -258,31 +258,31 @@ export class Timers {
       dueMs: clock.nowMs() + minMs + random() * (maxMs - minMs),
       cancel: () => undefined,
     };
-    this.running.set(timer, activeTimer);
-    this.wait(timer, activeTimer);
+    this.activeTimers.set(timer, activeTimer);
+    this.scheduleWakeUp(timer, activeTimer);
   }
 
   cancel(timer: string): void {
-    this.running.get(timer)?.cancel();
-    this.running.delete(timer);
+    this.activeTimers.get(timer)?.cancel();
+    this.activeTimers.delete(timer);
   }
 
   cancelAll(): void {
-    for (const timer of this.running.keys()) this.cancel(timer);
+    for (const timer of this.activeTimers.keys()) this.cancel(timer);
   }
 
-  private wait(timer: string, activeTimer: ActiveTimer): void {
+  private scheduleWakeUp(timer: string, activeTimer: ActiveTimer): void {
     const remainingMs = activeTimer.dueMs - this.options.clock.nowMs();
-    activeTimer.cancel = this.later(() => this.look(timer, activeTimer), Math.max(0, Math.ceil(remainingMs)));
+    activeTimer.cancel = this.schedule(() => this.fireIfDue(timer, activeTimer), Math.max(0, Math.ceil(remainingMs)));
   }
 
   /**
    * Fires the timer if it is due by the node's clock. A wake-up can be early, by rounding or a jump of another clock.
    */
-  private look(timer: string, activeTimer: ActiveTimer): void {
-    if (this.running.get(timer) !== activeTimer) return;
-    if (this.options.clock.nowMs() < activeTimer.dueMs) return this.wait(timer, activeTimer);
-    this.running.delete(timer);
+  private fireIfDue(timer: string, activeTimer: ActiveTimer): void {
+    if (this.activeTimers.get(timer) !== activeTimer) return;
+    if (this.options.clock.nowMs() < activeTimer.dueMs) return this.scheduleWakeUp(timer, activeTimer);
+    this.activeTimers.delete(timer);
     this.options.onTimer(timer);
   }
 }

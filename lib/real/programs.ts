@@ -57,7 +57,7 @@ export type ProgramAnswer =
  * @throws RangeError where an option is not allowed; Error where etcd does not start or does not come back
  */
 export async function measureEtcd(options: MeasureEtcdOptions = {}): Promise<EtcdFigures | null> {
-  return (await askProgram({ program: "etcd", options: readOptions(etcdOptions, options) })) as EtcdFigures | null;
+  return (await runMeasurement({ program: "etcd", options: readOptions(etcdOptions, options) })) as EtcdFigures | null;
 }
 
 /** Finds the child process's built script. This file runs either from lib/dist/real or, as source, from lib/real. */
@@ -69,7 +69,7 @@ function findProgramPath(): string | undefined {
 }
 
 /** Runs a measurement in a child process. Prints the reason and returns null if this machine cannot run it. */
-export async function askProgram(request: ProgramRequest): Promise<object | null> {
+export async function runMeasurement(request: ProgramRequest): Promise<object | null> {
   const path = findProgramPath();
   const answer: ProgramAnswer =
     path === undefined

@@ -59,13 +59,13 @@ export function parseTraceFile(text: string, name: string): ProcessTrace {
 
 /** Serialises events as lines, each save as a difference. `restoreSaves` is the inverse. */
 export class LineMaker {
-  private readonly last = new Map<NodeId, Data>();
+  private readonly lastSaves = new Map<NodeId, Data>();
 
   line(event: TraceEvent): string {
     if (event.kind !== "save" || event.fate !== undefined) return JSON.stringify(event);
     const { at, node, saved } = event;
-    const change = difference(this.last.get(node) ?? null, saved) ?? null;
-    this.last.set(node, saved);
+    const change = difference(this.lastSaves.get(node) ?? null, saved) ?? null;
+    this.lastSaves.set(node, saved);
     return JSON.stringify({ kind: "save", at, node, change } satisfies SaveLine);
   }
 }
@@ -103,7 +103,7 @@ export class TraceWriter implements TraceSink {
   private readonly file: number;
   private lines: string[];
   private failed = false;
-  private readonly maker = new LineMaker();
+  private readonly serialiser = new LineMaker();
 
   /** @throws Error where there is such a file already */
   constructor(
@@ -116,7 +116,7 @@ export class TraceWriter implements TraceSink {
   }
 
   add(event: TraceEvent): void {
-    if (!this.failed) this.lines.push(this.maker.line(event));
+    if (!this.failed) this.lines.push(this.serialiser.line(event));
   }
 
   flush(): void {

@@ -22,8 +22,8 @@ export interface Due {
 
 export class Agenda {
   private messages: { readonly sent: SentMessage; readonly atMs: Millis }[] = [];
-  private seen = 0;
-  private readonly timers = new Map<object, Millis>();
+  private lastSeenId = 0;
+  private readonly timerDueTimes = new Map<object, Millis>();
 
   constructor(
     private readonly replay: ScheduleReplayer,
@@ -40,7 +40,7 @@ export class Agenda {
 
   private nextMessage(): Due | undefined {
     const { inFlight } = this.replay;
-    for (let sent; (sent = inFlight.withId(this.seen + 1)); this.seen++) {
+    for (let sent; (sent = inFlight.withId(this.lastSeenId + 1)); this.lastSeenId++) {
       const atMs = sent.copies > 0 ? this.deadlines.ofMessage(sent, this.times[sent.sentAt]!) : Infinity;
       if (atMs < Infinity) this.messages.push({ sent, atMs });
     }
@@ -57,7 +57,7 @@ export class Agenda {
   }
 
   private nextTimer(): Due | undefined {
-    const { replay, timers: timerDueTimes, times } = this;
+    const { replay, timerDueTimes, times } = this;
     let earliest: Due | undefined;
     for (const node of replay.participants.nodes) {
       for (const [timer, pendingTimer] of replay.setTimersOf(node)) {
@@ -79,16 +79,16 @@ export class Agenda {
 
 /** Tracks the offset of each node's clock from the true time, as inferred from the clock readings in moves. */
 export class Clocks {
-  private readonly aheadMs = new Map<NodeId, Millis>();
+  private readonly offsetsMs = new Map<NodeId, Millis>();
 
   /** Updates the node's offset, if the move has a clock reading. */
   note(node: NodeId, move: Move, atMs: Millis): void {
-    if ("clockMs" in move && move.clockMs !== undefined) this.aheadMs.set(node, move.clockMs - atMs);
+    if ("clockMs" in move && move.clockMs !== undefined) this.offsetsMs.set(node, move.clockMs - atMs);
   }
 
   /** Adds the node's local time to the move. */
   shownIn(node: NodeId, move: Move, atMs: Millis): Move {
     const runsHandler = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
-    return runsHandler ? { ...move, clockMs: atMs + (this.aheadMs.get(node) ?? 0) } : move;
+    return runsHandler ? { ...move, clockMs: atMs + (this.offsetsMs.get(node) ?? 0) } : move;
   }
 }

@@ -48,17 +48,17 @@ export class DescribedReplay {
   readonly views = new Map<NodeId, NodeView>();
   /** Each node's last state. Only with the detail `states`. */
   readonly states = new Map<NodeId, Data>();
-  private readonly cutOff: ReadonlyMap<number, readonly TraceEvent[]>;
-  private readonly arrived = new Set<number>();
+  private readonly eventsWithoutCrash: ReadonlyMap<number, readonly TraceEvent[]>;
+  private readonly deliveredIds = new Set<number>();
 
   constructor(
     private readonly participants: Participants,
     schedule: Schedule,
     private readonly detail: Detail,
   ) {
-    this.cutOff = replayWithoutCrashes(participants, schedule);
+    this.eventsWithoutCrash = replayWithoutCrashes(participants, schedule);
     this.replay = new ScheduleReplayer(participants, schedule);
-    for (const node of this.replay.world.nodes) this.look(node);
+    for (const node of this.replay.world.nodes) this.updateSnapshot(node);
   }
 
   /** Plays and describes a move. Undefined if the move is not possible. */
@@ -67,7 +67,7 @@ export class DescribedReplay {
     const node = nodeOf(move);
     if (!this.participants.nodes.includes(node)) return undefined;
     const firstEvent = replay.events.length;
-    const remark = this.remarkOn(move);
+    const remark = this.sendTimeNote(move);
     const disk = ownFields(replay.world.saved(node));
     const timers = replay.timersOf(node);
     if (!replay.play(move)) return undefined;
@@ -75,10 +75,10 @@ export class DescribedReplay {
     const savedChanges = new Set<string>();
     const formats = briefFormats(disk, savedChanges);
     const { event, effects: performedEffects } = describeMove(events, formats);
-    const effects = withCutOffEffects(performedEffects, events, this.cutOff.get(replay.now - 1), formats);
+    const effects = withCutOffEffects(performedEffects, events, this.eventsWithoutCrash.get(replay.now - 1), formats);
     const changes = [
-      ...truncateChanges(this.look(node).filter((change) => !savedChanges.has(change))),
-      ...this.timersOf(move, timers),
+      ...truncateChanges(this.updateSnapshot(node).filter((change) => !savedChanges.has(change))),
+      ...this.describeTimerChanges(move, timers),
     ];
     const diskText = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, maxReceivedWidth)}` : "";
     const heading = `${event}${remark}${diskText}`;
@@ -86,12 +86,12 @@ export class DescribedReplay {
   }
 
   /** A note on when a message was sent, if it is a duplicate or a later one of its kind exists. */
-  private remarkOn(move: Move): string {
+  private sendTimeNote(move: Move): string {
     const { inFlight } = this.replay;
     const sent = move.kind === "deliver" ? inFlight.find(move) : undefined;
     if (!sent) return "";
-    const isCopy = this.arrived.has(sent.id);
-    this.arrived.add(sent.id);
+    const isCopy = this.deliveredIds.has(sent.id);
+    this.deliveredIds.add(sent.id);
     const newest = inFlight.on(sent.from, sent.to).findLast(({ message }) => kindOf(message) === kindOf(sent.message));
     if (!isCopy && newest!.sentAt === sent.sentAt) return "";
     return ` (${isCopy ? "again, " : ""}sent ${sent.sentAt === 0 ? "at the start" : `in step ${sent.sentAt}`})`;
@@ -106,7 +106,7 @@ export class DescribedReplay {
   }
 
   /** Describes the timers that start or stop. Resets are too common to mention. */
-  private timersOf(move: Move, before: readonly string[]): readonly string[] {
+  private describeTimerChanges(move: Move, before: readonly string[]): readonly string[] {
     const node = nodeOf(move);
     if (this.detail === "views" || !this.replay.isUp(node) || this.isClient(node)) return [];
     const after = this.replay.timersOf(node);
@@ -119,7 +119,7 @@ export class DescribedReplay {
   }
 
   /** Stores a copy of the node's view and state, and describes the changes since the previous copy. */
-  private look(node: NodeId): readonly string[] {
+  private updateSnapshot(node: NodeId): readonly string[] {
     const { replay, views, states } = this;
     const protocol = ownField(this.participants.protocols, node);
     if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return [];
@@ -231,11 +231,11 @@ export function numberedLines(step: StepDescription, number: number, digits: num
   if (prefix.length + step.line.length <= maxLineWidth) return [prefix + step.line];
   const indent = " ".repeat(prefix.length + 2);
   const parts = [...(step.changes.length > 0 ? [step.changes.join(", ")] : []), ...step.effects];
-  return [...wrapped(step.heading, prefix, `${indent}  `), ...parts.flatMap((part) => wrapped(part, indent))];
+  return [...wrapReportText(step.heading, prefix, `${indent}  `), ...parts.flatMap((part) => wrapReportText(part, indent))];
 }
 
 /** Wraps text at spaces. The first line starts with `prefix`, and the others with `indent`. */
-export function wrapped(text: string, prefix = "", indent = `${" ".repeat(prefix.length)}  `): readonly string[] {
+export function wrapReportText(text: string, prefix = "", indent = `${" ".repeat(prefix.length)}  `): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const last = lines.at(-1);

@@ -5,7 +5,7 @@
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
 import type { TraceEvent } from "../trace/trace";
-import { fewest } from "../verify/fewest";
+import { minimiseFailing } from "../verify/fewest";
 
 /** A schedule with more faults is not shrunk, because every attempt is a whole simulation. */
 const maxFaults = 400;
@@ -26,7 +26,7 @@ export function fewestFaults(options: SimulateOptions, isFailing: (run: Run) => 
     count = faultsOf(best).length;
     // Remove the latest faults first, since that leaves the earlier part of the run unchanged.
     const latestFirst = [...faultsOf(best).entries()].toReversed();
-    fewest(latestFirst, (rest) =>
+    minimiseFailing(latestFirst, (rest) =>
       acceptIfFailing({ ...best.options, faults: rest.map(([, fault]) => fault).toReversed() }),
     );
   }

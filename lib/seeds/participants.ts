@@ -50,7 +50,7 @@ export class ReplayedNode extends SimulatedNode {
 }
 
 /** A run's failure: a violated property (`violation`), a handler that threw (`fail`), or no progress (`stall`). */
-export interface Wrong {
+export interface ReplayFailure {
   readonly kind: "violation" | "fail" | "stall";
   /** The property's name, or the handler's. */
   readonly name: string;

@@ -7,7 +7,7 @@ const eventsBeforeFirstUpdate = 500_000;
 const eventsPerUpdate = 100_000;
 
 export class ProgressLine {
-  private nextAt = eventsBeforeFirstUpdate;
+  private nextUpdateAt = eventsBeforeFirstUpdate;
   private readonly line = new StatusLine();
 
   constructor(private readonly onProgress: ((progress: SeedsProgress) => void) | undefined) {}
@@ -15,8 +15,8 @@ export class ProgressLine {
   /** @param events how many events have been simulated so far */
   show(progress: SeedsProgress, events: number): void {
     if (this.onProgress) return this.onProgress(progress);
-    if (events < this.nextAt) return;
-    this.nextAt = events + eventsPerUpdate;
+    if (events < this.nextUpdateAt) return;
+    this.nextUpdateAt = events + eventsPerUpdate;
     const { done, total, failed } = progress;
     this.line.show(`seeds: ${done} of ${total}, ${failed} failed`);
   }

@@ -5,7 +5,7 @@ import type { Move, Which } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";
 
 /** Explains why `replay` has just rejected the move, as a clause without a full stop. */
-export function whyNot(replay: ScheduleReplayer, move: Move): string {
+export function explainImpossibleMove(replay: ScheduleReplayer, move: Move): string {
   if (replay.wrong) return `the run has ended: ${replay.wrong.sentence}`;
   return `it is not possible at this point: ${rejectionReasonOf(replay, move)}`;
 }

@@ -1,5 +1,5 @@
 /** Collects the warnings of `checkSeeds` that passing seeds may prove less than they seem to. */
-import { isOfAbsence, noProperty, remarksOfBoth } from "../options/remarks";
+import { isAbsenceRemark, noProperty, remarksOfBoth } from "../options/remarks";
 import type { Run } from "../sim";
 import { remarksOnRun } from "../sim/remarks";
 
@@ -14,8 +14,8 @@ const sameSeedRemark =
 const runsToInspect = 20;
 
 export class SeedsRemarks {
-  private found: readonly string[] | undefined;
-  private runs = 0;
+  private remarks: readonly string[] | undefined;
+  private runCount = 0;
   /** The previous run, and the seed that `checkSeeds` requested for it (`asked`). */
   private last: { readonly asked: number; readonly run: Run } | undefined;
 
@@ -23,7 +23,7 @@ export class SeedsRemarks {
   add(requestedSeed: number, run: Run, check: "none" | "silent" | "answered"): void {
     // The first runs suffice for most warnings. Later runs matter only if they could refute a warning that something
     // never happens.
-    if (++this.runs > runsToInspect && !this.found!.some(isOfAbsence)) return;
+    if (++this.runCount > runsToInspect && !this.remarks!.some(isAbsenceRemark)) return;
     const { properties = [] } = run.options;
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
     if (properties.length === 0) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
@@ -32,11 +32,11 @@ export class SeedsRemarks {
     if (check === "silent") remarks.push(silentCheckRemark);
     if (this.last && this.last.asked !== requestedSeed && isSameRun(this.last.run, run)) remarks.push(sameSeedRemark);
     this.last = { asked: requestedSeed, run };
-    this.found = remarksOfBoth(this.found ?? remarks, remarks);
+    this.remarks = remarksOfBoth(this.remarks ?? remarks, remarks);
   }
 
   get all(): readonly string[] {
-    return this.found ?? [];
+    return this.remarks ?? [];
   }
 }
 

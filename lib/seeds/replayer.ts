@@ -14,7 +14,7 @@ import type { TraceEvent } from "../trace/trace";
 import { MessagesInFlight } from "./in-flight";
 import type { SentMessage } from "./in-flight";
 import { ReplayedNode } from "./participants";
-import type { Hint, Participants, SetTimer, Wrong } from "./participants";
+import type { Hint, Participants, SetTimer, ReplayFailure } from "./participants";
 import { nodeOf } from "./schedule";
 import type { Beginning, Move, Within } from "./schedule";
 import { leastTimes } from "./timing";
@@ -30,7 +30,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** The number of the move that is being played; 0 while the nodes boot. */
   now = 0;
   /** The failure that ended the run, if any. */
-  wrong: Wrong | undefined;
+  wrong: ReplayFailure | undefined;
   /** Whether a handler has read its clock so far. */
   readsClock = false;
   readonly inFlight: MessagesInFlight;
@@ -39,15 +39,15 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** Constraints on the time between moves. Empty without `timing`. */
   readonly bounds: Bound[] = [];
   /** Constraints from timers that were reset or cancelled, and so cannot have been overdue by then. */
-  private readonly notDue: Bound[] = [];
+  private readonly cancelledTimerBounds: Bound[] = [];
   private readonly cluster: Cluster<ReplayedNode>;
   private readonly recording: Recording;
   private readonly properties: Properties;
   /** The choices, clock reading and faults of the step that is being played. */
-  private within: Within = {};
+  private stepDetails: Within = {};
   /** The delay that the current move had in the original run, if known. */
   private hint: Hint = {};
-  private chosen = 0;
+  private choiceCount = 0;
 
   constructor(
     readonly participants: Participants,
@@ -64,7 +64,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     for (const node of nodes) {
       if (!this.isOver && !down.includes(node.id)) this.boot(node, ownField(boots, node.id) ?? {});
     }
-    this.judge();
+    this.checkProperties();
   }
 
   get isOver(): boolean {
@@ -90,18 +90,18 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     if (this.isOver) return false;
     this.hint = hint;
     this.now += 1;
-    if (this.attempt(move)) {
-      this.judge(nodeOf(move));
+    if (this.applyMove(move)) {
+      this.checkProperties(nodeOf(move));
       return true;
     }
     this.now -= 1;
     return false;
   }
 
-  private attempt(move: Move): boolean {
+  private applyMove(move: Move): boolean {
     if ("nth" in move) {
       const sent = this.inFlight.find(move);
-      return sent !== undefined && this.touch(move, sent);
+      return sent !== undefined && this.applyMessageMove(move, sent);
     }
     const node = this.cluster.find(move.node);
     if (!node) return false;
@@ -121,7 +121,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     }
   }
 
-  private touch(move: Extract<Move, { kind: "deliver" | "drop" | "duplicate" }>, sent: SentMessage): boolean {
+  private applyMessageMove(move: Extract<Move, { kind: "deliver" | "drop" | "duplicate" }>, sent: SentMessage): boolean {
     const { now: at, recording } = this;
     const { id, from, to, message } = sent;
     switch (move.kind) {
@@ -144,7 +144,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     const node = cluster.node(to);
     if (!node.up || !this.inFlight.mayArrive(sent)) return false;
     sent.copies -= 1;
-    if (participants.timing) this.keep(sent.sentAt, participants.timing.latencyOf(from, to));
+    if (participants.timing) this.addDelayBound(sent.sentAt, participants.timing.latencyOf(from, to));
     if (move.corrupted !== undefined) this.recording.add({ kind: "corrupt", at, id, from, to });
     this.prepare(node, move);
     const message = move.corrupted ?? sent.message;
@@ -156,7 +156,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     const pendingTimer = node.timers.get(timer);
     if (!node.up || !pendingTimer) return false;
     node.timers.delete(timer);
-    this.keep(pendingTimer.since, pendingTimer.range);
+    this.addDelayBound(pendingTimer.since, pendingTimer.range);
     this.prepare(node, stepDetails);
     this.cluster.fire(node, { kind: "timer", timer });
     return true;
@@ -171,7 +171,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   private wake(node: ReplayedNode): boolean {
     const { timeout } = node;
     if (!timeout) return false;
-    this.keep(timeout.since, [timeout.ms, timeout.ms]);
+    this.addDelayBound(timeout.since, [timeout.ms, timeout.ms]);
     node.timeout = undefined;
     this.cluster.wake(node);
     return true;
@@ -179,13 +179,13 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
 
   /** Sets up the choices, clock and faults for the node's next step. */
   private prepare({ disk }: ReplayedNode, stepDetails: Within): void {
-    this.within = stepDetails;
-    this.chosen = 0;
+    this.stepDetails = stepDetails;
+    this.choiceCount = 0;
     disk.losing = stepDetails.saves === "lost" ? 1 : 0;
     disk.tearing = stepDetails.saves === "torn" ? 1 : 0;
   }
 
-  private judge(node?: NodeId): void {
+  private checkProperties(node?: NodeId): void {
     const violation = this.isOver ? undefined : this.properties.judge();
     if (!violation) return;
     const { property: name, what: sentence } = violation;
@@ -222,7 +222,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   // Timing constraints.
 
   /** Records the allowed delay between the move `from` and the current move, which it caused. */
-  private keep(from: number, [minMs, maxMs]: Range): void {
+  private addDelayBound(from: number, [minMs, maxMs]: Range): void {
     if (!this.participants.timing) return;
     const { tookMs = minMs } = this.hint;
     this.bounds.push({ from, to: this.now, minMs: Math.min(minMs, tookMs), maxMs: Math.max(maxMs, tookMs) });
@@ -245,11 +245,11 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private allBounds(): readonly Bound[] {
-    return [...this.bounds, ...this.notDue, ...this.overdue()];
+    return [...this.bounds, ...this.cancelledTimerBounds, ...this.pendingDeadlines()];
   }
 
   /** Constraints that nothing pending is overdue: messages in flight, timers, and waiting scripts. */
-  private overdue(): readonly Bound[] {
+  private pendingDeadlines(): readonly Bound[] {
     const { timing } = this.participants;
     if (!timing) return [];
     const bounds: Bound[] = [];
@@ -276,15 +276,15 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
 
   clockOf(): Millis {
     this.readsClock = true;
-    return this.within.clockMs ?? this.now;
+    return this.stepDetails.clockMs ?? this.now;
   }
 
   choose(_node: ReplayedNode, options: number): number {
-    return Math.min(this.within.choices?.[this.chosen++] ?? 0, options - 1);
+    return Math.min(this.stepDetails.choices?.[this.choiceCount++] ?? 0, options - 1);
   }
 
   crashWithin(): StepCrash | undefined {
-    const { effectsKept, saved } = this.within;
+    const { effectsKept, saved } = this.stepDetails;
     return effectsKept === undefined ? undefined : { effects: effectsKept, ...(saved ? { saved } : {}) };
   }
 
@@ -304,7 +304,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   cancelTimer({ id, timers }: ReplayedNode, timer: string): void {
     const pendingTimer = timers.get(timer);
     if (pendingTimer && this.participants.timing?.isPunctual(id))
-      this.notDue.push({ from: pendingTimer.since, to: this.now, minMs: 0, maxMs: pendingTimer.range[1] });
+      this.cancelledTimerBounds.push({ from: pendingTimer.since, to: this.now, minMs: 0, maxMs: pendingTimer.range[1] });
     timers.delete(timer);
   }
 

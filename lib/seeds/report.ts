@@ -2,7 +2,7 @@
 import { remarkLine } from "../options/remarks";
 import { faultText } from "../sim";
 import type { Fault, Run } from "../sim";
-import type { Broken } from "../sim/properties";
+import type { BrokenProperty } from "../sim/properties";
 import { notJudgedText } from "../sim/run-text";
 import type { ScheduledRun } from "./shrunk-run";
 
@@ -92,7 +92,7 @@ export class SeedsReport implements SeedsFound {
   }
 
   /** The first failure, in the same form as a simulation's `violation`. */
-  get violation(): Broken | undefined {
+  get violation(): BrokenProperty | undefined {
     const [first] = this.failing;
     return first && { property: first.property, what: first.sentence };
   }

@@ -13,9 +13,9 @@ import { untimed } from "./participants";
 import type { Participants } from "./participants";
 import { prefixOf } from "./prefix";
 import type { Move, Schedule } from "./schedule";
-import { Work } from "./shrink/referee";
+import { ShrinkBudget } from "./shrink/referee";
 import { defaultMovesMax, mayOmitSteps, Reduction } from "./shrink/strategy";
-import { attempt } from "./shrink/trial";
+import { reproduceFailure } from "./shrink/trial";
 import { ShrunkFailure } from "./shrunk-failure";
 import type { KeptSchedule } from "./shrunk-failure";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
@@ -26,7 +26,7 @@ import type { Stall, StallSetting } from "./stalls/shrink-stall";
 import { checkStall } from "./stalls/stall";
 import type { StallOptions } from "./stalls/stall";
 import { transcribe } from "./transcript";
-import type { Line, Transcript } from "./transcript";
+import type { TranscriptLine, Transcript } from "./transcript";
 
 const propertyList = option.any<readonly Property[]>().by((_name, list) => checkProperties(list));
 const shrinkOptions = {
@@ -62,10 +62,10 @@ export interface ShrinkOptions extends OptionsOf<typeof shrinkOptions> {}
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
   readOptions(shrinkOptions, options);
   const { participants, transcript, simulation, run } = shrinkInputOf(original, options);
-  const budget = new Work(options.movesMax ?? defaultMovesMax);
+  const budget = new ShrinkBudget(options.movesMax ?? defaultMovesMax);
   const { stall, schedule: storedSchedule, suspects = [] } = options;
   const mayOmit = mayOmitSteps(participants, options.time);
-  const failing = attempt(run ? participants : untimed(participants), transcript.start, transcript.lines);
+  const failing = reproduceFailure(run ? participants : untimed(participants), transcript.start, transcript.lines);
   if (failing && (!storedSchedule || failing.lines.every((line, index) => line.origin === transcript.lines[index]))) {
     const reduction = new Reduction(participants, failing, budget, mayOmit);
     reduction.leaveOut();
@@ -129,7 +129,7 @@ function shrinkInputOf(
 }
 
 function transcriptOf({ moves, calm: _calm, ...start }: KeptSchedule): Transcript {
-  const lines = moves.map(({ atMs, ...move }): Line => ({
+  const lines = moves.map(({ atMs, ...move }): TranscriptLine => ({
     move: move as Move,
     ...(atMs === undefined ? {} : { atMs }),
   }));
@@ -145,7 +145,7 @@ const originOf = ({ seed }: Participants): string => `seed ${seed}, shrunk`;
 function stallFailure(
   stalledRun: Stall,
   setting: StallSetting,
-  { suspects, work, from }: { suspects: readonly Property[]; work: Work; from: number | undefined },
+  { suspects, work, from }: { suspects: readonly Property[]; work: ShrinkBudget; from: number | undefined },
 ): ShrunkFailure {
   const { start, lines, calm } = stalledRun;
   const participants = untimed(setting.participants);

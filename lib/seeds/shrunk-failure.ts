@@ -4,14 +4,14 @@
  */
 import type { Property } from "../protocol";
 import { untimed } from "./participants";
-import type { Wrong } from "./participants";
+import type { ReplayFailure } from "./participants";
 import { ScheduleReplayer } from "./replayer";
 import type { Shrinking } from "./report";
 import type { Schedule } from "./schedule";
 import { bootCrashLines } from "./shrunk-run";
 import type { ScheduledRun } from "./shrunk-run";
 import type { Calm } from "./stalls/calm";
-import { numberedLines, wrapped } from "./described-replay";
+import { numberedLines, wrapReportText } from "./described-replay";
 
 /**
  * A schedule to store, as plain data that reproduces a failure. For a stall, `moves` leads up to the fault-free period
@@ -23,7 +23,7 @@ export interface KeptSchedule extends Schedule {
 
 /** The inputs of a `ShrunkFailure`. */
 interface ShrunkFailureInit {
-  readonly wrong: Wrong;
+  readonly wrong: ReplayFailure;
   readonly run: ScheduledRun;
   readonly schedule: KeptSchedule;
   readonly shrinking: Omit<Shrinking, "seed">;
@@ -38,7 +38,7 @@ const maxPrintedSteps = 150;
 
 /** The result of `shrinkRun`. It prints as a readable report. */
 export class ShrunkFailure {
-  readonly kind: Wrong["kind"];
+  readonly kind: ReplayFailure["kind"];
   /** The property or the handler that failed; "progress" for a stall. */
   readonly property: string;
   /** What is wrong, in one sentence. */
@@ -71,11 +71,11 @@ export class ShrunkFailure {
     this.wrongEvent = firstEventOf(run, this.wrongStep);
     const digits = String(run.steps.length).length;
     const steps = run.steps.slice(0, moveCount).map((step, index) => {
-      const markerLines = index === mark?.step ? wrapped(mark.text, `  ${"".padStart(digits)}  ▲ `) : [];
+      const markerLines = index === mark?.step ? wrapReportText(mark.text, `  ${"".padStart(digits)}  ▲ `) : [];
       return [...numberedLines(step, index + 1, digits), ...markerLines];
     });
     this.lines = [
-      ...wrapped(failure.kind === "violation" ? `${failure.name}: ${failure.sentence}` : failure.sentence, "✗ "),
+      ...wrapReportText(failure.kind === "violation" ? `${failure.name}: ${failure.sentence}` : failure.sentence, "✗ "),
       ...(moveCount > maxPrintedSteps
         ? [`  (The first ${moveCount - maxPrintedSteps} steps are not shown.)`]
         : bootCrashLines(run)),
@@ -101,7 +101,7 @@ export class ShrunkFailure {
 function findStepToMark(
   { participants, schedule }: ScheduledRun,
   suspects: readonly Property[],
-  failure: Wrong,
+  failure: ReplayFailure,
 ): { readonly step: number; readonly text: string } | undefined {
   const replay = new ScheduleReplayer({ ...untimed(participants), properties: suspects }, schedule, { trace: false });
   let replySentAt = 0;

@@ -1,16 +1,16 @@
 /** `ScheduledRun`, the result of shrinking and of `playSchedule`. It can be drawn, printed and replayed. */
 import type { AnyProtocol, NodeId } from "../protocol";
-import type { Broken } from "../sim/properties";
+import type { BrokenProperty } from "../sim/properties";
 import type { Traced } from "../trace/replay";
 import type { Trace } from "../trace/trace";
-import { whyNot } from "./refusal";
+import { explainImpossibleMove } from "./refusal";
 import type { Move, Schedule } from "./schedule";
 import { eventCount } from "./size";
 import { ScheduleReplayer } from "./replayer";
-import type { Participants, Wrong } from "./participants";
+import type { Participants, ReplayFailure } from "./participants";
 import type { Transcript } from "./transcript";
 import { describeMove } from "../trace/describe";
-import { numberedLines, DescribedReplay, wrapped } from "./described-replay";
+import { numberedLines, DescribedReplay, wrapReportText } from "./described-replay";
 import type { Detail, StepDescription } from "./described-replay";
 
 /** A run that follows an exact schedule. */
@@ -39,7 +39,7 @@ export class ScheduledRun implements Traced {
     const { replay } = describedReplay;
     const steps = schedule.moves.map((move, index) => {
       const step = describedReplay.play(move);
-      if (!step) throw impossibleMoveError(whyNot(replay, move), move, index);
+      if (!step) throw impossibleMoveError(explainImpossibleMove(replay, move), move, index);
       return step;
     });
     this.#steps = steps;
@@ -54,7 +54,7 @@ export class ScheduledRun implements Traced {
   }
 
   /** The failure, in the same form as a simulation's `violation`. */
-  get violation(): Broken | undefined {
+  get violation(): BrokenProperty | undefined {
     return this.property === undefined ? undefined : { property: this.property, what: this.sentence };
   }
 
@@ -87,12 +87,12 @@ export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): r
       events.findIndex((event) => event.kind === kind && event.node === node);
     if (effectsKept === undefined || firstIndexOf("crash") < 0) return [];
     const { effects } = describeMove(events.slice(firstIndexOf("start"), firstIndexOf("crash") + 1));
-    return wrapped([`${node} starts`, ...effects].join(", "), "     ");
+    return wrapReportText([`${node} starts`, ...effects].join(", "), "     ");
   });
 }
 
 /** Describes the failure and the event that caused it. */
-function describeFailure(failure: Wrong | undefined, lastStep: StepDescription | undefined): string {
+function describeFailure(failure: ReplayFailure | undefined, lastStep: StepDescription | undefined): string {
   if (!failure) return "Nothing went wrong.";
   if (failure.kind === "fail") return failure.sentence;
   return `"${failure.name}" is violated ${lastStep ? `when ${lastStep.event}` : "from the beginning"}: ${failure.sentence}`;

@@ -11,25 +11,25 @@ import { ScheduleReplayer } from "./replayer";
 import type { Participants, Hint } from "./participants";
 
 /** One line of a transcript: a move, with the metadata that identifies it during shrinking. */
-export interface Line extends Hint {
+export interface TranscriptLine extends Hint {
   readonly move: Move;
   /** The move's time in the simulation. */
   readonly atMs?: Millis;
   /** The message's content, used to find the message after its number has changed. */
   readonly message?: Data;
   /** The line of the original run from which this one derives. Default: the line itself. */
-  readonly origin?: Line;
+  readonly origin?: TranscriptLine;
   /**
    * The `origin` of the line that sent this move's message; null if a first boot sent it. It is missing until the
    * shrinker has played the line.
    */
-  readonly sentBy?: Line | null;
+  readonly sentBy?: TranscriptLine | null;
 }
 
 /** A recorded run: its initial conditions, and a line for each move. */
 export interface Transcript {
   readonly start: Beginning;
-  readonly lines: readonly Line[];
+  readonly lines: readonly TranscriptLine[];
 }
 
 interface TranscriptOptions {
@@ -57,7 +57,7 @@ export function transcribe(trace: Trace, participants: Participants, options: Tr
     new Set(boots.keys()),
   );
   for (const [index, event] of trace.events.entries()) {
-    if (event.kind !== "lose" || event.why !== "down" || options.withLossesAtDownNodes) writer.follow(index);
+    if (event.kind !== "lose" || event.why !== "down" || options.withLossesAtDownNodes) writer.transcribeEvent(index);
   }
   return { start, lines: writer.lines };
 }
@@ -106,11 +106,11 @@ function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | 
 }
 
 class TranscriptWriter {
-  readonly lines: Line[] = [];
+  readonly lines: TranscriptLine[] = [];
   /** When each move was made. */
-  private readonly atMs: number[] = [0];
+  private readonly moveTimesMs: number[] = [0];
   /** The drop lines by message id. A drop is undone if a duplicate of the message follows. */
-  private readonly gone = new Map<number, Line>();
+  private readonly dropLines = new Map<number, TranscriptLine>();
 
   constructor(
     private readonly trace: Trace,
@@ -119,24 +119,24 @@ class TranscriptWriter {
     private readonly booted: Set<NodeId>,
   ) {}
 
-  follow(index: number): void {
+  transcribeEvent(index: number): void {
     const event = this.trace.events[index]!;
     this.wakeDue(event);
     switch (event.kind) {
       case "start":
         if (this.booted.delete(event.node)) return;
-        return this.add({ kind: "restart", node: event.node, ...this.within(event, index) }, event.at);
+        return this.add({ kind: "restart", node: event.node, ...this.detailsOf(event, index) }, event.at);
       case "timer":
         return this.add(
-          { kind: "timer", node: event.node, timer: event.timer, ...this.within(event, index) },
+          { kind: "timer", node: event.node, timer: event.timer, ...this.detailsOf(event, index) },
           event.at,
         );
       case "deliver":
         return this.deliver(event, index);
       case "lose":
-        return this.withMessage("drop", event.id, event.at);
+        return this.addMessageFault("drop", event.id, event.at);
       case "duplicate":
-        return this.withMessage("duplicate", event.id, event.at);
+        return this.addMessageFault("duplicate", event.id, event.at);
       case "crash":
         return this.crash(event.node, index, event.at);
       case "send":
@@ -146,16 +146,16 @@ class TranscriptWriter {
     }
   }
 
-  private within(event: StepEvent, index: number): Within {
+  private detailsOf(event: StepEvent, index: number): Within {
     return stepDetailsOf(event, this.trace.events, index);
   }
 
   private add(move: Move, at: number): void {
     const { replay } = this;
     if (!replay.play(move)) return;
-    this.atMs[replay.now] = at;
+    this.moveTimesMs[replay.now] = at;
     const bound = replay.bounds.at(-1);
-    const delayField = bound?.to === replay.now ? { tookMs: at - this.atMs[bound.from]! } : {};
+    const delayField = bound?.to === replay.now ? { tookMs: at - this.moveTimesMs[bound.from]! } : {};
     this.lines.push({ move, atMs: at, ...delayField });
   }
 
@@ -164,21 +164,21 @@ class TranscriptWriter {
     if (!sent) return;
     const { from, to, nth, message } = sent;
     const corrupted = sameData(message, event.message) ? {} : { corrupted: event.message };
-    this.add({ kind: "deliver", from, to, nth, ...corrupted, ...this.within(event, index) }, event.at);
+    this.add({ kind: "deliver", from, to, nth, ...corrupted, ...this.detailsOf(event, index) }, event.at);
   }
 
-  private withMessage(kind: "drop" | "duplicate", id: number, at: number): void {
+  private addMessageFault(kind: "drop" | "duplicate", id: number, at: number): void {
     const sent = this.replay.inFlight.withId(id);
     if (!sent) return;
     const { from, to, nth } = sent;
-    if (kind === "duplicate" && sent.copies === 0) return this.takeBack(id);
+    if (kind === "duplicate" && sent.copies === 0) return this.undoDrop(id);
     this.add({ kind, from, to, nth }, at);
-    if (kind === "drop") this.gone.set(id, this.lines.at(-1)!);
+    if (kind === "drop") this.dropLines.set(id, this.lines.at(-1)!);
   }
 
   /** Removes the drop of a message whose duplicate survives: the two together equal one ordinary message. */
-  private takeBack(id: number): void {
-    const line = this.gone.get(id);
+  private undoDrop(id: number): void {
+    const line = this.dropLines.get(id);
     if (!line) return;
     this.lines.splice(this.lines.lastIndexOf(line), 1);
     this.replay.inFlight.withId(id)!.copies += 1;
@@ -197,7 +197,7 @@ class TranscriptWriter {
       const isReceiver = event.kind === "deliver" && event.node === node;
       for (let tries = 0; tries < maxSilentWakes; tries++) {
         const timeout = this.replay.timeoutOf(node);
-        const dueMs = timeout ? this.atMs[timeout.since]! + timeout.ms : Infinity;
+        const dueMs = timeout ? this.moveTimesMs[timeout.since]! + timeout.ms : Infinity;
         if (dueMs > event.at || (dueMs === event.at && !isReceiver)) break;
         this.add({ kind: "wake", node }, dueMs);
       }

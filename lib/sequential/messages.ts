@@ -3,7 +3,7 @@
  * `id`, and its reply is `{ kind: "ok", id, result }`.
  */
 import { canonical, frozenCopy, ownField, sameData } from "../model/data";
-import { printed } from "../options/errors";
+import { formatForError } from "../options/errors";
 import type { Data, NodeId } from "../protocol";
 import type { Diagnostics } from "../step/types";
 
@@ -27,7 +27,7 @@ export function replyTo(id: Data, result: Data): CallReply {
  */
 export function withKind(message: Data): CallRequest {
   if (typeof (message as CallRequest | null)?.kind === "string") return message as CallRequest;
-  throw new TypeError(`the message is ${printed(message)}; it must have a kind, as { kind: "read" } has`);
+  throw new TypeError(`the message is ${formatForError(message)}; it must have a kind, as { kind: "read" } has`);
 }
 
 /** @throws RangeError where there is no handler for this kind of request */
@@ -92,7 +92,7 @@ type Receipt = {
  * request whose id `callId` did not make. The latter are in a frozen hash tree, so that successive saves share nearly
  * all of it.
  */
-export type Answered = { [key: string]: Data };
+export type DeduplicationTable = { [key: string]: Data };
 
 /** The keys that lead to a request's receipt in the deduplication table. */
 function pathOf(from: NodeId, id: Data, kind = ""): readonly string[] {
@@ -104,11 +104,11 @@ function pathOf(from: NodeId, id: Data, kind = ""): readonly string[] {
   return [`${from} ids`, `#${hash % 32}`, `#${hash >> 5}`, key];
 }
 
-const receiptAt = (table: Answered, path: readonly string[]): Receipt | undefined =>
-  path.reduce<Data | undefined>((tree, key) => (tree as Answered | undefined)?.[key], table) as Receipt | undefined;
+const receiptAt = (table: DeduplicationTable, path: readonly string[]): Receipt | undefined =>
+  path.reduce<Data | undefined>((tree, key) => (tree as DeduplicationTable | undefined)?.[key], table) as Receipt | undefined;
 
-function storeReceipt(tree: Answered, [key, ...rest]: readonly string[], receipt: Receipt): Answered {
-  tree[key!] = frozenCopy(rest.length === 0 ? receipt : storeReceipt({ ...(tree[key!] as Answered) }, rest, receipt));
+function storeReceipt(tree: DeduplicationTable, [key, ...rest]: readonly string[], receipt: Receipt): DeduplicationTable {
+  tree[key!] = frozenCopy(rest.length === 0 ? receipt : storeReceipt({ ...(tree[key!] as DeduplicationTable) }, rest, receipt));
   return tree;
 }
 
@@ -140,7 +140,7 @@ function removeFromGaps(gaps: string, parsedId: ParsedCallId): string | undefine
  * including an abandoned call that arrives late, and a call that a crash left unfinished.
  */
 export function admit(
-  table: Answered,
+  table: DeduplicationTable,
   from: NodeId,
   id: Data,
   request?: CallRequest,
@@ -164,7 +164,7 @@ export function admit(
 }
 
 /** Stores a request's result in the deduplication table, so that a repeat gets the same reply. */
-export function noteResult(table: Answered, from: NodeId, id: Data, result: Data, kind?: string): void {
+export function noteResult(table: DeduplicationTable, from: NodeId, id: Data, result: Data, kind?: string): void {
   const path = pathOf(from, id, kind);
   const receipt = receiptAt(table, path);
   if (receipt && sameData(receipt.id, id)) storeReceipt(table, path, { ...receipt, result });

@@ -14,7 +14,7 @@ export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">
  * with a ticket, a number that identifies it. A `wait` is answered with the first of its tickets to finish, and the
  * result. A `refuse` fails the step from outside the generator, where no `catch` can hide the error.
  */
-export type StepWish =
+export type StepCommand =
   | { readonly kind: "call"; readonly to: NodeId; readonly request: CallRequest }
   | { readonly kind: "sleep"; readonly ms: Millis; readonly maxMs?: Millis }
   | { readonly kind: "wait" | "cancel"; readonly tickets: readonly number[] }
@@ -22,7 +22,7 @@ export type StepWish =
   | { readonly kind: "refuse"; readonly error: unknown };
 
 /** Sequential code that ends with a result. Run it with `yield*`, which reads like `await`. */
-export type Steps<Result = void> = Generator<StepWish, Result, unknown>;
+export type Steps<Result = void> = Generator<StepCommand, Result, unknown>;
 
 export const isSteps = (value: unknown): value is Steps<unknown> =>
   typeof (value as Partial<Steps> | null | undefined)?.next === "function";
@@ -41,7 +41,7 @@ class Operation {
     private readonly body: Steps<unknown>,
   ) {}
 
-  get neverRun(): string {
+  get neverRunWarning(): string {
     return `${this.name}(…) was created but not run. In sequential code, write yield* before it.`;
   }
 
@@ -51,7 +51,7 @@ class Operation {
   }
 
   next(input: unknown): unknown {
-    if (this.status === "reported") currentContext?.host.withdrawRemark?.(this.neverRun);
+    if (this.status === "reported") currentContext?.host.withdrawRemark?.(this.neverRunWarning);
     this.status = "started";
     return this.body.next(input);
   }
@@ -75,7 +75,7 @@ function* failStep(error: unknown): Steps {
  * Creates an operation with `create`, which validates the arguments. While a node runs, a validation error is deferred
  * until the operation starts, and then fails the node's step, so that the user's `catch` cannot hide it.
  */
-export function refusing<Result>(create: () => Steps<Result>): Steps<Result> {
+export function withArgumentCheck<Result>(create: () => Steps<Result>): Steps<Result> {
   try {
     return create();
   } catch (error) {
@@ -103,7 +103,7 @@ export function watchingOperations<Result>(host: Diagnostics, run: () => Result)
     for (const createdOperation of created) {
       if (createdOperation.status !== "new") continue;
       createdOperation.status = "reported";
-      host.remark?.(createdOperation.neverRun);
+      host.remark?.(createdOperation.neverRunWarning);
     }
     return result;
   } finally {

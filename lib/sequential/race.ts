@@ -2,10 +2,10 @@
  * Runs several generators (branches) concurrently, for `node.all`, `node.first` and `node.within`. A branch waits by
  * yielding a `wait` command with tickets: the numbers that identify its pending calls and sleeps.
  */
-import { printed } from "../options/errors";
+import { formatForError } from "../options/errors";
 import type { Data } from "../protocol";
 import { remark, stackOf } from "./operation";
-import type { Steps, StepWish } from "./operation";
+import type { Steps, StepCommand } from "./operation";
 
 /** Passed to a waiting branch instead of a result, to cancel the branch. */
 const abandonSignal = Symbol("abandon");
@@ -13,7 +13,7 @@ const abandonSignal = Symbol("abandon");
 type Wakeup = readonly [ticket: number, result: Data] | typeof abandonSignal;
 
 /** Starts a call or a sleep, and waits for it. */
-export function* waitFor(command: StepWish): Steps<Data | undefined> {
+export function* waitFor(command: StepCommand): Steps<Data | undefined> {
   const tickets = [(yield command) as number];
   const wakeup = (yield { kind: "wait", tickets }) as Wakeup;
   if (wakeup !== abandonSignal) return command.kind === "call" ? wakeup[1] : undefined;
@@ -37,11 +37,11 @@ function* unwind(steps: Steps<unknown>, tickets: readonly number[]): Steps {
 
 function warnOfLostError(error: unknown): void {
   const text = (error as Partial<Error> | null | undefined)?.message ?? error;
-  remark(`an abandoned branch threw ${printed(text)}, which no caller receives. Catch it inside the branch.`);
+  remark(`an abandoned branch threw ${formatForError(text)}, which no caller receives. Catch it inside the branch.`);
 }
 
 /** A branch's index in the list, and its result. */
-export type Finished = readonly [place: number, result: unknown];
+export type BranchResult = readonly [place: number, result: unknown];
 
 /**
  * Runs all branches until `count` have finished, one throws, or the race itself is abandoned. It then unwinds the
@@ -51,9 +51,9 @@ export type Finished = readonly [place: number, result: unknown];
 export function* race<Result>(
   count: number,
   branches: readonly Steps<unknown>[],
-  resultOf: (results: readonly Finished[]) => Result,
+  resultOf: (results: readonly BranchResult[]) => Result,
 ): Steps<Result> {
-  const results: Finished[] = [];
+  const results: BranchResult[] = [];
   const errors: unknown[] = [];
   const waitingBranches = new Map<number, { readonly steps: Steps<unknown>; readonly tickets: readonly number[] }>();
   let isAbandoned = false;

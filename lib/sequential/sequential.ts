@@ -12,7 +12,7 @@ import { ownFields } from "../model/own-fields";
 import { nodeFor } from "./steps";
 import type { InferredFields, SequentialNode, StateFields, Steps } from "./steps";
 import { Tasks } from "./tasks";
-import type { Program, Running, SequentialSaved } from "./tasks";
+import type { Program, ExecutionState, SequentialSaved } from "./tasks";
 import { callsTo } from "./typed-calls";
 import type { Callable, TypedCall } from "./typed-calls";
 
@@ -58,7 +58,7 @@ type SequentialCalls<Requests> = {
 
 /** A protocol whose state has your own fields, and the execution state of its code in `running`. */
 export type Sequential<State extends InferredFields = {}, Requests = {}> = Protocol<
-  Extract<State, StateFields> & { running: Running },
+  Extract<State, StateFields> & { running: ExecutionState },
   Data,
   string,
   SequentialSaved
@@ -140,7 +140,7 @@ type Main = NonNullable<Options["main"]>;
 
 /** Decides whether a request is new, a duplicate to ignore, or a duplicate that gets the returned reply again. */
 function deduplicateRequest(
-  { tasks, answered }: Running,
+  { tasks, answered }: ExecutionState,
   from: NodeId,
   request: CallRequest,
   diagnostics: Diagnostics,
@@ -153,7 +153,7 @@ function deduplicateRequest(
   return "ignored";
 }
 
-function view({ running, ...userFields }: StateFields & { running: Running }): NodeView {
+function view({ running, ...userFields }: StateFields & { running: ExecutionState }): NodeView {
   const waits = running.waits.flatMap((wait) =>
     wait ? [wait.request ? `${wait.to}.${wait.request.kind}` : "sleep"] : [],
   );

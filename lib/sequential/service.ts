@@ -7,7 +7,7 @@ import { withUserCode } from "../options/user-code";
 import type { Data, NodeId, Out, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import { admit, handlerFor, isRenewal, isRepeat, noteResult, remarkOnReusedId, replyTo, withKind } from "./messages";
-import type { Answered, CallRequest } from "./messages";
+import type { DeduplicationTable, CallRequest } from "./messages";
 import { isSteps, watchingOperations } from "./operation";
 import { ownFields } from "../model/own-fields";
 import type { InferredFields, StateFields } from "./steps";
@@ -46,7 +46,7 @@ type ServiceCalls<Requests> = {
 
 type IncomingRequest = { readonly from: NodeId; readonly request: CallRequest };
 /** `held`: requests postponed with `notYet`. `answered`: the deduplication table, or null unless `once` is set. */
-type RequestBookkeeping = { held: IncomingRequest[]; answered: Answered | null };
+type RequestBookkeeping = { held: IncomingRequest[]; answered: DeduplicationTable | null };
 
 /** A protocol whose state has the service's own fields, and its request bookkeeping in `serving`. */
 export type Service<State extends InferredFields, Calls> = Protocol<
@@ -117,7 +117,7 @@ const maxCheckedRetries = 32;
 
 /** Executes, holds and deduplicates the requests of a service. */
 class Server {
-  private readonly retries = new WeakMap<ServiceState, number>();
+  private readonly retryCounts = new WeakMap<ServiceState, number>();
 
   constructor(
     private readonly requests: Handlers,
@@ -146,8 +146,8 @@ class Server {
   }
 
   private retry(state: ServiceState, held: IncomingRequest, out: ServiceOut): boolean {
-    const retries = this.retries.get(state) ?? 0;
-    this.retries.set(state, retries + 1);
+    const retries = this.retryCounts.get(state) ?? 0;
+    this.retryCounts.set(state, retries + 1);
     return this.serve(state, held, out, this.durable || retries < maxCheckedRetries);
   }
 

@@ -3,12 +3,12 @@ import { checkCount, checkTime, OptionError } from "../options/errors";
 import type { Data, Millis, NodeId } from "../protocol";
 import { withKind } from "./messages";
 import type { CallRequest } from "./messages";
-import { isSteps, operation, refusing } from "./operation";
+import { isSteps, operation, withArgumentCheck } from "./operation";
 import type { LocalOut, Steps } from "./operation";
 import { race, waitFor } from "./race";
-import type { Finished } from "./race";
+import type { BranchResult } from "./race";
 
-export type { LocalOut, Steps, StepWish } from "./operation";
+export type { LocalOut, Steps, StepCommand } from "./operation";
 
 /** The fields of a node's state. */
 export type StateFields = { [field: string]: Data };
@@ -62,7 +62,7 @@ export interface SequentialNode<State = {}> {
 
 /** Implements `node.call`: sends a request, with retries, and waits for its reply. */
 export function call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     const { kind } = withKind(request);
     if (kind === "ok") throw new RangeError('the kind of a request is "ok", which marks replies; use another');
     if ("id" in request) throw new RangeError(`the request ${kind} has a field id, which each call adds; rename yours`);
@@ -80,7 +80,7 @@ function* runLocally(run: (state: never, out: LocalOut) => unknown): Steps<unkno
 }
 
 function local(run: (state: never, out: LocalOut) => unknown): Steps<unknown> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     if (typeof run !== "function") throw new OptionError("the argument of node.local", run, "a function: (state) => …");
     return operation("node.local", runLocally(run));
   });
@@ -91,7 +91,7 @@ export function send(to: NodeId, message: CallRequest): Steps {
 }
 
 function sleep(time: Millis | readonly [Millis, Millis]): Steps<unknown> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     const [ms, maxMs] = Array.isArray(time) ? time : [time, time];
     checkTime("ms", ms);
     checkTime("ms", maxMs);
@@ -109,19 +109,19 @@ function checkBranches(method: string, branches: readonly unknown[]): void {
   }
 }
 
-const resultsInCompletionOrder = (results: readonly Finished[]): unknown[] => results.map(([, result]) => result);
-const resultsInListOrder = (results: readonly Finished[]): unknown[] =>
+const resultsInCompletionOrder = (results: readonly BranchResult[]): unknown[] => results.map(([, result]) => result);
+const resultsInListOrder = (results: readonly BranchResult[]): unknown[] =>
   resultsInCompletionOrder(results.toSorted(([left], [right]) => left - right));
 
 function all(branches: readonly Steps<unknown>[]): Steps<unknown> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     checkBranches("node.all", branches);
     return operation("node.all", race(Infinity, branches, resultsInListOrder));
   });
 }
 
 function first(count: number, branches: readonly Steps<unknown>[]): Steps<unknown> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     checkCount("count", count, 0);
     checkBranches("node.first", branches);
     if (count > branches.length)
@@ -131,10 +131,10 @@ function first(count: number, branches: readonly Steps<unknown>[]): Steps<unknow
 }
 
 function within(ms: Millis, steps: Steps<unknown>, onTimeout?: unknown): Steps<unknown> {
-  return refusing(() => {
+  return withArgumentCheck(() => {
     checkTime("ms", ms);
     checkBranches("node.within", [steps]);
-    const resultOf = ([winner]: readonly Finished[]): unknown => (winner?.[0] === 0 ? winner[1] : onTimeout);
+    const resultOf = ([winner]: readonly BranchResult[]): unknown => (winner?.[0] === 0 ? winner[1] : onTimeout);
     return operation("node.within", race(1, [steps, sleep(ms)], resultOf));
   });
 }

@@ -5,7 +5,7 @@
  * still cached, and is simply resumed.
  */
 import { frozenCopy, sameData, thawedCopy } from "../model/data";
-import { printed } from "../options/errors";
+import { formatForError } from "../options/errors";
 import type { Data, Millis, NodeId, Out } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import { appended, emptyJournal, entriesOf } from "./journal";
@@ -13,9 +13,9 @@ import type { Journal } from "./journal";
 import { outcomeOf, runLocal } from "./local";
 import type { LocalEntry, ThrownErrors } from "./local";
 import { callId, noteResult, replyTo } from "./messages";
-import type { Answered, CallRequest } from "./messages";
+import type { DeduplicationTable, CallRequest } from "./messages";
 import { isSteps, remark, watchingOperations } from "./operation";
-import type { Steps, StepWish } from "./steps";
+import type { Steps, StepCommand } from "./steps";
 
 /** One running generator. `request` is null for the main code. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
@@ -31,7 +31,7 @@ export type Wait = {
 };
 
 /** The execution state of a sequential node. Free slots in its lists are null. */
-export type Running = {
+export type ExecutionState = {
   readonly self: NodeId;
   /** How many times the node has started. */
   readonly boot: number;
@@ -41,7 +41,7 @@ export type Running = {
   /** The pending calls and sleeps. An index into this list is called a slot. */
   waits: (Wait | null)[];
   /** The deduplication table; null unless `once` is set. */
-  answered: Answered | null;
+  answered: DeduplicationTable | null;
 };
 
 /**
@@ -73,11 +73,11 @@ const maxCommandsWithoutWait = 10_000;
 
 /** The scheduler of a sequential node: starts and resumes its tasks. Each handler call creates a new instance. */
 export class Tasks {
-  private readonly running: Running;
+  private readonly running: ExecutionState;
 
   constructor(
     private readonly program: Program,
-    private readonly state: { readonly running: Running },
+    private readonly state: { readonly running: ExecutionState },
     private readonly out: Out<Data, string, Data> & Diagnostics,
   ) {
     this.running = state.running;
@@ -87,7 +87,7 @@ export class Tasks {
     const task = { from, request, journal: emptyJournal() };
     const taskIndex = findFreeSlot(this.running.tasks);
     this.running.tasks[taskIndex] = task;
-    watchingOperations(this.out, () => this.goOn(taskIndex, { steps: this.begin(task), tickets: 0 }, undefined));
+    watchingOperations(this.out, () => this.runUntilWait(taskIndex, { steps: this.createGenerator(task), tickets: 0 }, undefined));
   }
 
   /** Resumes the task that waits for this reply, if there is one. */
@@ -104,11 +104,11 @@ export class Tasks {
   fire(timer: string): void {
     const slot = Number(timer.split(" ")[1] ?? 0);
     const wait = this.running.waits[slot];
-    if (wait?.request) this.ask(wait, slot);
+    if (wait?.request) this.sendRequest(wait, slot);
     else if (wait) this.resume(slot, null);
   }
 
-  private begin(task: Task): Steps<unknown> {
+  private createGenerator(task: Task): Steps<unknown> {
     const steps = this.program.begin(this.running.self, task) as Steps<unknown> | undefined;
     if (isSteps(steps)) return steps[Symbol.iterator]();
     throw new TypeError(`${task.request?.kind ?? "main"} is a plain function; write it as a generator, with a star`);
@@ -117,25 +117,25 @@ export class Tasks {
   private resume(slot: number, result: Data): void {
     const { task: taskIndex, ticket } = this.running.waits[slot]!;
     const task = this.running.tasks[taskIndex]!;
-    const generator = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayed(taskIndex));
+    const generator = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayTask(taskIndex));
     this.program.waiting.delete(task.journal);
     releaseSlot(this.running.waits, slot);
     task.journal = appended(task.journal, [ticket, result]);
-    watchingOperations(this.out, () => this.goOn(taskIndex, generator, [ticket, thawedCopy(result)]));
+    watchingOperations(this.out, () => this.runUntilWait(taskIndex, generator, [ticket, thawedCopy(result)]));
   }
 
-  private goOn(taskIndex: number, generator: LiveGenerator, firstInput: unknown): void {
+  private runUntilWait(taskIndex: number, generator: LiveGenerator, firstInput: unknown): void {
     const task = this.running.tasks[taskIndex]!;
     let input = firstInput;
     for (let count = 0; count < maxCommandsWithoutWait; count++) {
       const next = generator.steps.next(input);
-      if (next.done) return this.end(taskIndex, next.value);
+      if (next.done) return this.finishTask(taskIndex, next.value);
       const command = validateCommand(next.value);
       if (command.kind === "refuse") throw command.error;
       if (command.kind === "wait") return void this.program.waiting.set(task.journal, generator);
       if (command.kind === "call" || command.kind === "sleep")
-        input = this.open(taskIndex, generator.tickets++, command);
-      else if (command.kind === "local") input = this.local(task, command);
+        input = this.startWait(taskIndex, generator.tickets++, command);
+      else if (command.kind === "local") input = this.runLocalCommand(task, command);
       else input = this.cancel(taskIndex, command.tickets);
     }
     throw new RangeError(
@@ -143,14 +143,14 @@ export class Tasks {
     );
   }
 
-  private local(task: Task, { run }: Extract<StepWish, { kind: "local" }>): unknown {
+  private runLocalCommand(task: Task, { run }: Extract<StepCommand, { kind: "local" }>): unknown {
     this.out.inspectLocal?.(run);
     const entry = runLocal(run, this.state, this.out, this.program.errors);
     task.journal = appended(task.journal, entry);
     return outcomeOf(entry, this.program.errors);
   }
 
-  private open(task: number, ticket: number, command: Extract<StepWish, { kind: "call" | "sleep" }>): number {
+  private startWait(task: number, ticket: number, command: Extract<StepCommand, { kind: "call" | "sleep" }>): number {
     const { running } = this;
     const slot = findFreeSlot(running.waits);
     if (command.kind === "sleep") {
@@ -158,12 +158,12 @@ export class Tasks {
       this.out.setTimer(timerNameOf(wait, slot), [command.ms, command.maxMs ?? command.ms]);
     } else {
       const request = frozenCopy({ ...command.request, id: callId(running.boot, ++running.calls, slot) }, "request");
-      this.ask((running.waits[slot] = { task, ticket, to: command.to, request }), slot);
+      this.sendRequest((running.waits[slot] = { task, ticket, to: command.to, request }), slot);
     }
     return ticket;
   }
 
-  private ask(wait: Wait, slot: number): void {
+  private sendRequest(wait: Wait, slot: number): void {
     this.out.send(wait.to, wait.request);
     this.out.setTimer(timerNameOf(wait, slot), [this.program.retryMs, this.program.retryMs]);
   }
@@ -176,7 +176,7 @@ export class Tasks {
     }
   }
 
-  private end(taskIndex: number, returnValue: unknown): void {
+  private finishTask(taskIndex: number, returnValue: unknown): void {
     const { tasks, answered } = this.running;
     const { from, request } = tasks[taskIndex]!;
     releaseSlot(tasks, taskIndex);
@@ -193,11 +193,11 @@ export class Tasks {
   }
 
   /** Replays a task's code up to where it waits, without any effects. */
-  private replayed(taskIndex: number): LiveGenerator {
+  private replayTask(taskIndex: number): LiveGenerator {
     const task = this.running.tasks[taskIndex]!;
     const entries = entriesOf(task.journal);
-    const steps = this.begin(task);
-    const startedCommands: StepWish[] = [];
+    const steps = this.createGenerator(task);
+    const startedCommands: StepCommand[] = [];
     let entryIndex = 0;
     let next = steps.next();
     while (
@@ -240,16 +240,16 @@ function undefinedToNull(result: unknown, depth = 0): Data {
   return isList ? result.map((item) => undefinedToNull(item, depth + 1)) : ((result ?? null) as Data);
 }
 
-function isSameWait({ to, request }: Wait, command: StepWish | undefined): boolean {
+function isSameWait({ to, request }: Wait, command: StepCommand | undefined): boolean {
   if (request === null) return command?.kind === "sleep";
   return command?.kind === "call" && command.to === to && sameData({ ...command.request, id: request["id"] }, request);
 }
 
-function validateCommand(command: StepWish | undefined): StepWish {
+function validateCommand(command: StepCommand | undefined): StepCommand {
   if (["call", "sleep", "wait", "cancel", "local", "refuse"].includes(command?.kind ?? "")) return command!;
   if (isSteps(command)) throw new TypeError("the code has a yield without its star; write yield* before each call");
   throw new TypeError(
-    `the code yielded ${printed(command)}; it may only use yield* with a call or a method of its node`,
+    `the code yielded ${formatForError(command)}; it may only use yield* with a call or a method of its node`,
   );
 }
 

@@ -1,6 +1,6 @@
 /** Typed client stubs, which `protocol.at(name)` returns: one method for each of the node's request handlers. */
 import type { NodeId } from "../protocol";
-import { refusing } from "./operation";
+import { withArgumentCheck } from "./operation";
 import { call } from "./steps";
 import type { Steps } from "./steps";
 
@@ -27,7 +27,7 @@ export function callsTo<Calls>(node: NodeId, requests: object): Calls {
   const calls = Object.keys(requests).map((kind) => [
     kind,
     (fields: object = {}) =>
-      refusing(() => {
+      withArgumentCheck(() => {
         if (typeof fields !== "object" || Array.isArray(fields) || "kind" in fields)
           throw new TypeError(`${kind} takes one object with the request's fields, none of them called kind`);
         return call(node, { kind, ...fields });

@@ -58,7 +58,7 @@ export class Cluster<Node extends SimulatedNode> {
   /** The node with this name. @throws RangeError if there is none */
   node(name: NodeId): Node {
     const node = this.byName.get(name);
-    if (!node) throw new RangeError(`there is no node ${name}; the nodes are ${this.names}`);
+    if (!node) throw new RangeError(`there is no node ${name}; the nodes are ${this.nodeListText}`);
     return node;
   }
 
@@ -69,10 +69,10 @@ export class Cluster<Node extends SimulatedNode> {
 
   /** Creates the error for a message that is sent to an unknown node. */
   stranger(to: NodeId): Refusal {
-    return new Refusal(`send: to is ${to}; the nodes are ${this.names}`);
+    return new Refusal(`send: to is ${to}; the nodes are ${this.nodeListText}`);
   }
 
-  private get names(): string {
+  private get nodeListText(): string {
     return this.nodes.map(({ id }) => id).join(", ");
   }
 
@@ -84,20 +84,20 @@ export class Cluster<Node extends SimulatedNode> {
     node.up = true;
     if (node.plays) return this.scripts.start(node, node.plays);
     node.openOperation = -1;
-    this.handle(node, { kind: "start", saved: node.disk.holds }, true);
+    this.runHandler(node, { kind: "start", saved: node.disk.holds }, true);
     this.sharedParts.add(node.protocol!.name, node.state);
   }
 
   /** @param checkMutation whether to check that the handler does not change the message, and stores only plain data */
   deliver(node: Node, arrival: Arrival, checkMutation = false): void {
     this.recording.counts.delivered += 1;
-    if (node.protocol) this.handle(node, arrival, checkMutation);
+    if (node.protocol) this.runHandler(node, arrival, checkMutation);
     else this.scripts.deliver(node, arrival);
   }
 
   fire(node: Node, firing: TimerInput): void {
     this.recording.counts.timers += 1;
-    this.handle(node, firing, false);
+    this.runHandler(node, firing, false);
   }
 
   /** Resumes a script whose sleep or timeout has expired. */
@@ -118,7 +118,7 @@ export class Cluster<Node extends SimulatedNode> {
   }
 
   /** Runs one handler, records it, and carries out its effects. */
-  private handle(
+  private runHandler(
     node: Node,
     input: TimerInput | Arrival | Extract<Input, { kind: "start" }>,
     checkMutation: boolean,
@@ -191,7 +191,7 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   }
 
   /** Passes an effect to the watcher before it is applied. The watcher may crash the node at that point. */
-  private show(effect: Effect): void {
+  private notifyWatcher(effect: Effect): void {
     const crash = this.left > 0 ? this.watcher!.interrupts(effect, this.crash === undefined) : undefined;
     if (crash === undefined) return;
     this.crash = crash;
@@ -199,22 +199,22 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   }
 
   send(to: NodeId, message: Data): void {
-    if (this.watcher) this.show({ kind: "send", to, message });
+    if (this.watcher) this.notifyWatcher({ kind: "send", to, message });
     if (this.left-- > 0) this.scheduler.send(this.node, to, message);
   }
 
   setTimer(timer: string, minMs: Millis, maxMs: Millis): void {
-    if (this.watcher) this.show({ kind: "setTimer", timer, minMs, maxMs });
+    if (this.watcher) this.notifyWatcher({ kind: "setTimer", timer, minMs, maxMs });
     if (this.left-- > 0) this.scheduler.setTimer(this.node, timer, minMs, maxMs);
   }
 
   cancelTimer(timer: string): void {
-    if (this.watcher) this.show({ kind: "cancelTimer", timer });
+    if (this.watcher) this.notifyWatcher({ kind: "cancelTimer", timer });
     if (this.left-- > 0) this.scheduler.cancelTimer(this.node, timer);
   }
 
   save(saved: Data): void {
-    if (this.watcher) this.show({ kind: "save", saved });
+    if (this.watcher) this.notifyWatcher({ kind: "save", saved });
     if (this.left-- <= 0) return;
     const { node, recording } = this;
     recording.counts.saves += 1;
@@ -225,14 +225,14 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   }
 
   invoke(operation: Data): void {
-    if (this.watcher) this.show({ kind: "invoke", operation });
+    if (this.watcher) this.notifyWatcher({ kind: "invoke", operation });
     if (this.left-- <= 0) return;
     const { node } = this;
     node.openOperation = this.recording.invoke(this.scheduler.now, node.id, operation);
   }
 
   complete(result: Data): void {
-    if (this.watcher) this.show({ kind: "complete", result });
+    if (this.watcher) this.notifyWatcher({ kind: "complete", result });
     if (this.left-- <= 0) return;
     const { node } = this;
     if (node.openOperation < 0) throw new Refusal("complete: no operation of this node is open; call invoke first");

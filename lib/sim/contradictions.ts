@@ -28,7 +28,7 @@ export function checkContradictions(
       throw new OptionError(
         `${path}.${reservation.field}`,
         reservation.value,
-        `different from ${conflictingPath}, because ${reservation.allowed}`,
+        `different from ${conflictingPath}, because ${reservation.ruleText}`,
       );
     }
     for (const key of reservation?.keys ?? []) pathByKey.set(key, path);
@@ -83,7 +83,7 @@ interface Reservation {
   readonly field: string;
   readonly value: unknown;
   /** The rule that a second claim would break, as text for the error. */
-  readonly allowed: string;
+  readonly ruleText: string;
 }
 
 function reservationOf(fault: Fault): Reservation | undefined {
@@ -98,7 +98,7 @@ function reservationOf(fault: Fault): Reservation | undefined {
         keys: [`crash ${node} ${event}`],
         field: "event",
         value: event,
-        allowed: `${node} can crash only once in an event`,
+        ruleText: `${node} can crash only once in an event`,
       };
     }
     case "clock": {
@@ -107,7 +107,7 @@ function reservationOf(fault: Fault): Reservation | undefined {
         keys: [`clock ${node} ${atMs}`],
         field: "atMs",
         value: atMs,
-        allowed: `${node}'s clock can change only once at a time`,
+        ruleText: `${node}'s clock can change only once at a time`,
       };
     }
     default:
@@ -121,5 +121,5 @@ function messageReservation(fault: MessageFault): Reservation {
   const inFlightKind = "atMs" in fault && fault.atMs !== undefined ? `${kind} at ${fault.atMs}` : undefined;
   const reservedKinds = inFlightKind ? [inFlightKind] : kind === "drop" ? ["delay", "duplicate"] : [kind];
   const keys = reservedKinds.map((reservedKind) => `${reservedKind} ${from}->${to} ${nth} ${message}`);
-  return { keys, field: "nth", value: nth, allowed: `a message from ${from} to ${to} can have only one such fault` };
+  return { keys, field: "nth", value: nth, ruleText: `a message from ${from} to ${to} can have only one such fault` };
 }

@@ -26,7 +26,7 @@ export interface Scope {
 }
 
 /** A random schedule within the bounds. A fault that would contradict an earlier one is omitted. */
-export function drawnFaults(bounds: FaultBounds, scope: Scope): readonly Fault[] {
+export function randomFaultsWithinBounds(bounds: FaultBounds, scope: Scope): readonly Fault[] {
   const random = createRandom(scope.seed, "faults within bounds");
   return [...randomCrashes(random, bounds, scope), ...randomMessageFaults(random, bounds, scope)];
 }
@@ -86,17 +86,17 @@ function logUniformMs(random: Random, maxMs: Millis): Millis {
 
 /** The remaining budget of a bound. */
 class Budget {
-  private readonly left: Map<NodeId, number> | number;
-  private taken = 0;
+  private readonly remaining: Map<NodeId, number> | number;
+  private usedCount = 0;
 
   constructor(bound: Bound = 0) {
-    this.left = typeof bound === "number" ? bound : new Map(Object.entries(bound));
+    this.remaining = typeof bound === "number" ? bound : new Map(Object.entries(bound));
   }
 
   /** Takes one from the node's budget. Returns false if none is left. */
   take(node: NodeId): boolean {
-    const { left: remaining } = this;
-    if (typeof remaining === "number") return this.taken++ < remaining;
+    const { remaining } = this;
+    if (typeof remaining === "number") return this.usedCount++ < remaining;
     const count = remaining.get(node) ?? 0;
     remaining.set(node, count - 1);
     return count > 0;

@@ -16,10 +16,10 @@ import { Gate } from "./gate";
 import { WatchedRun } from "./watched-run";
 import type { CheckedOptions } from "./options";
 import { Properties, SimulatedWorld } from "./properties";
-import type { Broken } from "./properties";
+import type { BrokenProperty } from "./properties";
 import { Recording } from "./recording";
 import type { Scheduler, StepCrash } from "./scheduler";
-import { TimedNode, isWatched, Boot, Delivery, TimerFiring } from "./timed-node";
+import { TimedNode, shouldCheckMutation, Boot, Delivery, TimerFiring } from "./timed-node";
 import type { Link } from "./link";
 import { messageBytes } from "./link";
 import { noticeInterrupt } from "../step/interrupt";
@@ -31,7 +31,7 @@ import { noticeInterrupt } from "../step/interrupt";
 export type Ending = "until" | "quiet" | "time" | "events" | "failure" | "violation";
 
 /** A property that failed. */
-export interface Violation extends Broken {
+export interface Violation extends BrokenProperty {
   readonly atMs: Millis;
 }
 
@@ -53,18 +53,18 @@ export class Engine implements Scheduler<TimedNode> {
   private readonly queue = new EventQueue();
   private readonly network: Network;
   /** The adversary's view of the run, if there is an adversary. */
-  private readonly watched: WatchedRun | undefined;
+  private readonly watchedRun: WatchedRun | undefined;
   /** Holds back the events of paused and slow nodes. */
   private readonly gate: Gate;
   private readonly until: { readonly name: string; holds(world: World): boolean } | undefined;
   private readonly countsBytes: boolean;
   /** Whether properties are checked: only after every node's first boot, and only if there are any. */
-  private judges = false;
-  private messageIds = 0;
-  private sinceMs: Millis = 0;
-  private eventsSince = 0;
+  private checksProperties = false;
+  private lastMessageId = 0;
+  private lastCheckMs: Millis = 0;
+  private eventsAtLastCheck = 0;
   /** The number of events at the current instant, counted in units of `eventsPerProgressCheck`. */
-  private eventsAtOnce = 0;
+  private eventsThisInstant = 0;
 
   constructor(readonly options: CheckedOptions) {
     const { protocols, clients, seed, until } = options;
@@ -76,7 +76,7 @@ export class Engine implements Scheduler<TimedNode> {
     this.cluster = new Cluster(nodes, this.recording, this, seed);
     this.network = new Network(options, (name) => this.cluster.find(name));
     this.faults = new FaultDriver(this.cluster, this.network, this.queue);
-    this.watched = options.adversary && new WatchedRun(options, this.cluster, this.faults, this.queue);
+    this.watchedRun = options.adversary && new WatchedRun(options, this.cluster, this.faults, this.queue);
     this.gate = new Gate(this.queue, this);
     this.until = until && { name: "until", holds: until };
     const world = new SimulatedWorld(this.cluster, this);
@@ -93,7 +93,7 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** Runs to the end and returns why it ended. */
   run(): Ending {
-    const { queue, watched: watchedRun } = this;
+    const { queue, watchedRun } = this;
     for (const fault of this.options.faults) this.faults.add(fault);
     watchedRun?.begin(this.options.adversary!);
     for (const node of this.cluster.nodes) node.boot = queue.add(0, new Boot(node));
@@ -108,9 +108,9 @@ export class Engine implements Scheduler<TimedNode> {
       }
       const event = queue.take();
       if (event === undefined) continue;
-      if (++this.events - this.eventsSince >= eventsPerProgressCheck) this.checkProgress();
-      this.happen(event);
-      if (this.judges && this.why === undefined) this.judge();
+      if (++this.events - this.eventsAtLastCheck >= eventsPerProgressCheck) this.checkProgress();
+      this.dispatch(event);
+      if (this.checksProperties && this.why === undefined) this.checkProperties();
       if (this.events >= maxEvents && this.why === undefined) this.why = "events";
     }
     this.faults.noteMissed(untilMs, this.why === "time" || this.why === "quiet");
@@ -127,19 +127,19 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** A protocol whose messages take no time can send them for ever without time passing. */
   private checkProgress(): void {
-    this.eventsAtOnce = this.now === this.sinceMs ? this.eventsAtOnce + eventsPerProgressCheck : 0;
-    if (this.eventsAtOnce >= maxEventsPerInstant) {
+    this.eventsThisInstant = this.now === this.lastCheckMs ? this.eventsThisInstant + eventsPerProgressCheck : 0;
+    if (this.eventsThisInstant >= maxEventsPerInstant) {
       this.why = "events";
       this.recording.notes.push(`${maxEventsPerInstant} events happened at ${this.now} ms without any time passing`);
     }
-    this.sinceMs = this.now;
-    this.eventsSince = this.events;
+    this.lastCheckMs = this.now;
+    this.eventsAtLastCheck = this.events;
   }
 
   /** The warning for a run that was cut off because time stopped advancing, rather than by the user's `maxEvents`. */
   get timeStopped(): string | undefined {
     const isCutOff =
-      this.eventsAtOnce >= maxEventsPerInstant || (this.eventsAtOnce > 0 && this.events === maxEventsPerInstant);
+      this.eventsThisInstant >= maxEventsPerInstant || (this.eventsThisInstant > 0 && this.events === maxEventsPerInstant);
     if (this.why !== "events" || !isCutOff || this.cluster.recorder.input === undefined) return undefined;
     return (
       `Time never advances beyond ${this.now} ms, so nothing later was simulated. The last event was ${this.cluster.recorder.handler}. ` +
@@ -148,7 +148,7 @@ export class Engine implements Scheduler<TimedNode> {
   }
 
   /** Checks the properties and the `until` condition, either of which may end the run. */
-  private judge(): void {
+  private checkProperties(): void {
     const violation = this.properties.judge();
     if (violation) {
       this.violation = { ...violation, atMs: this.now };
@@ -157,7 +157,7 @@ export class Engine implements Scheduler<TimedNode> {
     } else if (this.until && this.properties.ask(this.until)) this.why = "until";
   }
 
-  private happen(event: QueuedEvent): void {
+  private dispatch(event: QueuedEvent): void {
     // The two most common events. `instanceof` is faster than reading a field that many classes have.
     if (event instanceof Delivery) {
       const { node } = event;
@@ -166,10 +166,10 @@ export class Engine implements Scheduler<TimedNode> {
     } else if (event instanceof TimerFiring) {
       const { node } = event;
       if (!node.gated || this.gate.admits(node, event)) this.fire(event);
-    } else this.happenSeldom(event);
+    } else this.dispatchRareEvent(event);
   }
 
-  private happenSeldom(event: Exclude<QueuedEvent, Delivery | TimerFiring>): void {
+  private dispatchRareEvent(event: Exclude<QueuedEvent, Delivery | TimerFiring>): void {
     switch (event.kind) {
       case "late":
         return this.gate.late(event);
@@ -182,11 +182,11 @@ export class Engine implements Scheduler<TimedNode> {
       case "loss":
         return this.lose(event.delivery, "drop");
       case "copying":
-        return this.copy(event.delivery, event.copyArrivesMs, event.copyLostAtMs);
+        return this.duplicate(event.delivery, event.copyArrivesMs, event.copyLostAtMs);
       case "begin":
         // This is only a marker, and does not count as an event.
         this.events -= 1;
-        this.judges = this.options.properties.length > 0 || this.until !== undefined;
+        this.checksProperties = this.options.properties.length > 0 || this.until !== undefined;
     }
   }
 
@@ -199,7 +199,7 @@ export class Engine implements Scheduler<TimedNode> {
   deliver(node: TimedNode, delivery: Delivery): void {
     const isCut = delivery.link.cuts > 0;
     if (isCut || !node.up) return this.lose(delivery, isCut ? "cut" : "down");
-    this.cluster.deliver(node, delivery, node.protocol !== undefined && isWatched(node, delivery.message));
+    this.cluster.deliver(node, delivery, node.protocol !== undefined && shouldCheckMutation(node, delivery.message));
   }
 
   fire(firing: TimerFiring): void {
@@ -243,7 +243,7 @@ export class Engine implements Scheduler<TimedNode> {
     const link = node.links.get(to) ?? this.linkTo(node, to);
     const { recording, queue } = this;
     const { nowMs } = queue;
-    const delivery = new Delivery(node.id, message, ++this.messageIds, link);
+    const delivery = new Delivery(node.id, message, ++this.lastMessageId, link);
     recording.counts.sent += 1;
     if (recording.on) recording.columns.send(nowMs, node.index, link.to.index, delivery.id, message);
     let bytes = 0;
@@ -251,8 +251,8 @@ export class Engine implements Scheduler<TimedNode> {
     const { arrivesMs, copyArrivesMs, corrupt, lostBy, lostAtMs, lateCopies } = link.send(nowMs, message, bytes);
     if (link.cuts > 0) return this.lose(delivery, "cut");
     if (arrivesMs < 0) this.lose(delivery, lostBy);
-    else this.expect(corrupt ? this.corrupted(delivery) : delivery, arrivesMs, lostAtMs);
-    if (copyArrivesMs >= 0) this.copy(delivery, copyArrivesMs, lostAtMs);
+    else this.scheduleArrival(corrupt ? this.corruptDelivery(delivery) : delivery, arrivesMs, lostAtMs);
+    if (copyArrivesMs >= 0) this.duplicate(delivery, copyArrivesMs, lostAtMs);
     for (const copy of lateCopies) queue.add(copy.madeMs, new Copying(delivery, copy.arrivesMs, lostAtMs));
   }
 
@@ -263,20 +263,20 @@ export class Engine implements Scheduler<TimedNode> {
   }
 
   /** Schedules a message's delivery, or its loss if that comes first. */
-  private expect(delivery: Delivery, arrivesMs: Millis, lostAtMs: Millis): void {
+  private scheduleArrival(delivery: Delivery, arrivesMs: Millis, lostAtMs: Millis): void {
     if (arrivesMs <= lostAtMs) this.queue.add(arrivesMs, delivery);
     else this.queue.add(Math.max(this.now, lostAtMs), new Loss(delivery));
   }
 
-  private copy(delivery: Delivery, arrivesMs: Millis, lostAtMs: Millis): void {
+  private duplicate(delivery: Delivery, arrivesMs: Millis, lostAtMs: Millis): void {
     const { recording, now: at } = this;
     const { id, from, link } = delivery;
     recording.counts.duplicated += 1;
     recording.add({ kind: "duplicate", at, id, from, to: link.to.id });
-    this.expect(delivery, arrivesMs, lostAtMs);
+    this.scheduleArrival(delivery, arrivesMs, lostAtMs);
   }
 
-  private corrupted({ from, message, id, link }: Delivery): Delivery {
+  private corruptDelivery({ from, message, id, link }: Delivery): Delivery {
     this.recording.counts.corrupted += 1;
     this.recording.add({ kind: "corrupt", at: this.now, id, from, to: link.to.id });
     return new Delivery(from, link.corrupted(message), id, link);

@@ -26,7 +26,7 @@ export class Wake {
 }
 
 /** The delayed handling of a message or timer by a slow node. */
-export class Late {
+export class DelayedHandling {
   readonly kind = "late";
   constructor(
     /** The delayed message or timer. */
@@ -50,7 +50,7 @@ export class Begin {
   readonly kind = "begin";
 }
 
-export type QueuedEvent = Delivery | Loss | Copying | TimerFiring | Boot | Wake | Late | FaultChange | Begin;
+export type QueuedEvent = Delivery | Loss | Copying | TimerFiring | Boot | Wake | DelayedHandling | FaultChange | Begin;
 
 /** The in-flight message that an event carries, if any. */
 function messageIn(event: QueuedEvent): Delivery | undefined {
@@ -64,9 +64,9 @@ export class EventQueue {
   nowMs: Millis = 0;
   private readonly heap = new EventHeap();
   private readonly events: (QueuedEvent | undefined)[] = [];
-  private readonly free: number[] = [];
+  private readonly freeSlots: number[] = [];
   /** How many slots in the heap were cancelled. */
-  private cancelled = 0;
+  private cancelledCount = 0;
 
   /** The time of the next event, which may have been cancelled; Infinity if there is none. */
   get nextTime(): number {
@@ -75,12 +75,12 @@ export class EventQueue {
 
   /** Whether no events remain, apart from cancelled ones. */
   get isEmpty(): boolean {
-    return this.heap.length === this.cancelled;
+    return this.heap.length === this.cancelledCount;
   }
 
   /** Schedules an event. Returns its slot, for `cancel`. */
   add(atMs: Millis, event: QueuedEvent): number {
-    const slot = this.free.pop() ?? this.events.length;
+    const slot = this.freeSlots.pop() ?? this.events.length;
     this.events[slot] = event;
     this.heap.push(atMs, slot);
     return slot;
@@ -88,16 +88,16 @@ export class EventQueue {
 
   /** Schedules an event ahead of those that `add` schedules for the same time. A lower `rank` (from 0) goes first. */
   addFirst(atMs: Millis, event: QueuedEvent, rank: number): void {
-    const slot = this.free.pop() ?? this.events.length;
+    const slot = this.freeSlots.pop() ?? this.events.length;
     this.events[slot] = event;
     this.heap.pushAs(atMs, slot, Number.MIN_SAFE_INTEGER + rank);
   }
 
   cancel(slot: number): void {
     this.events[slot] = undefined;
-    this.cancelled += 1;
+    this.cancelledCount += 1;
     // A timer that is reset on every message must not fill the heap with cancelled entries.
-    if (this.cancelled > 4096 && this.cancelled * 2 > this.heap.length) this.compact();
+    if (this.cancelledCount > 4096 && this.cancelledCount * 2 > this.heap.length) this.compact();
   }
 
   /** Removes the next event and advances time. If it was cancelled, returns undefined, and no time passes. */
@@ -105,9 +105,9 @@ export class EventQueue {
     const atMs = this.heap.nextTime;
     const slot = this.heap.pop();
     const event = this.events[slot];
-    this.free.push(slot);
+    this.freeSlots.push(slot);
     if (event === undefined) {
-      this.cancelled -= 1;
+      this.cancelledCount -= 1;
       return undefined;
     }
     this.events[slot] = undefined;
@@ -129,10 +129,10 @@ export class EventQueue {
   private compact(): void {
     this.heap.retain((slot) => {
       if (this.events[slot] !== undefined) return true;
-      this.free.push(slot);
+      this.freeSlots.push(slot);
       return false;
     });
-    this.cancelled = 0;
+    this.cancelledCount = 0;
   }
 }
 
@@ -150,7 +150,7 @@ export class EventHeap {
   private slots = new Int32Array(64);
   /** Each slot's insertion sequence number. */
   private sequences = new Float64Array(64);
-  private pushed = 0;
+  private nextSequence = 0;
 
   /** The time of the next event; Infinity where there is none. */
   get nextTime(): number {
@@ -161,7 +161,7 @@ export class EventHeap {
   push(time: number, slot: number): void {
     if (this.length === this.times.length || slot >= this.sequences.length) this.grow(slot);
     const { times, slots } = this;
-    this.sequences[slot] = this.pushed++;
+    this.sequences[slot] = this.nextSequence++;
     let hole = this.length++;
     while (hole > 0) {
       const parent = (hole - 1) >> 2;
@@ -197,7 +197,7 @@ export class EventHeap {
   pop(): number {
     const first = this.slots[0]!;
     const last = --this.length;
-    this.sink(0, this.times[last]!, this.slots[last]!);
+    this.siftDown(0, this.times[last]!, this.slots[last]!);
     return first;
   }
 
@@ -218,11 +218,11 @@ export class EventHeap {
       retainedCount += 1;
     }
     this.length = retainedCount;
-    for (let hole = (retainedCount - 2) >> 2; hole >= 0; hole--) this.sink(hole, times[hole]!, slots[hole]!);
+    for (let hole = (retainedCount - 2) >> 2; hole >= 0; hole--) this.siftDown(hole, times[hole]!, slots[hole]!);
   }
 
   /** Sifts an entry down from the index `from`. */
-  private sink(from: number, time: number, slot: number): void {
+  private siftDown(from: number, time: number, slot: number): void {
     const { times, slots, sequences, length } = this;
     let hole = from;
     for (;;) {
@@ -234,22 +234,22 @@ export class EventHeap {
         const second = times[first + 1]!;
         const third = times[first + 2]!;
         const fourth = times[first + 3]!;
-        if (second < bestTime || (second === bestTime && this.isEarlier(first + 1, best))) {
+        if (second < bestTime || (second === bestTime && this.hasLowerSequence(first + 1, best))) {
           best = first + 1;
           bestTime = second;
         }
-        if (third < bestTime || (third === bestTime && this.isEarlier(first + 2, best))) {
+        if (third < bestTime || (third === bestTime && this.hasLowerSequence(first + 2, best))) {
           best = first + 2;
           bestTime = third;
         }
-        if (fourth < bestTime || (fourth === bestTime && this.isEarlier(first + 3, best))) {
+        if (fourth < bestTime || (fourth === bestTime && this.hasLowerSequence(first + 3, best))) {
           best = first + 3;
           bestTime = fourth;
         }
       } else {
         for (let child = first + 1; child < length; child++) {
           const childTime = times[child]!;
-          if (childTime > bestTime || (childTime === bestTime && !this.isEarlier(child, best))) continue;
+          if (childTime > bestTime || (childTime === bestTime && !this.hasLowerSequence(child, best))) continue;
           best = child;
           bestTime = childTime;
         }
@@ -263,7 +263,7 @@ export class EventHeap {
     slots[hole] = slot;
   }
 
-  private isEarlier(left: number, right: number): boolean {
+  private hasLowerSequence(left: number, right: number): boolean {
     return this.sequences[this.slots[left]!]! < this.sequences[this.slots[right]!]!;
   }
 

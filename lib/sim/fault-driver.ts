@@ -33,10 +33,10 @@ export class FaultDriver {
   /** The schedule so far. */
   private readonly faults: Fault[] = [];
   /** The end times that `endAt` has given to open-ended faults. */
-  private readonly ends = new Map<Fault, Millis>();
-  private readonly inStep: CrashInStepFault[] = [];
+  private readonly endTimes = new Map<Fault, Millis>();
+  private readonly stepCrashes: CrashInStepFault[] = [];
   /** The node on which each fault began. The fault ends on the same node, even if its role has moved. */
-  private readonly held = new Map<Fault, TimedNode>();
+  private readonly nodeByFault = new Map<Fault, TimedNode>();
   private readonly links: LinkFaults;
 
   constructor(
@@ -60,7 +60,7 @@ export class FaultDriver {
   /** Schedules a fault. Faults run before other events of the same time, in the order in which they were added. */
   add(fault: Fault): void {
     const rank = 2 * (this.faults.push(fault) - 1);
-    if (fault.kind === "crashInStep") this.inStep.push(fault);
+    if (fault.kind === "crashInStep") this.stepCrashes.push(fault);
     if (!("atMs" in fault)) return;
     this.queue.addFirst(fault.atMs, new FaultChange(fault, true), rank);
     const end = endTimeOf(fault);
@@ -80,13 +80,13 @@ export class FaultDriver {
   }
 
   endAt(fault: Fault, atMs: Millis): void {
-    this.ends.set(fault, atMs);
+    this.endTimes.set(fault, atMs);
     this.queue.addFirst(atMs, new FaultChange(fault, false), 2 * this.faults.indexOf(fault) + 1);
   }
 
   /** The fault with the end time that `endAt` has set, if any. */
   withEnd<F extends Fault>(fault: F): F {
-    const endMs = this.ends.get(fault);
+    const endMs = this.endTimes.get(fault);
     return endMs === undefined ? fault : { ...fault, [fault.kind === "crash" ? "restartAtMs" : "healAtMs"]: endMs };
   }
 
@@ -127,12 +127,12 @@ export class FaultDriver {
     const { notes } = this.cluster.recording;
     for (const fault of this.all) {
       const isLate = "atMs" in fault && fault.atMs !== undefined && fault.atMs > untilMs;
-      const reason = isLate ? `the run ends at ${untilMs} ms` : ranToCompletion ? this.whatIsMissing(fault) : undefined;
+      const reason = isLate ? `the run ends at ${untilMs} ms` : ranToCompletion ? this.whyNeverTriggered(fault) : undefined;
       if (reason !== undefined) notes.push(`${faultText(fault)} never began: ${reason}`);
     }
   }
 
-  private whatIsMissing(fault: Fault): string | undefined {
+  private whyNeverTriggered(fault: Fault): string | undefined {
     if (fault.kind === "crashInStep") {
       const { steps } = this.cluster.node(fault.node);
       return steps < fault.event ? `${fault.node} handled only ${counted(steps, "event")}` : undefined;
@@ -153,8 +153,8 @@ export class FaultDriver {
 
   private begin(fault: NodeFault): void {
     const node = this.cluster.nodeOrRole(fault.node);
-    if (!node) return this.links.noteAbsence(fault, fault.node);
-    this.held.set(fault, node);
+    if (!node) return this.links.noteMissingRole(fault, fault.node);
+    this.nodeByFault.set(fault, node);
     switch (fault.kind) {
       case "crash":
         // A crash before the first boot cancels that boot. A node that has already crashed is left alone.
@@ -162,27 +162,27 @@ export class FaultDriver {
       case "pause":
         node.pausedBy.add(fault);
         node.gated = true;
-        if (node.pausedBy.size === 1) this.tellNode(node, "pause");
+        if (node.pausedBy.size === 1) this.recordPauseChange(node, "pause");
         return;
       case "slow":
         node.delayMs += fault.delayMs ?? 0;
         node.busyMs += fault.busyMs ?? 0;
         node.gated = true;
-        return this.tellCondition(node, describeSlowness(fault));
+        return this.recordCondition(node, describeSlowness(fault));
       case "loseSaves":
         node.disk.losing += 1;
-        return this.tellCondition(node, "loses everything that it saves");
+        return this.recordCondition(node, "loses everything that it saves");
       case "tearSaves":
         node.disk.tearing += 1;
-        return this.tellCondition(node, "saves only the first half of its data");
+        return this.recordCondition(node, "saves only the first half of its data");
       case "clock":
         node.clock.change(this.queue.nowMs, fault);
-        return this.tellCondition(node, describeClock(fault));
+        return this.recordCondition(node, describeClock(fault));
     }
   }
 
   private end(fault: NodeFault): void {
-    const node = this.held.get(fault);
+    const node = this.nodeByFault.get(fault);
     if (!node) return;
     switch (fault.kind) {
       case "crash":
@@ -190,28 +190,28 @@ export class FaultDriver {
       case "pause":
         // A crash has ended the pause already.
         if (!node.pausedBy.delete(fault) || node.pausedBy.size > 0) return;
-        this.tellNode(node, "resume");
+        this.recordPauseChange(node, "resume");
         this.links.beforeResume(node);
         return resume(this.queue, node);
       case "slow":
         node.delayMs -= fault.delayMs ?? 0;
         node.busyMs -= fault.busyMs ?? 0;
-        return this.tellCondition(node, "is back to normal speed");
+        return this.recordCondition(node, "is back to normal speed");
       case "loseSaves":
         node.disk.losing -= 1;
-        return this.tellCondition(node, "saves normally again");
+        return this.recordCondition(node, "saves normally again");
       case "tearSaves":
         node.disk.tearing -= 1;
-        return this.tellCondition(node, "saves normally again");
+        return this.recordCondition(node, "saves normally again");
       case "clock":
     }
   }
 
-  private tellNode(node: TimedNode, kind: "pause" | "resume"): void {
+  private recordPauseChange(node: TimedNode, kind: "pause" | "resume"): void {
     this.cluster.recording.add({ kind, at: this.queue.nowMs, node: node.id });
   }
 
-  private tellCondition(node: TimedNode, description: string): void {
+  private recordCondition(node: TimedNode, description: string): void {
     this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: description });
   }
 
@@ -222,8 +222,8 @@ export class FaultDriver {
 
   /** The crash scheduled within the node's next step, if any. */
   crashWithin(node: TimedNode): CrashInStepFault | undefined {
-    if (this.inStep.length === 0) return undefined;
-    return this.inStep.find((fault) => fault.node === node.id && fault.event === node.steps);
+    if (this.stepCrashes.length === 0) return undefined;
+    return this.stepCrashes.find((fault) => fault.node === node.id && fault.event === node.steps);
   }
 }
 
@@ -264,11 +264,11 @@ const releasedMessageRank = 1_000_000_000;
 /** Faults of links: cuts, partitions, and links that are held or behave differently for a while. */
 class LinkFaults {
   waiting: Delivery[] = [];
-  private released = 0;
+  private releasedCount = 0;
   private readonly resumedAtMs = new Map<TimedNode, Millis>();
   /** The links on which each fault began. The fault ends on the same links, even if roles have moved. */
   private readonly cuts = new Map<Fault, Cut>();
-  private readonly changed = new Map<Fault, readonly Link<TimedNode>[]>();
+  private readonly linksByFault = new Map<Fault, readonly Link<TimedNode>[]>();
 
   constructor(
     private readonly faults: readonly Fault[],
@@ -281,29 +281,29 @@ class LinkFaults {
     const cut =
       fault.kind === "partition"
         ? this.partition(fault)
-        : { links: this.between(this.named(fault, fault.from), this.named(fault, fault.to)) };
+        : { links: this.linksBetween(this.resolveNodes(fault, fault.from), this.resolveNodes(fault, fault.to)) };
     for (const link of cut.links) link.cuts += 1;
     if (cut.links.length === 0) this.cluster.recording.notes.push(`${faultText(fault)} had no effect: it cut no link`);
     this.cuts.set(fault, cut);
-    this.tell(fault, "cut", cut);
+    this.recordCutChange(fault, "cut", cut);
   }
 
   heal(fault: PartitionFault | CutFault): void {
     const cut = this.cuts.get(fault)!;
     for (const link of cut.links) link.cuts -= 1;
-    this.tell(fault, "heal", cut);
+    this.recordCutChange(fault, "heal", cut);
   }
 
   hold(fault: HoldFault): void {
-    const links = this.between(this.named(fault, fault.from), this.named(fault, fault.to));
+    const links = this.linksBetween(this.resolveNodes(fault, fault.from), this.resolveNodes(fault, fault.to));
     for (const link of links) link.holds += 1;
-    this.changed.set(fault, links);
-    this.tellReceivers(links, (senders) => `has to wait for messages from ${senders}`);
+    this.linksByFault.set(fault, links);
+    this.recordAtReceivers(links, (senders) => `has to wait for messages from ${senders}`);
   }
 
   release(fault: HoldFault): void {
     const { queue, waiting } = this;
-    const links = this.changed.get(fault)!;
+    const links = this.linksByFault.get(fault)!;
     for (const link of links) link.holds -= 1;
     this.waiting = waiting.filter(({ link }) => link.holds > 0);
     for (const delivery of waiting) {
@@ -312,9 +312,9 @@ class LinkFaults {
       // A released message must not overtake those queued at a paused node.
       if (node.pausedBy.size > 0) node.waiting.push(delivery);
       else if (this.resumedAtMs.get(node) === queue.nowMs) queue.add(queue.nowMs, delivery);
-      else queue.addFirst(queue.nowMs, delivery, releasedMessageRank + this.released++);
+      else queue.addFirst(queue.nowMs, delivery, releasedMessageRank + this.releasedCount++);
     }
-    this.tellReceivers(links, (senders) => `gets messages from ${senders} again`);
+    this.recordAtReceivers(links, (senders) => `gets messages from ${senders} again`);
   }
 
   /** Moves the paused node's queued messages from held links to the front of the held messages, to preserve order. */
@@ -328,7 +328,7 @@ class LinkFaults {
     this.waiting = held.concat(this.waiting);
   }
 
-  private tellReceivers(links: readonly Link<TimedNode>[], describe: (senders: string) => string): void {
+  private recordAtReceivers(links: readonly Link<TimedNode>[], describe: (senders: string) => string): void {
     const { recording } = this.cluster;
     if (!recording.on) return;
     for (const node of new Set(links.map(({ to }) => to))) {
@@ -338,24 +338,24 @@ class LinkFaults {
   }
 
   change(fault: LinkFault): void {
-    const links = this.between(this.named(fault, fault.from), this.named(fault, fault.to));
+    const links = this.linksBetween(this.resolveNodes(fault, fault.from), this.resolveNodes(fault, fault.to));
     for (const link of links) link.override(fault.options);
-    this.changed.set(fault, links);
+    this.linksByFault.set(fault, links);
   }
 
   restore(fault: LinkFault): void {
-    for (const link of this.changed.get(fault)!) link.restore(fault.options);
+    for (const link of this.linksByFault.get(fault)!) link.restore(fault.options);
   }
 
   /** Nodes with a protocol that are in no group form one more group. */
   private partition(fault: PartitionFault): Cut {
-    const groups = fault.groups.map((group) => this.named(fault, group)).filter((group) => group.length > 0);
+    const groups = fault.groups.map((group) => this.resolveNodes(fault, group)).filter((group) => group.length > 0);
     const groupedNodes = new Set(groups.flat());
     const ungroupedNodes = this.cluster.nodes.filter((node) => node.protocol && !groupedNodes.has(node));
-    if (groups.length > 1) this.noteForgotten(fault, ungroupedNodes, groupedNodes);
+    if (groups.length > 1) this.noteUngroupedClients(fault, ungroupedNodes, groupedNodes);
     const allGroups = ungroupedNodes.length > 0 ? [...groups, ungroupedNodes] : groups;
     const links = allGroups.flatMap((group) =>
-      allGroups.filter((other) => other !== group).flatMap((other) => this.between(group, other)),
+      allGroups.filter((other) => other !== group).flatMap((other) => this.linksBetween(group, other)),
     );
     return { links, groups: allGroups.map((group) => group.map((node) => node.id)) };
   }
@@ -364,7 +364,7 @@ class LinkFaults {
    * Adds a note if a partition lists only servers. Clients that run a protocol are then in no group and are cut off
    * too, which is seldom intended.
    */
-  private noteForgotten(
+  private noteUngroupedClients(
     fault: PartitionFault,
     ungroupedNodes: readonly TimedNode[],
     groupedNodes: ReadonlySet<TimedNode>,
@@ -384,24 +384,24 @@ class LinkFaults {
   }
 
   /** Resolves names and roles to distinct nodes. Adds a note for each role that no node has. */
-  private named(fault: Fault, names: readonly NodeId[]): readonly TimedNode[] {
+  private resolveNodes(fault: Fault, names: readonly NodeId[]): readonly TimedNode[] {
     const nodes = new Set<TimedNode>();
     for (const name of names) {
       const node = this.cluster.nodeOrRole(name);
       if (node) nodes.add(node);
-      else this.noteAbsence(fault, name);
+      else this.noteMissingRole(fault, name);
     }
     return [...nodes];
   }
 
-  private between(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link<TimedNode>[] {
+  private linksBetween(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link<TimedNode>[] {
     const { network } = this;
     return from.flatMap((sender) =>
       to.filter((receiver) => receiver !== sender).map((receiver) => network.link(sender, receiver.id)!),
     );
   }
 
-  private tell(fault: Fault, kind: "cut" | "heal", { links, groups }: Cut): void {
+  private recordCutChange(fault: Fault, kind: "cut" | "heal", { links, groups }: Cut): void {
     const { recording } = this.cluster;
     if (!recording.on || links.length === 0) return;
     const pairs = links.map(({ from, to }) => [from.id, to.id] as const);
@@ -415,7 +415,7 @@ class LinkFaults {
   }
 
   /** Notes that a fault named a role that no node had. */
-  noteAbsence(fault: Fault, role: NodeId): void {
+  noteMissingRole(fault: Fault, role: NodeId): void {
     const { notes } = this.cluster.recording;
     notes.push(`${faultText(fault)} had no effect: at ${this.queue.nowMs} ms there was no ${role}`);
   }

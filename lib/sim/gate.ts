@@ -1,5 +1,5 @@
 /** The gate between the simulator's event queue and a paused or slow node: delays its messages and timers, in order. */
-import { Late } from "./event-queue";
+import { DelayedHandling } from "./event-queue";
 import type { EventQueue } from "./event-queue";
 import type { TimedNode, Boot, Delivery, TimerFiring } from "./timed-node";
 
@@ -13,12 +13,12 @@ interface GateCallbacks {
 export class Gate {
   constructor(
     private readonly queue: EventQueue,
-    private readonly outcomes: GateCallbacks,
+    private readonly callbacks: GateCallbacks,
   ) {}
 
   /** Whether the node handles the event now. If not, the event is queued for later. */
   admits(node: TimedNode, event: Delivery | TimerFiring): boolean {
-    if (this.waits(node, event)) return false;
+    if (this.deferIfPaused(node, event)) return false;
     // A message that is lost because the node is down or cut off takes no service time.
     if (!node.up || (event.kind === "message" && event.link.cuts > 0)) return true;
     const { queue } = this;
@@ -28,28 +28,28 @@ export class Gate {
       return true;
     }
     node.caughtUpMs = handledMs;
-    const slot = queue.add(handledMs, new Late(event, node.incarnation));
+    const slot = queue.add(handledMs, new DelayedHandling(event, node.incarnation));
     if (event.kind === "timer") node.timers.set(event.timer, slot);
     return false;
   }
 
   /** Handles an event that a slow node had delayed. */
-  late({ what: event, incarnation }: Late): void {
+  late({ what: event, incarnation }: DelayedHandling): void {
     const { node } = event;
     if (incarnation !== node.incarnation) {
-      if (event.kind === "message") this.outcomes.lose(event, "down");
-    } else if (!this.waits(node, event)) {
-      if (event.kind === "message") this.outcomes.deliver(node, event);
-      else this.outcomes.fire(event);
+      if (event.kind === "message") this.callbacks.lose(event, "down");
+    } else if (!this.deferIfPaused(node, event)) {
+      if (event.kind === "message") this.callbacks.deliver(node, event);
+      else this.callbacks.fire(event);
     }
   }
 
   /** Whether the booting node is paused. If so, the boot is deferred until the node resumes. */
   isPaused(boot: Boot): boolean {
-    return this.waits(boot.node, boot);
+    return this.deferIfPaused(boot.node, boot);
   }
 
-  private waits(node: TimedNode, event: Delivery | TimerFiring | Boot): boolean {
+  private deferIfPaused(node: TimedNode, event: Delivery | TimerFiring | Boot): boolean {
     if (node.pausedBy.size === 0) return false;
     node.waiting.push(event);
     // The event has left the queue, and has no slot until the node resumes.

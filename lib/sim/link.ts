@@ -51,7 +51,7 @@ export class Link<Node extends SimulatedNode> {
   holds = 0;
   /** Whether the bandwidth is limited, so that `send` needs each message's size. */
   hasBandwidth = false;
-  private readonly fate: SendOutcome = {
+  private readonly outcome: SendOutcome = {
     arrivesMs: 0,
     copyArrivesMs: noArrival,
     corrupt: false,
@@ -61,16 +61,16 @@ export class Link<Node extends SimulatedNode> {
   };
   private readonly streams = new Map<StreamPurpose, Random>();
   private readonly overrides: LinkOptions[] = [];
-  private sample!: () => number;
-  private sampleCopy!: () => number;
-  private drawLoss!: () => number;
-  private drawDuplication!: () => number;
+  private sampleLatency!: () => number;
+  private sampleCopyLatency!: () => number;
+  private lossRandom!: () => number;
+  private duplicationRandom!: () => number;
   /** Whether only latency applies: the fast path. */
-  private simple = true;
-  private current!: Required<Omit<LinkOptions, "latencyMs">>;
+  private hasOnlyLatency = true;
+  private effectiveOptions!: Required<Omit<LinkOptions, "latencyMs">>;
   private latencyFactor = 1;
-  private sent = 0;
-  private readonly sentOfKind = new Map<string, number>();
+  private sentCount = 0;
+  private readonly sentCountByKind = new Map<string, number>();
   private lastArrivalMs = 0;
   /** When a link with limited bandwidth will have transmitted all earlier messages. */
   private freeAtMs = 0;
@@ -83,28 +83,28 @@ export class Link<Node extends SimulatedNode> {
     /** The scheduled faults of single messages on this link. */
     private readonly faults: readonly MessageFault[],
   ) {
-    this.compile();
+    this.resolveOptions();
   }
 
   /** The number of messages sent, in total or of one kind. Kinds are counted only if the link has message faults. */
   sentSoFar(kind?: string): number {
-    return kind === undefined ? this.sent : (this.sentOfKind.get(kind) ?? 0);
+    return kind === undefined ? this.sentCount : (this.sentCountByKind.get(kind) ?? 0);
   }
 
   /** Overrides the link's options until `restore` is called. */
   override(options: LinkOptions): void {
     this.overrides.push(options);
-    this.compile();
+    this.resolveOptions();
   }
 
   restore(options: LinkOptions): void {
     this.overrides.splice(this.overrides.indexOf(options), 1);
-    this.compile();
+    this.resolveOptions();
   }
 
   scaleLatency(factor: number): void {
     this.latencyFactor = factor;
-    this.compile();
+    this.resolveOptions();
   }
 
   private samplerOf(latency: Distribution, purpose: StreamPurpose): () => number {
@@ -113,11 +113,11 @@ export class Link<Node extends SimulatedNode> {
     return latencyFactor === 1 ? sample : () => latencyFactor * sample();
   }
 
-  private compile(): void {
+  private resolveOptions(): void {
     const merged: LinkOptions = Object.assign({}, this.options, ...this.overrides);
     const latency = distributionOf(merged.latencyMs ?? [5, 15]);
-    this.sample = this.samplerOf(latency, "latency");
-    this.current = {
+    this.sampleLatency = this.samplerOf(latency, "latency");
+    this.effectiveOptions = {
       loss: merged.loss ?? 0,
       duplication: merged.duplication ?? 0,
       corruption: merged.corruption ?? 0,
@@ -126,14 +126,14 @@ export class Link<Node extends SimulatedNode> {
       ordered: merged.ordered ?? false,
       bandwidthBytesPerMs: merged.bandwidthBytesPerMs ?? Infinity,
     };
-    const { loss, duplication, corruption, reordering, ordered, bandwidthBytesPerMs } = this.current;
-    if (loss > 0) this.drawLoss = this.stream("loss").next;
+    const { loss, duplication, corruption, reordering, ordered, bandwidthBytesPerMs } = this.effectiveOptions;
+    if (loss > 0) this.lossRandom = this.stream("loss").next;
     if (duplication > 0) {
-      this.drawDuplication = this.stream("duplication").next;
-      this.sampleCopy = this.samplerOf(latency, "copies");
+      this.duplicationRandom = this.stream("duplication").next;
+      this.sampleCopyLatency = this.samplerOf(latency, "copies");
     }
     this.hasBandwidth = bandwidthBytesPerMs < Infinity;
-    this.simple =
+    this.hasOnlyLatency =
       loss + duplication + corruption + reordering === 0 && !ordered && !this.hasBandwidth && this.faults.length === 0;
   }
 
@@ -153,28 +153,28 @@ export class Link<Node extends SimulatedNode> {
    * @param bytes the message's size, needed only if the bandwidth is limited
    */
   send(nowMs: number, message: Data, bytes: number): SendOutcome {
-    const { fate: outcome } = this;
-    this.sent += 1;
-    outcome.arrivesMs = nowMs + this.sample();
+    const { outcome } = this;
+    this.sentCount += 1;
+    outcome.arrivesMs = nowMs + this.sampleLatency();
     outcome.copyArrivesMs = noArrival;
     outcome.corrupt = false;
-    if (!this.simple) this.meddle(outcome, nowMs, message, bytes);
+    if (!this.hasOnlyLatency) this.applyImpairments(outcome, nowMs, message, bytes);
     return outcome;
   }
 
-  private meddle(outcome: SendOutcome, nowMs: number, message: Data, bytes: number): void {
-    const { loss, duplication, reordering, corruption, ordered } = this.current;
-    const isLost = loss > 0 && this.drawLoss() < loss;
+  private applyImpairments(outcome: SendOutcome, nowMs: number, message: Data, bytes: number): void {
+    const { loss, duplication, reordering, corruption, ordered } = this.effectiveOptions;
+    const isLost = loss > 0 && this.lossRandom() < loss;
     if (reordering > 0) {
       const random = this.stream("reordering");
-      const extraDelayMs = random.next() * this.current.reorderingMs;
+      const extraDelayMs = random.next() * this.effectiveOptions.reorderingMs;
       if (random.next() < reordering) outcome.arrivesMs += extraDelayMs;
     }
     outcome.corrupt = corruption > 0 && this.stream("corruption").next() < corruption;
     const waitsMs = this.hasBandwidth ? this.transmit(nowMs, bytes) : 0;
     outcome.arrivesMs += waitsMs;
-    if (duplication > 0 && this.drawDuplication() < duplication) {
-      outcome.copyArrivesMs = nowMs + waitsMs + this.sampleCopy();
+    if (duplication > 0 && this.duplicationRandom() < duplication) {
+      outcome.copyArrivesMs = nowMs + waitsMs + this.sampleCopyLatency();
     }
     outcome.lostBy = "loss";
     outcome.lostAtMs = Infinity;
@@ -188,21 +188,21 @@ export class Link<Node extends SimulatedNode> {
   /** A message's queueing and transmission delay. */
   private transmit(nowMs: number, bytes: number): number {
     const start = Math.max(nowMs, this.freeAtMs);
-    this.freeAtMs = start + bytes / this.current.bandwidthBytesPerMs;
+    this.freeAtMs = start + bytes / this.effectiveOptions.bandwidthBytesPerMs;
     return this.freeAtMs - nowMs;
   }
 
   private applyFaults(outcome: SendOutcome, nowMs: Millis, message: Data, originalArrivalMs: number): void {
     const kind = kindOf(message);
-    const countOfKind = (this.sentOfKind.get(kind) ?? 0) + 1;
-    this.sentOfKind.set(kind, countOfKind);
+    const countOfKind = (this.sentCountByKind.get(kind) ?? 0) + 1;
+    this.sentCountByKind.set(kind, countOfKind);
     for (const fault of this.faults) {
-      if (fault.message === undefined ? fault.nth !== this.sent : fault.message !== kind || fault.nth !== countOfKind)
+      if (fault.message === undefined ? fault.nth !== this.sentCount : fault.message !== kind || fault.nth !== countOfKind)
         continue;
       // The message was sent after the fault's time.
       if (fault.atMs !== undefined && fault.atMs < nowMs) continue;
       if (fault.kind === "delay") applyDelay(outcome, fault);
-      else if (fault.kind === "duplicate") this.copy(outcome, originalArrivalMs, fault);
+      else if (fault.kind === "duplicate") this.applyDuplicate(outcome, originalArrivalMs, fault);
       else if (fault.atMs !== undefined) outcome.lostAtMs = fault.atMs;
       else {
         outcome.arrivesMs = noArrival;
@@ -212,7 +212,7 @@ export class Link<Node extends SimulatedNode> {
     }
   }
 
-  private copy(
+  private applyDuplicate(
     outcome: SendOutcome,
     arrivesMs: Millis,
     { afterMs, atMs }: Extract<MessageFault, { kind: "duplicate" }>,

@@ -6,17 +6,17 @@ import type { TimedNode } from "./timed-node";
 import { Link } from "./link";
 
 export class Network {
-  private readonly everywhere: LinkOptions;
-  private readonly ofLinks: { readonly [link: string]: LinkOptions };
+  private readonly defaultOptions: LinkOptions;
+  private readonly optionsByLink: { readonly [link: string]: LinkOptions };
   private readonly faults: readonly MessageFault[];
 
   constructor(
     options: Pick<CheckedOptions, "network" | "seed" | "faults">,
-    private readonly find: (name: NodeId) => TimedNode | undefined,
+    private readonly findNode: (name: NodeId) => TimedNode | undefined,
   ) {
     const { links = {}, countBytes: _countBytes, ...defaultOptions } = options.network;
-    this.everywhere = defaultOptions;
-    this.ofLinks = links;
+    this.defaultOptions = defaultOptions;
+    this.optionsByLink = links;
     this.seed = options.seed;
     this.faults = options.faults.filter(isMessageFault);
   }
@@ -32,15 +32,15 @@ export class Network {
 
   /** The link from a node to the one of that name; undefined where there is no such node. */
   link(from: TimedNode, to: NodeId): Link<TimedNode> | undefined {
-    return from.links.get(to) ?? this.make(from, to);
+    return from.links.get(to) ?? this.createLink(from, to);
   }
 
-  private make(from: TimedNode, name: NodeId): Link<TimedNode> | undefined {
-    const to = this.find(name);
+  private createLink(from: TimedNode, name: NodeId): Link<TimedNode> | undefined {
+    const to = this.findNode(name);
     if (!to) return undefined;
     // A node's messages to itself arrive at once and are never lost, unless that link has its own options.
-    const defaultOptions: LinkOptions = from === to ? { latencyMs: 0 } : this.everywhere;
-    const linkOptions = this.ofLinks[`${from.id}->${to.id}`];
+    const defaultOptions: LinkOptions = from === to ? { latencyMs: 0 } : this.defaultOptions;
+    const linkOptions = this.optionsByLink[`${from.id}->${to.id}`];
     const faults = this.faults.filter((fault) => fault.from === from.id && fault.to === to.id);
     const link = new Link(from, to, this.seed, { ...defaultOptions, ...linkOptions }, faults);
     if (this.latencyFactor !== 1) link.scaleLatency(this.latencyFactor);

@@ -45,7 +45,7 @@ export class Disk {
   /** The disk's current content. */
   holds: Data = null;
   /** The content before the last save. */
-  private before: Data = null;
+  private previousContent: Data = null;
   /** The numbers of active `loseSaves` and `tearSaves` faults. */
   losing = 0;
   tearing = 0;
@@ -53,8 +53,8 @@ export class Disk {
   /** Writes to the disk. Returns how the write failed, if it did. */
   save(saved: Data): "lost" | "torn" | undefined {
     if (this.losing > 0) return "lost";
-    this.before = this.holds;
-    this.holds = this.tearing > 0 ? torn(this.before, saved) : saved;
+    this.previousContent = this.holds;
+    this.holds = this.tearing > 0 ? torn(this.previousContent, saved) : saved;
     return this.tearing > 0 ? "torn" : undefined;
   }
 
@@ -65,13 +65,13 @@ export class Disk {
         return undefined;
       case "lost":
         this.holds = null;
-        this.before = null;
+        this.previousContent = null;
         return "lost";
       case "previous":
-        this.holds = this.before;
+        this.holds = this.previousContent;
         return "lost";
       case "torn":
-        this.holds = torn(this.before, this.holds);
+        this.holds = torn(this.previousContent, this.holds);
         return "torn";
     }
   }

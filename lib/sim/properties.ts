@@ -5,49 +5,49 @@ import type { Cluster } from "./cluster";
 import type { SimulatedNode } from "./node";
 import type { Scheduler } from "./scheduler";
 
-/** A violated invariant: an `always` property that does not hold. */
-export interface Broken {
+/** A violated invariant: an `invariants` property that does not hold. */
+export interface BrokenProperty {
   readonly property: string;
   /** A sentence that describes the violation. */
   readonly what: string;
 }
 
 export class Properties {
-  private readonly always: readonly Property[];
+  private readonly invariants: readonly Property[];
   /** The `sometimes` properties that have not held yet. */
-  private waiting: readonly Property[];
+  private pendingSometimes: readonly Property[];
 
   constructor(
-    private readonly all: readonly Property[],
+    private readonly properties: readonly Property[],
     private readonly world: World,
     /** Describes the current point of the run, for the error if a property throws. */
-    private readonly place: () => string,
+    private readonly describePosition: () => string,
   ) {
-    this.always = all.filter((property) => property.kind === "always");
-    this.waiting = all.filter((property) => property.kind === "sometimes");
+    this.invariants = properties.filter((property) => property.kind === "always");
+    this.pendingSometimes = properties.filter((property) => property.kind === "sometimes");
   }
 
   /** The names of the `canAlwaysReach` properties, which one run cannot decide. */
   get notJudged(): readonly string[] {
-    return this.all.filter(({ kind }) => kind === "canAlwaysReach").map(({ name }) => name);
+    return this.properties.filter(({ kind }) => kind === "canAlwaysReach").map(({ name }) => name);
   }
 
   /** The names of the `sometimes` properties that never held. */
   get neverHeld(): readonly string[] {
-    return this.waiting.map((property) => property.name);
+    return this.pendingSometimes.map((property) => property.name);
   }
 
-  /** Checks all properties, and returns the first `always` that fails. */
-  judge(): Broken | undefined {
-    if (this.waiting.length > 0) {
-      const stillPending = this.waiting.filter((property) => this.ask(property) !== true);
-      if (stillPending.length < this.waiting.length) this.waiting = stillPending;
+  /** Checks all properties, and returns the first `invariants` that fails. */
+  judge(): BrokenProperty | undefined {
+    if (this.pendingSometimes.length > 0) {
+      const stillPending = this.pendingSometimes.filter((property) => this.ask(property) !== true);
+      if (stillPending.length < this.pendingSometimes.length) this.pendingSometimes = stillPending;
     }
-    for (const property of this.always) {
+    for (const property of this.invariants) {
       const verdict = this.ask(property);
       if (verdict === true) continue;
       if (verdict !== false && typeof verdict !== "string") {
-        throw new Error(`${noVerdictText(property.name, verdict)} (${this.place()})`);
+        throw new Error(`${noVerdictText(property.name, verdict)} (${this.describePosition()})`);
       }
       return { property: property.name, what: verdict === false ? "it does not hold" : verdict };
     }
@@ -60,7 +60,7 @@ export class Properties {
       return predicate.holds(this.world);
     } catch (error) {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-      throw new Error(`"${predicate.name}" threw ${text} (${this.place()})`, { cause: error });
+      throw new Error(`"${predicate.name}" threw ${text} (${this.describePosition()})`, { cause: error });
     }
   }
 }

@@ -22,7 +22,7 @@ export class Scripts<Node extends SimulatedNode> {
 
   start(node: Node, script: Script): void {
     const { scheduler, seed } = this;
-    this.guarded(node, () => {
+    this.runCatching(node, () => {
       const random = createRandom(seed, `workload ${node.id}`);
       node.script = { generator: script(scriptContext(node.id, random, () => scheduler.now)), waitsFor: undefined };
     });
@@ -40,16 +40,16 @@ export class Scripts<Node extends SimulatedNode> {
     if (recording.on) recording.handled(scheduler.now, node, arrival);
     const pending = node.script?.waitsFor;
     if (!pending || pending.command.kind === "sleep") return;
-    if (pending.command.kind === "call" && !this.takesReply(node, pending.command, arrival, pending.operation)) return;
+    if (pending.command.kind === "call" && !this.acceptReply(node, pending.command, arrival, pending.operation)) return;
     scheduler.stopWaiting(node);
     node.script!.waitsFor = undefined;
     this.resume(node, arrival.message);
   }
 
   /** Whether the message is the call's reply. If so, records the operation's result. */
-  private takesReply(node: Node, call: Call, { from, message }: Arrival, operation: number): boolean {
+  private acceptReply(node: Node, call: Call, { from, message }: Arrival, operation: number): boolean {
     let isAccepted = false;
-    this.guarded(node, () => {
+    this.runCatching(node, () => {
       if (!isReply(call, message, from)) return;
       const result = call.result ? frozenCopy(call.result(message), "result") : message;
       this.recording.complete(this.scheduler.now, operation, result);
@@ -60,11 +60,11 @@ export class Scripts<Node extends SimulatedNode> {
 
   private resume(node: Node, resumeValue: Data): void {
     let nextValue = resumeValue;
-    this.guarded(node, () => {
+    this.runCatching(node, () => {
       for (let commands = 0; commands < maxCommandsPerInstant; commands++) {
         if (this.scheduler.isOver) return;
         const { done, value } = node.script!.generator.next(nextValue);
-        if (done || !this.begin(node, value as ScriptCommand)) return;
+        if (done || !this.startCommand(node, value as ScriptCommand)) return;
         nextValue = null;
       }
       throw new RangeError(
@@ -74,7 +74,7 @@ export class Scripts<Node extends SimulatedNode> {
   }
 
   /** Starts a command that the script has yielded. Returns true if the script can continue without waiting. */
-  private begin(node: Node, command: ScriptCommand): boolean {
+  private startCommand(node: Node, command: ScriptCommand): boolean {
     switch ((command as ScriptCommand | undefined)?.kind) {
       case "send": {
         const { to, message } = command as Extract<ScriptCommand, { kind: "send" }>;
@@ -120,7 +120,7 @@ export class Scripts<Node extends SimulatedNode> {
   }
 
   /** Runs a script's code. An exception ends the run, as a handler's exception does. */
-  private guarded(node: Node, run: () => void): void {
+  private runCatching(node: Node, run: () => void): void {
     try {
       run();
     } catch (error) {

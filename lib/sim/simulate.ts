@@ -2,7 +2,7 @@
 import type { Nodes, StatesOf } from "../model/node-states";
 import { watchGuards } from "../options/remarks";
 import type { AnyProtocol, Data, Millis, NodeId, Operation } from "../protocol";
-import { watchingMachine } from "../step/machine";
+import { withDeterminismChecks } from "../step/machine";
 import type { Scalings } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { Engine } from "./engine";
@@ -37,7 +37,7 @@ export function simulate<
   const checkedOptions = checkOptions(rawOptions);
   const engine = new Engine(checkedOptions);
   const unusedGuardRemarks = watchGuards(Object.values(checkedOptions.protocols));
-  const why = watchingMachine(() => engine.run());
+  const why = withDeterminismChecks(() => engine.run());
   const hasExplicitSchedule = rawOptions.faults === undefined || rawOptions.faults === checkedOptions.faults;
   const network = checkedOptions.network.ordered ? { network: checkedOptions.network } : {};
   const replayOptions = (

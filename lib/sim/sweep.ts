@@ -102,24 +102,24 @@ const updateIntervalMs = 100;
 /** A progress line for a long task. It appears on standard error after two seconds, and only in a terminal. */
 export class Progress {
   private readonly startedMs = performance.now();
-  private nextMs = this.startedMs + initialDelayMs;
+  private nextUpdateMs = this.startedMs + initialDelayMs;
   private readonly line = new StatusLine();
 
   constructor(
     /** The task's label, for example `sweep`. */
-    private readonly what: string,
+    private readonly label: string,
     private readonly total: number,
   ) {}
 
   /** Reports progress. Call it after every piece of work: the output is throttled. */
   tell(doneCount: number): void {
     const nowMs = performance.now();
-    if (nowMs < this.nextMs) return;
-    this.nextMs = nowMs + updateIntervalMs;
+    if (nowMs < this.nextUpdateMs) return;
+    this.nextUpdateMs = nowMs + updateIntervalMs;
     const remainingSeconds = ((nowMs - this.startedMs) / doneCount) * (this.total - doneCount) * 0.001;
     const percent = Math.floor((100 * doneCount) / this.total);
     this.line.show(
-      `${this.what}: ${percent}% (${doneCount} of ${this.total}), ${formatDuration(remainingSeconds)} left`,
+      `${this.label}: ${percent}% (${doneCount} of ${this.total}), ${formatDuration(remainingSeconds)} left`,
     );
   }
 

@@ -66,20 +66,20 @@ export class TimedNode extends SimulatedNode {
 
 /** A node's own clock: at first it shows the true time; faults set it, and make it run fast or slow. */
 export class Clock {
-  private atMs: Millis = 0;
-  private showedMs: Millis = 0;
+  private changedAtMs: Millis = 0;
+  private localMsAtChange: Millis = 0;
   private rate = 1;
 
   /** The local time when the true time is `nowMs`. */
   shows(nowMs: Millis): Millis {
-    return this.showedMs + (nowMs - this.atMs) * this.rate;
+    return this.localMsAtChange + (nowMs - this.changedAtMs) * this.rate;
   }
 
   /** Applies a clock fault: `skewMs` sets the offset from true time, `jumpMs` adds to it, `driftPpm` sets the rate. */
   change(nowMs: Millis, change: { skewMs?: Millis; jumpMs?: Millis; driftPpm?: number }): void {
     const localMs = this.shows(nowMs);
-    this.showedMs = (change.skewMs === undefined ? localMs : nowMs + change.skewMs) + (change.jumpMs ?? 0);
-    this.atMs = nowMs;
+    this.localMsAtChange = (change.skewMs === undefined ? localMs : nowMs + change.skewMs) + (change.jumpMs ?? 0);
+    this.changedAtMs = nowMs;
     if (change.driftPpm !== undefined) this.rate = 1 + change.driftPpm / 1_000_000;
   }
 
@@ -97,7 +97,7 @@ export class Clock {
 const maxMessageKinds = 64;
 
 /** Counts a message, and returns whether it belongs to the sample that is checked for mutation. */
-export function isWatched(node: TimedNode, message: Data): boolean {
+export function shouldCheckMutation(node: TimedNode, message: Data): boolean {
   const kind =
     typeof message === "object" && message !== null ? (message as { readonly kind?: unknown }).kind : undefined;
   const { seen } = node;

@@ -10,7 +10,7 @@ import type { TableFor } from "../options/table";
 import { defaultUntilMs } from "./options";
 import type { CheckedOptions, NetworkOptions, SimulateOptions } from "./options";
 import { checkFaultBounds } from "../options/fault-bounds";
-import { drawnFaults } from "./drawn-faults";
+import { randomFaultsWithinBounds } from "./drawn-faults";
 import type { Scope } from "./drawn-faults";
 import type { Fault } from "./faults";
 import { checkFaults } from "./validate-faults";
@@ -93,7 +93,7 @@ function scheduleOf(faults: NonNullable<SimulateOptions["faults"]>, scope: Scope
     throw new OptionError("faults", faults, "a list: [crash(…), partition(…)], or how many of each: { crashes: 1 }");
   }
   checkFaultBounds(faults, scope.nodes);
-  return drawnFaults(faults, scope);
+  return randomFaultsWithinBounds(faults, scope);
 }
 
 const isSchedule = (faults: unknown): faults is readonly Fault[] => Array.isArray(faults);

@@ -30,16 +30,16 @@ export class WatchedRun implements LiveRun, StepWatcher {
   private hasBegun = false;
   /** Pending alarms, the latest first. `ring` is the callback. */
   private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
-  private rangAtMs: Millis = 0;
+  private lastAlarmMs: Millis = 0;
   private readonly stepListeners: Parameters<LiveRun["afterStep"]>[0][] = [];
   private readonly effectListeners: Parameters<LiveRun["beforeEffect"]>[0][] = [];
   /** Crashes and changes of clocks that are not over yet: only these can contradict a new fault. */
-  private current: TimedFault[] = [];
+  private activeFaults: TimedFault[] = [];
   private step!: LiveStep & { readonly effects: Effect[] };
   /**
    * An error that a listener threw within a handler. It is not the protocol's failure, and is thrown after the step.
    */
-  private thrown: { readonly error: unknown } | undefined;
+  private listenerFailure: { readonly error: unknown } | undefined;
 
   constructor(
     options: CheckedOptions,
@@ -59,7 +59,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   }
 
   get nowMs(): Millis {
-    return Math.max(this.queue.nowMs, this.rangAtMs);
+    return Math.max(this.queue.nowMs, this.lastAlarmMs);
   }
 
   get soonMs(): Millis {
@@ -70,7 +70,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     const { soonMs } = this;
     const crashesNode = (fault: TimedFault): boolean =>
       fault.kind === "crash" && fault.node === node && fault.atMs <= soonMs && !this.isOver(fault);
-    return this.cluster.node(node).up && !this.current.some(crashesNode);
+    return this.cluster.node(node).up && !this.activeFaults.some(crashesNode);
   }
 
   view(node: NodeId): NodeView | undefined {
@@ -88,8 +88,8 @@ export class WatchedRun implements LiveRun, StepWatcher {
       throw new OptionError("inject(fault).atMs", fault.atMs, `run.soonMs, which is ${this.soonMs}, or later`);
     }
     if (fault.kind === "crash" || fault.kind === "clock") {
-      this.current = [...this.current.filter((other) => !this.isOver(other)), fault];
-      const activeFaults = this.current.map((activeFault) => this.faults.withEnd(activeFault));
+      this.activeFaults = [...this.activeFaults.filter((other) => !this.isOver(other)), fault];
+      const activeFaults = this.activeFaults.map((activeFault) => this.faults.withEnd(activeFault));
       checkContradictions(activeFaults, this.names.nodes, (activeFault) =>
         activeFault === fault ? "inject(fault)" : "an earlier fault",
       );
@@ -142,7 +142,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     const { alarms, queue, untilMs } = this;
     while (alarms.length > 0 && alarms[alarms.length - 1]!.atMs < Math.min(queue.nextTime, untilMs)) {
       const { atMs, ring } = alarms.pop()!;
-      this.rangAtMs = atMs;
+      this.lastAlarmMs = atMs;
       ring();
     }
   }
@@ -156,7 +156,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
       const crash = mayCrash ? this.crashBefore(effect) : undefined;
       if (crash !== undefined) return crash;
     } catch (error) {
-      this.thrown ??= { error };
+      this.listenerFailure ??= { error };
     }
     this.step.effects.push(effect);
     return undefined;
@@ -177,7 +177,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   }
 
   ends(): void {
-    if (this.thrown) throw this.thrown.error;
+    if (this.listenerFailure) throw this.listenerFailure.error;
     for (const listener of this.stepListeners) listener(this.step);
   }
 }

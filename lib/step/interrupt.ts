@@ -19,7 +19,7 @@ const interrupts: InterruptState = Reflect.get(globalThis, stateKey) ?? { notice
  * Installs the kernel's interrupt check.
  * @param throwIfInterrupted throws if an interrupt was requested
  */
-export function answerInterrupts(throwIfInterrupted: () => void): void {
+export function installInterruptCheck(throwIfInterrupted: () => void): void {
   interrupts.notice = throwIfInterrupted;
   Reflect.set(globalThis, stateKey, interrupts);
 }

@@ -17,14 +17,14 @@ interface HandlerMonitor {
 }
 
 /** The state that the wrappers share with `Recorder`, which calls the handlers. */
-export const machine: HandlerMonitor = { handling: 0, recorder: undefined, asked: undefined, cancels: [] };
+export const handlerMonitor: HandlerMonitor = { handling: 0, recorder: undefined, asked: undefined, cancels: [] };
 
 /**
  * The handler that is running, for a watchdog that polls for infinite loops. `looks` counts the polls, including this
  * one, that have found the same handler call still running.
  */
 export function runningHandler(): { readonly name: string; readonly looks: number } | undefined {
-  return machine.handling === 0 ? undefined : { name: machine.recorder!.handler, looks: machine.handling++ };
+  return handlerMonitor.handling === 0 ? undefined : { name: handlerMonitor.recorder!.handler, looks: handlerMonitor.handling++ };
 }
 
 type Callable = (...args: never[]) => unknown;
@@ -35,11 +35,11 @@ const timerAdvice = "use out.setTimer and onTimer instead, which run in the simu
 const networkAdvice = "a handler reaches others only through out.send";
 
 let isMonitoring = false;
-/** The wrappers that `watchForGood` has installed. */
+/** The wrappers that `wrapBuiltInsPermanently` has installed. */
 const permanentWrappers = new WeakSet<Callable>();
 
 /** Permanently wraps the built-ins that user code often aliases. Outside handlers, the wrappers only forward calls. */
-export function watchForGood(): void {
+export function wrapBuiltInsPermanently(): void {
   const { process: nodeProcess } = globalThis as { readonly process?: { getBuiltinModule?(name: string): object } };
   const crypto = nodeProcess?.getBuiltinModule?.("node:crypto");
   const wrapPermanently = (owner: object | undefined, name: string, callText: string, advice: string): void => {
@@ -59,7 +59,7 @@ export function watchForGood(): void {
 }
 
 /** Calls `run` with the nondeterministic built-ins wrapped. A nested call reuses the wrappers. */
-export function watchingMachine<Result>(run: () => Result): Result {
+export function withDeterminismChecks<Result>(run: () => Result): Result {
   if (isMonitoring) return run();
   isMonitoring = true;
   const undoFunctions = [
@@ -76,13 +76,13 @@ export function watchingMachine<Result>(run: () => Result): Result {
     wrapDate(),
     ...wrapTemporal(),
   ];
-  const { handling } = machine;
+  const { handling } = handlerMonitor;
   return withCleanUp(run, () => {
     for (const undo of undoFunctions.toReversed()) undo();
     isMonitoring = false;
-    machine.handling = handling;
+    handlerMonitor.handling = handling;
     // The recorder references the whole run: release it for garbage collection.
-    if (handling === 0) machine.recorder = undefined;
+    if (handling === 0) handlerMonitor.recorder = undefined;
   });
 }
 
@@ -101,7 +101,7 @@ function wrapFunction(
   const original = (owner as { readonly [name: string]: Callable } | undefined)?.[name];
   if (owner === undefined || typeof original !== "function" || permanentWrappers.has(original)) return () => undefined;
   const wrapper = function (this: unknown, ...args: never[]): unknown {
-    const isForbidden = machine.handling > 0 && recordForbiddenCall(callText, advice);
+    const isForbidden = handlerMonitor.handling > 0 && recordForbiddenCall(callText, advice);
     return isForbidden && replacement ? replacement(original, args) : Reflect.apply(original, this, args);
   };
   // A read-only built-in cannot be wrapped, and stays unchecked.
@@ -119,7 +119,7 @@ function wrapTimer(name: string, clearName?: string): () => void {
     let isCancelled = false;
     const runUnlessCancelled = (...args: never[]): unknown => isCancelled || (callback as Callable)(...args);
     const handle: unknown = Reflect.apply(original, globalThis, [runUnlessCancelled, ...rest]);
-    machine.cancels.push(() => {
+    handlerMonitor.cancels.push(() => {
       isCancelled = true;
       if (clearName !== undefined) Reflect.apply(Reflect.get(globalThis, clearName) as Callable, globalThis, [handle]);
     });
@@ -132,11 +132,11 @@ function wrapDate(): () => void {
   const original = Date;
   const wrapper: DateConstructor = new Proxy(original, {
     construct(target, args: unknown[], newTarget) {
-      if (args.length === 0 && machine.handling > 0) recordForbiddenCall("new Date()", clockAdvice);
+      if (args.length === 0 && handlerMonitor.handling > 0) recordForbiddenCall("new Date()", clockAdvice);
       return Reflect.construct(target, args, newTarget === wrapper ? target : newTarget) as object;
     },
     apply(target, self, args) {
-      if (machine.handling > 0) recordForbiddenCall("Date()", clockAdvice);
+      if (handlerMonitor.handling > 0) recordForbiddenCall("Date()", clockAdvice);
       return Reflect.apply(target as unknown as Callable, self, args as never[]);
     },
   });
@@ -160,7 +160,7 @@ function wrapTemporal(): (() => void)[] {
  */
 function recordForbiddenCall(callText: string, advice: string): boolean {
   if (!isMonitoring) return false;
-  if (machine.asked !== undefined) return true;
+  if (handlerMonitor.asked !== undefined) return true;
   // A V8 extension, which the browser's type definitions lack.
   const errorClass = Error as { stackTraceLimit?: number };
   const limit = errorClass.stackTraceLimit ?? 10;
@@ -168,7 +168,7 @@ function recordForbiddenCall(callText: string, advice: string): boolean {
   const { stack = "" } = new Error(callText);
   errorClass.stackTraceLimit = limit;
   if (stack.includes("node:internal/console")) return false;
-  machine.cancels.length = 0;
-  machine.asked = `used ${callText}; ${advice}`;
+  handlerMonitor.cancels.length = 0;
+  handlerMonitor.asked = `used ${callText}; ${advice}`;
   return true;
 }

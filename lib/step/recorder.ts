@@ -5,8 +5,8 @@
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
-import { machine } from "./machine";
-import { isAstray, lostState, unfinished } from "./returned";
+import { handlerMonitor } from "./machine";
+import { isDiscardedData, returnedStateProblem, asyncHandlerProblem } from "./returned";
 import { HandlerError, handlerName, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";
 
@@ -58,11 +58,11 @@ export class Recorder implements Out<Data, string, Data> {
   private protocol: AnyProtocol | undefined;
   private self: NodeId = "";
   private running = false;
-  private sent = 0;
+  private sentCount = 0;
   /** How many times a handler has returned an object. */
-  private objects = 0;
+  private returnedObjectCount = 0;
   /** The first error that `out` threw in this step. It fails the step even if the handler catches it. */
-  private readonly refused: { error: unknown } = { error: undefined };
+  private readonly firstFailure: { error: unknown } = { error: undefined };
 
   constructor(
     private readonly environment: Environment,
@@ -83,21 +83,21 @@ export class Recorder implements Out<Data, string, Data> {
     this.protocol = protocol;
     this.self = self;
     this.running = true;
-    this.sent = 0;
-    this.refused.error = undefined;
-    machine.handling = 1;
-    if (machine.recorder !== this) machine.recorder = this;
-    machine.asked = undefined;
+    this.sentCount = 0;
+    this.firstFailure.error = undefined;
+    handlerMonitor.handling = 1;
+    if (handlerMonitor.recorder !== this) handlerMonitor.recorder = this;
+    handlerMonitor.asked = undefined;
     try {
       const state = this.dispatch(protocol, self, draft, checkMutation ? unfrozenCopyOf(input) : input, input);
-      if (this.refused.error !== undefined) throw this.refused.error;
-      if (machine.asked !== undefined) throw this.failure(machine.asked);
+      if (this.firstFailure.error !== undefined) throw this.firstFailure.error;
+      if (handlerMonitor.asked !== undefined) throw this.failure(handlerMonitor.asked);
       return state;
     } catch (error) {
-      throw this.caught(error);
+      throw this.toHandlerError(error);
     } finally {
       this.running = false;
-      machine.handling = 0;
+      handlerMonitor.handling = 0;
     }
   }
 
@@ -125,7 +125,7 @@ export class Recorder implements Out<Data, string, Data> {
     else if (input.kind === "timer") returnValue = this.fire(protocol, draft, input.timer);
     else state = protocol.start(self, input.saved, this);
     if (returnValue !== undefined) this.checkReturned(returnValue, draft, input);
-    if (input !== original) this.compare(input, original);
+    if (input !== original) this.checkInputUnchanged(input, original);
     if (original.kind === "start") this.checkStart(state);
     return state;
   }
@@ -147,12 +147,12 @@ export class Recorder implements Out<Data, string, Data> {
       return;
     const name = input.kind === "timer" ? "onTimer" : "onMessage";
     const handler = this.protocol![name];
-    const reason = unfinished(returnValue) ?? lostState(returnValue, state, handler);
+    const reason = asyncHandlerProblem(returnValue) ?? returnedStateProblem(returnValue, state, handler);
     if (reason !== undefined) throw this.failure(reason);
     if (!isObject(returnValue) || returnValue === state) return;
     // Searching the state is slow: check the first 64 returned objects, then only at powers of two.
-    const count = ++this.objects;
-    if ((count > 64 && (count & (count - 1)) !== 0) || !isAstray(returnValue, state, handler)) return;
+    const count = ++this.returnedObjectCount;
+    if ((count > 64 && (count & (count - 1)) !== 0) || !isDiscardedData(returnValue, state, handler)) return;
     this.environment.remark?.(
       `${this.protocol!.name}: ${name} returns an object, which is ignored. ` +
         "Change the state in place, and send a reply with out.send(from, …).",
@@ -161,12 +161,12 @@ export class Recorder implements Out<Data, string, Data> {
 
   private checkStart(state: unknown): void {
     if (state === undefined) throw this.failure("returned nothing; start must return the node's whole state");
-    const reason = unfinished(state);
+    const reason = asyncHandlerProblem(state);
     if (reason !== undefined) throw this.failure(reason);
     this.checkState(state as Data);
   }
 
-  private compare(input: Input, original: Input): void {
+  private checkInputUnchanged(input: Input, original: Input): void {
     if (input.kind === "timer" || original.kind === "timer") return;
     const [after, before] =
       input.kind === "message" && original.kind === "message"
@@ -177,20 +177,20 @@ export class Recorder implements Out<Data, string, Data> {
     deepFreeze(after);
   }
 
-  private caught(error: unknown): HandlerError {
-    if (machine.asked !== undefined) for (const cancel of machine.cancels.splice(0)) cancel();
+  private toHandlerError(error: unknown): HandlerError {
+    if (handlerMonitor.asked !== undefined) for (const cancel of handlerMonitor.cancels.splice(0)) cancel();
     return error instanceof HandlerError ? error : this.failure(reasonOf(error), error);
   }
 
   private failure(reason: string, cause?: unknown): HandlerError {
     const { protocol, self, input } = this;
-    return this.refuse(
+    return this.recordError(
       new HandlerError(protocol!.name, self, input!, reason, cause === undefined ? undefined : { cause }),
     );
   }
 
-  private refuse<Thrown>(error: Thrown): Thrown {
-    this.refused.error ??= error;
+  private recordError<Thrown>(error: Thrown): Thrown {
+    this.firstFailure.error ??= error;
     return error;
   }
 
@@ -203,7 +203,7 @@ export class Recorder implements Out<Data, string, Data> {
     this.environment.withdrawRemark?.(`${this.protocol!.name}: ${text}`);
   }
 
-  private frozen<T>(value: T, call: string, path: string): T {
+  private freezeArgument<T>(value: T, call: string, path: string): T {
     try {
       return frozenCopy(value, path);
     } catch (error) {
@@ -212,35 +212,35 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   /** Throws if no handler is running: calling a stored `out` later would change the run from outside a step. */
-  private mustRun(call: string): void {
+  private assertRunning(call: string): void {
     if (this.running) return;
     throw new Error(`out.${call} was called after its handler had returned; use the out that each handler is given`);
   }
 
   get localTime(): Millis {
-    this.mustRun("localTime");
+    this.assertRunning("localTime");
     this.readClock = true;
     try {
       return this.environment.localTime();
     } catch (error) {
-      throw this.refuse(error);
+      throw this.recordError(error);
     }
   }
 
   send(to: NodeId, message: Data): void {
-    this.mustRun("send");
+    this.assertRunning("send");
     if (typeof to !== "string") throw this.failure(`called send: to is ${String(to)}; it must be a node's name`);
-    if (++this.sent > maxSendsPerStep)
+    if (++this.sentCount > maxSendsPerStep)
       throw this.failure("sent more than 1,000,000 messages in one step: end its loop");
     try {
-      this.sink.send(to, this.frozen(message, "send", "message"));
+      this.sink.send(to, this.freezeArgument(message, "send", "message"));
     } catch (error) {
-      throw this.refuse(error);
+      throw this.recordError(error);
     }
   }
 
   setTimer(timer: string, after: readonly [min: Millis, max: Millis]): void {
-    this.mustRun("setTimer");
+    this.assertRunning("setTimer");
     if (typeof timer !== "string") throw this.failure(`called setTimer: timer is ${String(timer)}; it must be a name`);
     const minMs = Array.isArray(after) ? after[0] : undefined;
     const maxMs = Array.isArray(after) ? after[1] : undefined;
@@ -253,18 +253,18 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   cancelTimer(timer: string): void {
-    this.mustRun("cancelTimer");
+    this.assertRunning("cancelTimer");
     this.sink.cancelTimer(timer);
   }
 
   save(saved: Data): void {
-    this.mustRun("save");
+    this.assertRunning("save");
     if (this.environment.knockedOut?.has("save")) return;
-    this.sink.save(this.frozen(saved, "save", "saved"));
+    this.sink.save(this.freezeArgument(saved, "save", "saved"));
   }
 
   choose<Option>(options: readonly Option[]): Option {
-    this.mustRun("choose");
+    this.assertRunning("choose");
     if (options.length === 0) throw this.failure("called choose with an empty list");
     const index = this.environment.choose(options.length);
     this.choices.push(index);
@@ -276,16 +276,16 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   invoke(operation: Data): void {
-    this.mustRun("invoke");
-    this.sink.invoke(this.frozen(operation, "invoke", "operation"));
+    this.assertRunning("invoke");
+    this.sink.invoke(this.freezeArgument(operation, "invoke", "operation"));
   }
 
   complete(result: Data): void {
-    this.mustRun("complete");
+    this.assertRunning("complete");
     try {
-      this.sink.complete(this.frozen(result, "complete", "result"));
+      this.sink.complete(this.freezeArgument(result, "complete", "result"));
     } catch (error) {
-      throw this.refuse(error);
+      throw this.recordError(error);
     }
   }
 }

@@ -10,7 +10,7 @@ type Fields = { readonly [field: string]: unknown };
 const isContainer = (value: unknown): value is Fields => typeof value === "object" && value !== null;
 
 /** The error text, to be appended to the handler's name, if a handler returned a promise or a generator. */
-export function unfinished(returnValue: unknown): string | undefined {
+export function asyncHandlerProblem(returnValue: unknown): string | undefined {
   if (!isContainer(returnValue)) return undefined;
   if (typeof returnValue["then"] === "function") {
     // Prevent an unhandled rejection from ending the process.
@@ -22,7 +22,7 @@ export function unfinished(returnValue: unknown): string | undefined {
 }
 
 /** The error text, to be appended to the handler's name, if a handler returned a new state, which would be ignored. */
-export function lostState(returnValue: unknown, state: Data, handler: unknown): string | undefined {
+export function returnedStateProblem(returnValue: unknown, state: Data, handler: unknown): string | undefined {
   if (returnValue === state) return undefined;
   if (!isContainer(state)) {
     if (state === null || typeof returnValue !== typeof state) return undefined;
@@ -32,7 +32,7 @@ export function lostState(returnValue: unknown, state: Data, handler: unknown): 
       `Keep it in an object, { value: ${value} }, and assign to state.value`
     );
   }
-  if (!isContainer(returnValue) || !resemblesState(returnValue, state) || !isAstray(returnValue, state, handler))
+  if (!isContainer(returnValue) || !resemblesState(returnValue, state) || !isDiscardedData(returnValue, state, handler))
     return undefined;
   const changedField = Object.keys(returnValue).find((field) => returnValue[field] !== (state as Fields)[field]);
   const example = Array.isArray(state) ? "state.push(…)" : `state.${changedField} = …`;
@@ -52,7 +52,7 @@ function resemblesState(returnValue: Fields, state: Fields): boolean {
 }
 
 /** Whether `returnValue` is plain data that the state lacks, and that the handler has not just removed from it. */
-export function isAstray(returnValue: object, state: Data, handler: unknown): boolean {
+export function isDiscardedData(returnValue: object, state: Data, handler: unknown): boolean {
   if (contains(state, returnValue)) return false;
   const entries = Object.entries(returnValue);
   try {

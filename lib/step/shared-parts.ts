@@ -11,16 +11,16 @@ export class SharedParts {
 
   /** Registers a state that `start` has returned, and its top-level fields. */
   add(protocol: string, state: Data): void {
-    if (typeof state !== "object" || state === null || !this.isNew(state, protocol, "")) return;
+    if (typeof state !== "object" || state === null || !this.register(state, protocol, "")) return;
     if (Array.isArray(state)) return;
     for (const field in state) {
       const part = (state as { readonly [field: string]: Data })[field];
-      if (typeof part === "object" && part !== null) this.isNew(part, protocol, field);
+      if (typeof part === "object" && part !== null) this.register(part, protocol, field);
     }
   }
 
   /** Registers an object, and returns whether it is new. A mutable object that is not new is recorded as shared. */
-  private isNew(part: object, protocol: string, field: string): boolean {
+  private register(part: object, protocol: string, field: string): boolean {
     if (!this.seen.has(part)) return this.seen.add(part).size > 0;
     if (!this.shared.has(part) && !Object.isFrozen(part)) {
       const description = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;

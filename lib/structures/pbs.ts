@@ -92,12 +92,12 @@ function sampleMinWait(options: PbsOptions, replicas: number, sample: (leg: PbsL
     const writtenMs = sample(write);
     const acknowledgedMs = writtenMs + sample(other);
     const readArrivalMs = sample(other);
-    return { writtenMs, acknowledgedMs, askedMs: readArrivalMs, answeredMs: readArrivalMs + sample(other) };
+    return { writtenMs, acknowledgedMs, readArrivalMs, answeredMs: readArrivalMs + sample(other) };
   });
   const commitMs = timings.map((timing) => timing.acknowledgedMs).toSorted((a, b) => a - b)[writeQuorum - 1]!;
   const firstResponders = timings.toSorted((a, b) => a.answeredMs - b.answeredMs).slice(0, readQuorum);
   return Math.min(
-    ...firstResponders.map(({ writtenMs, askedMs: readArrivalMs }) => writtenMs - commitMs - readArrivalMs),
+    ...firstResponders.map(({ writtenMs, readArrivalMs }) => writtenMs - commitMs - readArrivalMs),
   );
 }
 

@@ -21,7 +21,7 @@ export const isCountedOnly = (): boolean => usesCountLimitsOnly;
  * Calls `run` with only minimal effort spent on shrinking linearizability violations. The verdicts are the same.
  * Grading uses this because many runs fail and only one is shown. It has an effect only inside `countedOnly`.
  */
-export function unread<Result>(run: () => Result): Result {
+export function withoutExplanations<Result>(run: () => Result): Result {
   skipsExplanations = true;
   return withCleanUp(run, () => (skipsExplanations = false));
 }

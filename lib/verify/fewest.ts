@@ -9,7 +9,7 @@
  * @param fails whether a subset still fails; must be true of the whole list
  * @param effort the budget, checked before each attempt; once it is spent, the smallest subset so far is returned
  */
-export function fewest<Item>(
+export function minimiseFailing<Item>(
   items: readonly Item[],
   fails: (remaining: readonly Item[]) => boolean,
   effort: { readonly isSpent: boolean } = { isSpent: false },

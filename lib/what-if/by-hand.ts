@@ -3,7 +3,7 @@
  * runs that are measured in steps and not in milliseconds, such as a model checker's counterexample.
  */
 import { canonical } from "../model/data";
-import { gist } from "../draw/words";
+import { summariseMessage } from "../draw/words";
 import type { Data, Property } from "../protocol";
 import { nextMoves } from "../seeds/next-moves";
 import type { Prefix } from "../seeds/prefix";
@@ -71,14 +71,14 @@ function messageOf(move: Move, events: Traced["trace"]["events"]): Data {
 /** A move of a run in a few words: `B receives “Vote (term 2)” from A`. */
 export function moveLabel({ schedule, trace }: ScheduledRun, index: number): string {
   const move = schedule.moves[index]!;
-  return labelOf(move, gist(messageOf(move, trace.events)));
+  return labelOf(move, summariseMessage(messageOf(move, trace.events)));
 }
 
 /** The next moves with their labels. Moves that would have the same label are numbered, the oldest message first. */
 function labelledMovesOf(replay: ScheduleReplayer): NextStep["moves"] {
   const moves = nextMoves(replay).map((candidate) => ({
     ...candidate,
-    label: labelOf(candidate.move, gist(messageOf(candidate.move, replay.events))),
+    label: labelOf(candidate.move, summariseMessage(messageOf(candidate.move, replay.events))),
   }));
   return moves.map((candidate) => {
     const sameLabelMoves = moves.filter(({ label }) => label === candidate.label);
@@ -92,7 +92,7 @@ function labelledMovesOf(replay: ScheduleReplayer): NextStep["moves"] {
 }
 
 /** The run with more moves at its end. */
-export function playOn({ participants, schedule }: Prefix, moves: readonly Move[]): ScheduledRun {
+export function extendRun({ participants, schedule }: Prefix, moves: readonly Move[]): ScheduledRun {
   return new ScheduledRun(participants, { ...schedule, moves: [...schedule.moves, ...moves] }, "played by hand");
 }
 
@@ -100,7 +100,7 @@ export function playOn({ participants, schedule }: Prefix, moves: readonly Move[
 const maxOnwardDeliveries = 12;
 
 /** The next deliveries of a network without faults, in the order in which the messages were sent. */
-export function asTheNetworkWould(prefix: Prefix, maxDeliveries = maxOnwardDeliveries): readonly Move[] {
+export function inOrderDeliveries(prefix: Prefix, maxDeliveries = maxOnwardDeliveries): readonly Move[] {
   const replay = replayOf(prefix);
   const moves: Move[] = [];
   while (moves.length < maxDeliveries) {
@@ -117,7 +117,7 @@ export function asTheNetworkWould(prefix: Prefix, maxDeliveries = maxOnwardDeliv
  * Searches breadth first for the fewest steps after which a property fails, without any further fault.
  * @param maxRuns how many runs are played at most
  */
-export function canGoWrong(prefix: Prefix, maxRuns = 4000): Omit<Outlook, "kind"> {
+export function searchForFailure(prefix: Prefix, maxRuns = 4000): Omit<Outlook, "kind"> {
   const { participants, schedule } = prefix;
   const visitedStates = new Set<string>();
   let frontier: readonly (readonly Move[])[] = [[]];

@@ -1,6 +1,6 @@
 /** Applies a reader's what-if changes to a run, and lists the possible ones. Changes are untrusted, and validated. */
 import { replayFrom } from "../draw/space/changes";
-import { brief, list, timeText } from "../draw/words";
+import { shortMessageLabel, list, timeText } from "../draw/words";
 import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Millis, NodeId } from "../protocol";
 import { prefixOf } from "../seeds/prefix";
@@ -10,13 +10,13 @@ import type { Run } from "../sim";
 import { defaultUntilMs } from "../sim/options";
 import type { Traced } from "../trace/replay";
 import { withoutGuards } from "../verify/explore/guards";
-import { asTheNetworkWould, isPlayable, moveLabel, nextStep, playOn } from "./by-hand";
+import { inOrderDeliveries, isPlayable, moveLabel, nextStep, extendRun } from "./by-hand";
 import { changeText, choicesOfLinks, choicesOfMessage, choicesOfNode, cutOf, othersThan } from "./choices";
 import type { GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 import type { Possibilities } from "./messages";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
-import { changedAt, isMirror } from "./simulation";
+import { simulateWithChange, isMirror } from "./simulation";
 
 /** A changed run, with the changes that produced it. */
 export interface Changed {
@@ -47,21 +47,21 @@ export const isHandMove = <Change extends Intervention | HandMove>(change: Chang
 export function withChanges(run: Traced, changes: readonly RunChange[]): Changed {
   if (!Array.isArray(changes) || changes.length > maxChanges)
     throw new OptionError("changes", changes, `a list of at most ${maxChanges} changes`);
-  return (changes as readonly RunChange[]).reduce(withOneMore, { run, changes: [], story: [] });
+  return (changes as readonly RunChange[]).reduce(applyRunChange, { run, changes: [], story: [] });
 }
 
 /**
  * Applies one further change to a changed run.
  * @throws RangeError if the change is malformed, or not possible at its moment
  */
-export function withOneMore(before: Changed, change: RunChange): Changed {
+export function applyRunChange(before: Changed, change: RunChange): Changed {
   validateChange(change, `changes[${before.changes.length}]`);
   if (change.kind === "without") return withoutGuard(before, change);
   const { run, changes, story } = before;
   if (isSimulation(run)) {
     if (isHandMove(change))
       throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
-    const changedRun = changedAt(run, change.at, change);
+    const changedRun = simulateWithChange(run, change.at, change);
     replayFrom(run, changedRun, eventFrom(changedRun, change.at));
     const description = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
     // A new load or latency factor replaces those at the same or later times, except those that were set before a
@@ -78,8 +78,8 @@ export function withOneMore(before: Changed, change: RunChange): Changed {
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   if (!isHandMove(change)) throw new RangeError("In a run that counts steps, choose what happens next.");
   const prefix = prefixAfterSteps(run, change.at);
-  const moves = change.kind === "play" ? [change.move] : asTheNetworkWould(prefix);
-  const changedRun = playOn(prefix, moves);
+  const moves = change.kind === "play" ? [change.move] : inOrderDeliveries(prefix);
+  const changedRun = extendRun(prefix, moves);
   const retainedChanges = changes.filter(({ at }) => at < change.at);
   return {
     run: changedRun,
@@ -157,7 +157,7 @@ export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
     atMs,
     nodes: run.nodes.map((name) => ({ name, condition: conditions.get(name) ?? "up" })),
     messages: underway.map(({ id, from, to, message, sentAt }) => {
-      return { id, name: brief(message), text: `${brief(message)} · ${from} → ${to}`, from, to, sentAt };
+      return { id, name: shortMessageLabel(message), text: `${shortMessageLabel(message)} · ${from} → ${to}`, from, to, sentAt };
     }),
     cuts: cuts.flatMap((cut) => {
       const mirror = cuts.find((other) => isMirror(cut, other));

@@ -4,8 +4,8 @@ import { player } from "../draw/player";
 import { show } from "../draw/show";
 import { table } from "../draw/table";
 import type { ContractOptions, Exploration, ExploreOptions } from "../verify/explore";
-import { readContract, without } from "../verify/explore/contract";
-import { howFar } from "../verify/explore/exploration";
+import { readContract, withoutAssumptionText } from "../verify/explore/contract";
+import { describeCoverage } from "../verify/explore/exploration";
 
 /** How to check the card, as for `checkContract`. Default of `limits`: 50,000 states. */
 export type ContractCardOptions = Omit<ContractOptions, "switchOff">;
@@ -28,7 +28,7 @@ export function contractCard(protocol: ExploreOptions["protocol"], options: Cont
   const assumptionIndex = chooseOption(
     "What else may happen",
     "nothing",
-    assumed.map((assumption) => without[assumption].replace(/^if /, "")),
+    assumed.map((assumption) => withoutAssumptionText[assumption].replace(/^if /, "")),
   );
   const rules = baseline.guards.map((guard) => (guard === "save" ? "saves its state" : guard));
   const ruleIndex = chooseOption("Rule switched off", "none", rules);
@@ -56,5 +56,5 @@ function verdictTableOf(exploration: Exploration): ReturnType<typeof table> {
   const formatResult = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
   const rows = visibleVerdicts.map(({ property, text }) => ({ property, result: formatResult(text) }));
   const failureRows = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];
-  return table([...failureRows, ...rows], { caption: isCutShort ? `${subject}; ${howFar(exploration)}` : subject });
+  return table([...failureRows, ...rows], { caption: isCutShort ? `${subject}; ${describeCoverage(exploration)}` : subject });
 }

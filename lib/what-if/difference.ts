@@ -4,7 +4,7 @@
  */
 import type { Traced } from "../trace/replay";
 import { clientFindings, clientsOf } from "./findings/clients";
-import { Side, stoppedIn, subjects } from "./findings/finding";
+import { ComparedRun, stoppedIn, subjects } from "./findings/finding";
 import type { Fact, Finding } from "./findings/finding";
 import { propertyFindings } from "./findings/properties";
 import { decisionFindings, leaderFindings } from "./findings/protocol-events";
@@ -38,7 +38,7 @@ export function differencesBetween(
   };
   const shouldReport = (finding: Finding): boolean =>
     isComparable(finding) && (!onlyNews || subjects.indexOf(finding.subject) <= subjects.indexOf("protocol"));
-  const [before, after] = [new Side(original, until), new Side(changed, until)];
+  const [before, after] = [new ComparedRun(original, until), new ComparedRun(changed, until)];
   const clients = clientsOf(before, after);
   const decisions = decisionFindings(before, after, clients.all);
   const answers = clientFindings(before, after, clients);
@@ -88,12 +88,12 @@ const maxSummaryLength = 190;
 
 /** For each subject: the most findings that the summary may have, and the most findings that may precede one. */
 const summaryLimits = {
-  property: { most: 1, after: 0 },
-  answer: { most: 2, after: 2 },
-  protocol: { most: 2, after: 2 },
-  state: { most: 2, after: 1 },
-  delay: { most: 1, after: 1 },
-  detail: { most: 0, after: 0 },
+  property: { maxCount: 1, maxPreceding: 0 },
+  answer: { maxCount: 2, maxPreceding: 2 },
+  protocol: { maxCount: 2, maxPreceding: 2 },
+  state: { maxCount: 2, maxPreceding: 1 },
+  delay: { maxCount: 1, maxPreceding: 1 },
+  detail: { maxCount: 0, maxPreceding: 0 },
 } as const;
 
 /**
@@ -103,7 +103,7 @@ const summaryLimits = {
 function selectForSummary(findings: readonly Finding[], isTimed: boolean): readonly Finding[] {
   const selection: Finding[] = [];
   for (const candidate of findings) {
-    const { most: maxCount, after: maxPreceding } = summaryLimits[candidate.subject];
+    const { maxCount, maxPreceding } = summaryLimits[candidate.subject];
     const countOf = (subject: Finding["subject"]): number =>
       selection.filter((finding) => finding.subject === subject).length;
     const isSecondary =
@@ -138,7 +138,7 @@ function summaryOf(findings: readonly Finding[], unchangedText: string): string 
 
 function differenceOf(
   { subject, clause, was: originalFact, is: changedFact }: Finding,
-  after: Side,
+  after: ComparedRun,
   divergence: Omit<Fact, "text">,
 ): Difference {
   const withTime = (fact: Fact | undefined): string | undefined => fact && `${fact.text} at ${after.time(fact.at)}`;

@@ -1,5 +1,5 @@
 /** The what-if requests that a page sends to the kernel about a displayed run, and the responses, as plain data. */
-import type { Finds } from "../draw/player/find";
+import type { StepMatches } from "../draw/player/find";
 import type { FutureVerdict, PlayerModel } from "../draw/player/model";
 import type { CodeFile, RunLines } from "../lines/model";
 import type { Millis, NodeId } from "../protocol";
@@ -152,7 +152,7 @@ export type WhatIfAnswer =
   | Outlook
   | OtherPart
   | ChangedRun
-  | ({ readonly kind: "found" } & Finds)
+  | ({ readonly kind: "found" } & StepMatches)
   /** The lines of code that ran. A file of the library is identified by a string, and not sent whole. */
   | ({ readonly kind: "lines" } & RunLines<CodeFile | string>)
   | { readonly kind: "unknown" }

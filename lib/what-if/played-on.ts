@@ -7,7 +7,7 @@ import type { Prefix } from "../seeds/prefix";
 import { ScheduleReplayer } from "../seeds/replayer";
 import type { Move } from "../seeds/schedule";
 import type { ScheduledRun } from "../seeds/shrunk-run";
-import { asTheNetworkWould, playOn } from "./by-hand";
+import { inOrderDeliveries, extendRun } from "./by-hand";
 import { differencesBetween } from "./difference";
 import type { Difference } from "./messages";
 
@@ -37,7 +37,7 @@ function remainingMoves(original: Prefix, { participants, schedule }: Prefix): r
 /** The run after these moves, and after all messages that are then on their way have arrived. */
 function playAndDrain({ participants, schedule }: Prefix, moves: readonly Move[]): ScheduledRun {
   const prefix = { participants, schedule: { ...schedule, moves: [...schedule.moves, ...moves] } };
-  return playOn(prefix, asTheNetworkWould(prefix, maxDeliveries));
+  return extendRun(prefix, inOrderDeliveries(prefix, maxDeliveries));
 }
 
 /**
@@ -49,7 +49,7 @@ export function differencesByHand(original: Prefix, run: ScheduledRun): readonly
   const divergenceIndex = chosenKeys.findIndex((key, index) => key !== originalKeys[index]);
   if (divergenceIndex < 0) return [];
   // The original has no steps left to compare with.
-  if (divergenceIndex === originalKeys.length) return differencesBetween(playOn(original, []), run, { onlyNews: true });
+  if (divergenceIndex === originalKeys.length) return differencesBetween(extendRun(original, []), run, { onlyNews: true });
   const continuedRun = playAndDrain(run, remainingMoves(original, run));
   const at = divergenceIndex + 1;
   const where = { run: "after", event: run.trace.events.findIndex((event) => event.at >= at) } as const;

@@ -20,8 +20,8 @@ import { movesAsCode } from "../seeds/replay-cell";
 import type { Move } from "../seeds/schedule";
 import { ScheduledRun } from "../seeds/shrunk-run";
 import type { Traced } from "../trace/replay";
-import { canGoWrong, isPlayable, moveLabel, nextStep, playOn } from "./by-hand";
-import { eventFrom, hasEnded, isSimulation, possibilitiesAt, withChanges, withOneMore } from "./changes";
+import { searchForFailure, isPlayable, moveLabel, nextStep, extendRun } from "./by-hand";
+import { eventFrom, hasEnded, isSimulation, possibilitiesAt, withChanges, applyRunChange } from "./changes";
 import type { Changed } from "./changes";
 import { differencesBetween } from "./difference";
 import { turningPoints } from "./turning-points";
@@ -90,15 +90,15 @@ function dispatchRequest(target: TargetRun, request: WhatIfRequest): WhatIfAnswe
     if (!change && hasEnded(run, at))
       throw new RangeError("The run is over at this moment. Go back to an earlier step to change it.");
     if (!change) return possibilitiesAt(run, at);
-    const changed = { ...target, ...withOneMore(target, { at, ...change }) };
+    const changed = { ...target, ...applyRunChange(target, { at, ...change }) };
     return drawChangedRun(tentative ? changed : cacheRun(changed));
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   const prefix = prefixOf(run, event);
-  if (outlook) return { kind: "outlook", ...canGoWrong(prefix) };
+  if (outlook) return { kind: "outlook", ...searchForFailure(prefix) };
   if (!change) return nextStepAfter(run, event);
   return drawChangedRun(
-    cacheRun({ ...target, ...withOneMore(target, { at: prefix.schedule.moves.length, ...change }) }),
+    cacheRun({ ...target, ...applyRunChange(target, { at: prefix.schedule.moves.length, ...change }) }),
   );
 }
 
@@ -116,7 +116,7 @@ export function shownByHand(run: ScheduledRun, moves: readonly Move[] = []): Cha
   let target: TargetRun = { run, options: {}, original: run, originalName, changes: [], story: [] };
   for (const [at, move] of moves.entries()) {
     try {
-      target = { ...target, ...withOneMore(target, { at, kind: "play", move }) };
+      target = { ...target, ...applyRunChange(target, { at, kind: "play", move }) };
     } catch (error) {
       const reason = (error as Error).message.replace(/^schedule\.moves.*?\}; /, "");
       return {
@@ -242,7 +242,7 @@ function manualTurningPoints(
   divergesAt: number,
 ): readonly number[] {
   if (firstChangeText === undefined || originalPrefix.schedule.moves[divergesAt] === undefined) return [];
-  return moveLabel(playOn(originalPrefix, []), divergesAt) === firstChangeText ? [] : [divergesAt + 1];
+  return moveLabel(extendRun(originalPrefix, []), divergesAt) === firstChangeText ? [] : [divergesAt + 1];
 }
 
 function guardRemovalCodeOf(changes: readonly RunChange[]): string {

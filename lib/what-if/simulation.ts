@@ -37,11 +37,11 @@ export function whatIf(run: Run, event: number, change: Intervention): OtherFutu
     throw new OptionError("event", event, `from 0 to ${run.trace.events.length - 1}, an index into the run's trace`);
   }
   const atMs = timeAfter(run.trace, event);
-  return { run: changedAt(run, atMs, change), atMs };
+  return { run: simulateWithChange(run, atMs, change), atMs };
 }
 
 /** Like `whatIf`, with a time instead of an event. */
-export function changedAt(run: Run, atMs: Millis, change: Intervention): Run {
+export function simulateWithChange(run: Run, atMs: Millis, change: Intervention): Run {
   return simulate({ ...run.options, faults: faultsWithChange(run, atMs, change), onFailure: "report" });
 }
 

@@ -14,7 +14,7 @@ interface Transition {
   /** The value in a form that can be compared. */
   readonly key: string;
   /** Set if the new value follows trivially from a fault, as when a crashed leader stops leading. */
-  readonly isObvious?: boolean;
+  readonly isTrivial?: boolean;
 }
 
 /** Each observed item's values, in order. */
@@ -42,7 +42,7 @@ function valueDivergences(before: Timelines, after: Timelines): readonly number[
       (_, position) => oldTimeline[position]?.key !== newTimeline[position]?.key,
     );
     const [original, changed] = [oldTimeline[index], newTimeline[index]];
-    return index < 0 || (changed?.isObvious && !original)
+    return index < 0 || (changed?.isTrivial && !original)
       ? []
       : Math.min(original?.at ?? Infinity, changed?.at ?? Infinity);
   });
@@ -53,7 +53,7 @@ function timingDivergences(before: Timelines, after: Timelines): readonly number
   return [...after].flatMap(([subject, transitions]) => {
     const pairs = transitions.map((changed, index) => [before.get(subject)?.[index], changed] as const);
     const [original, changed] = pairs.find(([a, b]) => a && Math.abs(a.at - b.at) > 0.05 * a.at) ?? [];
-    return original && changed && !changed.isObvious ? Math.min(original.at, changed.at) : [];
+    return original && changed && !changed.isTrivial ? Math.min(original.at, changed.at) : [];
   });
 }
 
@@ -79,7 +79,7 @@ function outcomesOf(run: Traced): Timelines {
     if (view?.decided !== undefined) addTransition(timelines, `decision ${node}`, { at, key: canonical(view.decided) });
     const [role = "", leadershipKey] = [view?.role, `lead ${node}`];
     if (leaderRoles.has(role)) addTransition(timelines, leadershipKey, { at, key: role });
-    else if (timelines.has(leadershipKey)) addTransition(timelines, leadershipKey, { at, key: "", isObvious: !view });
+    else if (timelines.has(leadershipKey)) addTransition(timelines, leadershipKey, { at, key: "", isTrivial: !view });
   }
   // The order of invocations may differ, so an operation is identified by its client and its sequence number there.
   const operations = new Map<number, string>();

@@ -3,7 +3,7 @@ import { brokenProtocols, checkSeeds, eventCount, explore, playSchedule, snapsho
 import type { BrokenProtocol, ScheduledRun, SeedsReport } from "distlab";
 import { describe, expect, it } from "vitest";
 import { participantsOf } from "../../lib/seeds/options";
-import { attempt } from "../../lib/seeds/shrink";
+import { reproduceFailure } from "../../lib/seeds/shrink";
 import { expectTrace } from "../traces";
 import { slug, underExplore, underSeeds } from "./settings";
 
@@ -21,7 +21,7 @@ function canSpare(broken: BrokenProtocol, { schedule }: ScheduledRun, seed: numb
   const { run, properties = [] } = underSeeds(broken);
   const rest = schedule.moves.toSpliced(index, 1);
   return (
-    attempt(
+    reproduceFailure(
       participantsOf({ ...run(seed), properties }),
       schedule,
       rest.map((move) => ({ move })),

@@ -15,9 +15,9 @@ import {
   twoPhaseCommit,
 } from "distlab";
 import type { PlayerOptions, Run } from "distlab";
-import { cutWords, machinesMoment } from "../../lib/draw/machines/moment";
+import { describeCutLinks, machinesMoment } from "../../lib/draw/machines/moment";
 import type { MachinesModel, MachinesMoment } from "../../lib/draw/machines/moment";
-import { placesOf, rowsOf } from "../../lib/draw/machines/places";
+import { layOutMachines, rowsOf } from "../../lib/draw/machines/places";
 import { momentAt } from "../../lib/what-if";
 
 const modelOf = (run: Run, options: PlayerOptions = {}): MachinesModel => playerModel(run, options) as MachinesModel;
@@ -51,7 +51,7 @@ test.each([1, 2, 3])("messages, crashes and cuts are those of the trace, also in
     ]);
     expect(cut.toSorted()).toEqual(truth.cuts.flatMap((one) => one.links.map((link) => link.join(""))).toSorted());
   }
-  expect(all.flatMap(([, moment]) => cutWords(moment))).toContain("The link from C to D is cut");
+  expect(all.flatMap(([, moment]) => describeCutLinks(moment))).toContain("The link from C to D is cut");
 });
 
 test("a stack is as high as its list is long, however long, and is gone while its machine is down", () => {
@@ -92,7 +92,7 @@ describe("places", () => {
           [one, true],
         ] as const,
     )) {
-      const { boxes, width, height } = placesOf(modelOf(run), room, { isLow });
+      const { boxes, width, height } = layOutMachines(modelOf(run), room, { isLow });
       for (const [lane, { x, y, width: wide, height: high }] of boxes.entries()) {
         expect(Math.min(x - wide / 2, y - high / 2, width - x - wide / 2, height - y - high / 2)).toBeGreaterThan(0);
         for (const other of boxes.slice(lane + 1)) {

@@ -10,7 +10,7 @@ import type { PlayerModel } from "../../lib/draw/player/model";
 import { playerMimeType, playerVersion, readModel } from "../../lib/draw/player/model";
 import { advance, logUpTo, pixelsPerSecond, statesAt, stepAtHeight, timeOf } from "../../lib/draw/player/playback";
 import { changes } from "../../lib/draw/space/changes";
-import { data } from "../../lib/draw/words";
+import { formatCompactData } from "../../lib/draw/words";
 import type { Traced } from "../../lib/trace/replay";
 import { allOf, readMarkup } from "./markup";
 import { election, randomRun, Scene } from "./scenes";
@@ -37,8 +37,8 @@ function wrongSteps(run: Traced, model: PlayerModel): readonly string[] {
 }
 
 function fieldsOf(view: { readonly fields?: object; readonly decided?: unknown }): readonly string[] {
-  const fields = Object.entries(view.fields ?? {}).map(([name, value]) => `${name} ${data(value, 72)}`);
-  return view.decided === undefined ? fields : [...fields, `decided ${data(view.decided as string, 72)}`];
+  const fields = Object.entries(view.fields ?? {}).map(([name, value]) => `${name} ${formatCompactData(value, 72)}`);
+  return view.decided === undefined ? fields : [...fields, `decided ${formatCompactData(view.decided as string, 72)}`];
 }
 
 describe("states", () => {

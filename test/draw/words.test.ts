@@ -1,7 +1,7 @@
 /** Numbers, data and widths in words. */
 import { describe, expect, test } from "vitest";
-import { columns, fitted, padEnd, textWidth, wrapped } from "../../lib/draw/measure";
-import { brief, count, data, gist, list, number, operation, phrase } from "../../lib/draw/words";
+import { columns, truncateToWidth, padEnd, textWidth, wrapped } from "../../lib/draw/measure";
+import { shortMessageLabel, count, formatCompactData, summariseMessage, list, number, operation, formatKindAndFields } from "../../lib/draw/words";
 
 describe("numbers", () => {
   test.each([
@@ -30,9 +30,9 @@ describe("numbers", () => {
 
 describe("data", () => {
   test("reads without quotes and braces that nobody needs", () => {
-    expect(data({ term: 2, from: "A", votes: ["A", "B"] })).toBe("{term: 2, from: A, votes: [A, B]}");
-    expect(data(null)).toBe("–");
-    expect(phrase({ kind: "RequestVote", term: 2 })).toBe("RequestVote term 2");
+    expect(formatCompactData({ term: 2, from: "A", votes: ["A", "B"] })).toBe("{term: 2, from: A, votes: [A, B]}");
+    expect(formatCompactData(null)).toBe("–");
+    expect(formatKindAndFields({ kind: "RequestVote", term: 2 })).toBe("RequestVote term 2");
     expect(operation({ kind: "put", key: "x", value: 3 })).toBe("put x 3");
     expect(operation({ kind: "put", value: { a: 1 } })).toBe("put value {a: 1}");
   });
@@ -47,7 +47,7 @@ describe("data", () => {
       { kind: "RequestVote", term: 2, last: 1 },
       "attack",
     ];
-    expect(messages.map((message) => brief(message))).toEqual([
+    expect(messages.map((message) => shortMessageLabel(message))).toEqual([
       "Pay 30",
       "Decision commit",
       "Vote yes",
@@ -59,7 +59,7 @@ describe("data", () => {
   });
 
   test("is cut where it is long", () => {
-    expect(data("a".repeat(100), 10)).toBe("aaaaaaaaa…");
+    expect(formatCompactData("a".repeat(100), 10)).toBe("aaaaaaaaa…");
   });
 
   test("lists end in and", () => {
@@ -79,7 +79,7 @@ describe("widths", () => {
   });
 
   test("a text that is cut fits", () => {
-    const text = fitted("RequestVoteReply of a long name", 80, 11.5);
+    const text = truncateToWidth("RequestVoteReply of a long name", 80, 11.5);
     expect(text.endsWith("…")).toBe(true);
     expect(textWidth(text, 11.5)).toBeLessThanOrEqual(80);
   });
@@ -105,5 +105,5 @@ test.each([
   ["isLeader", "is not leader"],
   ["readOnly", "not read only"],
 ])("a message whose %s is false says: %s", (name, words) => {
-  expect(gist({ kind: "Reply", term: 2, [name]: false })).toBe(`Reply (term 2, ${words})`);
+  expect(summariseMessage({ kind: "Reply", term: 2, [name]: false })).toBe(`Reply (term 2, ${words})`);
 });

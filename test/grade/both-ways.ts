@@ -24,7 +24,7 @@ export const { grading } = library;
 const { bundleAnswer } = built("grade/compiler/bundle.js") as typeof bundle;
 const { judgeScript } = built("grade/processes/judge.js") as typeof judge;
 const { judgeImplementation } = built("grade/implementation.js") as typeof implementation;
-const { note, nothingYet } = built("grade/processes/messages.js") as typeof told;
+const { recordJudgeMessage, emptyJudgeReport } = built("grade/processes/messages.js") as typeof told;
 
 /** Such an exercise takes a minute to find nothing wrong with an answer. */
 const hasStages = (id: string): boolean => grading.loadExercise(root, id).stages !== undefined;
@@ -55,10 +55,10 @@ export async function fromFile(
   const { imports = [], exports } = exercise;
   const bundled = await bundleAnswer({ source, name: "answer.ts", root, imports, exports });
   if (bundled.kind === "refused") throw new Error(bundled.problems.join("; "));
-  const found = nothingYet();
+  const found = emptyJudgeReport();
   const judgement = { script: bundled.script, seedOffset: 0, drawings: "none", checkMsMax: 300_000 } as const;
   judgeScript(exercise, judgement, (one) => {
-    if (one.kind !== "done") note(found, one);
+    if (one.kind !== "done") recordJudgeMessage(found, one);
   });
   if (found.unfinished.length > 0) throw new Error(found.unfinished.join("; "));
   return grading.exerciseResult(exercise, found.results, found);

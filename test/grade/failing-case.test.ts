@@ -1,7 +1,7 @@
 /** The case that is shown with a failure: it can be followed by hand, and it is true of a fresh copy of the answer. */
 import { describe, expect, test } from "vitest";
 import { checkText } from "../../app/grade/reports/formats";
-import { shortened } from "../../lib/grade/feedback/explain";
+import { condenseRunLines } from "../../lib/grade/feedback/explain";
 import { statesNote } from "../../lib/grade/feedback/run-ending";
 import { crash, simulate } from "../../lib/sim";
 import { answersTo, fromCell, fromFile, grading, root } from "./both-ways";
@@ -142,7 +142,7 @@ test.each([
 
 test("events that only repeat are counted", () => {
   const rounds = Array.from({ length: 20 }, (_, at) => [`${at}00.00  A timer relay`, `${at}05.00  B ← A  Order`]);
-  expect(shortened([...rounds.flat(), "2000.00  B crashes"]).map((line) => line.trim())).toEqual([
+  expect(condenseRunLines([...rounds.flat(), "2000.00  B crashes"]).map((line) => line.trim())).toEqual([
     "1. 000.00  A timer relay",
     "2. 005.00  B ← A  Order",
     "… events 1 to 2 happen 19 more times …",

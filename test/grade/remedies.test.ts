@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { grading, simulate } from "distlab";
 import { compilerOf } from "../../lib/grade/compiler/bundle";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
-import { faultsBy } from "../../lib/grade/compiler/type-service";
+import { findTypeErrors } from "../../lib/grade/compiler/type-service";
 import { realmAnswer } from "../../lib/grade/realm/realm";
 import { grading as built } from "./both-ways";
 
@@ -68,7 +68,7 @@ type State = { log: Entry[];
 export type One = Protocol<State, null>;
 export type Other = Protocol<State, Entry>;
 export const wrong: number = "";`;
-  const faults = faultsBy(compiler, root, join(root, "store.ts"), source);
+  const faults = findTypeErrors(compiler, root, join(root, "store.ts"), source);
   expect(faults.map(({ line, message }) => `${line} ${message}`).toSorted()).toEqual([
     expect.stringContaining('2 write "type Entry'),
     expect.stringContaining("5 a Set is not plain data"),

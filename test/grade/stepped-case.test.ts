@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { readMutant } from "../../app/grade/mutants/read";
 import { steppedCase } from "../../lib/grade/feedback/stepped-case";
 import type { SteppedCase } from "../../lib/grade/feedback/stepped-case";
-import { note, nothingYet } from "../../lib/grade/processes/messages";
+import { recordJudgeMessage, emptyJudgeReport } from "../../lib/grade/processes/messages";
 import { rulesOf } from "../../lib/lines/reading";
 import { grading, root } from "./both-ways";
 
@@ -126,9 +126,9 @@ test("a very long answer is judged without lines", async () => {
 });
 
 test("a limit that ends the search for lines is no problem of the answer", () => {
-  const found = nothingYet();
-  note(found, { kind: "judged" });
-  note(found, { kind: "unfinished", what: "the answer took longer than 30 s" });
+  const found = emptyJudgeReport();
+  recordJudgeMessage(found, { kind: "judged" });
+  recordJudgeMessage(found, { kind: "unfinished", what: "the answer took longer than 30 s" });
   expect(found.judged).toEqual({ problems: [], unfinished: [] });
 });
 

@@ -5,7 +5,7 @@ import { awaitsGrade, gradescopeReport, junitReport } from "../../app/grade/repo
 import { checkAnswer } from "../../lib/grade/check-answer";
 import type { CheckParts } from "../../lib/grade/check-answer";
 import { explainResult } from "../../lib/grade/feedback/explain";
-import { nothingYet, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
+import { emptyJudgeReport, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { ExerciseResult, SubmissionResult } from "../../lib/grade/result";
 import type { Outline } from "../../lib/grade/score";
 
@@ -18,7 +18,7 @@ function endedBy(limit: string): Promise<ExerciseResult> {
   const parts: CheckParts = {
     compile: async () => ({ kind: "bundled", script: "" }),
     typeFaults: async () => [],
-    judge: async () => ({ ...nothingYet(), results, unfinished: [`"uses little memory" ${limit}`] }),
+    judge: async () => ({ ...emptyJudgeReport(), results, unfinished: [`"uses little memory" ${limit}`] }),
   };
   return checkAnswer(parts, { root: "", path: "b.ts", source: "", exercise, checks: { id: "", path: "", text: "" } });
 }

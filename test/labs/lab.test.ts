@@ -6,7 +6,7 @@ import { checkAnswer } from "../../lib/grade/check-answer";
 import type { CheckParts } from "../../lib/grade/check-answer";
 import { bundleAnswer } from "../../lib/grade/compiler/bundle";
 import { judgeScript } from "../../lib/grade/processes/judge";
-import { note, nothingYet } from "../../lib/grade/processes/messages";
+import { recordJudgeMessage, emptyJudgeReport } from "../../lib/grade/processes/messages";
 import { root } from "./stores";
 
 type Charge = { key: string; order: string };
@@ -73,8 +73,8 @@ async function checked(body: string, exercise = labOf(scene)): Promise<grading.C
     compile: bundleAnswer,
     typeFaults: () => Promise.resolve([]),
     judge({ judgement }) {
-      const found = nothingYet();
-      judgeScript(exercise, judgement, (told) => told.kind !== "done" && note(found, told));
+      const found = emptyJudgeReport();
+      judgeScript(exercise, judgement, (told) => told.kind !== "done" && recordJudgeMessage(found, told));
       return Promise.resolve(found);
     },
   };

@@ -1,6 +1,6 @@
 /** A file is replaced also where another program holds it for a moment, as virus scanners do on Windows. */
 import { expect, test } from "vitest";
-import { renameWithPatience } from "../../lib/real/storage/rename";
+import { renameWithRetries } from "../../lib/real/storage/rename";
 
 /** Refuses so many times. */
 function refusing(code: string, times: number) {
@@ -14,10 +14,10 @@ function refusing(code: string, times: number) {
 
 test.each(["EPERM", "EACCES", "EBUSY"])("on Windows %s is waited out, though not for ever", async (code) => {
   const moment = refusing(code, 2);
-  await renameWithPatience("new", "old", { platform: "win32", move: moment.move });
+  await renameWithRetries("new", "old", { platform: "win32", move: moment.move });
   expect(moment.calls.count).toBe(3);
   const forever = refusing(code, Infinity);
-  await expect(renameWithPatience("new", "old", { platform: "win32", move: forever.move })).rejects.toThrow(code);
+  await expect(renameWithRetries("new", "old", { platform: "win32", move: forever.move })).rejects.toThrow(code);
 });
 
 test("what waiting does not cure is told at once", async () => {
@@ -26,7 +26,7 @@ test("what waiting does not cure is told at once", async () => {
     ["win32", "ENOSPC"],
   ] as const) {
     const { move, calls } = refusing(code, Infinity);
-    await expect(renameWithPatience("new", "old", { platform, move })).rejects.toThrow(code);
+    await expect(renameWithRetries("new", "old", { platform, move })).rejects.toThrow(code);
     expect(calls.count).toBe(1);
   }
 });

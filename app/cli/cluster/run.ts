@@ -100,7 +100,7 @@ async function checkAndReport(
 ): Promise<number> {
   const run = await cluster.mergedTrace();
   const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
-  const { judged, module } = cluster.protocol;
+  const { propertyCheck: judged, module } = cluster.protocol;
   const propertyResults = judged && withMutedConsole(() => judgeTrace(run, judged.properties, judged.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {

@@ -59,7 +59,7 @@ function requireCourseCopy(folder: string, { learner }: Context): string {
 }
 
 function printSummary(
-  { files, chapters, both: conflicts, recordCounts: importedRecords, unreadable }: ImportReport,
+  { files, chapters, conflicts, recordCounts: importedRecords, unreadable }: ImportReport,
   folder: string,
   context: Context,
 ): void {
@@ -77,7 +77,7 @@ function printSummary(
     ...formatList("other file", otherFiles),
   ];
   for (const line of lines) out.line(line);
-  for (const { path, winner, kept: backupPath } of conflicts) {
+  for (const { path, winner, backupPath } of conflicts) {
     const resolution = winner === "other" ? "the imported one is newer and counts" : "the one here is newer and stays";
     out.line(`${path}: both copies had one; ${resolution}. The other is in ${displayPath(context, backupPath)}`);
   }

@@ -52,8 +52,8 @@ async function reset(args: readonly string[], all: boolean, context: Context): P
 async function resetNotebook(context: Context, chapter: string): Promise<string> {
   const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, new Date());
   if (original === null) return `${chapter}: there is no original chapter to restore`;
-  if (original.kept === null) return `${chapter}: the chapter is unchanged`;
-  return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.kept)}`;
+  if (original.backupPath === null) return `${chapter}: the chapter is unchanged`;
+  return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.backupPath)}`;
 }
 
 async function resetExercise(context: Context, id: string): Promise<string> {

@@ -66,7 +66,7 @@ export class WorkerPool {
   async shrinkAndFormat(results: SeedResults, seedsToShrink: readonly number[]): Promise<FormattedReport> {
     const response = this.ended
       ? undefined
-      : await this.threads[0]!.send({ kind: "tell", found: results, seedsToShrink });
+      : await this.threads[0]!.send({ kind: "tell", results, seedsToShrink });
     return response?.kind === "told" ? response : { text: "", replay: "" };
   }
 

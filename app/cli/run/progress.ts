@@ -4,8 +4,8 @@ import type { Writer } from "../terminal";
 
 interface RunningNotebook {
   readonly name: string;
-  readonly done: number;
-  readonly id: string;
+  readonly doneCells: number;
+  readonly cellId: string;
 }
 
 export class Progress {
@@ -26,7 +26,7 @@ export class Progress {
 
   /** Records that notebook `index` has finished `doneCells` cells and is running cell `cellId`. */
   update(index: number, name: string, doneCells: number, cellId: string): void {
-    this.#running.set(index, { name, done: doneCells, id: cellId });
+    this.#running.set(index, { name, doneCells, cellId });
     this.#draw();
   }
 
@@ -48,9 +48,9 @@ export class Progress {
   #draw(): void {
     const total = this.#cellCounts.reduce((sum, cells) => sum + cells, 0);
     const finishedCells = [...this.#finished].reduce((sum, index) => sum + this.#cellCounts[index]!, 0);
-    const doneCells = [...this.#running.values()].reduce((sum, notebook) => sum + notebook.done, finishedCells);
+    const doneCells = [...this.#running.values()].reduce((sum, notebook) => sum + notebook.doneCells, finishedCells);
     const time = `${Math.floor((performance.now() - this.#startMs) / 1000)} s`;
-    const names = [...this.#running.values()].map(({ name, id: cellId }) => `${shortName(name)} ${cellId}`.trim());
+    const names = [...this.#running.values()].map(({ name, cellId }) => `${shortName(name)} ${cellId}`.trim());
     const fraction = total === 0 ? 0 : doneCells / total;
     this.#line.show(`${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`);
   }

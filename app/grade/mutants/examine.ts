@@ -16,7 +16,7 @@ const timeoutMs = 1_800_000;
 /** The result of judging one test answer. */
 export interface JudgedAnswer {
   /** A label for messages: a path, or an exercise's id and a mutant's name. */
-  readonly where: string;
+  readonly label: string;
   readonly mutant?: Mutant;
   readonly result: grading.ExerciseResult;
   /** Describes an unexpected result. Omitted if the answer was judged as expected. */
@@ -31,7 +31,7 @@ export interface Examination {
   /** Error messages for the mutants that could not be read. */
   readonly readErrors: readonly string[];
   /** Other problems, such as too few mutants or variants. */
-  readonly missing: readonly string[];
+  readonly otherProblems: readonly string[];
 }
 
 /** @param fullFeedback runs all checks on each mutant and builds their feedback, which takes much longer */
@@ -56,7 +56,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     // A stub needs only a score. `verdictOf: ""` skips the feedback and, since it names no check, runs all checks.
     const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
     return {
-      where: relative(root, path),
+      label: relative(root, path),
       result,
       ...optionalProblem(isRight ? rightAnswerProblem(result) : stubProblem(result)),
     };
@@ -71,7 +71,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     const needsFullRun = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedCheckNames(quickResult));
     const result = needsFullRun ? await judge(mutant.source, { ...options, isQuick: false }) : quickResult;
     wrong.push({
-      where: `${id} ${mutant.name}`,
+      label: `${id} ${mutant.name}`,
       mutant,
       result,
       ...optionalProblem(mutantProblem(mutant, result, kind === "break" || stages !== undefined)),
@@ -101,7 +101,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     right,
     stub,
     readErrors,
-    missing: [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems],
+    otherProblems: [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems],
   };
 }
 

@@ -7,7 +7,7 @@ import {
   plainHint,
   printedLines,
   runTitle,
-  shortened,
+  condenseRunLines,
 } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { escapeXml } from "../../course/xml";
@@ -21,7 +21,7 @@ export function checkText(check: CheckResult): string {
   if (check.evidence) lines.push("", ...evidenceLines(check.evidence, message, check.seed));
   else if (run !== undefined) {
     lines.push("", runTitle(run, check.kind));
-    lines.push(...(run.isLaidOut === true ? run.lines : shortened(run.lines)));
+    lines.push(...(run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)));
     if (run.sentence !== message) lines.push(`       ${run.sentence}`);
     if (run.printed !== undefined) lines.push("", ...cutInTheMiddle(printedLines(run)));
   }

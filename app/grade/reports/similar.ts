@@ -32,9 +32,9 @@ interface TokenisedAnswer {
   readonly learner: string;
   readonly text: string;
   /** The normalised tokens, joined by spaces. */
-  readonly words: string;
+  readonly tokens: string;
   /** The line on which each k-gram first begins. */
-  readonly runs: ReadonlyMap<string, number>;
+  readonly kgrams: ReadonlyMap<string, number>;
 }
 
 /** Deduplicates the answers that a group submitted together. Its members' individual answers stay. */
@@ -72,20 +72,20 @@ export function similarAnswers(
 function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub: TokenisedAnswer): readonly SimilarPair[] {
   const frequencies = new Map<string, number>();
   // Identical answers count once, so that a much-copied text is not mistaken for an idiom.
-  const uniqueAnswers = [...new Map(tokenisedAnswers.map((answer) => [answer.words, answer])).values()];
-  for (const { runs: kgrams } of uniqueAnswers)
+  const uniqueAnswers = [...new Map(tokenisedAnswers.map((answer) => [answer.tokens, answer])).values()];
+  for (const { kgrams } of uniqueAnswers)
     for (const kgram of kgrams.keys()) frequencies.set(kgram, (frequencies.get(kgram) ?? 0) + 1);
   // A k-gram that many answers have is an idiom, and is ignored.
   const maxFrequency = Math.max(3, uniqueAnswers.length / 5);
-  const distinctiveKgrams = tokenisedAnswers.map(({ runs: kgrams }) =>
-    [...kgrams.keys()].filter((kgram) => !stub.runs.has(kgram) && frequencies.get(kgram)! <= maxFrequency),
+  const distinctiveKgrams = tokenisedAnswers.map(({ kgrams }) =>
+    [...kgrams.keys()].filter((kgram) => !stub.kgrams.has(kgram) && frequencies.get(kgram)! <= maxFrequency),
   );
   return tokenisedAnswers.flatMap((a, first) =>
     tokenisedAnswers.slice(first + 1).flatMap((b, index): readonly SimilarPair[] => {
       const second = first + 1 + index;
       const smallerCount = Math.min(distinctiveKgrams[first]!.length, distinctiveKgrams[second]!.length);
       if (smallerCount < minDistinctiveKgrams) return [];
-      const commonKgrams = distinctiveKgrams[first]!.filter((kgram) => b.runs.has(kgram));
+      const commonKgrams = distinctiveKgrams[first]!.filter((kgram) => b.kgrams.has(kgram));
       const similarity = Math.min(1, commonKgrams.length / smallerCount);
       if (similarity < minSimilarity) return [];
       return [{ id, similarity, sides: [markSharedLines(a, commonKgrams), markSharedLines(b, commonKgrams)] }];
@@ -94,7 +94,7 @@ function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub:
 }
 
 function markSharedLines(
-  { learner, text, runs: kgrams }: TokenisedAnswer,
+  { learner, text, kgrams }: TokenisedAnswer,
   commonKgrams: readonly string[],
 ): ComparedAnswer {
   return { learner, text, sharedLines: new Set(commonKgrams.map((kgram) => kgrams.get(kgram) ?? -1)) };
@@ -125,7 +125,7 @@ function tokenise(learner: string, text: string): TokenisedAnswer {
     const kgram = tokens.slice(from, from + kgramLength).join(" ");
     if (!kgrams.has(kgram)) kgrams.set(kgram, lines[from]!);
   }
-  return { learner, text, words: tokens.join(" "), runs: kgrams };
+  return { learner, text, tokens: tokens.join(" "), kgrams };
 }
 
 /** Normalises strings and identifiers, which are easy to change. Property names belong to the exercise, and stay. */

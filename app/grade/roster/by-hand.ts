@@ -27,7 +27,7 @@ export const byHandFile = "by-hand.csv";
 export async function readMarks(path: string): Promise<readonly Mark[]> {
   const bytes = await readIfPresent(path);
   if (bytes === null || bytes.length === 0) return [];
-  const { places: columnIndexes, rows } = readTable(bytes, columns);
+  const { columnIndexes, rows } = readTable(bytes, columns);
   if (columnIndexes.learner === -1 || (columnIndexes.points === -1 && columnIndexes.comment === -1)) {
     throw new Error(`${path} has no header with the columns learner, points, comment`);
   }

@@ -43,7 +43,7 @@ export async function readCorrections(
   people?: readonly Person[],
 ): Promise<Corrections> {
   const bytes = await readIfPresent(path);
-  const { places: columnIndexes, rows } = readTable(bytes ?? Buffer.from("found,is"), columns);
+  const { columnIndexes, rows } = readTable(bytes ?? Buffer.from("found,is"), columns);
   if (columnIndexes.found === -1 || columnIndexes.is === -1)
     throw new Error(`${path} has no header with the columns found, is`);
   const exercises = new Map<string, string>();

@@ -26,7 +26,7 @@ export async function addRows<Column extends string>(
     const cells = rows.map((row) => names.map((name) => row[name]));
     return await writeAtomically(path, spreadsheetFile([names, ...cells], newSeparator));
   }
-  const { cells, header, places: columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
+  const { cells, header, columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
   // A spreadsheet may have turned 00123 into 123.
   const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? stripLeadingZeros(text) : text);
   const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[key])));

@@ -80,7 +80,7 @@ function peopleInWorksheet(
 ): readonly Person[] {
   const valuesByLine = new Map(table.header === header ? table.rows.map(({ line, values }) => [line, values]) : []);
   // The second column normally has the name. With anonymous grading, it has the submission's status instead.
-  const isSecondColumnNotName = Object.values(table.places).includes(1) && table.places.name !== 1;
+  const isSecondColumnNotName = Object.values(table.columnIndexes).includes(1) && table.columnIndexes.name !== 1;
   const hasNames = grade - (group === -1 ? 0 : 1) > 2 && (table.header !== header || !isSecondColumnNotName);
   return table.cells.slice(header + 1).flatMap((row, index) => {
     const line = header + 1 + index + table.firstLine;

@@ -23,7 +23,7 @@ export interface Table<Column extends string> {
   /** The header's index in `cells`, or -1. */
   readonly header: number;
   /** Each column's index, or -1. */
-  readonly places: { readonly [column in Column]: number };
+  readonly columnIndexes: { readonly [column in Column]: number };
   readonly rows: readonly Row<Column>[];
   /** The file's line number of the first row in `cells`. */
   readonly firstLine: number;
@@ -44,12 +44,12 @@ export function readTable<Column extends string>(bytes: Buffer, columns: Columns
   const separators = declaredSeparator === undefined ? [",", ";", "\t", "|"] : [declaredSeparator];
   const candidates = separators.map((separator) => ({ separator, ...findHeader(parseRows(body, separator), columns) }));
   const best = candidates.toSorted((a, b) => b.matchCount - a.matchCount || b.maxRowLength - a.maxRowLength)[0]!;
-  const { separator, cells, header, places: columnIndexes } = best;
+  const { separator, cells, header, columnIndexes } = best;
   const rows = cells.flatMap((row, index) => {
     const isEmpty = row.every((cell) => cell.trim() === "");
     return index <= header || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, columnIndexes) }];
   });
-  return { separator, cells, header, places: columnIndexes, rows, firstLine, isEncodingGuessed: isGuessed };
+  return { separator, cells, header, columnIndexes, rows, firstLine, isEncodingGuessed: isGuessed };
 }
 
 /** A table that was copied from a chat or a wiki may have a Markdown fence around it. */
@@ -75,24 +75,24 @@ function findHeader<Column extends string>(
   return {
     cells,
     header,
-    places: indexesByRow[header] ?? findColumns([], columns),
+    columnIndexes: indexesByRow[header] ?? findColumns([], columns),
     matchCount: maxMatches,
     maxRowLength,
   };
 }
 
-function findColumns<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["places"] {
+function findColumns<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["columnIndexes"] {
   const names = row.map((cell) => normaliseName(unescapeCell(cell)));
   const entries = (Object.entries(columns) as [Column, RegExp][]).map(([column, pattern]) => [
     column,
     names.findIndex((name) => pattern.test(name)),
   ]);
-  return Object.fromEntries(entries) as Table<Column>["places"];
+  return Object.fromEntries(entries) as Table<Column>["columnIndexes"];
 }
 
 function valuesOf<Column extends string>(
   row: readonly string[],
-  columnIndexes: Table<Column>["places"],
+  columnIndexes: Table<Column>["columnIndexes"],
 ): Row<Column>["values"] {
   const entries = (Object.entries(columnIndexes) as [Column, number][]).map(([column, index]) => [
     column,

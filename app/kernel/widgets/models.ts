@@ -37,7 +37,7 @@ export function classFields(name: string): Fields {
 interface Model {
   state: Fields;
   /** The id of the cell that shows the widget. */
-  readonly cell: string;
+  readonly cellId: string;
   readonly onChange?: ((state: Fields) => void) | undefined;
 }
 
@@ -53,7 +53,7 @@ export class WidgetModels {
   /** Makes a model here and in the browser. @returns its id */
   open(cellId: string, name: string, fields: Fields, onChange?: Model["onChange"]): string {
     const [id, state] = [randomUUID(), { ...classFields(name), ...fields }];
-    this.#models.set(id, { state, cell: cellId, onChange });
+    this.#models.set(id, { state, cellId, onChange });
     const content = { comm_id: id, target_name: widgetTarget, data: { state, buffer_paths: [] } };
     this.publish("comm_open", content, { version: "2.1.0" });
     return id;
@@ -90,7 +90,7 @@ export class WidgetModels {
 
   closeCell(cellId: string): void {
     for (const [id, model] of this.#models) {
-      if (model.cell !== cellId) continue;
+      if (model.cellId !== cellId) continue;
       this.#models.delete(id);
       this.publish("comm_close", { comm_id: id, data: {} });
     }

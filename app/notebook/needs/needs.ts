@@ -72,7 +72,7 @@ export function planOf(allCells: readonly CellCode[], values: KernelValues, targ
   const imports = new Set<string>();
   const namesToForget = new Set<string>();
   for (;;) {
-    const missing = firstMissingInputs(cells, kernelValues, expected, { chosen: plannedIds, imports });
+    const missing = firstMissingInputs(cells, kernelValues, expected, { plannedIds, imports });
     const staleNames = missing.length > 0 ? [] : findStaleNames(cells, kernelValues, declaredValues, plannedIds);
     if (missing.length + staleNames.length === 0) break;
     for (const { cell, importOf } of missing) {
@@ -117,7 +117,7 @@ function firstMissingInputs(
   cells: readonly CellCode[],
   initialValues: KernelValues,
   expected: ReadonlyMap<string, Snapshot>,
-  { chosen: plannedIds, imports }: { readonly chosen: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
+  { plannedIds, imports }: { readonly plannedIds: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
 ): Input[] {
   const values: MutableKernelValues = new Map(initialValues);
   simulateCell(values, { id: "", source: [...imports].join("\n") });

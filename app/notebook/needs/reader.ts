@@ -79,7 +79,7 @@ export class StatementAnalyser {
       if (use.changed !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
       for (const name of use.givenTo) this.#passesTo.add(name);
     }
-    for (const [name, depth] of local.holds) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
+    for (const [name, depth] of local.aliases) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
   }
 
   #recordAliasUses(aliases: Aliases, use: Partial<Use>): void {
@@ -96,7 +96,7 @@ export class StatementAnalyser {
 
   /** Records that `name` may refer to these objects. */
   #recordAliases(name: ResolvedName, aliases: Aliases): void {
-    const merged = typeof name === "string" ? new Map<ResolvedName, Depth>(this.#aliases.get(name)) : name.holds;
+    const merged = typeof name === "string" ? new Map<ResolvedName, Depth>(this.#aliases.get(name)) : name.aliases;
     const additions = typeof name === "string" ? this.#toTopLevelAliases(aliases) : aliases;
     for (const [alias, depth] of additions) {
       if (alias !== name) merged.set(alias, Math.min(depth, merged.get(alias) ?? 2) as Depth);
@@ -110,7 +110,7 @@ export class StatementAnalyser {
       [...aliases].map(([name, depth]) => {
         if (typeof name === "string") return new Map([[name, depth]]);
         if (seen.has(name)) return noAliases;
-        const resolved = this.#toTopLevelAliases(name.holds, new Set([...seen, name]));
+        const resolved = this.#toTopLevelAliases(name.aliases, new Set([...seen, name]));
         return depth === 1 ? resolved : asContained(resolved);
       }),
     );

@@ -4,7 +4,7 @@ import type { Depth } from "./statement";
 /** A name that is declared inside a statement, so that no other cell sees it. */
 export interface LocalVariable {
   /** The names whose objects the variable may alias (depth 1) or contain (depth 2). */
-  readonly holds: Map<ResolvedName, Depth>;
+  readonly aliases: Map<ResolvedName, Depth>;
   /** Whether the variable is a parameter of a function that other statements may call. */
   readonly isArgument: boolean;
 }
@@ -23,7 +23,7 @@ export class Scope {
   ) {}
 
   declare(name: string, isArgument = false): LocalVariable {
-    const local: LocalVariable = { holds: new Map(), isArgument };
+    const local: LocalVariable = { aliases: new Map(), isArgument };
     this.#names.set(name, local);
     return local;
   }

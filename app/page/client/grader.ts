@@ -1,14 +1,14 @@
 /** Grades answers in this tab, with the same steps and checks as the installed course. */
-import { checkAnswer, type CheckParts, type HowToCheck } from "../../../lib/grade/check-answer";
-import type { Bundled } from "../../../lib/grade/compiler/compile";
+import { checkAnswer, type CheckParts, type CheckAnswerOptions } from "../../../lib/grade/check-answer";
+import type { AnswerCompileResult } from "../../../lib/grade/compiler/compile";
 import {
-  note,
-  nothingYet,
+  recordJudgeMessage,
+  emptyJudgeReport,
   tookLonger,
-  wasStopped,
-  type Found,
+  checkStoppedMessage,
+  type JudgeReport,
   type Task,
-  type Watching,
+  type CheckProgressOptions,
 } from "../../../lib/grade/processes/messages";
 import type { FromCellsWorker, PublishedExercises, ToCellsWorker } from "../../browser-kernel/messages";
 import { courseRoot as root } from "../../browser-kernel/scope";
@@ -25,7 +25,7 @@ export async function checkInTab(
   compiler: TabCompiler,
   id: string,
   source: string,
-  options: HowToCheck = {},
+  options: CheckAnswerOptions = {},
 ): Promise<ExerciseResult> {
   const exercise = (await loadExercises(files))[id];
   if (exercise === undefined) throw new Error(`there is no exercise "${id}" here`);
@@ -42,7 +42,7 @@ export const createGraderSteps = (files: KernelFiles, compiler: TabCompiler): Ch
     const matchingExercise = Object.values(await loadExercises(files)).find(
       ({ outline }) => String(outline.imports ?? []) === importsKey,
     );
-    return (await compiler.ask({ kind: "answer", answer, library: matchingExercise?.values ?? null })) as Bundled;
+    return (await compiler.ask({ kind: "answer", answer, library: matchingExercise?.values ?? null })) as AnswerCompileResult;
   },
   typeFaults: (file) => compiler.findTypeErrors(file).catch(() => []),
   async judge(task, { timeMsMax }, _root, watchOptions = {}) {
@@ -59,10 +59,10 @@ function judgeInWorker(
   program: string,
   task: Task,
   timeoutMs: number,
-  watchOptions: Watching,
+  watchOptions: CheckProgressOptions,
   start: StartWorker = startWorker,
-): Promise<Found> {
-  const findings = nothingYet();
+): Promise<JudgeReport> {
+  const findings = emptyJudgeReport();
   return new Promise((resolve) => {
     const finish = (): void => {
       clearTimeout(timer);
@@ -71,7 +71,7 @@ function judgeInWorker(
       resolve(findings);
     };
     const onAbort = (): void => {
-      findings.problems.push(wasStopped);
+      findings.problems.push(checkStoppedMessage);
       finish();
     };
     watchOptions.signal?.addEventListener("abort", onAbort);
@@ -85,7 +85,7 @@ function judgeInWorker(
         const message = data as FromCellsWorker;
         if (message.kind !== "told") return;
         if (message.told.kind === "done") finish();
-        else note(findings, message.told, watchOptions);
+        else recordJudgeMessage(findings, message.told, watchOptions);
       },
       (reason) => {
         if (reason === outOfMemoryReason) findings.unfinished.push(`the answer was stopped, because ${reason}`);

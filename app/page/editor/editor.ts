@@ -45,7 +45,7 @@ export interface EditorOptions {
   readonly language: "typescript" | "markdown";
   /** The accessible name. */
   readonly label: string;
-  readonly hint?: string;
+  readonly placeholder?: string;
   readonly lineNumbers?: boolean;
   /** The exercise's task, shown beside the editor. The comment that repeats it is folded. */
   readonly task?: string | null;
@@ -130,7 +130,7 @@ function extensionsOf(options: EditorOptions): Extension {
     options.lineNumbers === true ? fileExtensions : [],
     typeof options.task === "string" ? taskFolding : [],
     options.help === undefined ? [] : kernelHelp(options.help),
-    options.hint === undefined ? [] : placeholder(options.hint),
+    options.placeholder === undefined ? [] : placeholder(options.placeholder),
     EditorView.contentAttributes.of({
       "aria-label": options.label,
       "aria-describedby": "how-to-leave",

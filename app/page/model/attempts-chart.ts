@@ -10,14 +10,14 @@ function axisOf(
   field: string,
   { name, unit, par }: Measure,
   values: readonly number[],
-): { least: number; encoding: JsonObject } {
+): { min: number; encoding: JsonObject } {
   const [low, high] = [Math.min(par, ...values), Math.max(par, ...values)];
   const isLog = low > 0 && high > 10 * low;
   const domain = isLog ? [low / 2, high * 2] : [0, high * 1.15 || 1];
   const title = unit === "" || name.includes(unit) ? name : `${name} (${unit})`;
   const scale = { type: isLog ? "log" : "linear", domain, nice: false };
   return {
-    least: domain[0]!,
+    min: domain[0]!,
     encoding: { field, type: "quantitative", title, scale, axis: { tickCount: 5, grid: false } },
   };
 }
@@ -53,7 +53,7 @@ export function attemptsChart({ checks, attempts }: Pick<ExerciseResult, "checks
     cost,
     points.map((point) => point.y),
   );
-  const par = { values: [{ x: xMeasure.par, y: cost.par, x2: x.least, y2: y.least }] };
+  const par = { values: [{ x: xMeasure.par, y: cost.par, x2: x.min, y2: y.min }] };
   const opacity = { condition: { test: { field: "attempt", equal: "now" }, value: 1 }, value: 0.4 };
   return {
     width: 560,

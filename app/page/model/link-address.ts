@@ -12,7 +12,7 @@ export interface LinkAddress {
   readonly version: string;
   readonly cell: string;
   /** The compressed payload, in base64url. */
-  readonly letters: string;
+  readonly payload: string;
 }
 
 /**
@@ -21,9 +21,9 @@ export interface LinkAddress {
  */
 export function parseLinkAddress(hash: string): LinkAddress | null {
   const [, kind, version = "", cell = "", payload = ""] = linkPattern.exec(hash) ?? [];
-  return kind === "code" || kind === "run" ? { kind, version, cell, letters: payload } : null;
+  return kind === "code" || kind === "run" ? { kind, version, cell, payload } : null;
 }
 
 /** Formats a fragment: the inverse of `parseLinkAddress`. */
-export const formatLinkAddress = ({ kind, version, cell, letters: payload }: LinkAddress): string =>
+export const formatLinkAddress = ({ kind, version, cell, payload }: LinkAddress): string =>
   `${kind}-${version}-${cell}_${payload}`;

@@ -135,7 +135,7 @@ export async function encodeLink({ cells, legacyVersion, ...others }: LinkPayloa
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
   // Cell ids may contain characters that the fragment's syntax does not allow.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
-  return formatLinkAddress({ kind, version: legacyVersion ?? linkFormatVersion, cell, letters: await compress(text) });
+  return formatLinkAddress({ kind, version: legacyVersion ?? linkFormatVersion, cell, payload: await compress(text) });
 }
 
 /** A decoded link. */
@@ -174,7 +174,7 @@ async function decodePayload(address: LinkAddress): Promise<Omit<LinkPayload, "c
   if (!["1", "2", "3", linkFormatVersion].includes(address.version))
     throw new Error("it was made by a newer version of the course");
   const damagedError = new Error("part of it is missing or damaged");
-  const json: unknown = await decompress(address.letters)
+  const json: unknown = await decompress(address.payload)
     .then((text) => JSON.parse(text) as unknown)
     .catch(() => Promise.reject(damagedError));
   // Format 1 holds a single cell, whose id is in the fragment.

@@ -22,10 +22,10 @@ export interface Queue {
   readonly running: Job | null;
   readonly waiting: readonly Job[];
   /** The cells that the reader has asked for and that have ended, since the queue was last empty. */
-  readonly ended: readonly string[];
+  readonly finishedIds: readonly string[];
 }
 
-export const emptyQueue: Queue = { running: null, waiting: [], ended: [] };
+export const emptyQueue: Queue = { running: null, waiting: [], finishedIds: [] };
 
 export type QueueEvent =
   | ({ readonly kind: "add"; readonly ids: readonly string[] } & Omit<Job, "id">)
@@ -50,31 +50,31 @@ function addJobs(waiting: readonly Job[], event: Extract<QueueEvent, { kind: "ad
 }
 
 export function reduceQueue(queue: Queue, event: QueueEvent): Queue {
-  const { running, waiting, ended: finishedIds } = queue;
+  const { running, waiting, finishedIds } = queue;
   if (event.kind === "add") return { ...queue, waiting: addJobs(waiting, event) };
   if (event.kind === "cancel") return { ...queue, waiting: [] };
   if (event.kind === "next") {
-    return waiting.length === 0 ? emptyQueue : { running: waiting[0]!, waiting: waiting.slice(1), ended: finishedIds };
+    return waiting.length === 0 ? emptyQueue : { running: waiting[0]!, waiting: waiting.slice(1), finishedIds };
   }
   if (running === null) return queue;
-  if (event.kind === "supersede") return { running: null, waiting: [running, ...waiting], ended: finishedIds };
+  if (event.kind === "supersede") return { running: null, waiting: [running, ...waiting], finishedIds };
   const { outcome } = event;
   return {
     running: null,
     waiting: waiting.filter(
       ({ isRedraw }) => outcome === "ok" || (outcome === "error" && isRedraw !== running.isRedraw),
     ),
-    ended: running.isRedraw ? finishedIds : [...finishedIds, running.id],
+    finishedIds: running.isRedraw ? finishedIds : [...finishedIds, running.id],
   };
 }
 
 /** Runs that the reader has asked for together, and how many of them have ended. */
 export interface Batch {
   readonly ids: readonly string[];
-  readonly ended: number;
+  readonly finishedCount: number;
 }
 
-export function batchOf({ running, waiting, ended: finishedIds }: Queue): Batch | null {
+export function batchOf({ running, waiting, finishedIds }: Queue): Batch | null {
   const ids = [...finishedIds, ...[running, ...waiting].flatMap((job) => (job?.isRedraw === false ? [job.id] : []))];
-  return ids.length === 0 ? null : { ids, ended: finishedIds.length };
+  return ids.length === 0 ? null : { ids, finishedCount: finishedIds.length };
 }

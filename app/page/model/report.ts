@@ -5,7 +5,7 @@ import type { Output } from "../../notebook/notebook";
 
 export interface ProblemReport {
   /** The reader's description of the problem. */
-  readonly words: string;
+  readonly description: string;
   /** "Chapter", "Version" and the like, each with its value. */
   readonly facts: { readonly [name: string]: string };
   /** The code and its output, by title. Empty blocks are left out. */
@@ -30,7 +30,7 @@ function wrapInFence(text: string): string {
   return `${fence}\n${text.trimEnd()}\n${fence}`;
 }
 
-export function formatProblemReport({ words: description, facts, blocks }: ProblemReport): string {
+export function formatProblemReport({ description, facts, blocks }: ProblemReport): string {
   const factLines = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
   const blockTexts = Object.entries(blocks).flatMap(([title, text]) =>
     text === "" ? [] : [`${title}:\n${wrapInFence(text)}`],

@@ -35,7 +35,7 @@ export interface FoldOptions {
   /** A time within each band that the reader has expanded. */
   readonly expandedTimes?: ReadonlySet<number>;
   /** A time whose steps are never folded. */
-  readonly kept?: number | undefined;
+  readonly pinnedTime?: number | undefined;
   /** A run shown on the same time scale. Only periods that are repetitive in both runs are folded. */
   readonly other?: PlayerModel | undefined;
 }
@@ -49,7 +49,7 @@ const routineStepPattern = /^(?:timer |\S.* · .* → [^ ]+$|.* sends )/;
 
 function findFolds(
   { steps, layout }: PlayerModel,
-  { expandedTimes = new Set(), kept: pinnedTime }: FoldOptions,
+  { expandedTimes = new Set(), pinnedTime }: FoldOptions,
 ): readonly Fold[] {
   const markedSteps = new Set(
     layout.marks.flatMap(({ kind, event }) => (kind === "timer" || kind === "more" ? [] : [event])),

@@ -1,5 +1,5 @@
 /** The legend in a player's menu: explains each symbol that occurs in the diagram, and has buttons to save an image. */
-import { asMessages } from "../../../lib/draw/canvas";
+import { groupArrows } from "../../../lib/draw/canvas";
 import { element, type Shape } from "../../../lib/draw/element";
 import type { Arrow, Layout, Line, PlacedMark, PlacedWall } from "../../../lib/draw/space/layout";
 import { paintParts } from "../../../lib/draw/space/paint";
@@ -111,7 +111,7 @@ function drawIcon(sample: Partial<Layout>): SVGElement {
   const parts = paintParts({ ...emptyLayout, ...sample });
   const shapes: readonly Shape[] = [parts.walls, parts.lines, parts.cuts, parts.bars, parts.marks].flat();
   const attributes = { viewBox: `0 0 ${iconSize.width} ${iconSize.height}`, ...iconSize, "aria-hidden": "true" };
-  return svgElement(element("svg", attributes, ...shapes, asMessages(parts.arrows)));
+  return svgElement(element("svg", attributes, ...shapes, groupArrows(parts.arrows)));
 }
 
 /** The collapsible legend. Its content is rendered when it is opened. */

@@ -2,19 +2,19 @@
  * The player's machines view, an alternative to the space-time diagram: nodes are boxes, and messages are dots that
  * move between them. The view is clickable, and described for screen readers.
  */
-import { letters } from "../../../lib/draw/canvas";
+import { fontStyles } from "../../../lib/draw/canvas";
 import { element } from "../../../lib/draw/element";
 import {
-  cutWords,
+  describeCutLinks,
   machinesMoment,
-  machineWords,
+  describeMachine,
   pointsAt,
-  pointWords,
+  describeMessageDot,
   usualLatency,
 } from "../../../lib/draw/machines/moment";
 import type { MachinesModel, MachinesMoment, Point, Position } from "../../../lib/draw/machines/moment";
 import { paintLinks, paintMachine, paintPoints, spotOf } from "../../../lib/draw/machines/paint";
-import { between, placesOf, type Places, type Spot } from "../../../lib/draw/machines/places";
+import { pointBetweenBoxes, layOutMachines, type MachinesLayout, type Spot } from "../../../lib/draw/machines/places";
 import { html, svgElement } from "../../../lib/draw/player/view/dom";
 import type { Arrow } from "../../../lib/draw/space/layout";
 import { machinesStyle } from "./machines-style";
@@ -50,7 +50,7 @@ export class MachinesView {
   readonly sliders: ScaleSliders;
   readonly #machineLayer = svgElement(element("g"));
   readonly #messageLayer = svgElement(element("g"));
-  readonly #drawing = svgElement(element("svg", { ...letters.label, "aria-hidden": "true" }));
+  readonly #drawing = svgElement(element("svg", { ...fontStyles.label, "aria-hidden": "true" }));
   readonly #stage = html("div", { class: "dlm-stage" }, this.#drawing);
   readonly #boxes = html("ul", { "aria-label": "Machines" });
   readonly #messages = html("ul", { "aria-label": "Messages" });
@@ -60,7 +60,7 @@ export class MachinesView {
   /** The original run's typical latency. It sets the pace of changed runs too, so that higher latency looks slower. */
   readonly #typicalLatency: number;
   #model!: MachinesModel;
-  #layout!: Places;
+  #layout!: MachinesLayout;
   #wasCompact = false;
   #moment!: MachinesMoment;
   #arrows: ReadonlySet<Arrow> = new Set();
@@ -118,7 +118,7 @@ export class MachinesView {
     this.#model = model;
     this.#arrows = new Set(arrows);
     this.#wasCompact = this.#isCompact;
-    this.#layout = placesOf(model, Math.max(280, availableWidth), {
+    this.#layout = layOutMachines(model, Math.max(280, availableWidth), {
       order: this.original.machines,
       isLow: this.#wasCompact,
     });
@@ -148,8 +148,8 @@ export class MachinesView {
     const boxes = machines.map((machine, lane) => paintMachine(machine, layout.boxes[lane]!));
     this.#machineLayer.replaceChildren(...[...paintLinks(links, layout), ...boxes].map((shape) => svgElement(shape)));
     for (const [lane, machine] of machines.entries())
-      setAccessibleLabel(this.#boxes.children[lane]!, machineWords(machine));
-    this.#cuts.replaceChildren(...cutWords(this.#moment).map((text) => html("li", {}, text)));
+      setAccessibleLabel(this.#boxes.children[lane]!, describeMachine(machine));
+    this.#cuts.replaceChildren(...describeCutLinks(this.#moment).map((text) => html("li", {}, text)));
     this.#cuts.hidden = this.#cuts.childElementCount === 0;
     const { at } = model.steps[index]!;
     this.sliders.show(model.machines.scalings, model.steps.find((step) => step.at > at)?.at ?? Math.floor(at) + 2);
@@ -206,7 +206,7 @@ export class MachinesView {
         this.#buttons.get(arrow) ?? this.#messages.appendChild(this.#createOverlay({ kind: "message", arrow }));
       this.#buttons.set(arrow, item);
       this.#moveElement(item, spotOf(point, this.#layout));
-      setAccessibleLabel(item, pointWords(point, this.#moment.machines));
+      setAccessibleLabel(item, describeMessageDot(point, this.#moment.machines));
     }
     this.#messages.hidden = points.length === 0;
   }
@@ -253,7 +253,7 @@ export class MachinesView {
     const [x, y] = [(event.clientX - left) * scale, (event.clientY - top) * scale];
     const distances = this.#moment.links.map(({ ends }) => {
       const [from, to] = [this.#layout.boxes[ends[0]]!, this.#layout.boxes[ends[1]]!];
-      const [start, end] = [between(from, to, 0), between(from, to, 1)];
+      const [start, end] = [pointBetweenBoxes(from, to, 0), pointBetweenBoxes(from, to, 1)];
       const [dx, dy] = [end.x - start.x, end.y - start.y];
       const fraction = Math.min(1, Math.max(0, ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy)));
       return Math.hypot(x - start.x - fraction * dx, y - start.y - fraction * dy);

@@ -67,7 +67,7 @@ function whatIfHooks({ time }: PlayerModel, whatIf: WhatIf): PlayerHooks {
   whatIfButton.title = "Change what happens from this moment on (Enter)";
   whatIfButton.addEventListener("click", () => void whatIf.offerChoices());
   return {
-    control: whatIfButton,
+    whatIfButton,
     onScale: (scaling) => whatIf.scale(scaling),
     onSideChange: (side) => (whatIf.side.value = side),
   };

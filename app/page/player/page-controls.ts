@@ -2,7 +2,7 @@
  * Extends the library's player controls with landmarks on the slider (notable events, such as a crash or a new leader),
  * and a menu with speed, search and filters.
  */
-import type { Finds } from "../../../lib/draw/player/find";
+import type { StepMatches } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
 import { html } from "../../../lib/draw/player/view/dom";
@@ -13,7 +13,7 @@ export interface PageActions extends Actions {
   currentEvents(): { readonly first: number; readonly last: number };
   goToEvent(event: number): void;
   goToInitialStep(): void;
-  find(query: string): Promise<Finds>;
+  find(query: string): Promise<StepMatches>;
   /** Called when the reader hides or shows a node or a kind of message. */
   onFiltersChange(): void;
 }
@@ -61,7 +61,7 @@ export class PageControls extends Controls {
   private readonly filters = html("div", { class: "dlp-filters", role: "group", "aria-label": "Show in the diagram" });
   private readonly searchPanel = html("div", { class: "dlp-finder", hidden: "" }, this.queryInput, this.kindSelect, this.filters);
   private landmarks: readonly Landmark[] = [];
-  private matches: Finds | undefined;
+  private matches: StepMatches | undefined;
 
   constructor(
     private readonly actions: PageActions,

@@ -4,7 +4,7 @@
  * repetitive steps, folded into one. A long run is loaded from the kernel one "part" at a time (part-loader.ts). The
  * drawing is in panes.ts, and the elements around it are in shell.ts.
  */
-import { find, searchedOf } from "../../../lib/draw/player/find";
+import { find, searchableStepsOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
 import { notesOf, Player } from "../../../lib/draw/player/view/mount";
@@ -70,10 +70,10 @@ export class PagePlayer extends Player {
         goToInitialStep: () => this.goToEvent(original.steps[original.first]!.event),
         find: async (query) =>
           (this.eventCount === undefined ? null : await this.runs.longRunSource!.find(this.side, query)) ??
-          find(searchedOf(this.unfoldedModel), query),
+          find(searchableStepsOf(this.unfoldedModel), query),
         onFiltersChange: () => this.redraw(),
       },
-      hooks.control,
+      hooks.whatIfButton,
     );
     this.viewSwitch = new ViewSwitch(original, savedState?.showsMachines ?? original.picture === "machines", {
       pause: () => this.pause(),
@@ -90,7 +90,7 @@ export class PagePlayer extends Player {
       onToggleCode: hooks.onToggleCode,
     });
     if (savedState?.isQuiet !== false) this.shell.collapseControls();
-    hooks.control?.addEventListener("click", () => this.pause());
+    hooks.whatIfButton?.addEventListener("click", () => this.pause());
     this.untouched = savedState?.untouched ?? this.untouched;
     this.draw();
     this.moveToStep(stepIndexOfEvent(this.model, savedState?.event ?? original.steps[this.index]!.event), true);
@@ -264,7 +264,7 @@ export class PagePlayer extends Player {
     this.panel.element.prepend(this.figure.element);
     this.body.append(this.panel.element);
     // With a kernel, the rest of a long run can be loaded, so drop the notes about truncation.
-    const hasKernel = this.hooks.control !== undefined;
+    const hasKernel = this.hooks.whatIfButton !== undefined;
     const notes = notesOf(this.model).filter(
       (note) => !hasKernel || !/^(Starts|Ends) at .*: shows the /.test(note.textContent),
     );
@@ -440,7 +440,7 @@ export class PagePlayer extends Player {
     this.goTo(stepIndexOfEvent(this.model, event));
   }
 
-  private showPart({ model, other }: OtherPart, { side, event, by: offset }: StepRequest): void {
+  private showPart({ model, other }: OtherPart, { side, event, offset }: StepRequest): void {
     // The new part inherits whether later events are hidden.
     const whole = this.unfoldedModel.whole === true;
     const models = { [side]: { ...model, whole }, [oppositeSide(side)]: other && { ...other, whole } };
@@ -518,6 +518,6 @@ export class PagePlayer extends Player {
   private handleEnter(): void {
     const band = this.panes.bandAt(this.index);
     if (band) this.unfold(band);
-    else this.hooks.control?.click();
+    else this.hooks.whatIfButton?.click();
   }
 }

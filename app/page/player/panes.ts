@@ -66,7 +66,7 @@ export class Panes {
     const [unfolded, other] = [models[side]!, models[oppositeSide(side)]];
     const foldedRun: FoldedRun = machines
       ? { model: unfolded, bands: [] }
-      : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, kept: this.pinnedTime, other });
+      : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
     const width = this.element.clientWidth;
     const isSideBySide =
       foldedRun.other && width / zoom >= 2 * Math.max(300, 70 + foldedRun.model.layout.lanes.length * 56);

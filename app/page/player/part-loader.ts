@@ -10,7 +10,7 @@ import type { LongRunSource } from "./runs";
 export interface StepRequest {
   readonly side: RunSide;
   readonly event: number;
-  readonly by: -1 | 0 | 1;
+  readonly offset: -1 | 0 | 1;
   readonly autoplay: boolean;
 }
 
@@ -31,8 +31,8 @@ export class PartLoader {
 
   constructor(private readonly player: PartViewer) {}
 
-  request(side: RunSide, event: number, offset: StepRequest["by"] = 0, autoplay = false): void {
-    this.pendingRequest = { side, event, by: offset, autoplay };
+  request(side: RunSide, event: number, offset: StepRequest["offset"] = 0, autoplay = false): void {
+    this.pendingRequest = { side, event, offset, autoplay };
     if (autoplay) this.player.showPlaying(true);
     if (!this.isLoading) void this.load();
   }
@@ -56,7 +56,7 @@ export class PartLoader {
       // Drop the part if the request was cancelled or is now for the other run. Otherwise show it even if a newer
       // request is waiting, so that the diagram follows a dragged slider.
       if (latestRequest === undefined || latestRequest.side !== request.side) continue;
-      const isLatest = latestRequest.event === request.event && latestRequest.by === request.by;
+      const isLatest = latestRequest.event === request.event && latestRequest.offset === request.offset;
       if (isLatest) this.pendingRequest = undefined;
       this.player.showPlaying(false);
       if (part === null) continue;
@@ -67,7 +67,7 @@ export class PartLoader {
   }
 
   /** Loads a part that contains the target step. */
-  private async fetchPart({ side, event, by: offset }: StepRequest): Promise<OtherPart | null> {
+  private async fetchPart({ side, event, offset }: StepRequest): Promise<OtherPart | null> {
     const source = this.player.source();
     if (source === undefined) return null;
     for (

@@ -2,7 +2,7 @@
  * The inputs of the page's player: the runs to show, and its callbacks. A "side" is the original run ("before") or the
  * run with the reader's changes ("after").
  */
-import type { Finds } from "../../../lib/draw/player/find";
+import type { StepMatches } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { ScaleChange, RunSide } from "../state/what-if";
@@ -11,7 +11,7 @@ import type { TargetHit } from "./things";
 /** The page's additions to the player: a button and callbacks. */
 export interface PlayerHooks {
   /** The "What if …" button. The Enter key activates it too. */
-  readonly control?: HTMLElement;
+  readonly whatIfButton?: HTMLElement;
   /** Called when the step changes, with its first trace event and its time. */
   readonly onEvent?: (event: number, at: number) => void;
   /** Called when the reader clicks a node, message or link, after the player has moved to that step. */
@@ -41,7 +41,7 @@ export interface LongRunSource {
   readonly eventCounts: BySide<number>;
   /** Loads the part that contains an event; null if the kernel no longer has the run. */
   readonly loadPart: (side: RunSide, event: number) => Promise<OtherPart | null>;
-  readonly find: (side: RunSide, query: string) => Promise<Finds | null>;
+  readonly find: (side: RunSide, query: string) => Promise<StepMatches | null>;
 }
 
 export const oppositeSide = (side: RunSide): RunSide => (side === "before" ? "after" : "before");

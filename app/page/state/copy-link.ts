@@ -30,7 +30,7 @@ interface LinkTarget {
   /** The id of a famous failure, if the link leads to that failure's page. */
   readonly failure?: string | undefined;
   /** The URL fragment, without "#". */
-  readonly letters?: string;
+  readonly fragment?: string;
 }
 
 /** The course's public URL: its configured home page, or else this static site unless it is on localhost. */
@@ -39,7 +39,7 @@ export function publicAddress(): string | null {
   return currentCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }
 
-async function saveFile(notifier: Notifier, { chapter, failure, letters: fragment }: LinkTarget): Promise<void> {
+async function saveFile(notifier: Notifier, { chapter, failure, fragment }: LinkTarget): Promise<void> {
   const page = failure === undefined ? chapter : failurePageName(failure);
   const name = `${page ?? "run"}.html`;
   // An export always includes a chapter, even if the link needs none.
@@ -62,7 +62,7 @@ async function deliverLink(notifier: Notifier, copy: CopyText, target: LinkTarge
       saveFileAction,
     );
   const page = target.failure === undefined ? (target.chapter ?? "index") : failurePageName(target.failure);
-  const address = `${courseUrl}${page}.html${target.letters === undefined ? "" : `#${target.letters}`}`;
+  const address = `${courseUrl}${page}.html${target.fragment === undefined ? "" : `#${target.fragment}`}`;
   const length = `${address.length.toLocaleString("en")} characters`;
   const reportCopied = (): void => {
     const message = `The link was copied (${length}).`;
@@ -96,7 +96,7 @@ export async function shareLink(
   const failures = chapter === galleryId && payload.run !== undefined ? failuresIn(course?.cells ?? []) : [];
   const failure = failures.find(({ cell }) => cell === payload.cells.at(-1)?.cell)?.id;
   try {
-    await deliverLink(notifier, copy, { chapter, failure, letters: await encodeLink(payload) });
+    await deliverLink(notifier, copy, { chapter, failure, fragment: await encodeLink(payload) });
   } catch (error) {
     notifier.notify(`No link was made: ${reasonOf(error)}.`);
   }

@@ -199,7 +199,7 @@ export class ChapterDocument {
     if (result === null) return false;
     this.#history = result.history;
     const before = this.cells;
-    this.change((notebook) => operations.restore(notebook, result.shape));
+    this.change((notebook) => operations.restore(notebook, result.snapshot));
     const restoredCell = this.cells.find((cell) => !before.some((old) => old.id === cell.id));
     if (restoredCell === undefined) this.#refocus();
     else this.select(restoredCell.id);

@@ -1,7 +1,7 @@
 /** The grading state of an open exercise: points, result, hints, solution and type errors. */
 import { signal, type Signal } from "@preact/signals";
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
-import { standing } from "../../../lib/grade/stages";
+import { scoreSummary } from "../../../lib/grade/stages";
 import { announce } from "../announcer";
 import * as course from "../client/course";
 import { reasonOf, type ErrorMark } from "../model/errors";
@@ -12,16 +12,16 @@ export type GradingPhase =
   /** `stopper` cancels the check. Only a lab's check takes long enough to have one. */
   | { readonly kind: "checking"; readonly stopper?: AbortController }
   /** `isRequested`: whether the reader started the check, and so is waiting for the result. */
-  | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly asked: boolean }
+  | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly isRequested: boolean }
   | { readonly kind: "failed"; readonly reason: string };
 
 /** The sentence that a screen reader announces when a check has ended. */
 export function describeVerdict(result: course.ExerciseResult): string {
   const { passed, checks, problems } = result;
-  if (passed) return `Passed: ${standing(result)}. ${predictionVerdict(result) ?? ""}`.trim();
+  if (passed) return `Passed: ${scoreSummary(result)}. ${predictionVerdict(result) ?? ""}`.trim();
   const failedCheck = checks.find((check) => !check.passed);
   const reason = problems[0] ?? (failedCheck === undefined ? "" : `${failedCheck.name}: ${failedCheck.message}`);
-  return `${standing(result)}. ${reason}`;
+  return `${scoreSummary(result)}. ${reason}`;
 }
 
 /** Converts a type error's offset to an editor mark, with line and column counted from 1. */
@@ -74,7 +74,7 @@ export class ExerciseGrading {
         return "no grader";
       }
       await this.load();
-      this.phase.value = { kind: "checked", result, asked: isRequested };
+      this.phase.value = { kind: "checked", result, isRequested };
       announce(describeVerdict(result), "assertive");
       return result;
     } catch (error) {

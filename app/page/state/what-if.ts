@@ -3,7 +3,7 @@
  * called a future. None of it is saved.
  */
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
-import type { Finds } from "../../../lib/draw/player/find";
+import type { StepMatches } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type {
   GuardRemoval,
@@ -248,7 +248,7 @@ export class WhatIf {
   }
 
   /** The steps of a long run that match what the reader has typed. */
-  async find(side: RunSide, query: string): Promise<Finds | null> {
+  async find(side: RunSide, query: string): Promise<StepMatches | null> {
     const answer = await this.ask({ ...this.momentAt(0, side), query });
     return answer.kind === "found" ? answer : null;
   }

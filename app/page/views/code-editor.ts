@@ -124,7 +124,7 @@ export function useCodeEditor(
   const editor = useEditor(container, cell.source, () => chapter.document.cell(id)?.source ?? "", {
     language: "typescript",
     label: `Code of cell ${position + 1}`,
-    hint: cell.source === "" ? "TypeScript" : "",
+    placeholder: cell.source === "" ? "TypeScript" : "",
     help: chapter.kernel,
     keys,
     onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),

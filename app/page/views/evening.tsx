@@ -27,7 +27,7 @@ function StepCard({
 }): JSX.Element {
   const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
     .size;
-  const { title = "Finish the evening", why = "See what you have learned, and where to go on." } = stops[step] ?? {};
+  const { title = "Finish the evening", description: why = "See what you have learned, and where to go on." } = stops[step] ?? {};
   return (
     <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
       <ProgressRing fraction={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
@@ -83,7 +83,7 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
             <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
               {stop.title}
             </a>
-            . {stop.why}
+            . {stop.description}
             <small>
               Chapter {chapterNumberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
             </small>
@@ -92,7 +92,7 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
       </ol>
       <p>{eveningTour.ending}</p>
       <ul>
-        {eveningTour.next.map(({ chapter, target: place, title, why }) => (
+        {eveningTour.furtherReading.map(({ chapter, target: place, title, description: why }) => (
           <li key={title}>
             <a href={addressOf(chapter, place)} onClick={() => goToStep(null)}>
               {title}

@@ -5,10 +5,10 @@ import {
   callsTitle,
   expectation,
   predictionVerdict,
-  shortened,
-  tellingFailures,
+  condenseRunLines,
+  failuresToExplain,
 } from "../../../lib/grade/feedback/explain";
-import { isStopped, standing } from "../../../lib/grade/stages";
+import { isStopped, scoreSummary } from "../../../lib/grade/stages";
 import { splitOpeningComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
 import { formatDateTime } from "../model/dates";
@@ -127,7 +127,7 @@ export function CheckFailure({ check, chapter, cellId }: CellContext & { readonl
         <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
       )}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
-        <FailingCaseText title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : shortened(run.lines)} />
+        <FailingCaseText title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)} />
       )}
       {hint === undefined ? null : (
         <p class="soft">
@@ -164,7 +164,7 @@ export function CheckRow({
   // In a lab, all rows start collapsed, since the workbench shows the first failure above them.
   const isExpanded =
     result.stages === undefined &&
-    tellingFailures(result.checks).includes(check) &&
+    failuresToExplain(result.checks).includes(check) &&
     !result.problems.includes(check.message);
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
@@ -224,7 +224,7 @@ function GradingResult({ result, ...cellContext }: CellContext & { readonly resu
   return (
     <div class="result">
       <p class={passed ? "verdict is-right" : "verdict"}>
-        <strong>{standing(result)}</strong>
+        <strong>{scoreSummary(result)}</strong>
         {" · "}
         {passed ? "everything holds" : passedSummary}
       </p>
@@ -389,7 +389,7 @@ function useScrollToResult(
   phase: ExerciseGrading["phase"]["value"],
 ): void {
   useEffect(() => {
-    const shouldScroll = phase.kind === "failed" || (phase.kind === "checked" && phase.asked);
+    const shouldScroll = phase.kind === "failed" || (phase.kind === "checked" && phase.isRequested);
     if (element.current === null || !shouldScroll) return;
     const { top } = element.current.getBoundingClientRect();
     if (top > 0 && top < innerHeight * 0.6) return;

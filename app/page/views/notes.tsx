@@ -22,7 +22,7 @@ function usePresentingTab(): readonly [PresentationState | null, (part: LessonPa
     newChannel.send({ kind: "notes" });
     return () => newChannel.close();
   }, []);
-  const goTo = ({ at: target }: LessonPart): void => {
+  const goTo = ({ target }: LessonPart): void => {
     if (target !== undefined && presentation !== null)
       channel.current?.send({ kind: "go", wall: presentation.wall, ...target });
   };
@@ -76,18 +76,18 @@ function LessonPlan({
           <Pace delayMinutes={minutesLate(currentPart, minutes)} />
           {nextPart === undefined ? null : (
             <button type="button" class="primary" onClick={() => onGo(nextPart)}>
-              Next, at minute {nextPart.from}: {nextPart.title}
+              Next, at minute {nextPart.startMinute}: {nextPart.title}
             </button>
           )}
         </p>
       )}
       <ul>
         {lesson.map((part) => (
-          <li key={part.from} class={part === currentPart ? "is-now" : ""}>
+          <li key={part.startMinute} class={part === currentPart ? "is-now" : ""}>
             <span>
-              {part.from}–{endMinuteOf(part)}
+              {part.startMinute}–{endMinuteOf(part)}
             </span>
-            {part.at === undefined ? (
+            {part.target === undefined ? (
               part.title
             ) : (
               <button type="button" class="link" onClick={() => onGo(part)}>

@@ -59,7 +59,7 @@ export function ReportDialog({ chapter, target }: { chapter: OpenChapter; target
       () => {},
     );
   }, []);
-  const text = formatProblemReport({ words: description, ...collectReportDetails(chapter, target, original) });
+  const text = formatProblemReport({ description, ...collectReportDetails(chapter, target, original) });
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(text);

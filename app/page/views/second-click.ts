@@ -7,7 +7,7 @@ const doubleClickMs = 500;
 
 type ClickKind = "start" | "stop";
 
-let lastClick: { readonly buttonId: string; readonly kind: ClickKind; readonly at: number } | null = null;
+let lastClick: { readonly buttonId: string; readonly kind: ClickKind; readonly time: number } | null = null;
 
 /**
  * Returns a click handler that ignores "stop" right after "start" on the same button, and the reverse. `buttonId` is
@@ -19,9 +19,9 @@ export const guardDoubleClick = (buttonId: string, kind: ClickKind, action: () =
     lastClick !== null &&
     lastClick.buttonId === buttonId &&
     lastClick.kind !== kind &&
-    time - lastClick.at < doubleClickMs
+    time - lastClick.time < doubleClickMs
   )
     return;
-  lastClick = { buttonId, kind, at: time };
+  lastClick = { buttonId, kind, time };
   action();
 };

@@ -48,7 +48,7 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
   const [revealedAnswers, setRevealedAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
   // Do not replace a run that came from a link.
   const isFromLink = stage.code.link.run !== undefined;
-  const [fixForThisRun = "", ...furtherRemarks] = failure.rescue;
+  const [fixForThisRun = "", ...furtherRemarks] = failure.prevention;
   const showProblem = (): void => {
     setRevealedAnswers({ ...revealedAnswers, wrong: true });
     if (isFromLink) return;
@@ -207,7 +207,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
             {isFromLink ? <Paragraphs paragraphs={failure.story} /> : null}
             <details>
               <summary>Show the whole answer</summary>
-              <Paragraphs paragraphs={[failure.outcome, ...failure.rescue]} />
+              <Paragraphs paragraphs={[failure.outcome, ...failure.prevention]} />
             </details>
             <button
               type="button"

@@ -45,7 +45,7 @@ function MarkdownEditor({ chapter, cell }: { chapter: OpenChapter; cell: Cell })
   const editor = useEditor(container, cell.source, () => document.cell(cell.id)?.source ?? "", {
     language: "markdown",
     label: "Text of the cell (Markdown)",
-    hint: "Text, in Markdown",
+    placeholder: "Text, in Markdown",
     keys,
     onChange: (text) => document.change((notebook) => setSource(notebook, cell.id, text)),
     onFocus: () => document.selectFocused(cell.id, "edit"),

@@ -88,7 +88,7 @@ function SaveStatus({ state, onSave }: { state: SaveState; onSave: () => void })
 function RunProgress({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const batch = chapter.runner.batch.value;
   if (batch === null) return null;
-  const { ids, ended: finishedCount } = batch;
+  const { ids, finishedCount } = batch;
   if (ids.length === 1) return <span class="run-count">running</span>;
   const remainingTime = chapter.runTimes.estimate(ids.slice(finishedCount), ids);
   return (

@@ -28,7 +28,7 @@ function mapLineStart({ source, edits }: StepHighlight, doc: Text, lineNumber: n
 
 function decorationsOf(highlight: StepHighlight | null, doc: Text): DecorationSet {
   if (highlight === null) return Decoration.none;
-  const { ran: executedLines, marks } = highlight.step;
+  const { executedLines, marks } = highlight.step;
   const ranges = [...new Set([...executedLines, ...marks.map(({ line }) => line)])].flatMap((lineNumber) => {
     const lineMarks = marks.filter(({ line }) => line === lineNumber);
     const label = [...new Set(lineMarks.map((lineMark) => lineMark.label))].join(" · ");
@@ -61,7 +61,7 @@ const highlightField = StateField.define<StepHighlight | null>({
 const linesInView = 24;
 
 /** The line to scroll to: that of an error or a crash, or else the middle of the screenful with the most marks. */
-function centreLineOf({ marks, ran: executedLines }: HighlightedStep): number | undefined {
+function centreLineOf({ marks, executedLines }: HighlightedStep): number | undefined {
   const errorMark = marks.findLast(({ isFailure }) => isFailure);
   if (errorMark !== undefined) return errorMark.line;
   const lines = marks.length > 0 ? marks.map(({ line }) => line) : executedLines.toReversed();
@@ -85,15 +85,15 @@ export function highlightStep(view: EditorView, step: HighlightedStep | null): v
     source: Text.of(checkedText.split("\n")),
     edits: ChangeSet.of(changes, checkedText.length),
   };
-  const anchor = mapLineStart(highlight, doc, step.target ?? centreLineOf(step) ?? 0);
+  const anchor = mapLineStart(highlight, doc, step.targetLine ?? centreLineOf(step) ?? 0);
   view.dispatch({ effects: setHighlight.of(highlight) });
   // A result that arrives while the learner is typing must not scroll the caret away.
   if (anchor === undefined || (view.hasFocus && checkedText !== currentText)) return;
   view.dispatch({
     effects: EditorView.scrollIntoView(anchor, { y: "center" }),
-    ...(step.target !== undefined && { selection: { anchor } }),
+    ...(step.targetLine !== undefined && { selection: { anchor } }),
   });
-  if (step.target !== undefined) view.focus();
+  if (step.targetLine !== undefined) view.focus();
 }
 
 const treeOf = (state: EditorState): Tree => ensureSyntaxTree(state, state.doc.length, 200) ?? syntaxTree(state);

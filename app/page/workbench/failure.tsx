@@ -116,7 +116,7 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
     targetLine?: number,
   ): void => {
     if (frame !== undefined) setSelectedFrame(frame);
-    if (source !== undefined) selectedStep.value = { ...highlightedStepOf(check, event, frame), source, target: targetLine };
+    if (source !== undefined) selectedStep.value = { ...highlightedStepOf(check, event, frame), source, targetLine };
   };
   const selectFrame = (frame: StoryFrame, line?: number): void => selectEvent(frame.event, frame, line);
   useEffect(() => {

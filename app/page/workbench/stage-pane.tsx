@@ -3,9 +3,9 @@
  */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import { tellingFailures } from "../../../lib/grade/feedback/explain";
-import { wasStopped } from "../../../lib/grade/processes/messages";
-import { isStopped, stageResults, standing, startedFromText, type StageResult } from "../../../lib/grade/stages";
+import { failuresToExplain } from "../../../lib/grade/feedback/explain";
+import { checkStoppedMessage } from "../../../lib/grade/processes/messages";
+import { isStopped, stageResults, scoreSummary, startedFromText, type StageResult } from "../../../lib/grade/stages";
 import type { ExerciseResult } from "../client/course";
 import { hasJustPassed } from "../model/checked-versions";
 import { formatDateTime } from "../model/dates";
@@ -116,7 +116,7 @@ function Notices({
         </p>
       )}
       {result.problems.map((problem) => (
-        <p key={problem} class={problem === wasStopped ? "soft" : "bad"}>
+        <p key={problem} class={problem === checkStoppedMessage ? "soft" : "bad"}>
           <MessageWithLineLinks text={problem} selectedStep={selectedStep} />
         </p>
       ))}
@@ -149,7 +149,7 @@ function ResultSummary({
           <span class="kicker">How the course's solution works</span> <InlineMarkdown text={result.difference} />
         </p>
       )}
-      <p class="verdict soft">{[`${standing(result)}.`, ...startedFromText(result)].join(" ")}</p>
+      <p class="verdict soft">{[`${scoreSummary(result)}.`, ...startedFromText(result)].join(" ")}</p>
       {result.passed ? <NextLink chapter={session.chapter} cellId={session.cellId} /> : null}
     </>
   );
@@ -178,7 +178,7 @@ export function StagePane({
   const failedChecks = checks.filter(
     (check) => !check.passed && !isStopped(check) && !result!.problems.includes(check.message),
   );
-  const [failure] = tellingFailures(failedChecks);
+  const [failure] = failuresToExplain(failedChecks);
   const hasMeasures = stages[selectedStage - 1]?.checks.some(({ measures }) => measures !== undefined) === true;
   const passedStage =
     result?.passed || (isNewlyReached && selectedStage === currentStage) ? states.lastIndexOf("passed") + 1 : 0;

@@ -17,10 +17,10 @@ export interface HighlightedStep {
   readonly details: readonly string[];
   /** The answer as it was checked. The line numbers refer to this text. Default: the editor's text. */
   readonly source?: string | undefined;
-  readonly ran: readonly number[];
+  readonly executedLines: readonly number[];
   readonly marks: readonly LineMark[];
   /** The line that the learner has clicked. */
-  readonly target?: number | undefined;
+  readonly targetLine?: number | undefined;
   readonly values?: StepValues | undefined;
 }
 
@@ -57,7 +57,7 @@ export function highlightedStepOf({ stepped: recording }: CheckResult, event: nu
       step?.printed?.map((line) => `printed ${line}`) ?? [],
     ].flat(),
     source: recording?.file.text,
-    ran: step ? rulesOf(files, step).flatMap(({ lines }) => lines) : [],
+    executedLines: step ? rulesOf(files, step).flatMap(({ lines }) => lines) : [],
     marks:
       actionMarks.length > 0
         ? actionMarks
@@ -70,7 +70,7 @@ export function highlightedStepOf({ stepped: recording }: CheckResult, event: nu
 export const errorHighlightAt = (line: number): HighlightedStep => ({
   title: `Line ${line}`,
   details: [],
-  ran: [],
+  executedLines: [],
   marks: [{ line, label: "", isFailure: true }],
-  target: line,
+  targetLine: line,
 });

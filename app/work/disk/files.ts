@@ -4,7 +4,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, open, readdir, readFile, stat, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { renameWithPatience } from "../../../lib/real/storage/rename";
+import { renameWithRetries } from "../../../lib/real/storage/rename";
 import { isBackupOf, backupPathOf } from "../kept";
 import { errorCode } from "../store";
 
@@ -102,7 +102,7 @@ export async function writeAtomically(
       await handle.close();
     }
     await verify();
-    await renameWithPatience(temporaryPath, path);
+    await renameWithRetries(temporaryPath, path);
   } catch (error) {
     await unlink(temporaryPath).catch(() => {});
     throw error;

@@ -30,7 +30,7 @@ export const readOriginalText = async (folders: CourseFolders, name: string): Pr
 export interface OriginalWithBackup {
   readonly content: Buffer;
   /** The path of the reader's backup, relative to the learner's folder; null if none was needed. */
-  readonly kept: string | null;
+  readonly backupPath: string | null;
 }
 
 /** A chapter's original text, after backing up the reader's version. Null for a notebook that is not a chapter. */
@@ -42,7 +42,7 @@ export async function backUpAndReadOriginal(folders: CourseFolders, name: string
   const backupPath = hasSameText(readersVersion, file.original)
     ? null
     : await backUpContent(folders.learner, `notebooks/${name}`, readersVersion, now);
-  return { content: file.original, kept: backupPath };
+  return { content: file.original, backupPath };
 }
 
 /** Restores a chapter's original text, after backing up the reader's. Null for a notebook that is not a chapter. */
@@ -61,8 +61,8 @@ export async function resetChapter(folders: CourseFolders, name: string, now: Da
     await copies.remove(name);
     return path;
   });
-  if (hasSameText(current, original)) return { content: original, kept: backupPath };
+  if (hasSameText(current, original)) return { content: original, backupPath };
   const courseFileBackupPath = await backUp(current);
   await writeAtomically(copies.chapterPath(name), original);
-  return { content: original, kept: backupPath ?? courseFileBackupPath };
+  return { content: original, backupPath: backupPath ?? courseFileBackupPath };
 }

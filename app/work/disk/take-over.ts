@@ -19,7 +19,7 @@ export interface ImportReport {
   /** The imported chapters, with the number of edited cells. */
   readonly chapters: { readonly path: string; readonly edited: number }[];
   /** The conflicts: which copy won, and the path of the other version's backup. */
-  readonly both: { readonly path: string; readonly winner: "this" | "other"; readonly kept: string }[];
+  readonly conflicts: { readonly path: string; readonly winner: "this" | "other"; readonly backupPath: string }[];
   /** The numbers of run cells, predictions and exercises in the other copy's records. */
   readonly recordCounts: MergedRecords["counts"];
   /** The paths of the other copy's record files (progress, predictions, points) that cannot be parsed. */
@@ -30,7 +30,7 @@ type FileReport = Omit<ImportReport, "known" | "unreadable">;
 
 /** @param from the other copy's folder */
 export async function importLearnerWork(from: string, folders: CourseFolders): Promise<ImportReport> {
-  const report: FileReport = { files: [], chapters: [], both: [] };
+  const report: FileReport = { files: [], chapters: [], conflicts: [] };
   const { chapters, files } = await findWork(from, folders.course);
   for (const file of files) await importFile(file, folders, report);
   for (const chapter of chapters) await importChapter(chapter, folders, report);
@@ -41,7 +41,7 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
     damagedPaths,
   } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
   if (superseded !== null)
-    report.both.push({ path: `${superseded.count} predictions`, winner: "other", kept: superseded.kept });
+    report.conflicts.push({ path: `${superseded.count} predictions`, winner: "other", backupPath: superseded.backupPath });
   for (const path of await listFilesBelow(from, ".distlab/kept")) {
     const targetPath = join(folders.learner, ...path.split("/"));
     if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());
@@ -65,13 +65,13 @@ async function resolveConflict(
   targetPath: string,
   mine: Buffer | null,
   { learner }: CourseFolders,
-  { both: conflicts }: FileReport,
+  { conflicts }: FileReport,
 ) {
   if (mine === null) return true;
   if (mine.equals(theirs.content)) return false;
   const isNewer = theirs.changedAt > (await stat(targetPath)).mtime;
   const backupPath = await backUpContent(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
-  conflicts.push({ path: theirs.path, winner: isNewer ? "other" : "this", kept: backupPath });
+  conflicts.push({ path: theirs.path, winner: isNewer ? "other" : "this", backupPath });
   return isNewer;
 }
 

@@ -3,8 +3,8 @@ import { ownField } from "../../model/data";
 import { captionOf, descriptionOf } from "./caption";
 import { axisOf, categoryAxis } from "./domain";
 import type { Axis, ChartKind, Figure, Point, PublishedPoint, Series } from "./figure";
-import type { AxisChoice, ChartOptions, ChartRow } from "./options";
-import { axisChoice, checkRows, checkSizes, needField, numberIn } from "./options";
+import type { ResolvedAxis, ChartOptions, ChartRow } from "./options";
+import { resolveAxis, checkRows, checkSizes, needField, numberIn } from "./options";
 import type { Limits } from "./statistics";
 import { extent, tidy } from "../round";
 import { binned, quantile, summarise } from "./statistics";
@@ -22,8 +22,8 @@ export function figureOf(kind: ChartKind, rows: readonly ChartRow[], options: Ch
   if (options.series !== undefined) needField("series", options.series, rows);
   const countsRows = kind === "histogram" || kind === "cdf";
   const groups = groupBySeries(rows, options.series);
-  const x = axisChoice("x", options.x, rows);
-  const y = countsRows ? undefined : axisChoice("y", options.y ?? "value", rows);
+  const x = resolveAxis("x", options.x, rows);
+  const y = countsRows ? undefined : resolveAxis("y", options.y ?? "value", rows);
   const plot = countsRows ? buildCountPlot(kind, groups, x, options) : buildValuePlot(kind, groups, x, y!, options);
   const figure = {
     kind,
@@ -61,8 +61,8 @@ function groupBySeries(rows: readonly ChartRow[], series: string | undefined): r
 function buildValuePlot(
   kind: ChartKind,
   groups: readonly SeriesRows[],
-  x: AxisChoice,
-  y: AxisChoice,
+  x: ResolvedAxis,
+  y: ResolvedAxis,
   options: ChartOptions,
 ): PlotData {
   const hasStringX = groups.some((group) => group.rows.some((row) => typeof ownField(row, x.field) === "string"));
@@ -105,7 +105,7 @@ function categoriesOf(groups: readonly SeriesRows[], field: string): readonly st
   return [...numbers, ...values.filter((value) => typeof value !== "number")].map(String);
 }
 
-function rawPoints(rows: readonly ChartRow[], x: AxisChoice, y: AxisChoice, isCategorical: boolean): readonly Point[] {
+function rawPoints(rows: readonly ChartRow[], x: ResolvedAxis, y: ResolvedAxis, isCategorical: boolean): readonly Point[] {
   return rows.flatMap((row) => {
     const [xValue, value] = [xOf(row, x.field, isCategorical), numberIn(row, y.field, "y")];
     return xValue === undefined || value === undefined || !fitsAxis(xValue, x) || !fitsAxis(value, y)
@@ -117,8 +117,8 @@ function rawPoints(rows: readonly ChartRow[], x: AxisChoice, y: AxisChoice, isCa
 /** One point for each x: the mean or median of its rows. */
 function aggregateByX(
   rows: readonly ChartRow[],
-  x: AxisChoice,
-  y: AxisChoice,
+  x: ResolvedAxis,
+  y: ResolvedAxis,
   categories: readonly string[] | undefined,
   options: ChartOptions,
 ): readonly Point[] {
@@ -154,7 +154,7 @@ function aggregateRows(rows: readonly ChartRow[], field: string, options: ChartO
   return { y, low: numberIn(rows[0]!, lowField, "limits") ?? y, high: numberIn(rows[0]!, highField, "limits") ?? y };
 }
 
-function fitsAxis(value: number | string, { scale, domain }: AxisChoice): boolean {
+function fitsAxis(value: number | string, { scale, domain }: ResolvedAxis): boolean {
   if (typeof value === "string") return true;
   if (!Number.isFinite(value) || (scale === "log" && value <= 0)) return false;
   return domain === undefined || (value >= domain[0] && value <= domain[1]);
@@ -164,7 +164,7 @@ function fitsAxis(value: number | string, { scale, domain }: AxisChoice): boolea
 function buildCountPlot(
   kind: ChartKind,
   groups: readonly SeriesRows[],
-  x: AxisChoice,
+  x: ResolvedAxis,
   options: ChartOptions,
 ): PlotData {
   const values = groups.map((group) =>
@@ -239,8 +239,8 @@ function distributionPoints(values: readonly number[]): readonly Point[] {
 /** The reference values of `options.published`, such as a paper's results, as points. */
 function publishedPoints(
   groups: readonly SeriesRows[],
-  x: AxisChoice,
-  y: AxisChoice | undefined,
+  x: ResolvedAxis,
+  y: ResolvedAxis | undefined,
   options: ChartOptions,
   isCategorical: boolean,
 ): readonly PublishedPoint[] {

@@ -3,7 +3,7 @@
  * depend on them, and must not depend on Vega's rounding.
  */
 import type { Axis } from "./figure";
-import type { AxisChoice } from "./options";
+import type { ResolvedAxis } from "./options";
 import { extent, roundUp, tidy } from "../round";
 
 export function categoryAxis(title: string, categories: readonly string[]): Axis {
@@ -11,7 +11,7 @@ export function categoryAxis(title: string, categories: readonly string[]): Axis
 }
 
 /** A numeric axis that fits the values, unless the options set its domain. With `zero`, a linear axis includes 0. */
-export function axisOf(options: AxisChoice, values: readonly number[], { zero }: { readonly zero: boolean }): Axis {
+export function axisOf(options: ResolvedAxis, values: readonly number[], { zero }: { readonly zero: boolean }): Axis {
   const { title, scale, percent } = options;
   const plottableValues = values.filter((value) => Number.isFinite(value) && (scale === "linear" || value > 0));
   const domain = options.domain ?? (scale === "log" ? logDomain(plottableValues) : linearDomain(plottableValues, zero));

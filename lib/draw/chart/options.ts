@@ -68,7 +68,7 @@ export interface ChartOptions extends OptionsOf<typeof chartOptions> {}
 export type ChartRow = { readonly [field: string]: unknown };
 
 /** An axis's options after validation, with the defaults filled in. */
-export interface AxisChoice {
+export interface ResolvedAxis {
   readonly field: string;
   readonly title: string;
   readonly scale: "linear" | "log";
@@ -77,11 +77,11 @@ export interface AxisChoice {
 }
 
 /** Validates an axis's options, including that the rows have its field, and fills in the defaults. */
-export function axisChoice(
+export function resolveAxis(
   optionName: string,
   fieldOrOptions: string | AxisOptions,
   rows: readonly ChartRow[],
-): AxisChoice {
+): ResolvedAxis {
   const options = typeof fieldOrOptions === "string" ? { field: fieldOrOptions } : fieldOrOptions;
   const { domain, scale, percent } = readOptions(axisOptions, options, optionName);
   needField(optionName, options.field, rows);

@@ -3,7 +3,7 @@
  * deterministic: Vega numbers its ids per process, and writes more digits than machines agree on.
  */
 import { requireOptional } from "../../bundler/optional";
-import { written } from "../element";
+import { formatCoordinate } from "../element";
 import { textWidth } from "../measure";
 import type { Colour } from "../theme";
 import { colourValue, drawnColours, plainFont, styleSheet } from "../theme";
@@ -145,4 +145,4 @@ function postprocessSvg(svg: string, description: string): string {
 
 /** Rounds the coordinates in an attribute. Visible text, such as 0.003, must not be passed here. */
 const roundCoordinates = (attribute: string): string =>
-  attribute.replace(/-?\d+\.\d{3,}(?:e-\d+)?/g, (digits) => written(Number(digits)));
+  attribute.replace(/-?\d+\.\d{3,}(?:e-\d+)?/g, (digits) => formatCoordinate(Number(digits)));

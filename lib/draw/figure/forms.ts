@@ -7,7 +7,7 @@ import { centreOf, union } from "./geometry";
 import { Sheet } from "./sheet";
 import type { Frame } from "./strip";
 import { arrange, drawFrames, drawStrip } from "./strip";
-import { block, withDetails } from "./text";
+import { textBlock, withDetails } from "./text";
 import type { Figure, FigureLayouts, FigureOptions } from "./types";
 import { figureMimeType } from "./types";
 
@@ -39,9 +39,9 @@ function describeContent({ frames, title = "", note = "" }: FigureContent): stri
 function drawContent({ frames, title, note }: FigureContent, width: number): Sheet {
   const sheet = drawStrip(frames, width);
   const { x } = centreOf(sheet.bounds);
-  const heading = block(title, "name", "ink", width);
+  const heading = textBlock(title, "name", "ink", width);
   sheet.write(heading, x, sheet.bounds.y - heading.height - 14);
-  sheet.write(block(note, "label", "soft", width), x, sheet.bottom + 14);
+  sheet.write(textBlock(note, "label", "soft", width), x, sheet.bottom + 14);
   return sheet;
 }
 
@@ -50,7 +50,7 @@ function svgOf(
   contentSheet: Sheet,
   { bounds = contentSheet.bounds, caption = "" } = {},
 ): string {
-  const text = block(caption, "label", "ink", Math.max(bounds.width, 420));
+  const text = textBlock(caption, "label", "ink", Math.max(bounds.width, 420));
   const width = Math.ceil(Math.max(bounds.width, text.width)) + 2 * margin;
   const height = Math.ceil(bounds.height) + (text.height && text.height + 14) + 2 * margin;
   const sheet = new Sheet(width);

@@ -13,10 +13,10 @@ export type Curve = readonly [Point, Point, Point, Point];
 
 export const point = (x: number, y: number): Point => ({ x, y });
 /** Linear interpolation: `a` at t = 0, and `b` at t = 1. */
-export const mix = (a: Point, b: Point, t: number): Point => point(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t);
+export const lerp = (a: Point, b: Point, t: number): Point => point(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t);
 export const distance = (a: Point, b: Point): number =>
   Math.sqrt((a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y));
-export const moved = (from: Point, vector: Point, factor: number): Point =>
+export const movePoint = (from: Point, vector: Point, factor: number): Point =>
   point(from.x + vector.x * factor, from.y + vector.y * factor);
 /** A direction, turned left by a right angle. */
 export const normal = ({ x, y }: Point): Point => point(y, -x);
@@ -33,7 +33,7 @@ export function direction(a: Point, b: Point): Point {
  * The unit vector at a fraction of a turn, clockwise from the top. It is rounded, since engines differ in a sine's last
  * digit.
  */
-export function compass(turn: number): Point {
+export function directionAtTurn(turn: number): Point {
   const angle = 2 * Math.PI * turn;
   return point(Math.round(Math.sin(angle) * 1e5) / 1e5, Math.round(-Math.cos(angle) * 1e5) / 1e5);
 }
@@ -52,9 +52,9 @@ export const contains = (box: Box, { x, y }: Point): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 
 /** A box of this size next to a point, in the direction `side`. */
-export function beside(anchor: Point, side: Point, size: Size, gap: number): Box {
+export function boxBeside(anchor: Point, side: Point, size: Size, gap: number): Box {
   const halfExtent = (Math.abs(side.x) * size.width + Math.abs(side.y) * size.height) / 2;
-  return boxAround(moved(anchor, side, gap + halfExtent), size);
+  return boxAround(movePoint(anchor, side, gap + halfExtent), size);
 }
 
 export function union(boxes: readonly Box[]): Box {
@@ -66,18 +66,18 @@ export function union(boxes: readonly Box[]): Box {
 }
 
 /** A curve from `a` to `b` that bulges to its left by three quarters of `bend`. */
-export function bent(a: Point, b: Point, bend = 0): Curve {
+export function curveBetween(a: Point, b: Point, bend = 0): Curve {
   const side = normal(direction(a, b));
   const inset = Math.abs(bend) > 50 ? 0.12 : 1 / 3;
-  return [a, moved(mix(a, b, inset), side, bend), moved(mix(b, a, inset), side, bend), b];
+  return [a, movePoint(lerp(a, b, inset), side, bend), movePoint(lerp(b, a, inset), side, bend), b];
 }
 
 /**
  * The curve's blossom (polar form): De Casteljau's algorithm with a separate parameter for each of its three levels.
  */
 function blossom([a, b, c, d]: Curve, r: number, s: number, t: number): Point {
-  const middle = mix(b, c, r);
-  return mix(mix(mix(a, b, r), middle, s), mix(middle, mix(c, d, r), s), t);
+  const middle = lerp(b, c, r);
+  return lerp(lerp(lerp(a, b, r), middle, s), lerp(middle, lerp(c, d, r), s), t);
 }
 
 export const pointOn = (curve: Curve, t: number): Point => blossom(curve, t, t, t);
@@ -91,7 +91,7 @@ export const partOf = (curve: Curve, from: number, to: number): Curve => [
 ];
 
 /** The part of a curve between the shapes in which it starts and ends. */
-export function clipped(
+export function clipCurve(
   curve: Curve,
   isInStartShape: (at: Point) => boolean,
   isInEndShape: (at: Point) => boolean,

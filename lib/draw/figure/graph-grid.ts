@@ -5,7 +5,7 @@ import { boxAround, point } from "./geometry";
 import type { Graph, Vertex } from "./graph-options";
 import { arrowLabel, colourOf, hueOfLetter } from "./marks";
 import type { TextBlock } from "./text";
-import { block, largest, stacked, sum } from "./text";
+import { textBlock, largest, stackBlocks, sum } from "./text";
 
 /** One way to lay out a graph. Several are tried. */
 export interface Spacing {
@@ -19,9 +19,9 @@ export interface Spacing {
 
 export function vertexText({ name, text = name, detail, tone, down, shape }: Vertex, width: number): TextBlock {
   const colour = down ? "soft" : colourOf(tone ?? hueOfLetter(name));
-  return stacked(
-    block(text, shape === "text" ? "label" : "name", colour, width),
-    block(detail, "small", "soft", width + 8),
+  return stackBlocks(
+    textBlock(text, shape === "text" ? "label" : "name", colour, width),
+    textBlock(detail, "small", "soft", width + 8),
   );
 }
 

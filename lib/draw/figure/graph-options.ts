@@ -1,14 +1,14 @@
 /** The options of `figure.boxes` and `figure.states`, which both describe a graph. */
 import { OptionError } from "../../options/errors";
 import * as is from "./input";
-import type { Thing } from "./marks";
-import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+import type { FigureItem } from "./marks";
+import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
 /** A box of `figure.boxes`, or a state of `figure.states`. */
-export type Vertex = Thing &
+export type Vertex = FigureItem &
   Optional<{
     /** The text to show instead of the name. */
-    text: Words;
+    text: FigureText;
     dashed: boolean;
     shape: "box" | "round" | "store" | "queue" | "text";
     /** `[column, row]` in a grid, for all boxes or for none. Without it, boxes follow the arrows from left to right. */
@@ -51,8 +51,8 @@ export type Graph = FigureOptions & {
 
 const maxBoxes = 40;
 const checkVertex = is.named({
-  text: is.words,
-  detail: is.words,
+  text: is.displayText,
+  detail: is.displayText,
   tone: is.tone,
   down: is.flag,
   dashed: is.flag,

@@ -5,13 +5,13 @@ import type { Box } from "../space/labels";
 import { touches } from "../space/labels";
 import type { Curve, Point } from "./geometry";
 import {
-  bent,
+  curveBetween,
   centreOf,
-  clipped,
-  compass,
+  clipCurve,
+  directionAtTurn,
   direction,
   distance,
-  moved,
+  movePoint,
   normal,
   padded,
   point,
@@ -28,8 +28,8 @@ const bends = [0, 28, 48, 70, 95, 125, 160, 200].flatMap((bend) => (bend === 0 ?
 
 /** The middle of each side of a box, with the direction that leads away from it: top, right, bottom, left. */
 function sidesOf(box: Box): readonly { readonly at: Point; readonly out: Point }[] {
-  return [0, 0.25, 0.5, 0.75].map(compass).map((out) => ({
-    at: moved(centreOf(box), out, (out.x === 0 ? box.height : box.width) / 2),
+  return [0, 0.25, 0.5, 0.75].map(directionAtTurn).map((out) => ({
+    at: movePoint(centreOf(box), out, (out.x === 0 ? box.height : box.width) / 2),
     out,
   }));
 }
@@ -38,7 +38,7 @@ export class Router {
   /** How many arrows cross a box because they found no way around it. */
   collisions = 0;
   /** Sample points along the arrows that are already routed. */
-  private readonly used: Point[] = [];
+  private readonly occupiedPoints: Point[] = [];
 
   constructor(
     private readonly graph: Graph,
@@ -55,8 +55,8 @@ export class Router {
 
   /** The short arrow that marks a state machine's first state. */
   routeStart(name: string): Curve {
-    return this.choose(
-      sidesOf(this.boxes.get(name)!).map(({ at, out }) => bent(moved(at, out, 28), at)),
+    return this.chooseCurve(
+      sidesOf(this.boxes.get(name)!).map(({ at, out }) => curveBetween(movePoint(at, out, 28), at)),
       undefined,
       name,
     );
@@ -70,26 +70,26 @@ export class Router {
     const { from, to } = edge;
     if (from === to) {
       const loops = sidesOf(this.boxes.get(from)!).map(({ at, out }): Curve => {
-        const controlPoint = (across: number, away: number): Point => moved(moved(at, normal(out), across), out, away);
+        const controlPoint = (across: number, away: number): Point => movePoint(movePoint(at, normal(out), across), out, away);
         return [controlPoint(8, -4), controlPoint(38, 42), controlPoint(-38, 42), controlPoint(-8, -4)];
       });
-      return this.choose(loops, from, to);
+      return this.chooseCurve(loops, from, to);
     }
     // Arrows between the same two boxes run side by side, each shifted to the left of its direction of travel.
     const parallelEdges = this.graph.arrows.filter((other) => other.from === from && other.to === to);
     const hasReverseEdge = this.graph.arrows.some((other) => other.from === to && other.to === from);
     const lane = parallelEdges.indexOf(edge) + (hasReverseEdge ? 0.5 : (1 - parallelEdges.length) / 2);
     const left = normal(direction(this.centre(from), this.centre(to)));
-    const [start, end] = [from, to].map((name) => moved(this.centre(name), left, Math.sign(lane) * 5));
-    return this.choose(
-      bends.map((bend) => bent(start!, end!, bend + lane * 24)),
+    const [start, end] = [from, to].map((name) => movePoint(this.centre(name), left, Math.sign(lane) * 5));
+    return this.chooseCurve(
+      bends.map((bend) => curveBetween(start!, end!, bend + lane * 24)),
       from,
       to,
     );
   }
 
   /** Returns a test of whether a point is in the named box, or so near it that an arrow should stop. */
-  private isIn(name: string | undefined): (at: Point) => boolean {
+  private hitTestFor(name: string | undefined): (at: Point) => boolean {
     if (name === undefined) return () => false;
     const box = this.boxes.get(name)!;
     const radius = cornerRadius(
@@ -103,12 +103,12 @@ export class Router {
   }
 
   /** Picks the candidate curve that best avoids boxes and earlier arrows, and records its points. */
-  private choose(curves: readonly Curve[], from: string | undefined, to: string): Curve {
+  private chooseCurve(curves: readonly Curve[], from: string | undefined, to: string): Curve {
     const obstacles = [...this.boxes].filter(([name]) => name !== from && name !== to).map(([, box]) => padded(box, 6));
     let best = { cost: Infinity, curve: curves[0]!, crossed: 0 };
     for (const [rank, fullCurve] of curves.entries()) {
       if (rank >= best.cost) break;
-      const curve = clipped(fullCurve, this.isIn(from), this.isIn(to));
+      const curve = clipCurve(fullCurve, this.hitTestFor(from), this.hitTestFor(to));
       const points = pointsOn(curve);
       const segments = segmentsOf(points);
       const crossed = obstacles.filter((box) => segments.some((segment) => touches(segment, box))).length;
@@ -117,13 +117,13 @@ export class Router {
       // labels.
       const isDirect = rank === 0 && from !== undefined && from !== to;
       const nearbyPointCount = points.filter((at) =>
-        this.used.some((other) => distance(at, other) < (isDirect ? 5 : 24)),
+        this.occupiedPoints.some((other) => distance(at, other) < (isDirect ? 5 : 24)),
       ).length;
       const cost = rank + 100 * crossed + (isDirect && nearbyPointCount < 7 ? 0 : 1.5 * nearbyPointCount);
       if (cost < best.cost) best = { cost, curve, crossed };
     }
     this.collisions += best.crossed;
-    this.used.push(...pointsOn(best.curve));
+    this.occupiedPoints.push(...pointsOn(best.curve));
     return best.curve;
   }
 }

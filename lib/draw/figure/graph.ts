@@ -6,10 +6,10 @@ import type { Spacing } from "./graph-grid";
 import { groupHeading, groupPadding, placeBoxes, vertexText } from "./graph-grid";
 import type { Graph, Vertex } from "./graph-options";
 import { cornerRadius, Router } from "./graph-routes";
-import { cardPaint, colourOf, describeArrow, drawArrow, drawDown, hueOfLetter, toneWord } from "./marks";
-import type { Kind } from "./sheet";
+import { cardPaint, colourOf, describeArrow, drawArrow, drawDownMarker, hueOfLetter, toneWord } from "./marks";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
-import { block, largest, sum, withDetails } from "./text";
+import { textBlock, largest, sum, withDetails } from "./text";
 
 function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrapWidth: number): void {
   const { shape, name, down, dashed = down } = vertex;
@@ -32,7 +32,7 @@ function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrapWidth: number): 
       tint: 0.45,
     });
   sheet.writeIn(vertexText(vertex, wrapWidth), { ...box, y: y + (shape === "store" ? 5 : shape === "queue" ? -8 : 0) });
-  if (down) drawDown(sheet, box);
+  if (down) drawDownMarker(sheet, box);
 }
 
 /**
@@ -48,7 +48,7 @@ function drawGroups(sheet: Sheet, { groups }: Graph, boxes: ReadonlyMap<string, 
       const nestedFrames = drawnGroups.filter((other) => inside(other.content, content)).map((other) => other.frame);
       const paddedBounds = padded(union([content, ...nestedFrames]), groupPadding);
       const colour = colourOf(tone, "soft");
-      const text = block(name, "strong", colour, paddedBounds.width - 8);
+      const text = textBlock(name, "strong", colour, paddedBounds.width - 8);
       const headingHeight = Math.max(groupHeading, text.height);
       const frame = padded(
         { ...paddedBounds, y: paddedBounds.y - headingHeight, height: paddedBounds.height + headingHeight },
@@ -108,7 +108,7 @@ const spacings = [false, true].flatMap((isTransposed) =>
   spacingPresets.map((size, rank) => ({ ...size, isTransposed, cost: rank * 0.15 + (isTransposed ? 2.2 : 0) })),
 );
 
-export const graph: Kind<Graph> = {
+export const graph: FigureKind<Graph> = {
   name: "Boxes and arrows",
   draw(frames, width) {
     const maxAmount = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
@@ -119,14 +119,14 @@ export const graph: Kind<Graph> = {
       const baseCost = spacing.cost + (spacing.isTransposed && width > 480 ? 6 : 0);
       return {
         spacing,
-        placed: boxesByFrame,
-        base: baseCost,
-        least: baseCost + overflowCost(boxesByFrame.flatMap((boxes) => [...boxes.values()])),
+        boxesByFrame,
+        baseCost,
+        minCost: baseCost + overflowCost(boxesByFrame.flatMap((boxes) => [...boxes.values()])),
       };
     });
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
-    for (const { spacing, placed: boxesByFrame, base: baseCost, least: minCost } of trials.toSorted(
-      (a, b) => a.least - b.least,
+    for (const { spacing, boxesByFrame, baseCost, minCost } of trials.toSorted(
+      (a, b) => a.minCost - b.minCost,
     )) {
       if (minCost >= best.cost) break;
       const sheets = frames.map((spec, index) =>

@@ -23,12 +23,12 @@ const tones: readonly unknown[] = ["plain", "focus", "good", "bad", "warn", "fad
 
 export const name = where((value) => isText(value) && value !== "", `a name of 1 to ${maxTextLength} characters`);
 /** Accepts a string or a number, and returns it as display text. */
-export const words: Check = (value, path) => {
+export const displayText: Check = (value, path) => {
   if (typeof value === "number" && !Number.isNaN(value)) return Number.isInteger(value) ? String(value) : number(value);
   return where(isText, `a number, or a text of at most ${maxTextLength} characters`)(value, path);
 };
 export const flag = where((value) => typeof value === "boolean", "true or false");
-export const whole = where(Number.isSafeInteger, "a whole number");
+export const integer = where(Number.isSafeInteger, "a whole number");
 export const between = (min: number, max: number): Check =>
   where((value) => typeof value === "number" && value >= min && value <= max, `a number from ${min} to ${max}`);
 export const finite = where((value) => typeof value === "number" && Math.abs(value) < 1e300, "a finite number");
@@ -81,8 +81,8 @@ export const named =
   (value, path) =>
     record({ name }, optional)(typeof value === "string" ? { name: value } : value, path);
 
-export const figureFields = { caption: words, title: words, note: words };
-export const arrowFields = { text: words, tone, dashed: flag, lost: flag };
+export const figureFields = { caption: displayText, title: displayText, note: displayText };
+export const arrowFields = { text: displayText, tone, dashed: flag, lost: flag };
 
 type NamedItem = { readonly name: string };
 

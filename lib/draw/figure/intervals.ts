@@ -5,21 +5,21 @@ import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { withUnit } from "../units";
 import { number } from "../words";
-import { bent, centreOf, point, square } from "./geometry";
+import { curveBetween, centreOf, point, square } from "./geometry";
 import * as is from "./input";
-import type { Thing } from "./marks";
+import type { FigureItem } from "./marks";
 import { colourOf, describeArrow, drawArrow, drawCross, paletteOf, rowHeading, toneWord } from "./marks";
-import type { Kind } from "./sheet";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
-import { block, largest, sum, withDetails } from "./text";
-import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+import { textBlock, largest, sum, withDetails } from "./text";
+import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
-type LabelOptions = Optional<{ text: Words; tone: Tone }>;
+type LabelOptions = Optional<{ text: FigureText; tone: Tone }>;
 type Span = { readonly from: number; readonly to: number } & LabelOptions;
 type Instant = { readonly at: number } & LabelOptions;
 type Bar = Span & Optional<{ dashed: boolean }>;
-type Row = Thing &
+type Row = FigureItem &
   Optional<{ bars: readonly Bar[]; points: readonly (Instant & Optional<{ shape: "dot" | "ring" | "cross" }>)[] }>;
 type ArrowEnd = readonly [row: string, at: number];
 
@@ -37,7 +37,7 @@ export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] }
     to: number;
   }>;
 
-const labelFields = { text: is.words, tone: is.tone };
+const labelFields = { text: is.displayText, tone: is.tone };
 const checkSpan =
   (optional: Parameters<typeof is.record>[1]): is.Check =>
   (value, path) => {
@@ -46,9 +46,9 @@ const checkSpan =
     return span;
   };
 const checkRow = is.record(
-  { name: is.words },
+  { name: is.displayText },
   {
-    detail: is.words,
+    detail: is.displayText,
     tone: is.tone,
     down: is.flag,
     bars: is.listOf(checkSpan({ ...labelFields, dashed: is.flag }), 0, 100),
@@ -67,7 +67,7 @@ const checkOptions = is.record(
     arrows: is.listOf(is.record({ from: checkEnd, to: checkEnd }, is.arrowFields), 0, 100),
     lines: is.listOf(is.record({ at: is.finite }, labelFields), 0, 40),
     bands: is.listOf(checkSpan(labelFields), 0, 40),
-    unit: is.words,
+    unit: is.displayText,
     from: is.finite,
     to: is.finite,
   },
@@ -126,7 +126,7 @@ interface Axis {
 class IntervalsPainter {
   private readonly sheet: Sheet;
   /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
-  private readonly labels: ((width: number) => void)[] = [];
+  private readonly labelWriters: ((width: number) => void)[] = [];
   /** The y coordinate of each row's time line, and its bars. */
   private readonly rows = new Map<string, { readonly y: number; readonly boxes: readonly Box[] }>();
 
@@ -144,7 +144,7 @@ class IntervalsPainter {
     let y = spacing / 2;
     for (const row of spec.rows) y += this.drawRow(row, y) + spacing;
     const lastLabelHeights = (spec.rows.at(-1)!.points ?? []).map(
-      ({ text }) => block(text, "strong", "ink", axis.labelWidth).height,
+      ({ text }) => textBlock(text, "strong", "ink", axis.labelWidth).height,
     );
     const bottom = y - spacing + largest(lastLabelHeights, spacing / 2) + 4;
     this.drawAxis(bottom);
@@ -152,10 +152,10 @@ class IntervalsPainter {
     for (const arrow of spec.arrows ?? []) {
       const sign = Math.sign(this.rows.get(arrow.to[0])!.y - this.rows.get(arrow.from[0])!.y);
       const [from, to] = [this.endOf(arrow.from, sign || -1), this.endOf(arrow.to, -sign || -1)];
-      const curve = bent(from, to, sign === 0 ? Math.sign(to.x - from.x) * 22 : 0);
-      this.labels.push(drawArrow(sheet, curve, arrow, axis.palette(arrow.from[0])));
+      const curve = curveBetween(from, to, sign === 0 ? Math.sign(to.x - from.x) * 22 : 0);
+      this.labelWriters.push(drawArrow(sheet, curve, arrow, axis.palette(arrow.from[0])));
     }
-    for (const write of this.labels) write(axis.labelWidth);
+    for (const write of this.labelWriters) write(axis.labelWidth);
     return sheet;
   }
 
@@ -195,7 +195,7 @@ class IntervalsPainter {
         const lane = freeLane < 0 ? laneEnds.length : freeLane;
         laneEnds[lane] = bar.to;
         const [x, width] = [this.x(bar.from), Math.max(2, this.x(bar.to) - this.x(bar.from))];
-        const text = block(bar.text, "label", bar.tone === "faded" ? "soft" : "ink", width - 6);
+        const text = textBlock(bar.text, "label", bar.tone === "faded" ? "soft" : "ink", width - 6);
         const isCovered =
           lane === 0 && row.points?.some(({ at }) => Math.abs(this.x(at) - x - width / 2) < text.width / 2 + 6);
         return {
@@ -228,7 +228,7 @@ class IntervalsPainter {
       });
       sheet.reserve(box);
       if (inside) sheet.writeIn(inside, box);
-      else this.labelNear(block(bar.text, "label", itemColour, axis.labelWidth), box);
+      else this.labelNear(textBlock(bar.text, "label", itemColour, axis.labelWidth), box);
       return box;
     });
     for (const { at, text, tone, shape } of row.points ?? []) {
@@ -236,7 +236,7 @@ class IntervalsPainter {
       if (shape === "cross") drawCross(sheet, centre, itemColour);
       else sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : itemColour, stroke: itemColour });
       this.labelNear(
-        block(text, tone === "focus" ? "strong" : "label", itemColour, axis.labelWidth),
+        textBlock(text, tone === "focus" ? "strong" : "label", itemColour, axis.labelWidth),
         square(centre, 12),
         height / 2 - 4,
       );
@@ -261,7 +261,7 @@ class IntervalsPainter {
       ...[box.x + box.width + 4, box.x - 4 - text.width].map((x) => ({ ...text, x, y: centre.y - text.height / 2 })),
     ];
     const visibleCandidates = candidates.filter(({ x }) => x >= 0 && x + text.width <= this.axis.width + 4);
-    this.labels.push(() => this.sheet.label(text, centre, visibleCandidates));
+    this.labelWriters.push(() => this.sheet.label(text, centre, visibleCandidates));
   }
 
   /** Draws a vertical line or a shaded band across all rows. */
@@ -277,36 +277,36 @@ class IntervalsPainter {
         tint: 0.12,
       });
     sheet.sendToBack();
-    const text = block(mark.text, "strong", colour, Math.max(this.axis.labelWidth, to - from));
+    const text = textBlock(mark.text, "strong", colour, Math.max(this.axis.labelWidth, to - from));
     const candidates = [0.5, 0.7, 0.3, 0.95, 0.05].map((fraction) => ({
       ...text,
       x: top.x - fraction * text.width,
       y: top.y - 2 - text.height,
     }));
-    this.labels.unshift(() => sheet.label(text, top, candidates));
+    this.labelWriters.unshift(() => sheet.label(text, top, candidates));
   }
 
   private drawAxis(y: number): void {
     const { sheet } = this;
     const { from, to, left, width } = this.axis;
     const { unit } = this.spec;
-    drawArrow(sheet, bent(point(left, y), point(width - 2, y)), { weight: 1 }, "soft");
+    drawArrow(sheet, curveBetween(point(left, y), point(width - 2, y)), { weight: 1 }, "soft");
     sheet.reserve({ x: left, y, width: width - left - 2, height: 20 });
-    if (unit === undefined) return sheet.write(block("time", "small", "soft"), width - 18, y + 5);
-    const maxTickWidth = block(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
+    if (unit === undefined) return sheet.write(textBlock("time", "small", "soft"), width - 18, y + 5);
+    const maxTickWidth = textBlock(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
     const step = roundUp(((to - from) * Math.max(48, maxTickWidth + 8)) / (width - left - 24));
     const first = Math.ceil(tidy(from / step));
     const count = Math.min(20, Math.floor(tidy(to / step)) - first + 1);
     for (let index = 0; index < count; index++) {
       const at = tidy((first + index) * step);
-      const text = block(withUnit(number(at, 12), index === count - 1 ? unit : ""), "small", "soft");
+      const text = textBlock(withUnit(number(at, 12), index === count - 1 ? unit : ""), "small", "soft");
       sheet.line(point(this.x(at), y), point(this.x(at), y + 4), { stroke: "soft", weight: 1 });
       sheet.write(text, Math.min(this.x(at), width - text.width / 2), y + 6);
     }
   }
 }
 
-export const intervals: Kind<IntervalsOptions> = {
+export const intervals: FigureKind<IntervalsOptions> = {
   name: "A time line",
   draw(frames, availableWidth) {
     const rows = frames.flatMap((frame) => frame.rows);

@@ -4,42 +4,42 @@ import { columns as terminalWidth, padEnd } from "../measure";
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import type { Curve } from "./geometry";
-import { bent, point, xy } from "./geometry";
+import { curveBetween, point, xy } from "./geometry";
 import * as is from "./input";
-import type { Thing } from "./marks";
+import type { FigureItem } from "./marks";
 import { arrowLabel, colourOf, describeArrow, drawArrow, isColoured, paletteOf, rowHeading, toneWord } from "./marks";
-import type { Kind } from "./sheet";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
-import { block, largest, stacked, withDetails } from "./text";
-import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+import { textBlock, largest, stackBlocks, withDetails } from "./text";
+import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
 /** One box of a row. A `solid` box is filled with its colour, and a `struck` one is crossed out. */
-type Entry = { readonly text: Words } & Optional<{ detail: Words; tone: Tone; solid: boolean; struck: boolean }>;
+type Entry = { readonly text: FigureText } & Optional<{ detail: FigureText; tone: Tone; solid: boolean; struck: boolean }>;
 
-type Row<Item> = Thing & {
+type Row<Item> = FigureItem & {
   /** The row's entries, in order. Null is an empty slot. */
   readonly entries: readonly (Item | null | undefined)[];
 } & Optional<{
     /** The last committed position. A bar runs up to it, and coloured entries up to it are filled. */
     committed: number;
     /** Labelled pointers, each drawn below the position `at`. */
-    marks: readonly ({ readonly at: number; readonly text: Words } & Optional<{ tone: Tone }>)[];
-    note: Words;
+    marks: readonly ({ readonly at: number; readonly text: FigureText } & Optional<{ tone: Tone }>)[];
+    note: FigureText;
   }>;
 
 type LogArrow = { readonly from: string; readonly to: string; readonly at: number } & ArrowStyle;
 
 /** The options of `figure.logs`. */
-export type LogsOptions<Item = Entry | Words> = FigureOptions & { readonly rows: readonly Row<Item>[] } & Optional<{
+export type LogsOptions<Item = Entry | FigureText> = FigureOptions & { readonly rows: readonly Row<Item>[] } & Optional<{
     /** The number of the first position. Default 1. */
     first: number;
     /** Headings instead of the positions' numbers, or false for none. */
-    columns: readonly Words[] | false;
+    columns: readonly FigureText[] | false;
     /** The label of the row of column headings. Default "position", if they are numbered. */
-    heading: Words;
+    heading: FigureText;
     /** The legend of the `committed` bar. Default "committed". */
-    committedLabel: Words;
+    committedLabel: FigureText;
     /** Messages between rows, each at a position. */
     arrows: readonly LogArrow[];
   }>;
@@ -48,27 +48,27 @@ type LogsSpec = LogsOptions<Entry>;
 
 const maxPositions = 200;
 const checkEntryRecord = is.record(
-  { text: is.words },
-  { detail: is.words, tone: is.tone, solid: is.flag, struck: is.flag },
+  { text: is.displayText },
+  { detail: is.displayText, tone: is.tone, solid: is.flag, struck: is.flag },
 );
 const checkEntry: is.Check = (value, path) =>
   value === null || value === undefined
     ? null
     : checkEntryRecord(typeof value === "object" ? value : { text: value }, path);
-const checkMarks = is.listOf(is.record({ at: is.whole, text: is.words }, { tone: is.tone }), 0, 12);
+const checkMarks = is.listOf(is.record({ at: is.integer, text: is.displayText }, { tone: is.tone }), 0, 12);
 const checkRow = is.record(
-  { name: is.words, entries: is.listOf(checkEntry, 0, maxPositions) },
-  { detail: is.words, tone: is.tone, down: is.flag, committed: is.whole, marks: checkMarks, note: is.words },
+  { name: is.displayText, entries: is.listOf(checkEntry, 0, maxPositions) },
+  { detail: is.displayText, tone: is.tone, down: is.flag, committed: is.integer, marks: checkMarks, note: is.displayText },
 );
 const checkOptions = is.record(
   { rows: is.listOf(checkRow, 1, 40) },
   {
     ...is.figureFields,
-    first: is.whole,
-    columns: is.orFalse(is.listOf(is.words, 0, maxPositions)),
-    heading: is.words,
-    committedLabel: is.words,
-    arrows: is.listOf(is.record({ from: is.name, to: is.name, at: is.whole }, is.arrowFields), 0, 40),
+    first: is.integer,
+    columns: is.orFalse(is.listOf(is.displayText, 0, maxPositions)),
+    heading: is.displayText,
+    committedLabel: is.displayText,
+    arrows: is.listOf(is.record({ from: is.name, to: is.name, at: is.integer }, is.arrowFields), 0, 40),
   },
 );
 
@@ -92,18 +92,18 @@ function columnCount({ rows, arrows = [], first = 1, columns }: LogsSpec): numbe
   return largest([...rows.map(({ entries }) => entries.length), ...referencedColumns, columns ? columns.length : 0], 1);
 }
 
-const columnName = ({ columns, first = 1 }: LogsSpec, column: number): Words =>
+const columnName = ({ columns, first = 1 }: LogsSpec, column: number): FigureText =>
   columns === false ? "" : columns === undefined ? first + column : (columns[column] ?? "");
-const headingOf = ({ heading, columns }: LogsSpec): Words => heading ?? (columns === undefined ? "position" : "");
+const headingOf = ({ heading, columns }: LogsSpec): FigureText => heading ?? (columns === undefined ? "position" : "");
 const rowIndexOf = ({ rows }: LogsSpec, name: string): number => rows.findIndex((row) => row.name === name);
 const skipsRows = (spec: LogsSpec, { from, to }: LogArrow): boolean =>
   Math.abs(rowIndexOf(spec, from) - rowIndexOf(spec, to)) > 1;
 
 function entryText(entry: Entry | null | undefined, wrapWidth: number, isSolid = false): TextBlock {
   const colour = isSolid ? "bg" : colourOf(entry?.tone);
-  return stacked(
-    block(entry?.text, isColoured(entry?.tone) ? "strong" : "label", colour, wrapWidth),
-    block(entry?.detail, "small", isSolid ? "bg" : "soft", wrapWidth),
+  return stackBlocks(
+    textBlock(entry?.text, isColoured(entry?.tone) ? "strong" : "label", colour, wrapWidth),
+    textBlock(entry?.detail, "small", isSolid ? "bg" : "soft", wrapWidth),
   );
 }
 
@@ -115,7 +115,7 @@ interface Grid {
   readonly frames: readonly LogsSpec[];
   readonly palette: (name: string) => Colour;
   /** The width at which texts are wrapped. */
-  readonly wrap: number;
+  readonly wrapWidth: number;
   readonly left: number;
   readonly noteWidth: number;
   readonly boxHeight: number;
@@ -129,14 +129,14 @@ function gridOf(frames: readonly LogsSpec[], width: number, wrapWidth: number): 
   const rows = frames.flatMap((frame) => frame.rows);
   const names = [
     ...rows.map((row) => rowHeading(row, "ink", wrapWidth)),
-    ...frames.map((frame) => block(headingOf(frame), "small", "soft", wrapWidth)),
+    ...frames.map((frame) => textBlock(headingOf(frame), "small", "soft", wrapWidth)),
   ];
   const left = largest(names.map((text) => text.width)) + 10;
   const availableWidth =
     width - left - (frames.some((frame) => frame.arrows?.some((arrow) => skipsRows(frame, arrow))) ? 60 : 0);
   const texts = Array.from({ length: largest(frames.map(columnCount)) }, (_, column) => ({
     entries: rows.map((row) => entryText(row.entries[column], wrapWidth)),
-    heading: largest(frames.map((frame) => block(columnName(frame, column), "small", "soft", wrapWidth).width)),
+    heading: largest(frames.map((frame) => textBlock(columnName(frame, column), "small", "soft", wrapWidth).width)),
   }));
   const minWidths = texts.map(({ entries, heading }) =>
     largest([...entries.map((text) => text.width + 10), heading + 2], 20),
@@ -164,7 +164,7 @@ function gridOf(frames: readonly LogsSpec[], width: number, wrapWidth: number): 
   return {
     frames,
     palette: paletteOf(rows),
-    wrap: wrapWidth,
+    wrapWidth,
     left,
     noteWidth: Math.min(width - left, 420),
     boxHeight,
@@ -187,7 +187,7 @@ function drawEntry(sheet: Sheet, box: Box, entry: Entry, isCommitted: boolean, w
 /** Draws one block of columns of one frame, from top to bottom. */
 class BlockPainter {
   /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
-  private readonly labels: ((width: number) => void)[] = [];
+  private readonly labelWriters: ((width: number) => void)[] = [];
   /** The y coordinates at which arrows meet each row. */
   private readonly edges: { readonly top: number; readonly bottom: number }[] = [];
 
@@ -200,8 +200,8 @@ class BlockPainter {
 
   draw(top: number): void {
     const { sheet, spec, grid } = this;
-    const heading = block(headingOf(spec), "small", "soft", grid.wrap);
-    const names = this.columns.map(({ index }) => block(columnName(spec, index), "small", "soft", grid.wrap));
+    const heading = textBlock(headingOf(spec), "small", "soft", grid.wrapWidth);
+    const names = this.columns.map(({ index }) => textBlock(columnName(spec, index), "small", "soft", grid.wrapWidth));
     let y = top + largest([heading, ...names].map(({ height }) => height));
     sheet.write(heading, 0, y - heading.height, "start");
     for (const [at, { x, width }] of this.columns.entries())
@@ -213,9 +213,9 @@ class BlockPainter {
     }
     for (const arrow of spec.arrows ?? []) {
       const curve = this.curveOf(arrow);
-      if (curve) this.labels.push(drawArrow(sheet, curve, arrow, grid.palette(arrow.from)));
+      if (curve) this.labelWriters.push(drawArrow(sheet, curve, arrow, grid.palette(arrow.from)));
     }
-    for (const write of this.labels) write(labelWidth);
+    for (const write of this.labelWriters) write(labelWidth);
   }
 
   private columnAt(position: number, { first = 1 } = this.spec): Column | undefined {
@@ -226,14 +226,14 @@ class BlockPainter {
    * Lays out the pointers and the note below a row, with y measured from the lower edge of the row's boxes. A pointer
    * is lengthened if its label would collide with another.
    */
-  private footOf(row: Row<Entry>, spec: LogsSpec) {
+  private layOutFooter(row: Row<Entry>, spec: LogsSpec) {
     const start = row.committed === undefined ? 2 : 10;
     const marks: { readonly x: number; readonly y: number; readonly text: TextBlock; readonly colour: Colour }[] = [];
     for (const { at, text: label, tone } of row.marks ?? []) {
       const column = this.columnAt(at, spec);
       if (column === undefined) continue;
       const x = at < (spec.first ?? 1) ? column.x - gap : column.x + column.width / 2;
-      const text = block(label, "small", colourOf(tone), labelWidth);
+      const text = textBlock(label, "small", colourOf(tone), labelWidth);
       const collidingMarks = marks.filter((other) => Math.abs(other.x - x) < (other.text.width + text.width) / 2 + 6);
       const y = largest(
         collidingMarks.map((other) => other.y + other.text.height + 1),
@@ -246,7 +246,7 @@ class BlockPainter {
         marks.map(({ y, text }) => y + text.height),
         start,
       ) + 1;
-    const note = block(this.columns === this.grid.blocks.at(-1) ? row.note : "", "small", "soft", this.grid.noteWidth);
+    const note = textBlock(this.columns === this.grid.blocks.at(-1) ? row.note : "", "small", "soft", this.grid.noteWidth);
     return { start, marks, note, noteY, height: noteY + note.height };
   }
 
@@ -257,13 +257,13 @@ class BlockPainter {
       .filter((arrow) => this.columnAt(arrow.at, frame) && !skipsRows(frame, arrow))
       .filter(({ from, to }) => Math.min(rowIndexOf(frame, from), rowIndexOf(frame, to)) === index)
       .map((arrow) => Math.max(32, arrowLabel(arrow, "ink", labelWidth).height + 12));
-    const contentHeight = this.grid.boxHeight + this.footOf(row, frame).height + largest(arrows, 8);
-    return Math.max(contentHeight, rowHeading(row, "ink", this.grid.wrap).height + 6);
+    const contentHeight = this.grid.boxHeight + this.layOutFooter(row, frame).height + largest(arrows, 8);
+    return Math.max(contentHeight, rowHeading(row, "ink", this.grid.wrapWidth).height + 6);
   }
 
   private drawRow(row: Row<Entry>, y: number): void {
     const { sheet, grid, spec } = this;
-    const name = rowHeading(row, grid.palette(row.name), grid.wrap);
+    const name = rowHeading(row, grid.palette(row.name), grid.wrapWidth);
     sheet.write(name, 0, y + Math.max(-1, (grid.boxHeight - name.height) / 2), "start");
     const committedColumns = this.columns.filter(
       ({ index }) => index + (spec.first ?? 1) <= (row.committed ?? -Infinity),
@@ -272,13 +272,13 @@ class BlockPainter {
       const box = { x: column.x, y, width: column.width, height: grid.boxHeight };
       const entry = row.entries[column.index];
       sheet.reserve(box);
-      if (entry) drawEntry(sheet, box, entry, committedColumns.includes(column), grid.wrap);
+      if (entry) drawEntry(sheet, box, entry, committedColumns.includes(column), grid.wrapWidth);
       else sheet.rect(box, 4, { stroke: "soft", weight: 1, dashed: true, opacity: 0.35 });
     }
     const bottom = y + grid.boxHeight;
     const last = committedColumns.at(-1);
     if (last) drawCommitBar(sheet, grid.left, last.x + last.width - 3, bottom + 5);
-    const footer = this.footOf(row, spec);
+    const footer = this.layOutFooter(row, spec);
     for (const { x, y: offsetY, text, colour } of footer.marks) {
       const [tip, end] = [point(x, bottom + footer.start), point(x, bottom + offsetY - 1)];
       sheet.path(`M${xy(tip)}l5 7h-10z`, { fill: colour });
@@ -289,7 +289,7 @@ class BlockPainter {
         x: x - fraction * text.width,
         y: bottom + offsetY,
       }));
-      this.labels.push(() => sheet.label(text, end, candidates));
+      this.labelWriters.push(() => sheet.label(text, end, candidates));
     }
     sheet.write(footer.note, grid.left, bottom + footer.noteY, "start");
     this.edges.push({ top: y, bottom: bottom + footer.height });
@@ -314,8 +314,8 @@ class BlockPainter {
     }
     const x = column.x + column.width / 2 + shift;
     return from < to
-      ? bent(point(x, start.bottom), point(x, end.top - 2))
-      : bent(point(x, start.top - 2), point(x, end.bottom));
+      ? curveBetween(point(x, start.bottom), point(x, end.top - 2))
+      : curveBetween(point(x, start.top - 2), point(x, end.bottom));
   }
 }
 
@@ -324,14 +324,14 @@ function drawCommitBar(sheet: Sheet, from: number, to: number, y: number): void 
   sheet.dot(point(to, y), 3, { fill: "ink" });
 }
 
-export const logs: Kind<LogsSpec> = {
+export const logs: FigureKind<LogsSpec> = {
   name: "Rows of boxes",
   draw(frames, width) {
     const grids = [140, 90, 64, 48].map((wrapWidth) => gridOf(frames, width, wrapWidth));
     const grid = grids.find(({ blocks }) => blocks.length === 1) ?? grids[2]!;
     const sheets = frames.map((spec) => {
       const sheet = new Sheet(width);
-      sheet.isSqueezed = grid.blocks.length > 1 || grid.wrap < 64;
+      sheet.isSqueezed = grid.blocks.length > 1 || grid.wrapWidth < 64;
       for (const columns of grid.blocks) new BlockPainter(sheet, spec, grid, columns).draw(sheet.bottom + 16);
       return sheet;
     });
@@ -341,7 +341,7 @@ export const logs: Kind<LogsSpec> = {
       if (spec.rows.some(({ committed = -Infinity }) => committed >= (spec.first ?? 1))) {
         drawCommitBar(sheet, grid.left, grid.left + 16, y + 8);
         sheet.write(
-          block(spec.committedLabel ?? "committed", "small", "ink", grid.noteWidth - 25),
+          textBlock(spec.committedLabel ?? "committed", "small", "ink", grid.noteWidth - 25),
           grid.left + 25,
           y,
           "start",

@@ -6,12 +6,12 @@ import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { nodeColour, nodeColours } from "../theme";
 import type { Curve, Point } from "./geometry";
-import { beside, boxAround, centreOf, clipped, direction, distance, moved, normal } from "./geometry";
-import { mix, partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
+import { boxBeside, boxAround, centreOf, clipCurve, direction, distance, movePoint, normal } from "./geometry";
+import { lerp, partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
 import type { Paint, Sheet } from "./sheet";
 import type { TextBlock } from "./text";
-import { block, stacked, withDetails } from "./text";
-import type { ArrowStyle, Optional, Tone, Words } from "./types";
+import { textBlock, stackBlocks, withDetails } from "./text";
+import type { ArrowStyle, Optional, Tone, FigureText } from "./types";
 
 const toneColours = { plain: "ink", focus: "accent", good: "good", bad: "bad", warn: "warn", faded: "soft" } as const;
 
@@ -41,14 +41,14 @@ export function paletteOf(items: readonly { readonly name: string }[]): (name: s
 }
 
 /** The options common to a node, a row and a box. An item that is `down` is grey, with a red cross. */
-export type Thing = { readonly name: string } & Optional<{ detail: Words; tone: Tone; down: boolean }>;
+export type FigureItem = { readonly name: string } & Optional<{ detail: FigureText; tone: Tone; down: boolean }>;
 
 /** The name of a row, with its details below it. */
-export function rowHeading({ name, detail, tone, down }: Thing, colour: Colour, width: number): TextBlock {
-  return stacked(
-    block(name, "name", down ? "soft" : colourOf(tone, colour), width),
-    block(detail, "small", "soft", width),
-    block(down ? "× down" : "", "small", "bad"),
+export function rowHeading({ name, detail, tone, down }: FigureItem, colour: Colour, width: number): TextBlock {
+  return stackBlocks(
+    textBlock(name, "name", down ? "soft" : colourOf(tone, colour), width),
+    textBlock(detail, "small", "soft", width),
+    textBlock(down ? "× down" : "", "small", "bad"),
   );
 }
 
@@ -58,14 +58,14 @@ export function drawCross(sheet: Sheet, at: Point, colour: Colour = "bad"): void
 }
 
 /** The outline and fill of a box with a text in it. */
-export function cardPaint({ tone, down }: Pick<Thing, "tone" | "down">, colour: Colour): Paint {
+export function cardPaint({ tone, down }: Pick<FigureItem, "tone" | "down">, colour: Colour): Paint {
   if (down || tone === "faded") return { stroke: "soft", dashed: down, opacity: 0.55 };
   if (!isColoured(tone)) return { stroke: colourOf(tone, colour) };
   return { stroke: colourOf(tone), fill: colourOf(tone), tint: 0.12, weight: typeof tone === "number" ? 1.4 : 2.4 };
 }
 
 /** Marks a box as down, at its upper right corner. */
-export function drawDown(sheet: Sheet, box: Box): void {
+export function drawDownMarker(sheet: Sheet, box: Box): void {
   const corner = point(box.x + box.width - 2, box.y + 2);
   sheet.dot(corner, 8, { fill: "bg" });
   drawCross(sheet, corner);
@@ -74,7 +74,7 @@ export function drawDown(sheet: Sheet, box: Box): void {
 export type Arrow = ArrowStyle & Optional<{ heads: 0 | 1 | 2; weight: number }>;
 
 export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: number): TextBlock =>
-  block(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
+  textBlock(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
 
 /**
  * Candidate positions for an arrow's label, best first. The arrow's outer side is preferred, because a label there
@@ -83,7 +83,7 @@ export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: nu
  */
 function labelCandidates(curve: Curve, text: TextBlock, gap: number, centre: Point): readonly Box[] {
   const leftNormalAt = (t: number): Point => normal(direction(pointOn(curve, t - 0.01), pointOn(curve, t + 0.01)));
-  const [middle, chord, left] = [pointOn(curve, 0.5), mix(curve[0], curve[3], 0.5), leftNormalAt(0.5)];
+  const [middle, chord, left] = [pointOn(curve, 0.5), lerp(curve[0], curve[3], 0.5), leftNormalAt(0.5)];
   const leftOffsetFrom = (other: Point): number => left.x * (middle.x - other.x) + left.y * (middle.y - other.y);
   const leftBias =
     Math.abs(leftOffsetFrom(chord)) > 0.2
@@ -92,8 +92,8 @@ function labelCandidates(curve: Curve, text: TextBlock, gap: number, centre: Poi
         ? leftOffsetFrom(centre)
         : left.x - left.y;
   const candidateAt = (t: number, sign: number): Box => {
-    const [at, side] = [pointOn(curve, t), moved(point(0, 0), leftNormalAt(t), sign)];
-    const box = beside(at, side, text, gap);
+    const [at, side] = [pointOn(curve, t), movePoint(point(0, 0), leftNormalAt(t), sign)];
+    const box = boxBeside(at, side, text, gap);
     if (Math.abs(side.x) < 0.4) return box;
     // Beside a steep arrow, move the label parallel to the arrow until it is level with the point `at`.
     return boxAround(point(at.x + distance(at, centreOf(box)) / side.x, at.y), text);
@@ -128,7 +128,7 @@ export function drawArrow(
   const curve = lost ? partOf(fullCurve, 0, 0.6) : fullCurve;
   const headLength = 7 + weight * 0.7;
   const [hasTail, hasHead] = [heads === 2, heads > 0 && !lost];
-  const shaft = clipped(
+  const shaft = clipCurve(
     curve,
     (at) => hasTail && distance(at, curve[0]) < headLength,
     (at) => hasHead && distance(at, curve[3]) < headLength,
@@ -137,7 +137,7 @@ export function drawArrow(
   sheet.path(`M${xy(shaft[0])}C${shaft.slice(1).map(xy).join(" ")}`, { stroke: colour, weight, dashed, opacity });
   sheet.avoid(pointsOn(curve));
   const drawHead = (base: Point, tip: Point): void => {
-    const corners = [1, -1].map((sign) => moved(base, normal(direction(base, tip)), sign * (3.2 + weight * 0.6)));
+    const corners = [1, -1].map((sign) => movePoint(base, normal(direction(base, tip)), sign * (3.2 + weight * 0.6)));
     sheet.path(`M${[tip, ...corners].map(xy).join("L")}z`, { fill: colour, opacity });
     sheet.avoid(corners);
   };

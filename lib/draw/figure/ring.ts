@@ -6,14 +6,14 @@ import type { Colour } from "../theme";
 import { count } from "../words";
 import type { Point } from "./geometry";
 import {
-  bent,
-  beside,
+  curveBetween,
+  boxBeside,
   boxAround,
   centreOf,
-  clipped,
-  compass,
+  clipCurve,
+  directionAtTurn,
   contains,
-  moved,
+  movePoint,
   normal,
   padded,
   point,
@@ -21,18 +21,18 @@ import {
   xy,
 } from "./geometry";
 import * as is from "./input";
-import type { Thing } from "./marks";
-import { colourOf, describeArrow, drawArrow, drawDown, paletteOf, toneWord } from "./marks";
-import type { Kind } from "./sheet";
+import type { FigureItem } from "./marks";
+import { colourOf, describeArrow, drawArrow, drawDownMarker, paletteOf, toneWord } from "./marks";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
-import { block, largest, stacked, sum, withDetails } from "./text";
-import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+import { textBlock, largest, stackBlocks, sum, withDetails } from "./text";
+import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
-type Key = { readonly at: number } & Optional<{ name: Words; tone: Tone }>;
+type Key = { readonly at: number } & Optional<{ name: FigureText; tone: Tone }>;
 
 /** The options of `figure.ring`. A position `at` runs from 0 to 1, clockwise from the top. */
-export type RingOptions<Node = string | (Thing & Optional<{ at: number }>)> = FigureOptions & {
+export type RingOptions<Node = string | (FigureItem & Optional<{ at: number }>)> = FigureOptions & {
   /** The nodes, evenly spaced unless they have positions. Repeat a name to give that node several virtual nodes. */
   readonly nodes: readonly Node[];
 } & Optional<{
@@ -40,30 +40,30 @@ export type RingOptions<Node = string | (Thing & Optional<{ at: number }>)> = Fi
     /** The node whose arcs and keys are emphasised. */
     focus: string;
     /** A text in the middle of the ring. */
-    centre: Words;
+    centre: FigureText;
     /** Whether each node owns the coloured arc that ends at it, and the keys on that arc. Default true. */
     arcs: boolean;
     arrows: readonly ({ readonly from: string; readonly to: string } & ArrowStyle)[];
   }>;
 
-type PositionedNode = Thing & { readonly at: number };
+type PositionedNode = FigureItem & { readonly at: number };
 type Ring = RingOptions<PositionedNode>;
 
 const checkPosition = is.between(0, 1);
 const checkOptions = is.record(
-  { nodes: is.listOf(is.named({ at: checkPosition, detail: is.words, tone: is.tone, down: is.flag }), 1, 1000) },
+  { nodes: is.listOf(is.named({ at: checkPosition, detail: is.displayText, tone: is.tone, down: is.flag }), 1, 1000) },
   {
     ...is.figureFields,
-    keys: is.listOf(is.record({ at: checkPosition }, { name: is.words, tone: is.tone }), 0, 200),
+    keys: is.listOf(is.record({ at: checkPosition }, { name: is.displayText, tone: is.tone }), 0, 200),
     focus: is.name,
-    centre: is.words,
+    centre: is.displayText,
     arcs: is.flag,
     arrows: is.listOf(is.record({ from: is.name, to: is.name }, is.arrowFields), 0, 60),
   },
 );
 
 export function readRing(options: RingOptions): Ring {
-  const spec = checkOptions(options, "") as RingOptions<Thing & { readonly at?: number }>;
+  const spec = checkOptions(options, "") as RingOptions<FigureItem & { readonly at?: number }>;
   is.between(1, 64)(new Set(spec.nodes.map(({ name }) => name)).size, "the number of names in nodes");
   is.checkKnown("focus", [spec.focus], spec.nodes);
   for (const [index, { from, to }] of (spec.arrows ?? []).entries()) {
@@ -91,7 +91,7 @@ function ownedKeys(spec: Ring): readonly (Key & { readonly owner: PositionedNode
 }
 
 const origin = point(0, 0);
-const onCircle = (turn: number, radius: number): Point => moved(origin, compass(turn), radius);
+const onCircle = (turn: number, radius: number): Point => movePoint(origin, directionAtTurn(turn), radius);
 
 /** The path of an arc. A long one has four pieces, because one arc of SVG cannot be a whole circle. */
 function arcPath(from: number, to: number, radius: number): string {
@@ -102,7 +102,7 @@ function arcPath(from: number, to: number, radius: number): string {
 /** The bounds of each node's badge: the rounded box on the ring that contains its name. */
 const badgesOf = ({ nodes }: Ring, radius: number): readonly Box[] =>
   nodes.map(({ name, at }) =>
-    boxAround(onCircle(at, radius), { width: Math.max(28, block(name, "name", "ink").width + 12), height: 28 }),
+    boxAround(onCircle(at, radius), { width: Math.max(28, textBlock(name, "name", "ink").width + 12), height: 28 }),
   );
 
 /** Whether all badges are narrow enough, and none covers another badge or a key. */
@@ -116,7 +116,7 @@ function hasRoomForBadges(spec: Ring, radius: number): boolean {
 
 class RingPainter {
   /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
-  private readonly labels: ((width: number) => void)[] = [];
+  private readonly labelWriters: ((width: number) => void)[] = [];
 
   constructor(
     private readonly sheet: Sheet,
@@ -136,22 +136,22 @@ class RingPainter {
         padded(boxes[spec.nodes.findIndex((node) => node.name === name)]!, 2),
       );
       const hasReverseArrow = spec.arrows!.some((other) => other.from === arrow.to && other.to === arrow.from);
-      const fullCurve = bent(centreOf(from!), centreOf(to!), hasReverseArrow ? 12 : 0);
-      const curve = clipped(
+      const fullCurve = curveBetween(centreOf(from!), centreOf(to!), hasReverseArrow ? 12 : 0);
+      const curve = clipCurve(
         fullCurve,
         (at) => contains(from!, at),
         (at) => contains(to!, at),
       );
-      this.labels.push(drawArrow(sheet, curve, arrow, this.palette(arrow.from)));
+      this.labelWriters.push(drawArrow(sheet, curve, arrow, this.palette(arrow.from)));
     }
     const focus = spec.nodes.find(({ name }) => name === spec.focus);
-    const centre = block(spec.centre, focus ? "strong" : "label", focus ? this.colour(focus) : "soft", radius * 1.1);
+    const centre = textBlock(spec.centre, focus ? "strong" : "label", focus ? this.colour(focus) : "soft", radius * 1.1);
     sheet.label(
       centre,
       origin,
       [0, 20, -20].map((y) => boxAround(point(0, y), centre)),
     );
-    for (const write of this.labels) write(90);
+    for (const write of this.labelWriters) write(90);
     return sheet;
   }
 
@@ -177,7 +177,7 @@ class RingPainter {
   /** Draws the nodes as badges, or else as ticks across the ring, and returns their bounds. */
   private drawNodes(withBadges: boolean): readonly Box[] {
     const { sheet, spec, radius } = this;
-    const names = spec.nodes.map(({ name, down }) => block(name, "name", down ? "soft" : "bg"));
+    const names = spec.nodes.map(({ name, down }) => textBlock(name, "name", down ? "soft" : "bg"));
     const badges = badgesOf(spec, radius);
     const hasFewNodes = spec.nodes.length <= 24;
     return spec.nodes.map((node, index) => {
@@ -192,10 +192,10 @@ class RingPainter {
       }
       sheet.reserve(box);
       if (!hasFewNodes && spec.nodes.find(({ name }) => name === node.name) !== node) return box;
-      if (node.down) drawDown(sheet, box);
-      const text = stacked(
-        block(withBadges ? "" : node.name, "name", colour, 80),
-        block(node.detail, "small", "soft", 80),
+      if (node.down) drawDownMarker(sheet, box);
+      const text = stackBlocks(
+        textBlock(withBadges ? "" : node.name, "name", colour, 80),
+        textBlock(node.detail, "small", "soft", 80),
       );
       this.labelAt(text, node.at, [1, -1], withBadges ? [18, 24, badge.width / 2 + 8] : [13, 18]);
       return box;
@@ -209,7 +209,7 @@ class RingPainter {
       const colour = colourOf(tone, owner ? this.colour(owner) : "soft");
       const isFocus = tone === "focus" || (owner !== undefined && owner.name === spec.focus);
       sheet.dot(onCircle(at, radius), isFocus ? 5 : 3.8, { fill: colour });
-      this.labelAt(block(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [13, 19]);
+      this.labelAt(textBlock(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [13, 19]);
     }
     // As an example of ownership, one key gets an arrow that runs clockwise to its owner.
     const routes = keys.flatMap(({ at, owner }) => (owner ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : []));
@@ -225,8 +225,8 @@ class RingPainter {
     ];
     const curve = [
       start,
-      moved(start, normal(compass(from)), -controlDistance),
-      moved(end, normal(compass(to)), controlDistance),
+      movePoint(start, normal(directionAtTurn(from)), -controlDistance),
+      movePoint(end, normal(directionAtTurn(to)), controlDistance),
       end,
     ] as const;
     drawArrow(sheet, curve, { weight: 1.1 }, this.colour(exampleRoute.owner));
@@ -239,17 +239,17 @@ class RingPainter {
   private labelAt(text: TextBlock, turn: number, sides: readonly number[], gaps: readonly number[]): void {
     const at = onCircle(turn, this.radius);
     const candidates = [0, 0.05, -0.05].flatMap((shift) =>
-      sides.flatMap((side) => gaps.map((gap) => beside(at, onCircle(turn + shift, side), text, gap))),
+      sides.flatMap((side) => gaps.map((gap) => boxBeside(at, onCircle(turn + shift, side), text, gap))),
     );
-    this.labels.push(() => this.sheet.label(text, at, candidates));
+    this.labelWriters.push(() => this.sheet.label(text, at, candidates));
   }
 }
 
-export const ring: Kind<Ring> = {
+export const ring: FigureKind<Ring> = {
   name: "A ring",
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
-    const margin = 28 + largest(nodes.map(({ detail }) => block(detail, "small", "soft", 80).width)) / 2;
+    const margin = 28 + largest(nodes.map(({ detail }) => textBlock(detail, "small", "soft", 80).width)) / 2;
     const radius = Math.round(Math.max(84, Math.min(116, width / 2 - margin)));
     const withBadges = frames.every((spec) => hasRoomForBadges(spec, radius));
     return frames.map((spec) => new RingPainter(new Sheet(width), spec, radius, paletteOf(nodes)).draw(withBadges));

@@ -3,19 +3,19 @@ import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { list } from "../words";
 import type { Point } from "./geometry";
-import { boxAround, centreOf, direction, distance, moved, point, xy } from "./geometry";
+import { boxAround, centreOf, direction, distance, movePoint, point, xy } from "./geometry";
 import * as is from "./input";
-import type { Thing } from "./marks";
-import { cardPaint, colourOf, drawArrow, drawDown, paletteOf, toneWord } from "./marks";
-import type { Kind } from "./sheet";
+import type { FigureItem } from "./marks";
+import { cardPaint, colourOf, drawArrow, drawDownMarker, paletteOf, toneWord } from "./marks";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
-import { block, largest, stacked, withDetails } from "./text";
-import type { FigureOptions, Optional, Tone, Words } from "./types";
+import { textBlock, largest, stackBlocks, withDetails } from "./text";
+import type { FigureOptions, Optional, Tone, FigureText } from "./types";
 
-type Member = Thing & Optional<{ text: Words }>;
+type Member = FigureItem & Optional<{ text: FigureText }>;
 /** A label that arrows connect to some of the nodes, such as a client that writes to a quorum. */
-type Client = { readonly text: Words; readonly nodes: readonly string[] } & Optional<{ tone: Tone }>;
+type Client = { readonly text: FigureText; readonly nodes: readonly string[] } & Optional<{ tone: Tone }>;
 
 /** The options of `figure.sets`. */
 export type SetsOptions<Node = string | Member> = FigureOptions & {
@@ -23,7 +23,7 @@ export type SetsOptions<Node = string | Member> = FigureOptions & {
   readonly sets: readonly ({ readonly name: string; readonly members: readonly string[] } & Optional<{ tone: Tone }>)[];
 } & Optional<{
     /** The note about the nodes that are in several sets. False omits the note and the emphasis on those nodes. */
-    overlap: Words | false;
+    overlap: FigureText | false;
     /** A label above the row, with arrows into some nodes. */
     above: Client;
     /** A label below the row, with arrows from some nodes. */
@@ -34,13 +34,13 @@ type SetsSpec = SetsOptions<Member>;
 
 const maxNodes = 16;
 const checkNames = is.listOf(is.name, 0, maxNodes);
-const checkClient = is.record({ text: is.words, nodes: checkNames }, { tone: is.tone });
+const checkClient = is.record({ text: is.displayText, nodes: checkNames }, { tone: is.tone });
 const checkOptions = is.record(
   {
-    nodes: is.listOf(is.named({ text: is.words, detail: is.words, tone: is.tone, down: is.flag }), 1, maxNodes),
+    nodes: is.listOf(is.named({ text: is.displayText, detail: is.displayText, tone: is.tone, down: is.flag }), 1, maxNodes),
     sets: is.listOf(is.record({ name: is.name, members: checkNames }, { tone: is.tone }), 0, 4),
   },
-  { ...is.figureFields, overlap: is.orFalse(is.words), above: checkClient, below: checkClient },
+  { ...is.figureFields, overlap: is.orFalse(is.displayText), above: checkClient, below: checkClient },
 );
 
 export function readSets(options: SetsOptions): SetsSpec {
@@ -51,7 +51,7 @@ export function readSets(options: SetsOptions): SetsSpec {
   return spec;
 }
 
-function overlapOf({ nodes, sets, overlap }: SetsSpec): { readonly shared: readonly string[]; readonly text: Words } {
+function overlapOf({ nodes, sets, overlap }: SetsSpec): { readonly shared: readonly string[]; readonly text: FigureText } {
   if (overlap === false) return { shared: [], text: "" };
   const shared = nodes
     .map(({ name }) => name)
@@ -63,16 +63,16 @@ function overlapOf({ nodes, sets, overlap }: SetsSpec): { readonly shared: reado
 
 /** The text in a node's box, which this file calls a card. */
 const cardText = ({ name, text, detail, down, tone }: Member, colour: Colour, wrapWidth: number): TextBlock =>
-  stacked(
-    block(name, "name", down || tone === "faded" ? "soft" : colour, wrapWidth),
-    block(text, "label", down ? "soft" : colourOf(tone), wrapWidth),
-    block(detail, "small", "soft", wrapWidth),
+  stackBlocks(
+    textBlock(name, "name", down || tone === "faded" ? "soft" : colour, wrapWidth),
+    textBlock(text, "label", down ? "soft" : colourOf(tone), wrapWidth),
+    textBlock(detail, "small", "soft", wrapWidth),
   );
 
 function roundedPath(corners: readonly Point[]): string {
   const pieces = corners.map((corner, index) => {
     const [before, after] = [corners.at(index - 1)!, corners[(index + 1) % corners.length]!].map((other) =>
-      xy(moved(corner, direction(corner, other), Math.min(10, distance(corner, other) / 2))),
+      xy(movePoint(corner, direction(corner, other), Math.min(10, distance(corner, other) / 2))),
     );
     return `${before}Q${xy(corner)} ${after}`;
   });
@@ -102,7 +102,7 @@ function drawOutlines(sheet: Sheet, spec: SetsSpec, cards: readonly Box[], gap: 
         : []),
     ]);
     const [left, right] = [teeth[0]?.x ?? 0, teeth.at(-1)?.x ?? sheet.bounds.width];
-    const text = block(
+    const text = textBlock(
       teeth.length === 0 ? `${name} (empty)` : name,
       "strong",
       colour,
@@ -129,7 +129,7 @@ function drawClient(sheet: Sheet, spec: SetsSpec, side: "above" | "below", cards
   if (client === undefined) return;
   const setIndex = spec.sets.findIndex(({ members }) => members.toSorted().join() === client.nodes.toSorted().join());
   const colour = colourOf(client.tone ?? spec.sets[setIndex]?.tone, setColours[setIndex]);
-  const text = block(client.text, "name", colour, Math.min(sheet.widthMax, 320));
+  const text = textBlock(client.text, "name", colour, Math.min(sheet.widthMax, 320));
   const targets = cards
     .filter((_, nodeIndex) => client.nodes.includes(spec.nodes[nodeIndex]!.name))
     .map((card) => centreOf(card).x);
@@ -156,14 +156,14 @@ function drawClient(sheet: Sheet, spec: SetsSpec, side: "above" | "below", cards
 
 function drawOverlapNote(sheet: Sheet, spec: SetsSpec): void {
   const { shared, text: note } = overlapOf(spec);
-  const text = block(note, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
+  const text = textBlock(note, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
   const [x, y] = [centreOf(sheet.bounds).x, sheet.bottom + 10];
   sheet.write(text, x, y);
   if (shared.length === 0 || text.height === 0) return;
   sheet.rect({ x: x - text.width / 2 - 20, y: y + 2, width: 12, height: 12 }, 3, { stroke: "good", weight: 3 });
 }
 
-export const sets: Kind<SetsSpec> = {
+export const sets: FigureKind<SetsSpec> = {
   name: "Sets of nodes",
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
@@ -197,7 +197,7 @@ export const sets: Kind<SetsSpec> = {
           shared.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint,
         );
         sheet.writeIn(cardText(node, palette(node.name), wrapWidth), cards[nodeIndex]!);
-        if (node.down) drawDown(sheet, cards[nodeIndex]!);
+        if (node.down) drawDownMarker(sheet, cards[nodeIndex]!);
       }
       drawClient(sheet, spec, "above", cards);
       drawClient(sheet, spec, "below", cards);

@@ -10,7 +10,7 @@ import { overlaps, touches } from "../space/labels";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
 import type { Point } from "./geometry";
-import { beside, centreOf, compass, padded, point, segmentsOf, square, union, xy } from "./geometry";
+import { boxBeside, centreOf, directionAtTurn, padded, point, segmentsOf, square, union, xy } from "./geometry";
 import type { TextBlock } from "./text";
 import { leading, sum } from "./text";
 
@@ -32,9 +32,9 @@ export class Sheet {
   crowding = 0;
   /** Whether the figure had to be wrapped, transposed or cramped to fit. Fewer frames are then put side by side. */
   isSqueezed = false;
-  private readonly below: Shape[] = [];
+  private readonly graphics: Shape[] = [];
   private readonly texts: Shape[] = [];
-  private readonly taken: Box[] = [];
+  private readonly reservedBoxes: Box[] = [];
   private readonly lines: Segment[] = [];
   private extent: Box | undefined;
 
@@ -50,7 +50,7 @@ export class Sheet {
   }
 
   get shapes(): readonly Shape[] {
-    return [...this.below, ...this.texts];
+    return [...this.graphics, ...this.texts];
   }
 
   /** Extends the sheet's bounds to contain a box. */
@@ -61,7 +61,7 @@ export class Sheet {
   /** Marks a box as occupied, so that no label covers it. */
   reserve(box: Box): void {
     this.include(box);
-    this.taken.push(box);
+    this.reservedBoxes.push(box);
   }
 
   /**
@@ -74,7 +74,7 @@ export class Sheet {
   }
 
   path(d: string, paint: Paint): void {
-    this.below.push(element("path", { d, ...this.attributes(paint) }));
+    this.graphics.push(element("path", { d, ...this.attributes(paint) }));
   }
 
   line(from: Point, to: Point, paint: Paint, weight = 1): void {
@@ -84,7 +84,7 @@ export class Sheet {
 
   rect(box: Box, rx: number, paint: Paint): void {
     this.include(box);
-    this.below.push(this.rectangle(box, rx, paint));
+    this.graphics.push(this.rectangle(box, rx, paint));
   }
 
   dot(centre: Point, radius: number, paint: Paint): void {
@@ -94,7 +94,7 @@ export class Sheet {
 
   /** Moves the shape that was drawn last behind all others. */
   sendToBack(): void {
-    this.below.unshift(this.below.pop()!);
+    this.graphics.unshift(this.graphics.pop()!);
   }
 
   /** Writes a text whose top is at `y`, and whose middle or start is at `x`. */
@@ -124,10 +124,10 @@ export class Sheet {
    */
   label(text: TextBlock, subject: Point, candidates: readonly Box[]): void {
     if (text.lines.length === 0) return;
-    const bestCandidate = this.bestOf(candidates);
+    const bestCandidate = this.bestPosition(candidates);
     let box = bestCandidate;
     for (let gap = 12; box === undefined; gap *= 1.3)
-      box = this.bestOf(Array.from({ length: 12 }, (_, hour) => beside(subject, compass(hour / 12), text, gap)));
+      box = this.bestPosition(Array.from({ length: 12 }, (_, hour) => boxBeside(subject, directionAtTurn(hour / 12), text, gap)));
     const linePenalty = this.linesUnder(box);
     this.crowding += Math.min(1, linePenalty) + (bestCandidate === undefined ? 2 : 0);
     if (linePenalty > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
@@ -143,14 +143,14 @@ export class Sheet {
   paste(other: Sheet, x: number, y: number): void {
     for (const colour of other.colours) this.colours.add(colour);
     this.include({ ...other.bounds, x: other.bounds.x + x, y: other.bounds.y + y });
-    this.below.push({ tag: "g", attributes: { transform: `translate(${xy(point(x, y))})` }, children: other.shapes });
+    this.graphics.push({ tag: "g", attributes: { transform: `translate(${xy(point(x, y))})` }, children: other.shapes });
   }
 
-  private bestOf(candidates: readonly Box[]): Box | undefined {
+  private bestPosition(candidates: readonly Box[]): Box | undefined {
     let [best, bestCost]: [Box | undefined, number] = [undefined, Infinity];
     for (const [rank, box] of candidates.entries()) {
       const paddedBox = padded(box, 2, 0);
-      if (rank >= bestCost || this.taken.some((reservedBox) => overlaps(reservedBox, paddedBox))) continue;
+      if (rank >= bestCost || this.reservedBoxes.some((reservedBox) => overlaps(reservedBox, paddedBox))) continue;
       const overflow = union([this.bounds, box]).width - Math.max(this.widthMax, this.bounds.width);
       // A label that nearly touches another line would seem to belong to it.
       const cost =
@@ -184,7 +184,7 @@ export class Sheet {
 }
 
 /** The renderer of one kind of figure, such as logs or a ring. */
-export interface Kind<Spec> {
+export interface FigureKind<Spec> {
   /** The kind's name, for screen readers. */
   readonly name: string;
   /** Draws each frame (panel) of a figure on its own sheet, so that an item has the same position in all of them. */

@@ -4,13 +4,13 @@
  */
 import type { Box } from "../space/labels";
 import { centreOf, point, union } from "./geometry";
-import type { Kind } from "./sheet";
+import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
-import { block, largest } from "./text";
+import { textBlock, largest } from "./text";
 import type { FigureOptions } from "./types";
 
 export interface Frame {
-  readonly kind: Kind<FigureOptions>;
+  readonly kind: FigureKind<FigureOptions>;
   readonly spec: FigureOptions;
 }
 
@@ -49,8 +49,8 @@ export function arrange(frames: readonly DrawnFrame[], columns: number, width: n
   const wrapWidth = Math.max(drawnWidth, Math.min(widthPerColumn(width, columns), 420));
   const titledFrames = frames.map((frame) => ({
     ...frame,
-    title: block(frame.spec.title, "name", "ink", wrapWidth),
-    note: block(frame.spec.note, "label", "soft", wrapWidth),
+    title: textBlock(frame.spec.title, "name", "ink", wrapWidth),
+    note: textBlock(frame.spec.note, "label", "soft", wrapWidth),
   }));
   const contentWidth = largest(
     titledFrames.flatMap(({ title, note }) => [title.width, note.width]),

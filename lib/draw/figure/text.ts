@@ -1,7 +1,7 @@
 /** Blocks of text in a figure: their fonts, line breaks and sizes. */
 import { textWidth, wrapped } from "../measure";
 import type { Colour } from "../theme";
-import type { Words } from "./types";
+import type { FigureText } from "./types";
 
 const fonts = {
   name: { size: 14, isBold: true },
@@ -35,7 +35,7 @@ export const largest = (values: readonly number[], lowerBound = 0): number =>
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** Wraps a text into lines of similar length. An undefined or empty text gives an empty block. */
-export function block(content: Words | undefined, font: Font, colour: Colour, maxWidth = Infinity): TextBlock {
+export function textBlock(content: FigureText | undefined, font: Font, colour: Colour, maxWidth = Infinity): TextBlock {
   const { size, isBold } = fonts[font];
   const wrap = (text: string, width: number): readonly string[] => wrapped(text, width, size * widthFactor, isBold);
   const wrapEvenly = (text: string): readonly string[] => {
@@ -53,7 +53,7 @@ export function block(content: Words | undefined, font: Font, colour: Colour, ma
 }
 
 /** Joins blocks vertically into one. */
-export function stacked(...blocks: readonly TextBlock[]): TextBlock {
+export function stackBlocks(...blocks: readonly TextBlock[]): TextBlock {
   return {
     lines: blocks.flatMap(({ lines }) => lines),
     width: largest(blocks.map(({ width }) => width)),
@@ -62,7 +62,7 @@ export function stacked(...blocks: readonly TextBlock[]): TextBlock {
 }
 
 /** Appends the non-empty details in brackets, for a figure's plain text: `A (leader, down)`. */
-export function withDetails(subject: Words, ...details: readonly (Words | false | undefined)[]): string {
+export function withDetails(subject: FigureText, ...details: readonly (FigureText | false | undefined)[]): string {
   const nonEmptyDetails = details.filter((detail) => detail !== undefined && detail !== false && detail !== "");
   return `${subject}${nonEmptyDetails.length === 0 ? "" : ` (${nonEmptyDetails.join(", ")})`}`.replaceAll("\n", " ");
 }

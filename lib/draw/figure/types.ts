@@ -8,7 +8,7 @@ import type { Picture } from "../drawing";
 export type Tone = "plain" | "focus" | "good" | "bad" | "warn" | "faded" | number;
 
 /** A text in a figure. It is wrapped where necessary, and at each "\n". */
-export type Words = string | number;
+export type FigureText = string | number;
 
 /** Fields that may be left out or be undefined, as in `tone: isNew ? "focus" : undefined`. */
 export type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
@@ -18,13 +18,13 @@ export type FigureOptions = Optional<{
   /** The sentence below the figure that states its point. */
   caption: string;
   /** A heading above the figure. */
-  title: Words;
+  title: FigureText;
   /** A remark in small type, as the last part of the picture. */
-  note: Words;
+  note: FigureText;
 }>;
 
 /** How an arrow looks. A `lost` one ends in a cross before it arrives. */
-export type ArrowStyle = Optional<{ text: Words; tone: Tone; dashed: boolean; lost: boolean }>;
+export type ArrowStyle = Optional<{ text: FigureText; tone: Tone; dashed: boolean; lost: boolean }>;
 
 export const figureMimeType = "application/vnd.distlab.figure+json";
 

@@ -6,7 +6,7 @@ import type { PlayerModel } from "../player/model";
 import type { ShownField, ShownNode } from "../player/playback";
 import { statesAt } from "../player/playback";
 import type { Arrow } from "../space/layout";
-import { count, spaced } from "../words";
+import { count, splitCamelCase } from "../words";
 import type { Flight, Pair, Scene } from "./scene";
 
 /** A player model that has the machines view's data, which older saved models lack. */
@@ -149,26 +149,26 @@ export function machinesMoment(model: MachinesModel, position: Position): Machin
 }
 
 /** Describes a machine: `queue: waiting has 2 items (2, 3); busy true`. */
-export function machineWords({ name, role, condition, fields, stacks }: Machine): string {
+export function describeMachine({ name, role, condition, fields, stacks }: Machine): string {
   const facts = [
     ...[role, condition === "up" ? "" : condition].filter((word) => word !== ""),
     ...stacks.map(({ name: list, length, items }) => {
-      return `${spaced(list)} has ${count(length, "item")}${items.length > 0 ? ` (${items.join(", ")})` : ""}`;
+      return `${splitCamelCase(list)} has ${count(length, "item")}${items.length > 0 ? ` (${items.join(", ")})` : ""}`;
     }),
-    ...fields.map((field) => `${spaced(field.name)} ${field.value}`),
+    ...fields.map((field) => `${splitCamelCase(field.name)} ${field.value}`),
   ];
   return `${name}: ${facts.join("; ") || "running"}`;
 }
 
 /** Describes a message: `upload 3 is on its way from web to queue`. */
-export function pointWords({ arrow, label, state }: Point, machines: readonly Machine[]): string {
+export function describeMessageDot({ arrow, label, state }: Point, machines: readonly Machine[]): string {
   const [subject, from, to] = [label || "A message", machines[arrow.from]!.name, machines[arrow.to]!.name];
   if (state === "on its way") return `${subject} is on its way from ${from} to ${to}`;
   return `${subject} from ${from} ${state === "lost" ? `to ${to} is lost` : `arrives at ${to}`}`;
 }
 
 /** A sentence for each link that is cut. */
-export function cutWords({ links, machines }: MachinesMoment): readonly string[] {
+export function describeCutLinks({ links, machines }: MachinesMoment): readonly string[] {
   return links.flatMap(({ ends, there, back }) => {
     const [a, b] = ends.map((lane) => machines[lane]!.name);
     if (there.length > 0 && back.length > 0) return `The link between ${a} and ${b} is cut`;

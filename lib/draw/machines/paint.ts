@@ -2,44 +2,44 @@
  * Paints one moment of the machines view as SVG shapes: a box per node, a line per link and a dot per message. The
  * static picture and the page's animation both use these shapes.
  */
-import { letters } from "../canvas";
+import { fontStyles } from "../canvas";
 import type { Shape } from "../element";
-import { element, written } from "../element";
-import { fitted, textWidth } from "../measure";
+import { element, formatCoordinate } from "../element";
+import { truncateToWidth, textWidth } from "../measure";
 import type { ShownField } from "../player/playback";
 import { weightOf } from "../space/story";
 import type { Colour } from "../theme";
 import { filled, nodeColour, stroked } from "../theme";
-import { spaced } from "../words";
+import { splitCamelCase } from "../words";
 import type { Link, Machine, Point, Stack } from "./moment";
-import type { Box, Places, Spot } from "./places";
-import { between, room } from "./places";
-import { namedItemsMost } from "./scene";
+import type { Box, MachinesLayout, Spot } from "./places";
+import { pointBetweenBoxes, boxPartHeights } from "./places";
+import { maxLabelledItems } from "./scene";
 
 const linePath = (from: Spot, to: Spot): string =>
-  `M${written(from.x)} ${written(from.y)}L${written(to.x)} ${written(to.y)}`;
+  `M${formatCoordinate(from.x)} ${formatCoordinate(from.y)}L${formatCoordinate(to.x)} ${formatCoordinate(to.y)}`;
 
 function paintCross({ x, y }: Spot, size: number): Shape {
-  const d = `M${written(x - size)} ${written(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;
+  const d = `M${formatCoordinate(x - size)} ${formatCoordinate(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;
   return element("path", { ...stroked("bad"), d, "stroke-width": 2.5, "stroke-linecap": "round" });
 }
 
-/** Truncates a text to a width, allowing for the fact that `fitted` assumes a wider font than most readers have. */
-const truncate = (text: string, width: number, size = 11.5): string => fitted(text, width, size * 0.9);
+/** Truncates a text to a width, allowing for the fact that `truncateToWidth` assumes a wider font than most readers have. */
+const truncate = (text: string, width: number, size = 11.5): string => truncateToWidth(text, width, size * 0.9);
 
 /**
  * Paints the links between the machines. A cut link gets a red bar across it, or half a bar if only one direction is
  * cut.
  */
-export function paintLinks(links: readonly Link[], { boxes }: Places): readonly Shape[] {
+export function paintLinks(links: readonly Link[], { boxes }: MachinesLayout): readonly Shape[] {
   return links.flatMap(({ ends, there, back }) => {
     const [from, to] = [boxes[ends[0]]!, boxes[ends[1]]!];
     const d = linePath(from, to);
     if (there.length + back.length === 0)
       return element("path", { ...stroked("soft"), d, opacity: links.length > 12 ? 0.15 : 0.3, "stroke-width": 1.5 });
     const barrierPath = linePath(
-      between(from, to, 0.5, there.length > 0 ? 13 : 0),
-      between(from, to, 0.5, back.length > 0 ? -13 : 0),
+      pointBetweenBoxes(from, to, 0.5, there.length > 0 ? 13 : 0),
+      pointBetweenBoxes(from, to, 0.5, back.length > 0 ? -13 : 0),
     );
     return element(
       "g",
@@ -57,7 +57,7 @@ const maxPileItems = 30;
 function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number, height: number): Shape {
   const { name, length, items, isNew } = stack;
   const itemCount = Math.min(length, maxPileItems);
-  const itemHeight = Math.min(15, height / Math.max(itemCount, height >= 60 ? namedItemsMost : 2));
+  const itemHeight = Math.min(15, height / Math.max(itemCount, height >= 60 ? maxLabelledItems : 2));
   const pile = Array.from({ length: itemCount }, (_, index) => {
     const top = y - (index + 1) * itemHeight;
     const box = {
@@ -69,7 +69,7 @@ function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number,
     };
     const text = {
       ...filled("panel"),
-      ...letters.strong,
+      ...fontStyles.strong,
       x,
       y: top + 10.3,
       "font-size": 10.5,
@@ -81,7 +81,7 @@ function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number,
       item !== undefined && element("text", text, truncate(item, width - 10)),
     ];
   });
-  const containerPath = `M${written(x - width / 2)} ${written(y - height)}v${height + 1}h${written(width)}v${-height - 1}`;
+  const containerPath = `M${formatCoordinate(x - width / 2)} ${formatCoordinate(y - height)}v${height + 1}h${formatCoordinate(width)}v${-height - 1}`;
   const countText = String(length);
   return element(
     "g",
@@ -91,21 +91,21 @@ function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number,
     element(
       "text",
       { ...filled("soft"), x, y: y + 15, "text-anchor": "middle" },
-      `${truncate(spaced(name), width + 4 - textWidth(`: ${countText}`, 10.5, true))}: `,
-      element("tspan", { ...filled(isNew ? "accent" : "ink"), ...letters.strong }, countText),
+      `${truncate(splitCamelCase(name), width + 4 - textWidth(`: ${countText}`, 10.5, true))}: `,
+      element("tspan", { ...filled(isNew ? "accent" : "ink"), ...fontStyles.strong }, countText),
     ),
   );
 }
 
 function paintField({ name, value, isNew }: ShownField, { x, width }: Box, y: number): readonly Shape[] {
   const innerWidth = width - 18;
-  const valueText = truncate(value, Math.max(innerWidth / 2, innerWidth - textWidth(spaced(name), 10.5) - 8));
-  const label = truncate(spaced(name), innerWidth - textWidth(valueText, 10.5, true) - 4);
+  const valueText = truncate(value, Math.max(innerWidth / 2, innerWidth - textWidth(splitCamelCase(name), 10.5) - 8));
+  const label = truncate(splitCamelCase(name), innerWidth - textWidth(valueText, 10.5, true) - 4);
   return [
     element("text", { ...filled("soft"), x: x - innerWidth / 2, y }, label),
     element(
       "text",
-      { ...filled(isNew ? "accent" : "ink"), ...letters.strong, x: x + innerWidth / 2, y, "text-anchor": "end" },
+      { ...filled(isNew ? "accent" : "ink"), ...fontStyles.strong, x: x + innerWidth / 2, y, "text-anchor": "end" },
       valueText,
     ),
   ];
@@ -113,7 +113,7 @@ function paintField({ name, value, isNew }: ShownField, { x, width }: Box, y: nu
 
 function paintContents({ role, fields, stacks, colour }: Machine, box: Box): readonly Shape[] {
   const { x, y, width, height } = box;
-  const top = y - height / 2 + room.name;
+  const top = y - height / 2 + boxPartHeights.name;
   // Show `decided` first: it is the most important field.
   const sortedFields = fields.toSorted((a, b) => Number(b.name === "decided") - Number(a.name === "decided"));
   const stackWidth = (width - 24) / Math.max(1, box.stacks);
@@ -121,11 +121,11 @@ function paintContents({ role, fields, stacks, colour }: Machine, box: Box): rea
     element("text", { ...filled("soft"), x, y: top + 7, "text-anchor": "middle" }, truncate(role, width - 10)),
     ...sortedFields
       .slice(0, box.fields)
-      .flatMap((field, index) => paintField(field, box, top + (box.hasRole ? room.role : 0) + index * room.field + 11)),
+      .flatMap((field, index) => paintField(field, box, top + (box.hasRole ? boxPartHeights.role : 0) + index * boxPartHeights.field + 11)),
     ...stacks.slice(0, box.stacks).map((stack, index) => {
       const bottomCentre = {
         x: x + (index - (box.stacks - 1) / 2) * (stackWidth + 4),
-        y: y + height / 2 - room.below - room.caption + 3,
+        y: y + height / 2 - boxPartHeights.below - boxPartHeights.caption + 3,
       };
       return paintStack(stack, nodeColour(colour), bottomCentre, stackWidth - 4, box.stackHeight);
     }),
@@ -146,7 +146,7 @@ export function paintMachine(machine: Machine, box: Box): Shape {
     rx: 10 + padding,
   });
   const hasOnlyName = !box.hasRole && box.fields + box.stacks === 0 && condition === "up";
-  const centredStyle = { ...letters.strong, x, "text-anchor": "middle" };
+  const centredStyle = { ...fontStyles.strong, x, "text-anchor": "middle" };
   const paintStatus = (text: string, baselineY: number): Shape =>
     element("text", { ...filled(colour), ...centredStyle, class: "halo", y: baselineY }, text);
   const top = y - height / 2;
@@ -181,8 +181,8 @@ export function paintMachine(machine: Machine, box: Box): Shape {
 const dotOffset = 7;
 
 /** The coordinates of a message's dot. */
-export function spotOf({ arrow, share }: Point, { boxes }: Places): Spot {
-  return between(boxes[arrow.from]!, boxes[arrow.to]!, share, dotOffset);
+export function spotOf({ arrow, share }: Point, { boxes }: MachinesLayout): Spot {
+  return pointBetweenBoxes(boxes[arrow.from]!, boxes[arrow.to]!, share, dotOffset);
 }
 
 type Rectangle = Spot & { readonly width: number; readonly height: number };
@@ -197,7 +197,7 @@ const overlap = (a: Rectangle, b: Rectangle): boolean =>
 function findLabelBox(
   point: Point,
   text: string,
-  layout: Places,
+  layout: MachinesLayout,
   labelBoxes: readonly Rectangle[],
 ): Rectangle | undefined {
   const [from, to] = [layout.boxes[point.arrow.from]!, layout.boxes[point.arrow.to]!];
@@ -205,10 +205,10 @@ function findLabelBox(
   const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
   const sideOffset = dotOffset + 7 + (dy * size.width + dx * size.height) / (2 * Math.sqrt(dx * dx + dy * dy));
   const candidates = Array.from({ length: 41 }, (_, step) =>
-    between(from, to, point.share + (step / 40) * (0.5 - point.share), sideOffset),
+    pointBetweenBoxes(from, to, point.share + (step / 40) * (0.5 - point.share), sideOffset),
   );
   // If two boxes side by side leave no room between them, the label goes above or below them.
-  const fallbacks = dy === 0 ? [between(from, to, 0.5, Math.max(from.height, to.height) / 2 + 16)] : [];
+  const fallbacks = dy === 0 ? [pointBetweenBoxes(from, to, 0.5, Math.max(from.height, to.height) / 2 + 16)] : [];
   for (const position of [...candidates, ...fallbacks]) {
     const labelBox = { ...position, ...size };
     const isInside = labelBox.x > size.width / 2 && labelBox.x < layout.width - size.width / 2;
@@ -219,7 +219,7 @@ function findLabelBox(
 }
 
 /** Paints each message as a dot in its sender's colour, with a trail. A lost message is a red cross. */
-export function paintPoints(points: readonly Point[], machines: readonly Machine[], layout: Places): readonly Shape[] {
+export function paintPoints(points: readonly Point[], machines: readonly Machine[], layout: MachinesLayout): readonly Shape[] {
   const labelBoxes: Rectangle[] = [];
   const byImportance = points.toSorted((a, b) => Number(a.state === "on its way") - Number(b.state === "on its way"));
   const messageShapes = byImportance.map((point) => {
@@ -235,7 +235,7 @@ export function paintPoints(points: readonly Point[], machines: readonly Machine
       "stroke-linecap": "round",
     };
     const dot = { cx: position.x, cy: position.y, r: 6.5, "stroke-width": 1.5 };
-    const labelStyle = { ...filled(colour), ...letters.strong, class: "halo", "text-anchor": "middle" };
+    const labelStyle = { ...filled(colour), ...fontStyles.strong, class: "halo", "text-anchor": "middle" };
     return {
       way: element(
         "g",

@@ -25,14 +25,14 @@ export interface Box extends Spot {
 }
 
 /** The size of the picture, and each node's box. */
-export interface Places {
+export interface MachinesLayout {
   readonly width: number;
   readonly height: number;
   readonly boxes: readonly Box[];
 }
 
 /** The heights of the parts of a box, in pixels. `below` is the bottom padding. */
-export const room = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as const;
+export const boxPartHeights = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as const;
 
 type DetailLevel = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
 
@@ -58,8 +58,8 @@ function boxesOf({ machines, states, steps }: MachinesModel, detail: DetailLevel
     const roles = [...nodeStates.map(({ role }) => role), ...values.map(([field, value]) => field === "role" && value)];
     const hasRole = roles.some((role) => role && role !== name);
     const [fields, stacks] = [Math.min(detail.fields, names.size), Math.min(detail.stacks, lists.size)];
-    const textHeight = room.name + (hasRole ? room.role : 0) + fields * room.field + room.below;
-    const height = Math.max(50, textHeight + (stacks > 0 ? detail.stackHeight + room.caption + 2 : 0));
+    const textHeight = boxPartHeights.name + (hasRole ? boxPartHeights.role : 0) + fields * boxPartHeights.field + boxPartHeights.below;
+    const height = Math.max(50, textHeight + (stacks > 0 ? detail.stackHeight + boxPartHeights.caption + 2 : 0));
     return { x: 0, y: 0, width: detail.width, height, hasRole, fields, stacks, stackHeight: detail.stackHeight };
   });
 }
@@ -93,7 +93,7 @@ function layOutHorizontally(
   tiers: readonly (readonly number[])[],
   width: number,
   isLow: boolean,
-): Places | undefined {
+): MachinesLayout | undefined {
   const size = boxes[0]!.width;
   const gap = Math.min(260, (width - (isLow ? 1 : 3) * margin - tiers.length * size) / Math.max(1, tiers.length - 1));
   const heights = tiers.map((tier) => sum(tier.map((nodeIndex) => boxes[nodeIndex]!.height + 44)) - 44);
@@ -120,7 +120,7 @@ function layOutVertically(
   boxes: readonly Box[],
   tiers: readonly (readonly number[])[],
   width: number,
-): Places | undefined {
+): MachinesLayout | undefined {
   const gap = tiers.length > 2 ? 64 : 84;
   const placedBoxes = [...boxes];
   let top = margin;
@@ -141,7 +141,7 @@ function layOutVertically(
 }
 
 /** Lays the machines out clockwise from the top, in the flattest ellipse that leaves room for the messages. */
-function layOutRing(boxes: readonly Box[], width: number, maxHeight: number): Places | undefined {
+function layOutRing(boxes: readonly Box[], width: number, maxHeight: number): MachinesLayout | undefined {
   const gap = Math.max(10, Math.min(width / 8, 260 / boxes.length));
   const angles = boxes.map((_, nodeIndex) => (2 * Math.PI * nodeIndex) / boxes.length);
   const maxSine = Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
@@ -175,7 +175,7 @@ export interface Arrangement {
  * Lays out the machines in as much detail as fits.
  * @param width the available width. If even the smallest boxes do not fit, the result is wider and must be scaled down.
  */
-export function placesOf(model: MachinesModel, width: number, arrangement: Arrangement = {}): Places {
+export function layOutMachines(model: MachinesModel, width: number, arrangement: Arrangement = {}): MachinesLayout {
   const { order = model.machines, isLow = false } = arrangement;
   const tiers = rowsOf(order);
   // In a ring the piles are lower, to leave height for the links.
@@ -199,7 +199,7 @@ export function placesOf(model: MachinesModel, width: number, arrangement: Arran
  * A point on the way from one box to another, from 0 at the edge of the first to 1 at the edge of the second.
  * @param sideOffset the offset to the right of the direction of travel
  */
-export function between(from: Box, to: Box, progress: number, sideOffset = 0): Spot {
+export function pointBetweenBoxes(from: Box, to: Box, progress: number, sideOffset = 0): Spot {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.sqrt(dx * dx + dy * dy);
   const edgeFraction = ({ width, height }: Box): number =>

@@ -10,7 +10,7 @@ import type { Plan } from "../space/plan";
 import { drawnCopies } from "../space/plan";
 import type { Copy } from "../space/story";
 import { storyOf } from "../space/story";
-import { data } from "../words";
+import { formatCompactData } from "../words";
 
 /** Two nodes, each given by its lane: its index among the drawn nodes. */
 export type Pair = readonly [from: number, to: number];
@@ -53,7 +53,7 @@ export interface Scene {
 }
 
 /** The maximum length of a stack whose items are labelled. With more items, each is too thin for text. */
-export const namedItemsMost = 4;
+export const maxLabelledItems = 4;
 
 /** @param stepOf the step in which an event takes place */
 export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => number): Scene {
@@ -132,12 +132,12 @@ function stacksOf(
 
 function stackOf(value: Data | undefined): [length: number, items?: string[]] {
   if (!Array.isArray(value)) return [-1];
-  if (value.length === 0 || value.length > namedItemsMost) return [value.length];
+  if (value.length === 0 || value.length > maxLabelledItems) return [value.length];
   const flattenItem = (item: Data): Data =>
     typeof item === "object" && item !== null
       ? Object.values(item)
-          .map((part: Data) => data(part, 16))
+          .map((part: Data) => formatCompactData(part, 16))
           .join(" ")
       : item;
-  return [value.length, value.map((item: Data) => data(flattenItem(item), 16))];
+  return [value.length, value.map((item: Data) => formatCompactData(flattenItem(item), 16))];
 }

@@ -1,18 +1,18 @@
 /**
  * The static fallback of a player's machines view (a box per node, a dot per message): one moment as SVG and as text.
  */
-import { canvas, letters } from "../canvas";
+import { canvas, fontStyles } from "../canvas";
 import { element, markup } from "../element";
 import type { PlayerModel } from "../player/model";
 import { timeOf } from "../player/playback";
 import { drawnColours, filled } from "../theme";
 import type { MachinesModel, Position } from "./moment";
-import { cutWords, machinesAt, machinesMoment, machineWords, pointsAt, pointWords } from "./moment";
+import { describeCutLinks, machinesAt, machinesMoment, describeMachine, pointsAt, describeMessageDot } from "./moment";
 import { paintLinks, paintMachine, paintPoints } from "./paint";
-import { placesOf } from "./places";
+import { layOutMachines } from "./places";
 
 /** A static picture of the machines. */
-export interface Still {
+export interface MachinesSnapshot {
   readonly svg: string;
   /** The picture's description, used as alt text and in a terminal. */
   readonly words: string;
@@ -38,7 +38,7 @@ function findBusiestMoment(model: MachinesModel): Position {
 }
 
 /** @param showsOpeningStep whether to draw the step that the player opens with, instead of the busiest moment */
-export function stillOf(player: PlayerModel, showsOpeningStep: boolean): Still {
+export function renderMachinesSnapshot(player: PlayerModel, showsOpeningStep: boolean): MachinesSnapshot {
   const model = player as MachinesModel;
   const { first, steps, time } = model;
   const position = showsOpeningStep
@@ -46,15 +46,15 @@ export function stillOf(player: PlayerModel, showsOpeningStep: boolean): Still {
     : findBusiestMoment(model);
   const moment = machinesMoment(model, position);
   const { machines, points, links } = moment;
-  const layout = placesOf(model, width);
+  const layout = layOutMachines(model, width);
   const when = time === "ms" ? `at ${Math.round(position.at * 10) / 10} ms` : `after ${timeOf(model, position.index)}`;
   const title = `The machines ${when}`;
   const facts = [
-    ...machines.map(machineWords),
-    ...points.map((point) => pointWords(point, machines)),
-    ...cutWords(moment),
+    ...machines.map(describeMachine),
+    ...points.map((point) => describeMessageDot(point, machines)),
+    ...describeCutLinks(moment),
   ];
-  const caption = { ...filled("soft"), ...letters.tick, x: 12, y: layout.height + 10 };
+  const caption = { ...filled("soft"), ...fontStyles.tick, x: 12, y: layout.height + 10 };
   const picture = canvas(
     { width: layout.width, height: layout.height + 22 },
     { title, description: `${facts.join(". ")}.` },

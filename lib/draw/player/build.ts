@@ -12,9 +12,9 @@ import { layoutOf, scaledHeights } from "../space/plan";
 import type { Change } from "../space/changes";
 import { changesByEvent } from "../space/changes";
 import { storyOf } from "../space/story";
-import { operation as called, data } from "../words";
+import { operation as called, formatCompactData } from "../words";
 import { effectText, headlineOf, isEffect } from "./log";
-import type { Searched } from "./find";
+import type { SearchableSteps } from "./find";
 import type { Landmark, LogLine, NodeState, PlayerModel, Step } from "./model";
 import { playerVersion } from "./model";
 
@@ -36,7 +36,7 @@ interface StepDraft {
 /** @param first which event is shown at first: an index into `trace.events` */
 export function modelOf(run: Traced, plan: Plan, first: number): PlayerModel {
   const builder = new StepBuilder(run, plan);
-  for (const [index, event] of run.trace.events.entries()) builder.take(event, index);
+  for (const [index, event] of run.trace.events.entries()) builder.addEvent(event, index);
   const drafts = builder.drafts;
   const layout = layoutOf(plan);
   const yOfTime = scaledHeights(plan);
@@ -62,15 +62,15 @@ export function modelOf(run: Traced, plan: Plan, first: number): PlayerModel {
     ...(landmarks.length > 0 ? { landmarks } : {}),
     layout: withStepIndices(layout, stepOf),
     machines: sceneOf(run, plan, stepOf),
-    states: builder.before,
+    states: builder.initialStates,
     steps,
   };
 }
 
 /** All steps of a run without a layout, for searching. */
-export function stepsOf(run: Traced, names: readonly NodeId[] = run.trace.nodes): Searched {
+export function stepsOf(run: Traced, names: readonly NodeId[] = run.trace.nodes): SearchableSteps {
   const builder = new StepBuilder(run, { nodes: names, from: -Infinity, to: Infinity });
-  for (const [index, event] of run.trace.events.entries()) builder.take(event, index);
+  for (const [index, event] of run.trace.events.entries()) builder.addEvent(event, index);
   return { names, steps: builder.drafts };
 }
 
@@ -127,9 +127,9 @@ function withStepIndices(layout: Layout, stepOf: (event: number) => number): Lay
 /** Groups a trace's events into steps. Events before the window only update the initial states. */
 class StepBuilder {
   readonly drafts: StepDraft[] = [];
-  readonly before: NodeState[];
+  readonly initialStates: NodeState[];
   private readonly laneOf: ReadonlyMap<NodeId, number>;
-  private readonly shown: {
+  private readonly displayedStates: {
     role: string;
     condition: "up" | "down" | "paused";
     order: readonly string[];
@@ -137,27 +137,27 @@ class StepBuilder {
   }[];
   private readonly changes: ReadonlyMap<number, Change>;
   /** For each node, the last skipped event that changed its view (its displayed role and fields). */
-  private readonly passed = new Map<NodeId, readonly [event: TraceEvent, index: number]>();
-  private begun = false;
+  private readonly skippedViewEvents = new Map<NodeId, readonly [event: TraceEvent, index: number]>();
+  private hasEnteredWindow = false;
 
   constructor(
     private readonly run: Traced,
     private readonly plan: Pick<Plan, "nodes" | "from" | "to">,
   ) {
     this.laneOf = new Map(plan.nodes.map((node, index) => [node, index]));
-    this.shown = plan.nodes.map(() => ({ role: "", condition: "up" as const, order: [], values: new Map() }));
+    this.displayedStates = plan.nodes.map(() => ({ role: "", condition: "up" as const, order: [], values: new Map() }));
     this.changes = changesByEvent(run);
-    this.before = [];
+    this.initialStates = [];
   }
 
-  take(event: TraceEvent, index: number): void {
+  addEvent(event: TraceEvent, index: number): void {
     if (event.at > this.plan.to) return;
     const node = "node" in event ? event.node : undefined;
     if (node !== undefined && !this.laneOf.has(node)) return;
-    if (event.at < this.plan.from) return this.pass(event, index, node);
-    if (!this.begun) this.begin();
-    const stateChange = this.changesOf(event, index);
-    if (!this.continues(event, node)) this.open(event, index, node);
+    if (event.at < this.plan.from) return this.skipEvent(event, index, node);
+    if (!this.hasEnteredWindow) this.enterWindow();
+    const stateChange = this.applyEvent(event, index);
+    if (!this.continuesStep(event, node)) this.startStep(event, index, node);
     const draft = this.drafts.at(-1)!;
     if (stateChange) mergeInto(draft.changes, stateChange);
     const line = this.lineOf(event, index, node);
@@ -165,34 +165,34 @@ class StepBuilder {
   }
 
   /** Skips an event before the window. Only each node's last view is formatted, since formatting all would be slow. */
-  private pass(event: TraceEvent, index: number, node: NodeId | undefined): void {
+  private skipEvent(event: TraceEvent, index: number, node: NodeId | undefined): void {
     if (node === undefined) return;
     if (this.changes.get(index)?.view) {
-      this.passed.set(node, [event, index]);
+      this.skippedViewEvents.set(node, [event, index]);
       return;
     }
     if (event.kind === "send" || event.kind === "save") return;
-    this.catchUp(node);
-    this.changesOf(event, index);
+    this.applySkippedView(node);
+    this.applyEvent(event, index);
   }
 
-  private catchUp(node: NodeId): void {
-    const last = this.passed.get(node);
-    this.passed.delete(node);
-    if (last) this.changesOf(...last);
+  private applySkippedView(node: NodeId): void {
+    const last = this.skippedViewEvents.get(node);
+    this.skippedViewEvents.delete(node);
+    if (last) this.applyEvent(...last);
   }
 
   /** Records the nodes' states at the start of the window. */
-  private begin(): void {
-    this.begun = true;
-    for (const node of this.plan.nodes) this.catchUp(node);
-    for (const [lane, { role, condition, order, values }] of this.shown.entries()) {
-      this.before.push({ lane, role, condition, order, fields: [...values] });
+  private enterWindow(): void {
+    this.hasEnteredWindow = true;
+    for (const node of this.plan.nodes) this.applySkippedView(node);
+    for (const [lane, { role, condition, order, values }] of this.displayedStates.entries()) {
+      this.initialStates.push({ lane, role, condition, order, fields: [...values] });
     }
   }
 
   /** Whether an event belongs to the current step, as a handler's effects do. All initial boots also share one step. */
-  private continues(event: TraceEvent, node: NodeId | undefined): boolean {
+  private continuesStep(event: TraceEvent, node: NodeId | undefined): boolean {
     const draft = this.drafts.at(-1);
     if (!draft || draft.at !== event.at) return false;
     if (draft.text === bootText && (isFirstBoot(event) || isEffect(event))) return true;
@@ -200,7 +200,7 @@ class StepBuilder {
     return isEffect(event) && node !== undefined && draft.node === node;
   }
 
-  private open(event: TraceEvent, index: number, node: NodeId | undefined): void {
+  private startStep(event: TraceEvent, index: number, node: NodeId | undefined): void {
     const isBootStep = isFirstBoot(event) && !this.drafts.some((draft) => draft.text === bootText);
     const text = isBootStep ? bootText : headlineOf(event);
     const bad = event.kind === "crash" || event.kind === "lose" || event.kind === "violation" || event.kind === "fail";
@@ -217,32 +217,32 @@ class StepBuilder {
   }
 
   /** Applies an event to its node's displayed state, and returns the difference. */
-  private changesOf(event: TraceEvent, index: number): NodeState | undefined {
+  private applyEvent(event: TraceEvent, index: number): NodeState | undefined {
     if (!("node" in event) || event.node === undefined) return undefined;
     const lane = this.laneOf.get(event.node)!;
-    if (event.kind === "crash") return this.changed(lane, { condition: "down", role: "" }, {});
-    if (event.kind === "pause") return this.changed(lane, { condition: "paused" });
-    if (event.kind === "resume") return this.changed(lane, { condition: "up" });
+    if (event.kind === "crash") return this.updateState(lane, { condition: "down", role: "" }, {});
+    if (event.kind === "pause") return this.updateState(lane, { condition: "paused" });
+    if (event.kind === "resume") return this.updateState(lane, { condition: "up" });
     const view = this.changes.get(index)?.view;
-    if (view) return this.changed(lane, { condition: "up", role: view.role ?? "" }, fieldsOf(view));
+    if (view) return this.updateState(lane, { condition: "up", role: view.role ?? "" }, fieldsOf(view));
     if (Object.hasOwn(this.run.protocols, event.node)) return undefined;
     // A scripted client has no state, so show its current call and last result.
     if (event.kind === "invoke")
-      return this.changed(lane, {}, { ...this.kept(lane), calls: called(event.operation, maxValueLength) });
-    if (event.kind === "complete") return this.changed(lane, {}, { "last result": data(event.result, maxValueLength) });
+      return this.updateState(lane, {}, { ...this.currentFields(lane), calls: called(event.operation, maxValueLength) });
+    if (event.kind === "complete") return this.updateState(lane, {}, { "last result": formatCompactData(event.result, maxValueLength) });
     return undefined;
   }
 
-  private kept(lane: number): { readonly [name: string]: string } {
-    return Object.fromEntries(this.shown[lane]!.values);
+  private currentFields(lane: number): { readonly [name: string]: string } {
+    return Object.fromEntries(this.displayedStates[lane]!.values);
   }
 
-  private changed(
+  private updateState(
     lane: number,
     { condition, role }: { readonly condition?: "up" | "down" | "paused"; readonly role?: string },
     fields?: { readonly [name: string]: string },
   ): NodeState | undefined {
-    const node = this.shown[lane]!;
+    const node = this.displayedStates[lane]!;
     const before = { ...node };
     if (condition !== undefined) node.condition = condition;
     if (role !== undefined) node.role = role;
@@ -271,9 +271,9 @@ function isFirstBoot(event: TraceEvent): boolean {
 
 function fieldsOf(view: NodeView): { readonly [name: string]: string } {
   const fields: Record<string, string> = {};
-  for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = data(value as Data, maxValueLength);
+  for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = formatCompactData(value as Data, maxValueLength);
   // A view that words its own `decision` already shows the decided value as a field, so do not add it twice.
-  if (view.decided !== undefined && view.decision === undefined) fields["decided"] = data(view.decided, maxValueLength);
+  if (view.decided !== undefined && view.decision === undefined) fields["decided"] = formatCompactData(view.decided, maxValueLength);
   return fields;
 }
 

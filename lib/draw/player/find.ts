@@ -8,12 +8,12 @@ import type { PlayerModel, Step } from "./model";
  * The node names and steps to search. They come from a player's model, or from the whole run if the model has only a
  * part.
  */
-export interface Searched {
+export interface SearchableSteps {
   readonly names: readonly string[];
   readonly steps: readonly Omit<Step, "y">[];
 }
 
-export interface Finds {
+export interface StepMatches {
   /** The trace indices of the first matching steps' events. */
   readonly events: readonly number[];
   /** How many steps match. */
@@ -22,19 +22,19 @@ export interface Finds {
 
 const maxMatches = 2000;
 
-export const searchedOf = ({ layout, steps }: PlayerModel): Searched => ({
+export const searchableStepsOf = ({ layout, steps }: PlayerModel): SearchableSteps => ({
   names: layout.lanes.map(({ name }) => name),
   steps,
 });
 
-type StepPredicate = (step: Searched["steps"][number]) => boolean;
+type StepPredicate = (step: SearchableSteps["steps"][number]) => boolean;
 
 const timeRangePattern =
   /(?<![\w=.])(?:steps? *)?(\d+(?:\.\d+)?) *(?:ms)? *(?:[-–—]|to|\.\.) *(\d+(?:\.\d+)?)(?: *ms)?/;
 const timePattern = /(?<![\w=.])(?:step *(\d+)|(\d+(?:\.\d+)?) *ms\b)/;
 
 /** Finds the steps that match every term of the query. */
-export function find({ names, steps }: Searched, query: string): Finds {
+export function find({ names, steps }: SearchableSteps, query: string): StepMatches {
   const predicates: StepPredicate[] = [];
   const terms = query
     .slice(0, 200)

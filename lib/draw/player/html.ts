@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { scriptOf } from "../../bundler";
 import { escaped } from "../element";
-import type { Still } from "../machines/still";
+import type { MachinesSnapshot } from "../machines/still";
 import { fingerprint } from "./fingerprint";
 import type { PlayerModel } from "./model";
 
@@ -67,7 +67,7 @@ function imageOf(svg: string, altText: string): string {
  * @param script the player's browser code, from `viewScript`
  * @param machines a static picture of the machines view, shown above the player; only the course's page animates it
  */
-export function playerHtml(model: PlayerModel, svg: string, script: string, machines?: Still): NamedHtml {
+export function playerHtml(model: PlayerModel, svg: string, script: string, machines?: MachinesSnapshot): NamedHtml {
   const json = toScriptJson(model);
   const name = fingerprint(json);
   const placeholder = `<div data-distlab-player="${name}">${imageOf(svg, `${model.title}. ${model.layout.description}`)}</div>`;

@@ -1,7 +1,7 @@
 /** Formats trace events as a step's headline and as lines of a node's log. */
 import { kindOf } from "../../step";
 import type { TraceEvent } from "../../trace/trace";
-import { operation as called, contents, data, list, phrase } from "../words";
+import { operation as called, formatSavedData, formatCompactData, list, formatKindAndFields } from "../words";
 
 /** Whether an event is an effect of a handler. */
 export function isEffect({ kind }: TraceEvent): boolean {
@@ -41,7 +41,7 @@ export function headlineOf(event: TraceEvent): string {
     case "invoke":
       return `${event.node} calls ${called(event.operation, 40)}`;
     case "complete":
-      return `${event.node} gets ${data(event.result, 40)}`;
+      return `${event.node} gets ${formatCompactData(event.result, 40)}`;
     case "save":
       return `${event.node} saves`;
     case "condition":
@@ -68,7 +68,7 @@ const maxLineLength = 110;
 export function effectText(event: TraceEvent, events: readonly TraceEvent[], index: number): string | undefined {
   switch (event.kind) {
     case "deliver":
-      return `${phrase(event.message, maxLineLength)} from ${event.from}`;
+      return `${formatKindAndFields(event.message, maxLineLength)} from ${event.from}`;
     case "send":
       return sendText(event, events, index);
     case "lose":
@@ -76,7 +76,7 @@ export function effectText(event: TraceEvent, events: readonly TraceEvent[], ind
     case "timer":
       return `timer ${event.timer} fires`;
     case "start":
-      return event.saved === null ? undefined : `restarts with ${contents(event.saved)}`;
+      return event.saved === null ? undefined : `restarts with ${formatSavedData(event.saved)}`;
     case "crash":
       return "crashes";
     case "pause":
@@ -92,11 +92,11 @@ export function effectText(event: TraceEvent, events: readonly TraceEvent[], ind
     case "invoke":
       return `calls ${called(event.operation, maxLineLength)}`;
     case "complete":
-      return `gets the result ${data(event.result, maxLineLength)}`;
+      return `gets the result ${formatCompactData(event.result, maxLineLength)}`;
     case "save":
       return event.fate
-        ? `${event.fate === "lost" ? "loses its last save" : "has a torn save"}; its disk contains ${contents(event.saved)}`
-        : `saves ${contents(event.saved)}`;
+        ? `${event.fate === "lost" ? "loses its last save" : "has a torn save"}; its disk contains ${formatSavedData(event.saved)}`
+        : `saves ${formatSavedData(event.saved)}`;
     case "condition":
       return event.what;
     case "duplicate":
@@ -119,12 +119,12 @@ function sendText(
   events: readonly TraceEvent[],
   index: number,
 ): string | undefined {
-  const messageText = phrase(event.message, maxLineLength);
+  const messageText = formatKindAndFields(event.message, maxLineLength);
   const isSameBroadcast = (other: TraceEvent | undefined): boolean =>
     other?.kind === "send" &&
     other.node === event.node &&
     other.at === event.at &&
-    phrase(other.message, maxLineLength) === messageText;
+    formatKindAndFields(other.message, maxLineLength) === messageText;
   for (let earlierIndex = index - 1; events[earlierIndex]?.at === event.at; earlierIndex--) {
     const other = events[earlierIndex]!;
     if (!isEffect(other) && other.kind !== "lose" && other.kind !== "duplicate" && other.kind !== "corrupt") break;

@@ -1,6 +1,6 @@
 /** Paints message arrows: with a head if delivered, ✕ if lost, a zigzag if corrupted, dashed if still in flight. */
 import type { Shape } from "../element";
-import { element, written } from "../element";
+import { element, formatCoordinate } from "../element";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
 import type { Arrow } from "./layout";
@@ -34,7 +34,7 @@ function formatPoint(x: number, y: number): string {
 }
 
 function formatTenths(value: number): string {
-  return written(Math.round(value * 10) / 10);
+  return formatCoordinate(Math.round(value * 10) / 10);
 }
 
 /** A point offset by `forward` along `angle`, and by `sideways` across it. */

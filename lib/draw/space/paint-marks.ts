@@ -3,7 +3,7 @@
  * that colour is never the only cue.
  */
 import type { Shape } from "../element";
-import { element, written } from "../element";
+import { element, formatCoordinate } from "../element";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
 import type { PlacedMark } from "./layout";
@@ -18,7 +18,7 @@ export function paintMark(mark: PlacedMark, colour: Colour, left: number, right:
 }
 
 function paintViolationLine(y: number, left: number, right: number): Shape {
-  return element("path", { ...stroked("bad"), d: `M${left} ${written(y)}H${right}`, "stroke-dasharray": "5 3" });
+  return element("path", { ...stroked("bad"), d: `M${left} ${formatCoordinate(y)}H${right}`, "stroke-dasharray": "5 3" });
 }
 
 function shapesOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] {
@@ -26,7 +26,7 @@ function shapesOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] 
     element("path", { ...paint, d, "stroke-width": width });
   const ring = (radius: number): Shape =>
     element("circle", { ...filled("bg"), ...stroked(colour), cx: x, cy: y, r: radius, "stroke-width": 2.2 });
-  const moveTo = (dx: number, dy: number): string => `M${written(x + dx)} ${written(y + dy)}`;
+  const moveTo = (dx: number, dy: number): string => `M${formatCoordinate(x + dx)} ${formatCoordinate(y + dy)}`;
   switch (kind) {
     case "crash":
     case "fail":

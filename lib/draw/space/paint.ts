@@ -2,9 +2,9 @@
  * Paints a space-time diagram's layout as SVG. It uses no markers, patterns or other references to ids, so that any
  * number of diagrams can share a page.
  */
-import { asMessages, canvas, letters, onLines } from "../canvas";
+import { groupArrows, canvas, fontStyles, groupLabels } from "../canvas";
 import type { Shape } from "../element";
-import { element, written } from "../element";
+import { element, formatCoordinate } from "../element";
 import type { Colour } from "../theme";
 import { filled, nodeColour, stroked } from "../theme";
 import type { Arrow, Label, Layout, Line, PlacedBar, PlacedWall } from "./layout";
@@ -57,8 +57,8 @@ export function paintParts(layout: Layout): Painted {
 export function paint(layout: Layout): Shape {
   const { width, height, title, description } = layout;
   const { ground, heads, walls, lines, cuts, bars, arrows, marks, labels, notes } = paintParts(layout);
-  const parts = [...ground, ...heads, ...walls, ...lines, ...cuts, ...bars, asMessages(arrows), ...marks];
-  return canvas({ width, height }, { title, description }, coloursOf(layout), [...parts, onLines(labels), ...notes]);
+  const parts = [...ground, ...heads, ...walls, ...lines, ...cuts, ...bars, groupArrows(arrows), ...marks];
+  return canvas({ width, height }, { title, description }, coloursOf(layout), [...parts, groupLabels(labels), ...notes]);
 }
 
 function coloursOf(layout: Layout): ReadonlySet<Colour> {
@@ -74,7 +74,7 @@ function coloursOf(layout: Layout): ReadonlySet<Colour> {
 }
 
 const textStyles = {
-  ...letters,
+  ...fontStyles,
   name: { "font-size": 14, "font-weight": 700 },
   verdict: { "font-size": 12, "font-weight": 600 },
 };
@@ -91,11 +91,11 @@ function paintGrid(layout: Layout): readonly Shape[] {
   const { left, width, top, bottom, ticks } = layout;
   const right = width - 12;
   return [
-    ...ticks.map(({ y }) => element("path", { ...stroked("line"), d: `M${left} ${written(y)}H${right}` })),
+    ...ticks.map(({ y }) => element("path", { ...stroked("line"), d: `M${left} ${formatCoordinate(y)}H${right}` })),
     ...ticks.map(({ y, text }) =>
       element("text", { ...filled("soft"), ...textStyles.tick, x: left - 10, y: y + 4, "text-anchor": "end" }, text),
     ),
-    bottom > top && element("path", { ...stroked("line"), d: `M${left} ${written(top)}V${written(bottom)}` }),
+    bottom > top && element("path", { ...stroked("line"), d: `M${left} ${formatCoordinate(top)}V${formatCoordinate(bottom)}` }),
   ].filter((item) => item !== false);
 }
 
@@ -118,7 +118,7 @@ function paintCut({ left, width }: Layout, { y1, y2, text }: Layout["cuts"][numb
   const middle = (y1 + y2) / 2;
   const extraWaves = Math.floor((width - 12 - left) / 18) - 1;
   // Each `t` mirrors the curve before it, which makes a wave.
-  const topEdge = `M${left} ${written(middle - 4)}q9-5 18 0${"t18 0".repeat(extraWaves)}`;
+  const topEdge = `M${left} ${formatCoordinate(middle - 4)}q9-5 18 0${"t18 0".repeat(extraWaves)}`;
   const bottomEdge = `v8q-9 5-18 0${"t-18 0".repeat(extraWaves)}z`;
   return [
     element("path", { ...filled("bg"), ...stroked("line"), d: topEdge + bottomEdge }),
@@ -140,7 +140,7 @@ function paintCut({ left, width }: Layout, { y1, y2, text }: Layout["cuts"][numb
 function paintLine(layout: Layout, { lane, weight, y1, y2 }: Line): Shape {
   const { x } = layout.lanes[lane]!;
   const stroke = stroked(colourOf(layout, lane));
-  const d = `M${x} ${written(y1)}V${written(y2)}`;
+  const d = `M${x} ${formatCoordinate(y1)}V${formatCoordinate(y2)}`;
   switch (weight) {
     case "down":
       return hatch("soft", x, 9, y1, y2);
@@ -163,7 +163,7 @@ function hatch(colour: Colour, x: number, halfWidth: number, y1: number, y2: num
     const low = Math.min(y, y2);
     const high = Math.max(y - 2 * halfWidth, y1);
     if (high >= low) continue;
-    d += `M${written(x - halfWidth + (y - low))} ${written(low)}L${written(x - halfWidth + (y - high))} ${written(high)}`;
+    d += `M${formatCoordinate(x - halfWidth + (y - low))} ${formatCoordinate(low)}L${formatCoordinate(x - halfWidth + (y - high))} ${formatCoordinate(high)}`;
   }
   return element("path", { ...stroked(colour), d, fill: "none", "stroke-width": 1.1, opacity });
 }
@@ -173,9 +173,9 @@ function paintWall({ x, y1, y2, ways, partial, title }: PlacedWall): Shape {
   const middle = (y1 + y2) / 2;
   const directionArrow =
     ways === "right"
-      ? `M${written(x - 12)} ${written(middle)}h8m-3-3l3 3l-3 3`
-      : `M${written(x + 12)} ${written(middle)}h-8m3-3l-3 3l3 3`;
-  const edge = (dx: number): string => `M${written(x + dx)} ${written(y1)}V${written(y2)}`;
+      ? `M${formatCoordinate(x - 12)} ${formatCoordinate(middle)}h8m-3-3l3 3l-3 3`
+      : `M${formatCoordinate(x + 12)} ${formatCoordinate(middle)}h-8m3-3l-3 3l3 3`;
+  const edge = (dx: number): string => `M${formatCoordinate(x + dx)} ${formatCoordinate(y1)}V${formatCoordinate(y2)}`;
   const line = partial
     ? element("path", { ...stroked("ink"), d: edge(0), fill: "none", opacity: 0.6, "stroke-dasharray": "6 4" })
     : element("path", { ...stroked("ink"), d: edge(-5) + edge(5), fill: "none", opacity: 0.5 });
@@ -197,7 +197,7 @@ function paintBar(layout: Layout, { lane, x, y1, y2, open, title }: PlacedBar): 
     const height = Math.max(3, y2 - y1);
     return element("rect", { ...filled(colour), x: x - 3.5, y: y1, width: 7, height, rx: 2, opacity: 0.8 }, tooltip);
   }
-  const d = `M${written(x - 3.5)} ${written(y2)}V${written(y1)}h7V${written(y2)}`;
+  const d = `M${formatCoordinate(x - 3.5)} ${formatCoordinate(y2)}V${formatCoordinate(y1)}h7V${formatCoordinate(y2)}`;
   return element("path", { ...stroked(colour), d, fill: "none", "stroke-dasharray": "3 3" }, tooltip);
 }
 

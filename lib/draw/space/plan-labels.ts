@@ -1,16 +1,16 @@
 /** Collects a space-time diagram's labels and their candidate positions, and places those that fit. */
-import { fitted, textWidth } from "../measure";
+import { truncateToWidth, textWidth } from "../measure";
 import { tenth } from "../round";
-import { data, operation as called } from "../words";
+import { formatCompactData, operation as called } from "../words";
 import type { Box, Segment, LabelRequest, Place } from "./labels";
 import { placeLabels, touches } from "./labels";
 import type { Arrow, Label, Line, PlacedBar, PlacedMark, PlacedWall } from "./layout";
 import { headHeight } from "./layout";
 import type { Mark, Message } from "./story";
-import type { Shown } from "./shown";
+import type { ScaledPlan } from "./shown";
 
 /** The diagram's positioned shapes, which labels describe and must avoid. */
-export interface Places {
+export interface PlacedShapes {
   readonly arrows: readonly Arrow[];
   readonly marks: readonly PlacedMark[];
   readonly bars: readonly PlacedBar[];
@@ -28,7 +28,7 @@ interface TextCandidate extends Place {
 interface PendingLabel {
   readonly request: LabelRequest & { readonly places: readonly TextCandidate[] };
   readonly label: Omit<Label, "x" | "y" | "text">;
-  readonly instead?: PlacedMark;
+  readonly fallbackDot?: PlacedMark;
 }
 
 /** Font sizes; they must match those in `paint.ts` and `canvas.ts`. */
@@ -39,8 +39,8 @@ const ascent = 11;
 
 /** Places the labels. `more` has a dot for each message label that fits nowhere. */
 export function planLabels(
-  plan: Shown,
-  shapes: Places,
+  plan: ScaledPlan,
+  shapes: PlacedShapes,
 ): { readonly labels: readonly Label[]; readonly more: readonly PlacedMark[] } {
   const pendingLabels = [...markLabels(plan, shapes), ...barLabels(plan, shapes), ...messageLabels(plan, shapes)];
   const chosenIndices = placeLabels(
@@ -53,7 +53,7 @@ export function planLabels(
   );
   const labels: Label[] = [];
   const more: PlacedMark[] = [];
-  for (const [index, { label, request, instead: fallbackDot }] of pendingLabels.entries()) {
+  for (const [index, { label, request, fallbackDot }] of pendingLabels.entries()) {
     const candidate = request.places[chosenIndices[index]!];
     if (candidate)
       labels.push({ ...label, text: candidate.text, x: tenth(candidate.x + 2), y: tenth(candidate.y + ascent) });
@@ -71,7 +71,7 @@ function boxOfBar(bar: PlacedBar): Box {
   return { x: bar.x - 5, y: bar.y1 - 1, width: 10, height: bar.y2 - bar.y1 + 2 };
 }
 
-function segmentsOf(plan: Shown, { arrows, lines, walls }: Places): readonly Segment[] {
+function segmentsOf(plan: ScaledPlan, { arrows, lines, walls }: PlacedShapes): readonly Segment[] {
   return [
     ...arrows.map(({ x1, y1, x2, y2 }) => ({ x1, y1, x2, y2 })),
     ...lines.map(({ lane, weight, y1, y2 }) => {
@@ -101,7 +101,7 @@ function fullOrTruncatedCandidates(
   bold: boolean,
   candidatesFor: (text: string) => readonly TextCandidate[],
 ): readonly TextCandidate[] {
-  const truncated = fitted(text, width, fontSize.label, bold);
+  const truncated = truncateToWidth(text, width, fontSize.label, bold);
   if (truncated === text || textWidth(text, fontSize.label, bold) > width * maxWidthFactor)
     return candidatesFor(truncated);
   return [...candidatesFor(text), ...candidatesFor(truncated).map((candidate) => ({ ...candidate, cost: 100 }))];
@@ -135,7 +135,7 @@ const importance = {
   repeat: 1,
 } as const;
 
-function markLabels(plan: Shown, { marks }: Places): readonly PendingLabel[] {
+function markLabels(plan: ScaledPlan, { marks }: PlacedShapes): readonly PendingLabel[] {
   const sourceMarks = plan.story.marks;
   const byEvent = new Map(sourceMarks.map((mark) => [`${mark.kind}:${mark.event}`, mark]));
   const lastTimer = new Map<number, string>();
@@ -182,11 +182,11 @@ function markLabel(mark: PlacedMark, sourceMark: Mark): PendingLabel | undefined
   };
 }
 
-function barLabels(plan: Shown, { bars }: Places): readonly PendingLabel[] {
+function barLabels(plan: ScaledPlan, { bars }: PlacedShapes): readonly PendingLabel[] {
   const byEvent = new Map(plan.story.bars.map((bar) => [bar.event, bar]));
   return bars.map((bar) => {
     const { operation, result } = byEvent.get(bar.event)!;
-    const text = bar.open ? called(operation, 24) : `${called(operation, 24)} → ${data(result ?? null, 16)}`;
+    const text = bar.open ? called(operation, 24) : `${called(operation, 24)} → ${formatCompactData(result ?? null, 16)}`;
     const outerSide = bar.x < plan.lanes[bar.lane]!.x ? -1 : 1;
     const middle = (bar.y1 + bar.y2) / 2 - lineHeight / 2;
     const tops = [middle, bar.y1, bar.y2 - lineHeight, bar.y1 - lineHeight, bar.y2];
@@ -215,7 +215,7 @@ const withOverlapPenalty = (candidate: TextCandidate): TextCandidate => ({
   cost: (candidate.cost ?? 0) + 2,
 });
 
-function messageLabels(plan: Shown, { arrows }: Places): readonly PendingLabel[] {
+function messageLabels(plan: ScaledPlan, { arrows }: PlacedShapes): readonly PendingLabel[] {
   const messageBySendEvent = new Map(plan.story.messages.map((message) => [message.event, message]));
   const batches = new Map<string, { readonly message: Message; readonly arrows: Arrow[] }>();
   for (const arrow of arrows) {
@@ -232,8 +232,8 @@ function messageLabels(plan: Shown, { arrows }: Places): readonly PendingLabel[]
     const text = plan.label(message);
     const { y1, sent, from, title } = batch[0]!;
     if (text === "") continue;
-    const shortText = fitted(text, 170, fontSize.label);
-    const isRepeat = repeats.already(text, message, y1);
+    const shortText = truncateToWidth(text, 170, fontSize.label);
+    const isRepeat = repeats.checkRepeat(text, message, y1);
     if (isRepeat && !isSparse) continue;
     const places = fullOrTruncatedCandidates(text, 170, false, (labelText) =>
       batch.flatMap((arrow) => candidatesAlongArrow(arrow, labelText)),
@@ -249,7 +249,7 @@ function messageLabels(plan: Shown, { arrows }: Places): readonly PendingLabel[]
       pendingLabels.push({
         request: { places, importance: importance.message },
         label,
-        instead: { kind: "more", event: sent, lane: from, ...middleOf(batch[0]!), title: `${shortText} · ${title}` },
+        fallbackDot: { kind: "more", event: sent, lane: from, ...middleOf(batch[0]!), title: `${shortText} · ${title}` },
       });
     }
   }
@@ -264,7 +264,7 @@ class RepeatDetector {
   private readonly bySender = new Map<string, { readonly text: string; readonly y: number }>();
   private readonly byReceiver = new Map<string, number>();
 
-  already(text: string, { from, to }: Message, y: number): boolean {
+  checkRepeat(text: string, { from, to }: Message, y: number): boolean {
     const lastSent = this.bySender.get(from);
     const lastReceivedY = this.byReceiver.get(`${to} ${text}`);
     const isRepeat =

@@ -3,9 +3,9 @@
  * (its story). Each node has a column, called a lane; a wall is the barrier drawn for cut links.
  */
 import type { NodeId } from "../../protocol";
-import { fitted, wrapped } from "../measure";
+import { truncateToWidth, wrapped } from "../measure";
 import { tenth } from "../round";
-import { operation as called, data, number, phrase, timeText } from "../words";
+import { operation as called, formatCompactData, number, formatKindAndFields, timeText } from "../words";
 import type { Arrow, Layout, Line, Note, PlacedBar, PlacedMark } from "./layout";
 import { planLabels, writtenText } from "./plan-labels";
 import type { Scale } from "./scale";
@@ -13,7 +13,7 @@ import { scaleOf, ticksOf } from "./scale";
 import { describe } from "./sentence";
 import { wallNotes, wallsOf } from "./walls";
 import type { Copy, Message, Story } from "./story";
-import type { Plan, Shown } from "./shown";
+import type { Plan, ScaledPlan } from "./shown";
 
 export type { Plan } from "./shown";
 
@@ -63,7 +63,7 @@ function formatDuration(ms: number): string {
 }
 
 /** The notes under the diagram: failure messages in full, the legend, and the plan's own notes. */
-function notesOf({ story, from, to, width, notes, walls, laneOf }: Shown): readonly Note[] {
+function notesOf({ story, from, to, width, notes, walls, laneOf }: ScaledPlan): readonly Note[] {
   const failures = story.marks.filter(
     ({ kind, at }) => (kind === "violation" || kind === "fail") && at >= from && at <= to,
   );
@@ -90,13 +90,13 @@ export function scaledHeights(plan: Plan): (at: number) => number {
   return (at) => clampedY(scale, at, from, to);
 }
 
-function scalePlan(plan: Plan): Shown {
+function scalePlan(plan: Plan): ScaledPlan {
   const { story, nodes, width, from, to } = plan;
   const laneWidth = (width - margin.left - margin.right) / nodes.length;
   // With very many nodes, only every nth is labelled.
   const labelInterval = Math.ceil(24 / laneWidth);
   const lanes = nodes.map((name, index) => ({
-    name: index % labelInterval === 0 ? fitted(name, laneWidth * labelInterval - 6, 14, true) : "",
+    name: index % labelInterval === 0 ? truncateToWidth(name, laneWidth * labelInterval - 6, 14, true) : "",
     x: Math.round(margin.left + laneWidth * (index + 0.5)),
     colour: Math.max(0, story.nodes.indexOf(name)),
   }));
@@ -136,7 +136,7 @@ function eventTimesOf({ story, from, to }: Plan): readonly number[] {
   ].filter((at) => at >= from && at <= to);
 }
 
-function linesOf({ story, laneOf, scale, from, to }: Shown): readonly Line[] {
+function linesOf({ story, laneOf, scale, from, to }: ScaledPlan): readonly Line[] {
   return story.stretches
     .filter((stretch) => laneOf.has(stretch.node) && stretch.to >= from && stretch.from <= to)
     .map((stretch) => ({
@@ -148,7 +148,7 @@ function linesOf({ story, laneOf, scale, from, to }: Shown): readonly Line[] {
     .filter((line) => line.y2 > line.y1);
 }
 
-function marksOf({ story, laneOf, lanes, scale, from, to, width }: Shown): readonly PlacedMark[] {
+function marksOf({ story, laneOf, lanes, scale, from, to, width }: ScaledPlan): readonly PlacedMark[] {
   return story.marks
     .filter((mark) => mark.at >= from && mark.at <= to && (mark.node === undefined || laneOf.has(mark.node)))
     .map((mark) => {
@@ -171,13 +171,13 @@ export function markText(kind: PlacedMark["kind"], text: string): string {
   return text;
 }
 
-function barsOf({ story, laneOf, lanes, scale, from, to }: Shown): readonly PlacedBar[] {
+function barsOf({ story, laneOf, lanes, scale, from, to }: ScaledPlan): readonly PlacedBar[] {
   return story.bars
     .filter((bar) => laneOf.has(bar.client) && bar.from <= to && (bar.to ?? to) >= from)
     .map((bar) => {
       const lane = laneOf.get(bar.client)!;
       const side = lane < lanes.length / 2 ? -1 : 1;
-      const end = bar.to === undefined ? "never returned" : `returned ${data(bar.result ?? null, 60)}`;
+      const end = bar.to === undefined ? "never returned" : `returned ${formatCompactData(bar.result ?? null, 60)}`;
       return {
         event: bar.event,
         lane,
@@ -190,7 +190,7 @@ function barsOf({ story, laneOf, lanes, scale, from, to }: Shown): readonly Plac
     });
 }
 
-function arrowsOf(scaledPlan: Shown): readonly Arrow[] {
+function arrowsOf(scaledPlan: ScaledPlan): readonly Arrow[] {
   return drawnCopies(scaledPlan).map(({ message, copy, isCopy }) => arrowOf(scaledPlan, message, copy, isCopy));
 }
 
@@ -225,7 +225,7 @@ function lifelineOffset(story: Story, node: NodeId, at: number): number {
   return weight === "thick" ? 5 : weight === "dashed" ? 4 : weight === "down" ? 7 : 2;
 }
 
-function arrowOf(scaledPlan: Shown, message: Message, copy: Copy | undefined, isCopy: boolean): Arrow {
+function arrowOf(scaledPlan: ScaledPlan, message: Message, copy: Copy | undefined, isCopy: boolean): Arrow {
   const { story, laneOf, scale, from, to } = scaledPlan;
   const [lane, target] = [laneOf.get(message.from)!, laneOf.get(message.to)!];
   const arrivesAt = copy?.at ?? to;
@@ -257,7 +257,7 @@ function arrowOf(scaledPlan: Shown, message: Message, copy: Copy | undefined, is
 /**
  * The x coordinates of an arrow's ends: from the sender's lifeline to the receiver's, or to where the message was lost.
  */
-function arrowXRange(scaledPlan: Shown, message: Message, copy: Copy | undefined): { x1: number; x2: number } {
+function arrowXRange(scaledPlan: ScaledPlan, message: Message, copy: Copy | undefined): { x1: number; x2: number } {
   const { story, laneOf, lanes } = scaledPlan;
   const [start, target] = [lanes[laneOf.get(message.from)!]!.x, lanes[laneOf.get(message.to)!]!.x];
   const direction = Math.sign(target - start);
@@ -270,7 +270,7 @@ function arrowXRange(scaledPlan: Shown, message: Message, copy: Copy | undefined
 }
 
 /** The x coordinate of the first wall between a message's sender and its receiver. */
-function wallBetween(scaledPlan: Shown, message: Message, at: number): number | undefined {
+function wallBetween(scaledPlan: ScaledPlan, message: Message, at: number): number | undefined {
   const [start, target] = [scaledPlan.laneOf.get(message.from)!, scaledPlan.laneOf.get(message.to)!];
   const [low, high] = [scaledPlan.lanes[Math.min(start, target)]!.x, scaledPlan.lanes[Math.max(start, target)]!.x];
   const y = scaledPlan.scale.y(at);
@@ -297,7 +297,7 @@ const lossReasons: { readonly [fate in Copy["fate"]]?: string } = {
 };
 
 function messageTitle(story: Story, message: Message, copy: Copy | undefined): string {
-  const sendText = `${message.from} → ${message.to} at ${timeText(story.time, message.sentAt)}: ${phrase(message.message, 120)}`;
+  const sendText = `${message.from} → ${message.to} at ${timeText(story.time, message.sentAt)}: ${formatKindAndFields(message.message, 120)}`;
   if (copy === undefined) return `${sendText}; still on its way`;
   const extra = `${message.corrupted ? ", corrupted" : ""}${message.duplicated ? ", duplicated" : ""}`;
   return `${sendText}; ${fateTexts[copy.fate]} at ${timeText(story.time, copy.at)}${extra}${lossReasons[copy.fate] ?? ""}`;

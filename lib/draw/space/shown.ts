@@ -27,7 +27,7 @@ export interface Plan {
 }
 
 /** A plan with its computed time scale, lanes and walls (the barriers drawn for partitions). */
-export interface Shown extends Plan {
+export interface ScaledPlan extends Plan {
   readonly scale: Scale;
   readonly lanes: readonly Lane[];
   readonly laneOf: ReadonlyMap<NodeId, number>;

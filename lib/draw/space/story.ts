@@ -6,7 +6,7 @@ import type { Data, NodeId, NodeView } from "../../protocol";
 import { kindOf } from "../../step";
 import type { Traced } from "../../trace/replay";
 import type { Trace, TraceEvent } from "../../trace/trace";
-import { withS } from "../words";
+import { toThirdPerson } from "../words";
 import type { Change } from "./changes";
 import { changesByEvent } from "./changes";
 
@@ -121,8 +121,8 @@ export function storyOf(run: Traced): Story {
   const cached = storyCache.get(run);
   if (cached) return cached;
   const builder = new StoryBuilder(run);
-  for (const [index, event] of run.trace.events.entries()) builder.tell(event, index);
-  const story = builder.end();
+  for (const [index, event] of run.trace.events.entries()) builder.addEvent(event, index);
+  const story = builder.build();
   storyCache.set(run, story);
   return story;
 }
@@ -146,12 +146,12 @@ export function within(story: Story, from: number, to: number): Story {
 class StoryBuilder {
   private readonly messages = new Map<number, Message>();
   private readonly stretches: Stretch[] = [];
-  private readonly current = new Map<NodeId, Stretch>();
+  private readonly currentStretches = new Map<NodeId, Stretch>();
   private readonly marks: Mark[] = [];
   private readonly walls = new Map<number, Wall>();
   private readonly bars = new Map<number, Bar>();
   private readonly views = new Map<NodeId, NodeView>();
-  private readonly started = new Set<NodeId>();
+  private readonly startedNodes = new Set<NodeId>();
   private readonly changesByEvent: ReadonlyMap<number, Change>;
   private readonly trace: Trace;
   private readonly from: number;
@@ -162,70 +162,70 @@ class StoryBuilder {
     this.changesByEvent = changesByEvent(run);
     this.from = this.trace.events[0]?.at ?? 0;
     this.to = this.trace.events.at(-1)?.at ?? 0;
-    for (const node of this.trace.nodes) this.enter(node, "thin", undefined, this.from);
+    for (const node of this.trace.nodes) this.startStretch(node, "thin", undefined, this.from);
   }
 
   /** Starts a new stretch of a node's lifeline, if its style or role changes. */
-  private enter(node: NodeId, weight: Weight, role: string | undefined, at: number): void {
-    const previous = this.current.get(node);
+  private startStretch(node: NodeId, weight: Weight, role: string | undefined, at: number): void {
+    const previous = this.currentStretches.get(node);
     if (previous && previous.weight === weight && previous.role === role) return;
     if (previous) previous.to = at;
     const stretch: Stretch = { node, weight, role, from: at, to: this.to };
-    this.current.set(node, stretch);
+    this.currentStretches.set(node, stretch);
     this.stretches.push(stretch);
   }
 
-  tell(event: TraceEvent, index: number): void {
+  addEvent(event: TraceEvent, index: number): void {
     switch (event.kind) {
       case "send":
       case "deliver":
       case "lose":
       case "duplicate":
       case "corrupt":
-        return this.tellMessage(event, index);
+        return this.addMessageEvent(event, index);
       case "start":
       case "timer":
       case "crash":
       case "pause":
       case "resume":
-        return this.tellNode(event, index);
+        return this.addNodeEvent(event, index);
       case "cut":
       case "heal":
-        return this.tellCut(event, index);
+        return this.addCutEvent(event, index);
       case "invoke":
       case "complete":
-        return this.tellOperation(event, index);
+        return this.addOperationEvent(event, index);
       case "save":
-        if (event.fate) this.mark("save", event.at, index, event.node, `save ${event.fate}`);
+        if (event.fate) this.addMark("save", event.at, index, event.node, `save ${event.fate}`);
         return;
       case "condition":
-        return this.mark("condition", event.at, index, event.node, event.what);
+        return this.addMark("condition", event.at, index, event.node, event.what);
       case "fail":
       case "violation":
-        return this.mark(event.kind, event.at, index, event.node, event.what);
+        return this.addMark(event.kind, event.at, index, event.node, event.what);
     }
   }
 
-  private mark(kind: Mark["kind"], at: number, event: number, node: NodeId | undefined, text: string): void {
+  private addMark(kind: Mark["kind"], at: number, event: number, node: NodeId | undefined, text: string): void {
     this.marks.push({ kind, at, event, node, text });
   }
 
-  private tellMessage(
+  private addMessageEvent(
     event: Extract<TraceEvent, { kind: "send" | "deliver" | "lose" | "duplicate" | "corrupt" }>,
     index: number,
   ): void {
-    if (event.kind === "send") return this.sent(event.id, event.node, event.to, event.message, event.at, index);
-    if (!this.messages.has(event.id)) this.foundUnderWay(event, index);
+    if (event.kind === "send") return this.addMessage(event.id, event.node, event.to, event.message, event.at, index);
+    if (!this.messages.has(event.id)) this.addInFlightMessage(event, index);
     const message = this.messages.get(event.id);
     if (event.kind === "deliver") {
       message?.copies.push({ fate: "delivered", at: event.at, event: index });
-      this.changed(index, event.at);
+      this.applyViewChange(index, event.at);
     } else if (event.kind === "lose") message?.copies.push({ fate: event.why, at: event.at, event: index });
     else if (message && event.kind === "duplicate") message.duplicated = true;
     else if (message) message.corrupted = true;
   }
 
-  private sent(id: number, from: NodeId, to: NodeId, message: Data, sentAt: number, event: number): void {
+  private addMessage(id: number, from: NodeId, to: NodeId, message: Data, sentAt: number, event: number): void {
     const kind = kindOf(message);
     this.messages.set(id, {
       id,
@@ -242,61 +242,61 @@ class StoryBuilder {
   }
 
   /** Adds a message whose `send` event is missing, because the trace begins in the middle of a run. */
-  private foundUnderWay(
+  private addInFlightMessage(
     event: Extract<TraceEvent, { kind: "deliver" | "lose" | "duplicate" | "corrupt" }>,
     index: number,
   ): void {
-    if (event.kind === "deliver") this.sent(event.id, event.from, event.node, event.message, this.from, index);
-    else if (event.kind === "lose") this.sent(event.id, event.from, event.to, event.message, this.from, index);
+    if (event.kind === "deliver") this.addMessage(event.id, event.from, event.node, event.message, this.from, index);
+    else if (event.kind === "lose") this.addMessage(event.id, event.from, event.to, event.message, this.from, index);
   }
 
-  private tellNode(
+  private addNodeEvent(
     event: Extract<TraceEvent, { kind: "start" | "timer" | "crash" | "pause" | "resume" }>,
     index: number,
   ): void {
     const { node, at } = event;
     const role = this.views.get(node)?.role;
     if (event.kind === "crash") {
-      this.enter(node, "down", undefined, at);
+      this.startStretch(node, "down", undefined, at);
       this.views.delete(node);
-      this.mark("crash", at, index, node, "crash");
+      this.addMark("crash", at, index, node, "crash");
     } else if (event.kind === "pause") {
-      this.enter(node, "paused", role, at);
-      this.mark("condition", at, index, node, "paused");
-    } else if (event.kind === "resume") this.enter(node, weightOf(role), role, at);
+      this.startStretch(node, "paused", role, at);
+      this.addMark("condition", at, index, node, "paused");
+    } else if (event.kind === "resume") this.startStretch(node, weightOf(role), role, at);
     else {
-      if (event.kind === "timer") this.mark("timer", at, index, node, event.timer);
+      if (event.kind === "timer") this.addMark("timer", at, index, node, event.timer);
       else this.boot(node, at, index);
-      this.changed(index, at);
+      this.applyViewChange(index, at);
     }
   }
 
   private boot(node: NodeId, at: number, index: number): void {
-    if (this.started.has(node) || this.current.get(node)?.weight === "down") {
-      this.enter(node, "thin", undefined, at);
-      this.mark("restart", at, index, node, "restart");
+    if (this.startedNodes.has(node) || this.currentStretches.get(node)?.weight === "down") {
+      this.startStretch(node, "thin", undefined, at);
+      this.addMark("restart", at, index, node, "restart");
     }
-    this.started.add(node);
+    this.startedNodes.add(node);
   }
 
   /** Records a new role or decision from the node's view after a handler. */
-  private changed(index: number, at: number): void {
+  private applyViewChange(index: number, at: number): void {
     const change = this.changesByEvent.get(index);
     if (!change?.view) return;
     const { node, view } = change;
     const previous = this.views.get(node);
     this.views.set(node, view);
-    if (this.current.get(node)?.weight !== "paused") this.enter(node, weightOf(view.role), view.role, at);
+    if (this.currentStretches.get(node)?.weight !== "paused") this.startStretch(node, weightOf(view.role), view.role, at);
     if (view.role !== undefined && view.role !== previous?.role && weightOf(view.role) === "thick") {
-      this.mark("role", at, index, node, roleText(view));
+      this.addMark("role", at, index, node, roleText(view));
     }
     if (view.decided !== undefined && JSON.stringify(view.decided) !== JSON.stringify(previous?.decided)) {
-      const customText = view.decision === undefined ? {} : { words: withS(view.decision) };
+      const customText = view.decision === undefined ? {} : { words: toThirdPerson(view.decision) };
       this.marks.push({ kind: "decided", at, event: index, node, text: decidedText(view.decided), ...customText });
     }
   }
 
-  private tellCut(event: Extract<TraceEvent, { kind: "cut" | "heal" }>, index: number): void {
+  private addCutEvent(event: Extract<TraceEvent, { kind: "cut" | "heal" }>, index: number): void {
     const { id, at, links, groups } = event;
     if (event.kind === "cut")
       this.walls.set(id, { cut: id, event: index, links, groups, from: at, to: this.to, isHealed: false });
@@ -308,7 +308,7 @@ class StoryBuilder {
     }
   }
 
-  private tellOperation(event: Extract<TraceEvent, { kind: "invoke" | "complete" }>, index: number): void {
+  private addOperationEvent(event: Extract<TraceEvent, { kind: "invoke" | "complete" }>, index: number): void {
     if (event.kind === "invoke") {
       this.bars.set(event.op, { client: event.node, operation: event.operation, event: index, from: event.at });
       return;
@@ -319,7 +319,7 @@ class StoryBuilder {
     bar.result = event.result;
   }
 
-  end(): Story {
+  build(): Story {
     return {
       nodes: this.trace.nodes,
       time: this.trace.time,

@@ -3,7 +3,7 @@
  * is drawn where a message arrives or is lost; sends are described in text.
  */
 import { padEnd, padStart } from "../measure";
-import { operation as called, data, list, number, phrase } from "../words";
+import { operation as called, formatCompactData, list, number, formatKindAndFields } from "../words";
 import type { Plan } from "./plan";
 import { describe } from "./sentence";
 import type { Copy, Mark, Message, Story, Weight } from "./story";
@@ -11,7 +11,7 @@ import type { Copy, Mark, Message, Story, Weight } from "./story";
 interface TextLine {
   readonly at: number;
   readonly event: number;
-  readonly words: string;
+  readonly description: string;
   /**
    * An arrow between two lanes. It ends in a head, in a cross on the way (`lost`), or in one at a crashed node
    * (`atDown`).
@@ -33,7 +33,7 @@ export function textOf(plan: Plan): string {
   const laneWidth = Math.max(4, ...nodes.map((node) => Math.min(12, node.length) + 2));
   const nodeHeaders = nodes.map((node) => padEnd(node.slice(0, 12), laneWidth)).join("");
   const body = lines.map((line, index) =>
-    `${padStart(times[index]!, timeWidth)}  ${renderLanes(plan, line, laneWidth)} ${line.words}`.trimEnd(),
+    `${padStart(times[index]!, timeWidth)}  ${renderLanes(plan, line, laneWidth)} ${line.description}`.trimEnd(),
   );
   const header = `${padStart(story.time === "ms" ? "ms" : "step", timeWidth)}  ${nodeHeaders}`.trimEnd();
   return [`${title}. ${description}`, "", header, ...body, ...plan.notes].join("\n");
@@ -116,14 +116,14 @@ function arrivalLine({ story }: Plan, message: Message, copy: Copy, laneOf: Read
   const sentText =
     story.time === "ms" ? `sent at ${number(Number(message.sentAt.toFixed(3)), 8)}` : `sent in step ${message.sentAt}`;
   const parts = [
-    `${message.from} → ${message.to}  ${phrase(message.message, 60)}`,
+    `${message.from} → ${message.to}  ${formatKindAndFields(message.message, 60)}`,
     ...notes.filter((note) => note !== ""),
     sentText,
   ];
   return {
     at: copy.at,
     event: copy.event,
-    words: parts.join(" · "),
+    description: parts.join(" · "),
     arrow: { from: laneOf.get(message.from)!, to: laneOf.get(message.to)!, ends: endOf(copy) },
   };
 }
@@ -179,7 +179,7 @@ function markLine(mark: Mark, laneOf: ReadonlyMap<string, number>): TextLine {
   return {
     at,
     event,
-    words: textByKind[kind],
+    description: textByKind[kind],
     ...(node === undefined ? {} : { sign: { lane: laneOf.get(node)!, sign: markSymbols[kind] } }),
   };
 }
@@ -190,8 +190,8 @@ function partitionLines({ event, from, to, isHealed, groups, links }: Story["wal
     ? groups.map((group) => group.join(" ")).join(" ‖ ")
     : links.map(([sender, receiver]) => `${sender}→${receiver}`).join(" ");
   return [
-    { at: from, event, words: `══ cut: ${linksText}` },
-    { at: to, event: Number.MAX_SAFE_INTEGER, words: `══ ${isHealed ? "healed" : "still cut"}: ${linksText}` },
+    { at: from, event, description: `══ cut: ${linksText}` },
+    { at: to, event: Number.MAX_SAFE_INTEGER, description: `══ ${isHealed ? "healed" : "still cut"}: ${linksText}` },
   ];
 }
 
@@ -205,6 +205,6 @@ function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, 
     sign: { lane, sign: "┌" },
   };
   if (bar.to === undefined) return [callLine];
-  const description = `${bar.client} gets ${data(bar.result ?? null, 40)} for ${called(bar.operation, 40)}`;
-  return [callLine, { at: bar.to, event: bar.event + 0.5, words: description, sign: { lane, sign: "└" } }];
+  const description = `${bar.client} gets ${formatCompactData(bar.result ?? null, 40)} for ${called(bar.operation, 40)}`;
+  return [callLine, { at: bar.to, event: bar.event + 0.5, description, sign: { lane, sign: "└" } }];
 }

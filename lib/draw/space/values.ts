@@ -5,7 +5,7 @@
 import { ownField, sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";
-import { data, list, phrase, spaced } from "../words";
+import { formatCompactData, list, formatKindAndFields, splitCamelCase } from "../words";
 import { changes } from "./changes";
 import type { Mark, Story } from "./story";
 
@@ -37,7 +37,7 @@ export function withoutHidden(story: Story, hide: readonly string[]): Story {
 /** Labels a message with all its values. A call's result is shortened: `ok 130`, or for a string just `refused`. */
 export function valuesLabel(message: Data): string {
   const hasStringResult = isRecord(message) && typeof message["result"] === "string" && message["result"] !== "";
-  return phrase(message).replace(/^ok result /, hasStringResult ? "" : "ok ");
+  return formatKindAndFields(message).replace(/^ok result /, hasStringResult ? "" : "ok ");
 }
 
 /**
@@ -65,7 +65,7 @@ export function withValues(story: Story, run: Traced, names: true | readonly str
     const hasChanged = ([field, value]: [string, Data]): boolean =>
       ownField(previousFields, field) === undefined || !sameData(previousFields[field], value);
     const fieldsToShow = at <= from ? fields : fields.filter(hasChanged);
-    const text = fieldsToShow.map(([field, value]) => `${spaced(field)} = ${data(value, 40) || "–"}`).join(", ");
+    const text = fieldsToShow.map(([field, value]) => `${splitCamelCase(field)} = ${formatCompactData(value, 40) || "–"}`).join(", ");
     const mark: Mark = { kind: "value", at: Math.max(at, from), event, node, text };
     if (at <= from) initialMarks.set(node, mark);
     else laterMarks.push(mark);

@@ -6,7 +6,7 @@ import type { NodeId } from "../../protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
 import type { Story, Wall } from "./story";
-import type { Shown } from "./shown";
+import type { ScaledPlan } from "./shown";
 
 type BlockedDirections = PlacedWall["ways"];
 
@@ -16,7 +16,7 @@ interface Gap {
   readonly ways: BlockedDirections;
   readonly links: number;
   /** Whether every link that crosses the gap in those directions is cut. */
-  readonly isWhole: boolean;
+  readonly isFullyBlocked: boolean;
 }
 
 /**
@@ -24,12 +24,12 @@ interface Gap {
  * other cut gets a wall in each gap that it blocks completely, in one direction or both. If there is no such gap, it
  * gets one partial wall in the gap that the most cut links cross.
  */
-export function wallsOf(plan: Omit<Shown, "walls">): readonly PlacedWall[] {
+export function wallsOf(plan: Omit<ScaledPlan, "walls">): readonly PlacedWall[] {
   const { story, lanes, scale, from, to } = plan;
   return story.walls
     .filter((wall) => wall.to >= from && wall.from <= to)
     .flatMap((wall) =>
-      gapsOf(plan, wall).map(({ lane, ways, isWhole: isFullyBlocked }) => ({
+      gapsOf(plan, wall).map(({ lane, ways, isFullyBlocked }) => ({
         event: wall.event,
         cut: wall.cut,
         x: (lanes[lane]!.x + lanes[lane + 1]!.x) / 2,
@@ -42,12 +42,12 @@ export function wallsOf(plan: Omit<Shown, "walls">): readonly PlacedWall[] {
     );
 }
 
-function gapsOf({ lanes, laneOf }: Omit<Shown, "walls">, wall: Wall): readonly Gap[] {
+function gapsOf({ lanes, laneOf }: Omit<ScaledPlan, "walls">, wall: Wall): readonly Gap[] {
   const nodes = [...laneOf.keys()];
   const groupOf = new Map(wall.groups?.flatMap((group, index) => group.map((node) => [node, index] as const)));
   const gaps = lanes.slice(1).flatMap((_, lane) => gapAt(wall.links, laneOf, lane) ?? []);
   if (wall.groups) return gaps.filter(({ lane }) => groupOf.get(nodes[lane]!) !== groupOf.get(nodes[lane + 1]!));
-  const blockedGaps = gaps.filter(({ isWhole: isFullyBlocked }) => isFullyBlocked);
+  const blockedGaps = gaps.filter(({ isFullyBlocked }) => isFullyBlocked);
   if (blockedGaps.length > 0) return blockedGaps;
   const maxCutLinks = Math.max(...gaps.map(({ links }) => links));
   const busiestGaps = gaps.filter(({ links }) => links === maxCutLinks);
@@ -75,7 +75,7 @@ function gapAt(
     lane,
     ways: rightwardCuts > 0 && leftwardCuts > 0 ? "both" : rightwardCuts > 0 ? "right" : "left",
     links: rightwardCuts + leftwardCuts,
-    isWhole: isFullyBlocked,
+    isFullyBlocked,
   };
 }
 

@@ -1,8 +1,8 @@
 /** Draws a history's timeline: time runs to the right, a bar is an operation from its call to its return. */
-import { canvas, letters } from "../canvas";
+import { canvas, fontStyles } from "../canvas";
 import type { Shape } from "../element";
-import { element, written } from "../element";
-import { fitted, textWidth, wrapped } from "../measure";
+import { element, formatCoordinate } from "../element";
+import { truncateToWidth, textWidth, wrapped } from "../measure";
 import { number } from "../words";
 import { placeLabels } from "../space/labels";
 import { roundUp, tenth } from "../round";
@@ -62,7 +62,7 @@ export function paintTimeline(plan: TimelinePlan): Shape {
 }
 
 const textStyles = {
-  ...letters,
+  ...fontStyles,
   name: { "font-size": 13, "font-weight": 700 },
   verdict: { "font-size": 13, "font-weight": 600 },
 };
@@ -89,7 +89,7 @@ function paintAxis({ plan: { rows, width, unit }, left, bottom, x }: PlotArea): 
   for (let tick = Math.ceil(rows.from / step - 1e-9); tick * step <= rows.to * (1 + 1e-12); tick++)
     ticks.push(tick * step);
   return [
-    ...ticks.map((at) => element("path", { ...stroked("line"), d: `M${written(x(at))} ${sizes.top - 6}V${bottom}` })),
+    ...ticks.map((at) => element("path", { ...stroked("line"), d: `M${formatCoordinate(x(at))} ${sizes.top - 6}V${bottom}` })),
     ...ticks.map((at) =>
       element(
         "text",
@@ -115,10 +115,10 @@ function paintClientNames({ plan: { rows, width }, left, y }: PlotArea): readonl
       element(
         "text",
         { ...filled(nodeColour(client)), ...textStyles.name, x: left - 22, y: middle + 4.5, "text-anchor": "end" },
-        fitted(name, 150, sizes.name, true),
+        truncateToWidth(name, 150, sizes.name, true),
       ),
       client < rows.clients.length - 1 &&
-        element("path", { ...stroked("line"), d: `M${left - 12} ${written(dividerY)}H${width - sizes.right}` }),
+        element("path", { ...stroked("line"), d: `M${left - 12} ${formatCoordinate(dividerY)}H${width - sizes.right}` }),
     ].filter((shape) => shape !== false);
   });
 }
@@ -156,7 +156,7 @@ function paintPendingBar(left: number, top: number, right: number, colour: Colou
   const stepWidth = (right - left) / steps;
   const parts = Array.from({ length: steps }, (_, step) => {
     const from = left + step * stepWidth;
-    const d = `M${written(from)} ${written(top)}H${written(from + stepWidth)}M${written(from)} ${written(top + sizes.bar)}H${written(from + stepWidth)}`;
+    const d = `M${formatCoordinate(from)} ${formatCoordinate(top)}H${formatCoordinate(from + stepWidth)}M${formatCoordinate(from)} ${formatCoordinate(top + sizes.bar)}H${formatCoordinate(from + stepWidth)}`;
     const fade = (steps - step) / steps;
     return [
       element("rect", {
@@ -172,7 +172,7 @@ function paintPendingBar(left: number, top: number, right: number, colour: Colou
   });
   const leftEdge = element("path", {
     ...stroked(colour),
-    d: `M${written(left)} ${written(top)}v${sizes.bar}`,
+    d: `M${formatCoordinate(left)} ${formatCoordinate(top)}v${sizes.bar}`,
     "stroke-width": stroke,
   });
   return [...parts.flat(), leftEdge];
@@ -183,7 +183,7 @@ function paintPendingBar(left: number, top: number, right: number, colour: Colou
  */
 function paintLabels({ plan: { rows, width }, x, y, left }: PlotArea): readonly Shape[] {
   const requests = rows.bars.map((bar) => {
-    const text = fitted(bar.text, 240, sizes.font, bar.tone === "wrong");
+    const text = truncateToWidth(bar.text, 240, sizes.font, bar.tone === "wrong");
     const labelWidth = textWidth(text, sizes.font, bar.tone === "wrong") + 6;
     const [from, to, top] = [x(bar.from), bar.to === undefined ? width - sizes.right : x(bar.to), y(bar.row)];
     const box = (at: number, dy: number): { x: number; y: number; width: number; height: number } => ({
@@ -239,7 +239,7 @@ function paintLinearizationLine(area: PlotArea): readonly Shape[] {
   return [
     element("path", {
       ...stroked("good"),
-      d: `M${points.map(([x, y]) => `${written(x)} ${written(y)}`).join("L")}`,
+      d: `M${points.map(([x, y]) => `${formatCoordinate(x)} ${formatCoordinate(y)}`).join("L")}`,
       fill: "none",
       "stroke-width": 1.2,
       "stroke-dasharray": "2 3",

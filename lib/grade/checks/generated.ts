@@ -15,7 +15,7 @@ import type { Call } from "../feedback/call-log";
 import { numberedSteps } from "../feedback/call-text";
 import type { CheckOptions } from "./kinds";
 import { dataText, differenceOf, firstDifferent, isRecord } from "../feedback/difference";
-import { isOtherForm, otherForm, ownFault, Wrong } from "../exercise";
+import { isTypeError, malformedResultText, checkErrorFeedback, Wrong } from "../exercise";
 import type { Check } from "../exercise";
 import { kindsOfNames } from "./inputs";
 
@@ -53,17 +53,17 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
         describe ?? ((args: Args) => `${name}(${args.map((argument) => argumentText(argument)).join(", ")})`);
       const random = createRandom(seedOffset + 1, check.name);
       const log = callLog();
-      const judgeInput = ({ drawn: randoms, picks, args }: Input<Args>): FailingInput<Args> | undefined => {
+      const judgeInput = ({ randoms, picks, args }: Input<Args>): FailingInput<Args> | undefined => {
         const reference = runCheckCode(check.name, () => expected(...args));
         log?.restart();
         const actual = tryCall(() => callAnswer(answer, args));
         if (!("fault" in actual) && isNear(actual.value, reference, tolerance)) return undefined;
         return {
-          drawn: randoms,
+          randoms,
           picks,
           args,
-          right: reference,
-          happened: actual,
+          reference,
+          actual,
           calls: log?.calls ?? [],
           size: sizeOf(args),
         };
@@ -72,7 +72,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
         const randoms: number[] = [];
         const picks: RecordedPick[] = [];
         const args = runCheckCode(check.name, () => input(recordingRandom(next, randoms, picks)));
-        return judgeInput({ drawn: randoms, picks, args });
+        return judgeInput({ randoms, picks, args });
       };
       let best: FailingInput<Args> | undefined;
       let wrongCount = 0;
@@ -90,8 +90,8 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       const shrunk = shrinkInput(best, judge);
       const {
         args,
-        right: reference,
-        happened: actual,
+        reference,
+        actual,
         calls,
       } = steps === undefined ? shrunk : shrinkSteps(shrunk, judgeInput);
       const failure = { passed: false, coverage, ...(needsOddNames(shrunk, judge) ? { note: oddNamesNote } : {}) };
@@ -103,7 +103,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       }
       const isSame = (one: Data, other: Data): boolean => isNear(one, other, tolerance);
       const { step, ...compared } = wrongPart(reference, actual.value, isSame, calls.length > 1);
-      if (log !== undefined) log.compared = compared.noted;
+      if (log !== undefined) log.compared = compared.logEntry;
       const { place, ...texts } = differenceOf(compared.expected, compared.happened);
       const message = `${describeInput(args)}${steps ? "" : step}${place}: expected ${texts.expected}, got ${texts.happened}`;
       const lines = steps && numberedSteps(steps(answer, args));
@@ -117,7 +117,7 @@ const oddNamesNote = "The names matter here: with A, B, C and so on in their pla
 
 /** Whether the input has unusual names, and passes once they are replaced by A, B, C and so on. */
 function needsOddNames<Args>(
-  { drawn: randoms, picks }: FailingInput<Args>,
+  { randoms, picks }: FailingInput<Args>,
   judge: (next: () => number) => FailingInput<Args> | undefined,
 ): boolean {
   const oddPick = picks.find(({ list, item }) => list === kindsOfNames && item === "odd");
@@ -170,7 +170,7 @@ function wrongPart(
       happened,
       isStepwise: true,
     };
-    return { step, expected: expected[index] as Data, happened: happened[index] as Data, noted: logEntry };
+    return { step, expected: expected[index] as Data, happened: happened[index] as Data, logEntry };
   }
   const [expectedPart = expected, actualPart = happened] = differingFields(expected, happened, isSame);
   const [field] =
@@ -183,21 +183,21 @@ function wrongPart(
     step: "",
     expected: expectedPart,
     happened: actualPart,
-    noted: { expected: part(expected), happened: part(happened) },
+    logEntry: { expected: part(expected), happened: part(happened) },
   };
 }
 
 type Input<Args> = {
   /** The random numbers from which the input was made. */
-  readonly drawn: readonly number[];
+  readonly randoms: readonly number[];
   readonly picks: readonly RecordedPick[];
   readonly args: Args;
 };
 
 type FailingInput<Args> = Input<Args> & {
   readonly calls: readonly Call[];
-  readonly right: Data;
-  readonly happened: CallResult;
+  readonly reference: Data;
+  readonly actual: CallResult;
   readonly size: number;
 };
 
@@ -217,7 +217,7 @@ function runCheckCode<Result>(check: string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {
-    if (isOtherForm(error)) throw new Wrong(ownFault(check, error));
+    if (isTypeError(error)) throw new Wrong(checkErrorFeedback(check, error));
     throw error;
   }
 }
@@ -230,7 +230,7 @@ function tryCall(callAnswer: () => Data): CallResult {
     if (error instanceof AnswerError && (error.fault === "threw" || error.fault === "not plain data")) {
       return { fault: `an error: ${error.message}` };
     }
-    if (isOtherForm(error)) return { fault: otherForm };
+    if (isTypeError(error)) return { fault: malformedResultText };
     throw error;
   }
 }
@@ -251,7 +251,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, numbe
 
 function smallerInput<Args>(one: FailingInput<Args>, other: FailingInput<Args>): FailingInput<Args> {
   if (one.size !== other.size) return one.size < other.size ? one : other;
-  return sum(other.drawn) < sum(one.drawn) ? other : one;
+  return sum(other.randoms) < sum(one.randoms) ? other : one;
 }
 
 /** The maximum number of shrinking attempts. */
@@ -270,7 +270,7 @@ function shrinkInput<Args>(
   const tryCandidate = (randoms: readonly number[]): boolean => {
     if (attempts++ >= maxShrinkAttempts) return false;
     const candidate = judge(replayRandoms(randoms));
-    if (candidate === undefined || "fault" in candidate.happened !== "fault" in first.happened) return false;
+    if (candidate === undefined || "fault" in candidate.actual !== "fault" in first.actual) return false;
     if (smallerInput(best, candidate) === best) return false;
     best = candidate;
     return true;
@@ -278,16 +278,16 @@ function shrinkInput<Args>(
   for (let before: FailingInput<Args> | undefined; before !== best;) {
     before = best;
     for (const length of [8, 4, 2, 1]) {
-      for (let from = best.drawn.length - length; from >= 0; from--) tryCandidate(best.drawn.toSpliced(from, length));
+      for (let from = best.randoms.length - length; from >= 0; from--) tryCandidate(best.randoms.toSpliced(from, length));
     }
     for (const name of new Set(best.picks.map(({ item }) => item))) renameCandidates(best, name).some(tryCandidate);
-    for (let index = 0; index < best.drawn.length; index++) {
-      if (best.drawn[index] === 0 || tryCandidate(best.drawn.with(index, 0))) continue;
+    for (let index = 0; index < best.randoms.length; index++) {
+      if (best.randoms[index] === 0 || tryCandidate(best.randoms.with(index, 0))) continue;
       // Binary search for the smallest number with which the answer is still wrong.
-      let [low, high] = [0, best.drawn[index] ?? 0];
+      let [low, high] = [0, best.randoms[index] ?? 0];
       for (let round = 0; round < 8; round++) {
         const middle = (low + high) / 2;
-        if (index < best.drawn.length && tryCandidate(best.drawn.with(index, middle))) high = middle;
+        if (index < best.randoms.length && tryCandidate(best.randoms.with(index, middle))) high = middle;
         else low = middle;
       }
     }
@@ -309,7 +309,7 @@ function shrinkSteps<Args extends readonly Argument[]>(
         ...best,
         args: best.args.with(0, stepsOf(best).toSpliced(index, 1)) as unknown as Args,
       });
-      if (candidate !== undefined && "fault" in candidate.happened === "fault" in first.happened) best = candidate;
+      if (candidate !== undefined && "fault" in candidate.actual === "fault" in first.actual) best = candidate;
     }
   }
   return best;
@@ -317,7 +317,7 @@ function shrinkSteps<Args extends readonly Argument[]>(
 
 /** Shrinking candidates: sequences of random numbers that replace every pick of `name` by an earlier list item. */
 function renameCandidates(
-  { drawn: randoms, picks }: FailingInput<unknown>,
+  { randoms, picks }: FailingInput<unknown>,
   name: unknown,
 ): readonly (readonly number[])[] {
   const namePicks = picks.filter(({ item }) => item === name);

@@ -11,14 +11,14 @@ import { simulate as simulateRun } from "../../sim";
 import type { Run, SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { traceText } from "../../trace/text";
-import { OutOfMemory, unread } from "../../verify/counted";
+import { OutOfMemory, withoutExplanations } from "../../verify/counted";
 import { explore } from "../../verify/explore";
 import { counted } from "../../verify/explore/limits";
 import type { Counterexample, Exploration, ExploreOptions } from "../../verify/explore";
 import type { Answer } from "../realm/answer";
 import { callLog } from "../feedback/call-log";
 import { dataText, differenceOf } from "../feedback/difference";
-import { otherForm, Wrong } from "../exercise";
+import { malformedResultText, Wrong } from "../exercise";
 import type { Check, FailingRun, Outcome, Setting, SmallCase } from "../exercise";
 import { endingOf, statesNote } from "../feedback/run-ending";
 import { plural } from "../../text/plural";
@@ -110,8 +110,8 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
       const seedList = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
       const { check: claim, ...baseOptions } = simulate(answer);
       const checkRun = claim && ((run: Run) => verdictOf(() => claim(run)));
-      // Only one failing run is shown, so `unread` skips the costly explanations during the search.
-      const checkDuringSearch = checkRun && ((run: Run) => unread(() => checkRun(run)));
+      // Only one failing run is shown, so `withoutExplanations` skips the costly explanations during the search.
+      const checkDuringSearch = checkRun && ((run: Run) => withoutExplanations(() => checkRun(run)));
       // With a custom `check`, only the properties that the exercise lists apply, not the protocol's default ones.
       const options = {
         ...baseOptions,
@@ -162,17 +162,17 @@ function failingRunOf(
   check: CheckSeedsOptions["check"],
   wrongAtMs: SeedsOptions["wrongAtMs"],
 ): FailingRun | undefined {
-  if (smallest) return shown(smallest);
+  if (smallest) return toFailingRun(smallest);
   if (!fewestFaults) return undefined;
   // The run with fewer faults may fail with different numbers than the first run, so recompute its message.
   const verdict = check?.(fewestFaults);
   const sentence = typeof verdict === "string" ? verdict : firstSentence;
   const endMs = wrongAtMs?.(fewestFaults);
-  return simulated(endMs === undefined ? fewestFaults : truncateRun(fewestFaults, endMs), sentence);
+  return toFailingSimulation(endMs === undefined ? fewestFaults : truncateRun(fewestFaults, endMs), sentence);
 }
 
 /** Converts a simulation into a `FailingRun` for feedback. */
-export function simulated(traced: Traced, sentence: string): FailingRun {
+export function toFailingSimulation(traced: Traced, sentence: string): FailingRun {
   const lines = traceText(traced.trace, { withoutSaves: true, arrivalsOnly: true }).trimEnd().split("\n");
   return { traced, sentence, lines, size: lines.length };
 }
@@ -184,7 +184,7 @@ function truncateRun({ trace, protocols }: Run, endMs: Millis): Traced {
 }
 
 /** Converts a scheduled run or a counterexample into a `FailingRun` for feedback. */
-export function shown(run: ScheduledRun | Counterexample): FailingRun {
+export function toFailingRun(run: ScheduledRun | Counterexample): FailingRun {
   // For a stuck run, include the later events too: only they show that it makes no progress.
   const laterLines = linesAfter(run);
   const size = ("size" in run ? run.size : run.steps) + laterLines.length;
@@ -213,7 +213,7 @@ function describeViolation(run: ScheduledRun | Counterexample): string {
 /** Removes internal details from a message: the name `AnswerError`, and a check's TypeError on a malformed result. */
 function cleanMessage(sentence: string): string {
   return sentence.replace(/threw (?:AnswerError: |(TypeError: .*))/s, (_all, typeError: string | undefined) =>
-    typeError === undefined ? "failed: " : `failed: the answer returned ${otherForm}`,
+    typeError === undefined ? "failed: " : `failed: the answer returned ${malformedResultText}`,
   );
 }
 
@@ -240,7 +240,7 @@ function explorationOutcome(exploration: Exploration): Outcome {
   const passMessage = `holds in all ${distinct} states`;
   if (hasPassed(exploration)) return { passed: true, coverage: passMessage, message: passMessage };
   const failedVerdict = exploration.verdicts.find(({ outcome }) => outcome !== "held");
-  const run = counterexample ? shown(counterexample) : undefined;
+  const run = counterexample ? toFailingRun(counterexample) : undefined;
   const noRunMessage =
     failedVerdict?.kind === "sometimes"
       ? `${goalNotReachedIn(failedVerdict.property)} any run (${counted(distinct, "state")} checked)`
@@ -249,7 +249,7 @@ function explorationOutcome(exploration: Exploration): Outcome {
   // An unreached goal has no failing step.
   const coverage =
     run || failure ? `violated ${describeDepth(exploration)}, ${counted(distinct, "state")} checked` : noRunMessage;
-  const fallbackRun = failedVerdict?.instead && { ...shown(failedVerdict.instead), sentence: message };
+  const fallbackRun = failedVerdict?.instead && { ...toFailingRun(failedVerdict.instead), sentence: message };
   const failingRun = run ?? fallbackRun;
   return {
     passed: false,

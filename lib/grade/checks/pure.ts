@@ -56,8 +56,8 @@ export function callFrozen(answer: Answer, name: string, ...args: readonly Argum
   });
 }
 
-/** The callbacks of `watched`. */
-export interface Watch {
+/** The callbacks of `withPurityChecks`. */
+export interface PurityCallbacks {
   /** Called whenever one of the answer's functions is used. */
   readonly onCall: () => void;
   /** Called when a pure function mutates an argument. */
@@ -65,7 +65,7 @@ export interface Watch {
 }
 
 /** Wraps an answer so that every call of the functions named in `pure` is checked for mutated arguments. */
-export function watched(answer: Answer, pure: readonly string[], { onCall, onFault }: Watch): Answer {
+export function withPurityChecks(answer: Answer, pure: readonly string[], { onCall, onFault }: PurityCallbacks): Answer {
   const trackUse = (): Answer => {
     onCall();
     return answer;

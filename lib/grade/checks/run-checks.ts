@@ -6,22 +6,22 @@ import type { Data } from "../../model/data";
 import { countedOnly, OutOfMemory } from "../../verify/counted";
 import type { Answer } from "../realm/answer";
 import { AnswerError } from "../realm/answer";
-import { CallLog, logged } from "../feedback/call-log";
+import { CallLog, withCallLog } from "../feedback/call-log";
 import { example } from "./kinds";
-import { isOtherForm, otherForm, ownFault, Wrong } from "../exercise";
+import { isTypeError, malformedResultText, checkErrorFeedback, Wrong } from "../exercise";
 import type { Check, Exercise, FailingRun, Outcome, Setting } from "../exercise";
-import { memoryNote, remembering, withCase, withStoppedCall } from "../feedback/failing-case";
-import type { CaseOutcome, Memory } from "../feedback/failing-case";
-import { watched } from "./pure";
+import { memoryNote, detectHiddenState, withCase, withStoppedCall } from "../feedback/failing-case";
+import type { CaseOutcome, HiddenStateStatus } from "../feedback/failing-case";
+import { withPurityChecks } from "./pure";
 import { TakesTooLong } from "../realm/realm";
-import type { StagedHow } from "../processes/messages";
+import type { StageCheckOptions } from "../processes/messages";
 import { printedIn } from "../feedback/printed";
 import { replayText } from "../feedback/replay-text";
 import type { AnswerPlace } from "../feedback/replay-text";
 import type { CheckProgress, CheckResult, ShownRun } from "../result";
 
 /** How the checks are run. */
-export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<StagedHow, "stage"> {
+export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<StageCheckOptions, "stage"> {
   /** Called when a check begins and, in an exercise with stages, after each further per cent of progress. */
   readonly onProgress?: (progress: CheckProgress) => void;
   /** Which failing runs are drawn. Default: the smallest one. */
@@ -58,7 +58,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   // A mutated argument fails only the first check that sees it; this list is then emptied.
   let pure = exercise.pure ?? [];
   // Likewise, hidden state between calls fails only one check.
-  let hiddenState: Memory = exercise.stateless === true ? "not seen" : "allowed";
+  let hiddenState: HiddenStateStatus = exercise.stateless === true ? "not seen" : "allowed";
   const selected = selectChecks(exercise, options);
   const isBrief = options.verdictOf !== undefined;
   const isQuick = options.isQuick === true && exercise.stages !== undefined;
@@ -69,10 +69,10 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     const setting = { seedOffset, exports, isQuick, onProgress, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
-    const wrapped = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
+    const wrapped = withPurityChecks(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
     const tryCheck = (variant: Check, brief: boolean): Outcome => {
       const log = new CallLog();
-      const rawOutcome = logged(log, () =>
+      const rawOutcome = withCallLog(log, () =>
         runCheck(variant, wrapped, { ...setting, isBrief: brief }, () => isCalled, log),
       );
       const [outcome, newStatus] = reviewOutcome(variant, rawOutcome, log, answer, hiddenState, brief);
@@ -212,14 +212,14 @@ function reviewOutcome(
   outcome: Outcome,
   log: CallLog,
   answer: Answer,
-  previousMemory: Memory,
+  previousMemory: HiddenStateStatus,
   isBrief: boolean,
-): readonly [Outcome, Memory] {
+): readonly [Outcome, HiddenStateStatus] {
   if (log.first.length === 0) return [outcome, previousMemory];
   try {
     if (log.isCutOff) return [withStoppedCall(outcome, log), previousMemory];
     return withStepBudget(answer, () => {
-      const hiddenState = previousMemory === "not seen" ? remembering(log) : undefined;
+      const hiddenState = previousMemory === "not seen" ? detectHiddenState(log) : undefined;
       const memory = hiddenState === undefined ? previousMemory : "seen";
       if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, memory];
       if (check.kind === "example" && !isBrief) return [withCase(outcome, log, memory), memory];
@@ -251,10 +251,10 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
       return { passed: false, message: error.message, ...(isMutation ? { hint: mutationHint } : {}) };
     }
     const message = error instanceof Error ? error.message : String(error);
-    if (isOtherForm(error)) {
-      if (!isCalled()) return { ...ownFault(check.name, error), passed: false };
+    if (isTypeError(error)) {
+      if (!isCalled()) return { ...checkErrorFeedback(check.name, error), passed: false };
       const hint = `${returnHint} JavaScript says: ${message}`;
-      return { passed: false, message: `the answer returned ${otherForm}`, hint };
+      return { passed: false, message: `the answer returned ${malformedResultText}`, hint };
     }
     return { passed: false, message: message.replace("threw AnswerError: ", "failed: ") };
   }

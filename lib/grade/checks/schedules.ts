@@ -9,7 +9,7 @@ import type { Move, ScheduledRun } from "../../seeds";
 import type { SimulateOptions } from "../../sim";
 import { dataText as shortText } from "../../trace/brief";
 import type { Answer } from "../realm/answer";
-import { example, expectTrue, shown } from "./kinds";
+import { example, expectTrue, toFailingRun } from "./kinds";
 import type { CheckOptions } from "./kinds";
 import { dataText } from "../feedback/difference";
 import { Wrong } from "../exercise";
@@ -53,9 +53,9 @@ export function breaks({ exported = "schedule", wrong, correct, par, missed, ...
       expectTrue(correctRun?.property === undefined, "the same moves also break the correct protocol", {
         expected: "only the protocol with the mistake fails",
         note: "Your moves do not need the mistake. The run below shows them on the correct protocol.",
-        ...(correctRun ? { happened: correctRun.sentence, run: shown(correctRun) } : {}),
+        ...(correctRun ? { happened: correctRun.sentence, run: toFailingRun(correctRun) } : {}),
       });
-      return { passed: true, message: `yours ${formatEventCount(playedRun.size)}, par ${par}`, run: shown(playedRun) };
+      return { passed: true, message: `yours ${formatEventCount(playedRun.size)}, par ${par}`, run: toFailingRun(playedRun) };
     },
   };
 }
@@ -85,7 +85,7 @@ function noViolationFeedback(
   return {
     message,
     note: `${endStateText}Messages still on their way: ${onTheirWay}.`,
-    run: { ...shown(playedRun), lines, size: lines.length, sentence: message },
+    run: { ...toFailingRun(playedRun), lines, size: lines.length, sentence: message },
   };
 }
 

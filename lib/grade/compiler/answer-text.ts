@@ -1,6 +1,6 @@
 /** Decodes an answer's file before compilation, and rejects one that is too large, empty or not UTF-8 text. */
 import { refused } from "./compile";
-import type { Bundled } from "./compile";
+import type { AnswerCompileResult } from "./compile";
 
 export interface AnswerFile {
   /** The answer's text, or the bytes of its file. */
@@ -13,7 +13,7 @@ export interface AnswerFile {
 const maxBytes = 128 * 1024;
 
 /** Returns the answer's text, or a "refused" result that says what is wrong with the file. */
-export function answerText({ source, name }: AnswerFile): string | Bundled {
+export function answerText({ source, name }: AnswerFile): string | AnswerCompileResult {
   const bytes = typeof source === "string" ? new TextEncoder().encode(source).length : source.byteLength;
   if (bytes > maxBytes) return refused(`${name} has ${bytes} bytes; the limit is ${maxBytes}`);
   let text: string;

@@ -6,10 +6,10 @@ import type { Plugin } from "esbuild";
 import { answerText } from "./answer-text";
 import type { BundleOptions } from "../check-answer";
 import { compileAnswer } from "./compile";
-import type { Bundled, Compiler } from "./compile";
+import type { AnswerCompileResult, Compiler } from "./compile";
 
 /** Compiles an answer into a script. An invalid answer is refused in the result, never by throwing. */
-export async function bundleAnswer(options: BundleOptions): Promise<Bundled> {
+export async function bundleAnswer(options: BundleOptions): Promise<AnswerCompileResult> {
   const text = answerText(options);
   if (typeof text !== "string") return text;
   const { root, imports = [] } = options;
@@ -46,7 +46,7 @@ async function bundleLibraryValues(root: string, names: readonly string[]): Prom
       loader: "ts",
       resolveDir: root,
     },
-    plugins: [withoutPackages, onlyWhatIsUsed(root)],
+    plugins: [withoutPackages, treeShakeLibrary(root)],
     bundle: true,
     write: false,
     format: "iife",
@@ -66,7 +66,7 @@ async function bundleLibraryValues(root: string, names: readonly string[]): Prom
  * `what-if/requests.ts` and `grade/play-exercise.ts` each set a global function that a page calls in its kernel. Where
  * answers are judged there is no page, so they may be left out, too.
  */
-export const onlyWhatIsUsed = (root: string): Plugin => ({
+export const treeShakeLibrary = (root: string): Plugin => ({
   name: "only-what-is-used",
   setup({ onResolve }) {
     const library = join(root, "lib");

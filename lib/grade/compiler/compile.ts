@@ -6,8 +6,8 @@ import type ts from "@tslab/typescript-for-tslab";
 import type { CodeFile } from "../../lines/model";
 import { reasons } from "../realm/clocks";
 import { errorLinesName, lineName, makeErrorLines, trackingLines } from "./error-lines";
-import { observed, observerName, observerSource } from "./observer";
-import type { Seen, SeenInStep } from "./observer";
+import { instrumentAnswer, observerName, observerSource } from "./observer";
+import type { ObjectObservation, StepObservation } from "./observer";
 import { oneFileRemedy } from "./remedies";
 import type { Probe } from "./origins";
 import { counterName, countingSteps, stopName } from "./steps";
@@ -31,7 +31,7 @@ export interface CompileOptions {
 }
 
 /** The result of compiling an answer: a script, or the reasons why the answer was refused. */
-export type Bundled =
+export type AnswerCompileResult =
   /** `script` is an expression that evaluates to a `Program`. `counted` is the instrumented copy, if requested. */
   | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
   | { readonly kind: "refused"; readonly problems: readonly string[]; readonly unjudged?: true };
@@ -58,13 +58,13 @@ export interface Program {
    * Instrumented answers only: returns the lines that ran since the last call, and the current variables.
    * @param object the answer's exports, or an object that one of its functions has created
    */
-  look?(object: object): Seen;
+  look?(object: object): ObjectObservation;
   /** Instrumented answers only: line hits and locals since the last call. @param hidden values to omit */
-  lookAtStep?(hidden: readonly unknown[], probe?: Probe): SeenInStep;
+  lookAtStep?(hidden: readonly unknown[], probe?: Probe): StepObservation;
 }
 
 /** Compiles an answer. An invalid answer is refused in the result, never by throwing. */
-export function compileAnswer(typescript: Compiler, options: CompileOptions): Bundled {
+export function compileAnswer(typescript: Compiler, options: CompileOptions): AnswerCompileResult {
   try {
     const result = compileScript(typescript, options);
     return result.kind === "bundled" && options.lines === true
@@ -77,7 +77,7 @@ export function compileAnswer(typescript: Compiler, options: CompileOptions): Bu
 }
 
 /** The result for an answer that cannot be compiled, without duplicate messages. */
-export function refused(...problems: readonly string[]): Bundled {
+export function refused(...problems: readonly string[]): AnswerCompileResult {
   return { kind: "refused", problems: [...new Set(problems)] };
 }
 
@@ -91,7 +91,7 @@ function compileInstrumented(typescript: Compiler, options: CompileOptions): { r
   if (options.source.length > maxInstrumentedLength) return {};
   try {
     const { name, source: text } = options;
-    const { file, code } = observed(
+    const { file, code } = instrumentAnswer(
       typescript,
       { name, text },
       {
@@ -106,13 +106,13 @@ function compileInstrumented(typescript: Compiler, options: CompileOptions): { r
   }
 }
 
-function compileScript(typescript: Compiler, options: CompileOptions, isInstrumented = false): Bundled {
+function compileScript(typescript: Compiler, options: CompileOptions, isInstrumented = false): AnswerCompileResult {
   const { name, imports = [], library = "{}" } = options;
   const file = typescript.createSourceFile("answer.ts", options.source, typescript.ScriptTarget.ES2022);
   const analysis = analyseSource(typescript, file, name);
-  const missingExports = analysis.isPlainScript
+  const missingExports = analysis.isCommonJs
     ? []
-    : (options.exports ?? []).filter((exportName) => analysis.hidden.has(exportName));
+    : (options.exports ?? []).filter((exportName) => analysis.unexported.has(exportName));
   const source =
     missingExports.length === 0 ? options.source : `${options.source}\nexport { ${missingExports.join(", ")} };\n`;
   const { outputText, diagnostics = [] } = typescript.transpileModule(source, {
@@ -136,7 +136,7 @@ function compileScript(typescript: Compiler, options: CompileOptions, isInstrume
   const importRule = `an answer may import from "distlab": ${imports.length === 0 ? "types only" : `types, and these values: ${imports.join(", ")}`}`;
   const problems = [
     ...analysis.problems.map((problem) => problem.replace("{rule}", importRule)),
-    ...findForbiddenImports(typescript, outputText, options, analysis.loaded, importRule),
+    ...findForbiddenImports(typescript, outputText, options, analysis.dynamicImports, importRule),
   ];
   return problems.length > 0
     ? refused(...problems)
@@ -146,11 +146,11 @@ function compileScript(typescript: Compiler, options: CompileOptions, isInstrume
 /** Facts collected from the answer's source before its types are stripped. */
 interface SourceAnalysis {
   /** Top-level names that are not exported. */
-  readonly hidden: ReadonlySet<string>;
+  readonly unexported: ReadonlySet<string>;
   /** Whether the answer sets CommonJS `exports` itself. */
-  readonly isPlainScript: boolean;
+  readonly isCommonJs: boolean;
   /** The modules that the answer loads with `import()` or `require`. */
-  readonly loaded: ReadonlySet<string>;
+  readonly dynamicImports: ReadonlySet<string>;
   readonly problems: readonly string[];
 }
 
@@ -196,7 +196,7 @@ function analyseSource(typescript: Compiler, file: ts.SourceFile, name: string):
   };
   walk(file, false);
   for (const exportName of exported) unexported.delete(exportName);
-  return { hidden: unexported, isPlainScript: isCommonJs, loaded: dynamicImports, problems };
+  return { unexported, isCommonJs, dynamicImports, problems };
 }
 
 /** The names of values that a statement declares. */

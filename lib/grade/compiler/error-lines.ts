@@ -41,7 +41,7 @@ export function makeErrorLines(file: string): ErrorLines {
 export function trackingLines(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
   return (context) => (file) => {
     const tracker = new LineTracker(typescript, context, typescript.getOriginalNode(file) as ts.SourceFile);
-    return typescript.factory.updateSourceFile(file, tracker.statements(file.statements, 0));
+    return typescript.factory.updateSourceFile(file, tracker.visitStatements(file.statements, 0));
   };
 }
 
@@ -60,34 +60,34 @@ class LineTracker {
    * Puts a line assignment before each statement.
    * @param fallbackLine the line to use for compiler-generated statements
    */
-  statements(statements: readonly ts.Statement[], fallbackLine: number): ts.Statement[] {
+  visitStatements(statements: readonly ts.Statement[], fallbackLine: number): ts.Statement[] {
     const { typescript, factory } = this;
     return statements.flatMap((statement) => {
       // "use strict" must stay first.
       if (typescript.isExpressionStatement(statement) && typescript.isStringLiteral(statement.expression))
         return [statement];
       const line = this.lineOf(statement) ?? fallbackLine;
-      return [factory.createExpressionStatement(this.setLine(line)), this.children(statement, line) as ts.Statement];
+      return [factory.createExpressionStatement(this.setLine(line)), this.visitChildren(statement, line) as ts.Statement];
     });
   }
 
-  private children(node: ts.Node, line: number): ts.Node {
+  private visitChildren(node: ts.Node, line: number): ts.Node {
     const { typescript, factory } = this;
-    if (typescript.isBlock(node)) return factory.updateBlock(node, this.statements(node.statements, line));
+    if (typescript.isBlock(node)) return factory.updateBlock(node, this.visitStatements(node.statements, line));
     if (typescript.isCaseClause(node))
-      return factory.updateCaseClause(node, node.expression, this.statements(node.statements, line));
+      return factory.updateCaseClause(node, node.expression, this.visitStatements(node.statements, line));
     if (typescript.isDefaultClause(node))
-      return factory.updateDefaultClause(node, this.statements(node.statements, line));
-    return typescript.visitEachChild(node, (child) => this.child(child, node, line), this.context);
+      return factory.updateDefaultClause(node, this.visitStatements(node.statements, line));
+    return typescript.visitEachChild(node, (child) => this.visitChild(child, node, line), this.context);
   }
 
-  private child(node: ts.Node, parent: ts.Node, line: number): ts.Node {
+  private visitChild(node: ts.Node, parent: ts.Node, line: number): ts.Node {
     const { typescript, factory } = this;
     if (typescript.isFunctionLike(parent) && "body" in parent && parent.body === node)
-      return this.body(node as ts.ConciseBody, this.lineOf(parent) ?? line);
+      return this.wrapBody(node as ts.ConciseBody, this.lineOf(parent) ?? line);
     if (typescript.isIfStatement(parent) && node !== parent.expression && !typescript.isBlock(node))
-      return factory.createBlock(this.statements([node as ts.Statement], line));
-    const visited = this.children(node, line);
+      return factory.createBlock(this.visitStatements([node as ts.Statement], line));
+    const visited = this.visitChildren(node, line);
     // A loop's condition runs again after its body.
     const isCondition = typescript.isForStatement(parent)
       ? node === parent.condition
@@ -98,7 +98,7 @@ class LineTracker {
   }
 
   /** Wraps a function's body as `{ let line; try { … } catch (error) { throw errors.add(error, line); } }`. */
-  private body(body: ts.ConciseBody, line: number): ts.Node {
+  private wrapBody(body: ts.ConciseBody, line: number): ts.Node {
     const { typescript, factory } = this;
     const statements = typescript.isBlock(body) ? body.statements : [factory.createReturnStatement(body)];
     if (this.redeclares(statements)) return body;
@@ -112,7 +112,7 @@ class LineTracker {
         factory.createVariableDeclarationList(declarations, typescript.NodeFlags.Let),
       ),
       factory.createTryStatement(
-        factory.createBlock(this.statements(statements, line)),
+        factory.createBlock(this.visitStatements(statements, line)),
         factory.createCatchClause("error", factory.createBlock([rethrow])),
         undefined,
       ),

@@ -62,7 +62,7 @@ interface ExportLocation {
 }
 
 function findDeclaration(files: Files, path: string, exportName: string): ExportLocation | null {
-  const { own: declaredNames, listed: reexports, modules: starModules } = exportsOf(files, path);
+  const { declaredNames, reexports, starModules } = exportsOf(files, path);
   if (declaredNames.has(exportName)) return { path, name: exportName };
   const reexport = reexports.get(exportName);
   if (reexport !== undefined) return findDeclaration(files, reexport.path, reexport.name);
@@ -74,9 +74,9 @@ function findDeclaration(files: Files, path: string, exportName: string): Export
 }
 
 interface Exports {
-  readonly own: ReadonlySet<string>;
-  readonly listed: ReadonlyMap<string, ExportLocation>;
-  readonly modules: readonly string[];
+  readonly declaredNames: ReadonlySet<string>;
+  readonly reexports: ReadonlyMap<string, ExportLocation>;
+  readonly starModules: readonly string[];
 }
 
 const exportsCache = new Map<string, Exports>();
@@ -93,9 +93,9 @@ function exportsOf(files: Files, path: string): Exports {
     parseSpecifiers(names).map(({ original, name }) => [name, { path: fileOf(module), name: original }] as const),
   );
   const exports = {
-    own: new Set([...text.matchAll(declarationPattern)].map(([, name = ""]) => name)),
-    listed: new Map(reexports),
-    modules: [...text.matchAll(starExportPattern)].map(([, module = ""]) => fileOf(module)),
+    declaredNames: new Set([...text.matchAll(declarationPattern)].map(([, name = ""]) => name)),
+    reexports: new Map(reexports),
+    starModules: [...text.matchAll(starExportPattern)].map(([, module = ""]) => fileOf(module)),
   };
   exportsCache.set(path, exports);
   return exports;

@@ -4,7 +4,7 @@
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { withCounters } from "../../lines/counters";
-import type { Counted } from "../../lines/counters";
+import type { InstrumentedCode } from "../../lines/counters";
 import { Hits } from "../../lines/hits";
 import type { CodeFile, Hit } from "../../lines/model";
 import { makeOrigins, withCallStack } from "./origins";
@@ -15,7 +15,7 @@ import type { Compiler } from "./types";
 export type Variables = readonly (readonly [name: string, value: string])[];
 
 /** The line hits (statements and conditions that ran) since the last `look`, and the answer's current variables. */
-export interface Seen {
+export interface ObjectObservation {
   readonly hits: readonly Hit[];
   /** The inspected object's fields, and the variables of the factory function that created it. */
   readonly own: Variables;
@@ -24,7 +24,7 @@ export interface Seen {
 }
 
 /** The line hits of one step of a node, and the final values of its local variables, keyed as `function: name`. */
-export interface SeenInStep {
+export interface StepObservation {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
   /** The variables that refer to the node's state, which `lookAtStep` receives as `hidden[0]`. */
@@ -41,7 +41,7 @@ export const observerSource = `const ${observerName} = (${makeObserver.toString(
   const __ran = ${observerName}.ran;`;
 
 /** Instruments an answer's source. Line numbers are preserved. */
-export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, namesOf: NameFinders): Counted {
+export function instrumentAnswer(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, namesOf: NameFinders): InstrumentedCode {
   const instrumented = withCounters(typescript, file, "0");
   const tree = typescript.createSourceFile("answer.ts", instrumented.code, typescript.ScriptTarget.ES2022, true);
   const variables = ({ statements }: Pick<ts.Block, "statements">): readonly string[] =>
@@ -52,7 +52,7 @@ export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "te
     at: body.getStart(tree) + 1,
     added: `${observerName}.enter(() => ${readersOf(variables(body))});`,
   }));
-  const scopes = scopesIn(typescript, tree, namesOf).map(({ at, owner, given: bindings, block }, number) => {
+  const scopes = scopesIn(typescript, tree, namesOf).map(({ at, owner, bindings, block }, number) => {
     const names = [...bindings, ...variables(block)];
     const call = `${observerName}.scope(${number}, ${JSON.stringify(owner)}, () => ${readersOf(names)});`;
     return { at, added: names.length === 0 ? "" : call };
@@ -73,12 +73,12 @@ interface NameFinders {
 const readersOf = (names: readonly string[]): string =>
   `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
 
-/** A block scope. `given` lists its function's parameters or its loop's variables. */
+/** A block scope. `bindings` lists its function's parameters or its loop's variables. */
 interface Scope {
   readonly at: number;
   /** The nearest function that has a name. */
   readonly owner: string;
-  readonly given: readonly string[];
+  readonly bindings: readonly string[];
   readonly block: Pick<ts.Block, "statements">;
 }
 
@@ -98,7 +98,7 @@ function scopesIn(typescript: Compiler, tree: ts.SourceFile, namesOf: NameFinder
       const bindings = bindingsOf(node.parent).flatMap((declaration) =>
         namesOf.pattern(declaration.name as ts.BindingName),
       );
-      scopes.push({ at: node.statements.pos, owner, given: bindings, block: node });
+      scopes.push({ at: node.statements.pos, owner, bindings, block: node });
     }
     typescript.forEachChild(node, (child) => visit(child, owner));
   };
@@ -148,7 +148,7 @@ function makeObserver(hits: Hits, format: (value: unknown) => string, origins: R
     top: (readers: Readers): void => void (topLevelReaders = readers),
     enter: (readers: () => Readers): void => void (firstEntered ??= readers),
     scope: (number: number, owner: string, readers: () => Readers): void => void scopes.set(number, [owner, readers]),
-    lookAtStep(hidden: readonly unknown[], probe?: Probe): SeenInStep {
+    lookAtStep(hidden: readonly unknown[], probe?: Probe): StepObservation {
       const locals = [...scopes.values()].flatMap(([owner, readers]) =>
         read(readers(), ...hidden).map(([name, value]) => [`${owner}: ${name}`, value] as const),
       );
@@ -160,7 +160,7 @@ function makeObserver(hits: Hits, format: (value: unknown) => string, origins: R
       return { hits: hits.take(), locals, stateNames, origins: origins.take(probe) };
     },
     /** The first `look` at an object directly follows its creation, so the first function entered is its factory. */
-    look(object: object): Seen {
+    look(object: object): ObjectObservation {
       if (!factoryReaders.has(object)) factoryReaders.set(object, firstEntered?.() ?? []);
       firstEntered = undefined;
       const fields = Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([name, field]): Readers =>

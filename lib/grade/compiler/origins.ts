@@ -51,7 +51,7 @@ export function makeOrigins() {
     ...counters,
     callers: [] as number[],
     texts: new Map<string, string>(),
-    found: {} as Origins,
+    origins: {} as Origins,
   });
   let tracking = newTracking();
   let isProbing = false;
@@ -60,10 +60,10 @@ export function makeOrigins() {
     for (const [field, fieldValue] of Object.entries(fields)) {
       const [key, text = ""] = [`${name}.${field}`, JSON.stringify(fieldValue) as string | undefined];
       const [oldText, items] = [tracking.texts.get(key), text.slice(1, -1)];
-      if (text !== oldText) tracking.found[key] = origin;
+      if (text !== oldText) tracking.origins[key] = origin;
       const isListChange = text !== oldText && oldText !== undefined && Array.isArray(fieldValue);
-      if (isListChange && !oldText.includes(items)) tracking.found[`${key}+`] ??= origin;
-      if (isListChange && oldText.startsWith(items, 1)) tracking.found[`${key}-`] ??= origin;
+      if (isListChange && !oldText.includes(items)) tracking.origins[`${key}+`] ??= origin;
+      if (isListChange && oldText.startsWith(items, 1)) tracking.origins[`${key}-`] ??= origin;
       tracking.texts.set(key, text);
       tracking.left -= text.length + 200;
     }
@@ -75,7 +75,7 @@ export function makeOrigins() {
     const origin = [tracking.site, tracking.callers.at(-1) ?? -1, -tracking.left] as const;
     try {
       const { effects, state, view } = tracking.probe();
-      while (tracking.effects < effects) tracking.found[`effect ${tracking.effects++}`] = origin;
+      while (tracking.effects < effects) tracking.origins[`effect ${tracking.effects++}`] = origin;
       compare("state", state, origin);
       compare("view", view, origin);
     } catch {
@@ -87,7 +87,7 @@ export function makeOrigins() {
   };
   return {
     ran(site: number): void {
-      if (recordChanges()) tracking.found["error"] = [(tracking.site = site), tracking.callers.at(-1) ?? -1];
+      if (recordChanges()) tracking.origins["error"] = [(tracking.site = site), tracking.callers.at(-1) ?? -1];
     },
     push: (): void => void (recordChanges() && tracking.callers.push(tracking.site)),
     pop(): void {
@@ -97,7 +97,7 @@ export function makeOrigins() {
     /** Returns the origins found since the last call. With a probe, the next step is tracked. */
     take(probe?: Probe): Origins {
       recordChanges();
-      const { found: origins } = tracking;
+      const { origins } = tracking;
       tracking = newTracking(probe);
       return origins;
     },

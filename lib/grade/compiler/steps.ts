@@ -40,26 +40,26 @@ class StepCountTransformer {
       return factory.createParenthesizedExpression(factory.createObjectLiteralExpression());
     }
     if (typescript.isIterationStatement(node, false)) bodies.add(node.statement);
-    const syncNode = this.isAsync(node) ? typescript.setOriginalNode(this.refusing(node), node) : node;
+    const syncNode = this.isAsync(node) ? typescript.setOriginalNode(this.stubAsyncFunction(node), node) : node;
     const { body } = syncNode as { readonly body?: ts.Node };
     if (body !== undefined && typescript.isFunctionLike(syncNode)) bodies.add(body);
     const visited = typescript.visitEachChild(syncNode, this.visit, this.context);
-    return isBody ? this.counted(visited as ts.ConciseBody | ts.Statement) : visited;
+    return isBody ? this.withCounter(visited as ts.ConciseBody | ts.Statement) : visited;
   };
 
-  private counted(body: ts.ConciseBody | ts.Statement): ts.Node {
+  private withCounter(body: ts.ConciseBody | ts.Statement): ts.Node {
     const { typescript, factory } = this;
     if (typescript.isExpression(body)) {
-      return factory.createParenthesizedExpression(factory.createComma(this.step(), body));
+      return factory.createParenthesizedExpression(factory.createComma(this.createStep(), body));
     }
-    const step = factory.createExpressionStatement(this.step());
+    const step = factory.createExpressionStatement(this.createStep());
     return typescript.isBlock(body)
       ? factory.updateBlock(body, [step, ...body.statements])
       : factory.createBlock([step, body]);
   }
 
   /** Creates the expression `--left < 0 && stop()`. */
-  private step(): ts.Expression {
+  private createStep(): ts.Expression {
     const { factory } = this;
     const decrement = factory.createPrefixDecrement(factory.createIdentifier(counterName));
     const stop = factory.createCallExpression(factory.createIdentifier(stopName), undefined, []);
@@ -73,7 +73,7 @@ class StepCountTransformer {
   }
 
   /** Replaces an async function's body by `new Promise()`, which throws an explanation in the sandbox. */
-  private refusing(node: FunctionNode): ts.Node {
+  private stubAsyncFunction(node: FunctionNode): ts.Node {
     const { typescript, factory } = this;
     const newPromise = factory.createNewExpression(factory.createIdentifier("Promise"), undefined, []);
     const body = factory.createBlock([factory.createReturnStatement(newPromise)]);

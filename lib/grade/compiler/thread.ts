@@ -8,7 +8,7 @@ import { Worker } from "node:worker_threads";
 import { bundleAnswer } from "./bundle";
 import type { BundleOptions, TypedFile, TypeFault } from "../check-answer";
 import { refused } from "./compile";
-import type { Bundled } from "./compile";
+import type { AnswerCompileResult } from "./compile";
 
 /** A request to the compiler thread. */
 export type CompilerQuestion =
@@ -31,9 +31,9 @@ let lastRequestId = 0;
 /** A pending request. */
 interface PendingRequest {
   readonly from: Worker;
-  readonly done: (reply: CompilerReply) => void;
+  readonly onReply: (reply: CompilerReply) => void;
   /** Resends the request to a new thread. */
-  readonly again: () => void;
+  readonly resend: () => void;
 }
 
 /** The pending requests, in the order in which the thread handles them. */
@@ -48,7 +48,7 @@ export function startCompiler(root: string): Worker | undefined {
     if (thread === newThread) thread = undefined;
     const [activeRequest, ...others] = [...pendingRequests].filter(([, { from }]) => from === newThread);
     if (activeRequest !== undefined) settle({ id: activeRequest[0], isLost: true });
-    for (const [id, { again: resend }] of others) {
+    for (const [id, { resend }] of others) {
       pendingRequests.delete(id);
       resend();
     }
@@ -65,7 +65,7 @@ function settle(reply: CompilerReply): void {
   const request = pendingRequests.get(reply.id);
   pendingRequests.delete(reply.id);
   if (pendingRequests.size === 0) thread?.unref();
-  request?.done(reply);
+  request?.onReply(reply);
 }
 
 /**
@@ -93,7 +93,7 @@ function askCompiler<Answer>(
       clearTimeout(timer);
       resolve(askCompiler(root, question, fallback, crashFallback));
     };
-    pendingRequests.set(lastRequestId, { from: worker, done: onReply, again: resend });
+    pendingRequests.set(lastRequestId, { from: worker, onReply, resend });
     worker.ref();
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
     worker.postMessage({ id: lastRequestId, question });
@@ -101,7 +101,7 @@ function askCompiler<Answer>(
 }
 
 /** Runs `bundleAnswer` in the compiler thread. */
-export function bundledInThread(options: BundleOptions): Promise<Bundled> {
+export function bundledInThread(options: BundleOptions): Promise<AnswerCompileResult> {
   const problem = `${options.name} could not be compiled: TypeScript did not finish, or needed too much memory. This is no verdict on the answer`;
   return askCompiler(
     options.root,

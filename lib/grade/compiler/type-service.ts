@@ -128,7 +128,7 @@ function hostOf(
 }
 
 /** A file's type errors. @param content overrides the file's contents */
-export function faultsBy(compiler: Compiler, root: string, path: string, content?: string): readonly TypeFault[] {
+export function findTypeErrors(compiler: Compiler, root: string, path: string, content?: string): readonly TypeFault[] {
   const { typescript, service, set } = serviceOf(root, compiler);
   set(path, content);
   const diagnostics = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];

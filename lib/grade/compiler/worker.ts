@@ -6,7 +6,7 @@ import { bundleAnswer, compilerOf } from "./bundle";
 import type { TypeFault } from "../check-answer";
 import type { Compiler } from "./compile";
 import type { CompilerQuestion } from "./thread";
-import { faultsBy } from "./type-service";
+import { findTypeErrors } from "./type-service";
 
 /** Loads the `typescript` package, which editors use, or tslab's compiler if that package is not installed. */
 function loadEditorCompiler(root: string): Compiler {
@@ -23,8 +23,8 @@ function loadEditorCompiler(root: string): Compiler {
  * @param content overrides the file's contents
  */
 function typeCheck(root: string, path: string, content?: string): readonly TypeFault[] {
-  const hasNoErrors = faultsBy(compilerOf(root), root, path, content).length === 0;
-  return hasNoErrors ? [] : faultsBy(loadEditorCompiler(root), root, path, content);
+  const hasNoErrors = findTypeErrors(compilerOf(root), root, path, content).length === 0;
+  return hasNoErrors ? [] : findTypeErrors(loadEditorCompiler(root), root, path, content);
 }
 
 async function handleRequest(question: CompilerQuestion): Promise<unknown> {

@@ -5,7 +5,7 @@
 import type { Data } from "../../model/data";
 import type { Run } from "../../sim";
 import type { GuestReply, GuestRequest } from "../realm/guest";
-import type { Place } from "../realm/place";
+import type { RealmChannel } from "../realm/place";
 import { withCleanUp } from "../../step/interrupt";
 
 /** One recorded call and its reply. */
@@ -22,7 +22,7 @@ export interface Call {
    * @param place the sandbox that holds the copy. Default: the sandbox of the original call
    * @throws AnswerError where there is no such copy
    */
-  readonly copy: (which: WhichCopy, place?: Place) => Copy;
+  readonly copy: (which: WhichCopy, place?: RealmChannel) => CallReplayer;
   /** Set for a handler called through `grading.attempt`. `after` is the call that produced its input state, if any. */
   attempt?: { readonly after: Call | undefined };
 }
@@ -34,7 +34,7 @@ export interface Call {
 export type WhichCopy = "judged" | "fresh" | "any";
 
 /** Replays a call in a copy of the answer, and returns the reply as JSON. `requestJson` overrides the request. */
-export type Copy = (call: Call, requestJson?: string) => string;
+export type CallReplayer = (call: Call, requestJson?: string) => string;
 
 /** The values that a check compared when it failed. */
 export interface Compared {
@@ -46,7 +46,7 @@ export interface Compared {
 
 const maxFirstCalls = 200;
 const maxLoggedCalls = 5000;
-export const recentMost = 12;
+export const maxRecentCalls = 12;
 const maxStoredCharacters = 2_000_000;
 
 /** The calls of one check. */
@@ -66,8 +66,8 @@ export class CallLog {
   readonly recent: Call[] = [];
   /** The call that created each object, by object id. */
   readonly created = new Map<number, Call>();
-  private isJudged = false;
-  private readonly leftBy = new WeakMap<object, Call>();
+  private hasAssertionPassed = false;
+  private readonly producerByState = new WeakMap<object, Call>();
 
   private get latest(): Call | undefined {
     return this.recent.at(-1);
@@ -75,25 +75,25 @@ export class CallLog {
 
   add(call: Call): void {
     if (this.first.length < maxFirstCalls) this.first.push(call);
-    if (this.recent.push(call) > recentMost) this.recent.shift();
+    if (this.recent.push(call) > maxRecentCalls) this.recent.shift();
     if (call.request.kind === "create" && call.objectId !== 0) this.created.set(call.objectId, call);
     this.run = undefined;
     if (this.calls === undefined) return;
-    if (this.isJudged) this.from = this.calls.length;
-    this.isJudged = false;
+    if (this.hasAssertionPassed) this.from = this.calls.length;
+    this.hasAssertionPassed = false;
     if (this.calls.push(call) > maxLoggedCalls) this.calls = undefined;
   }
 
   /** Records that an assertion has passed, so the next call belongs to the next assertion. */
   met(): void {
-    this.isJudged = true;
+    this.hasAssertionPassed = true;
   }
 
   /** Replaces the recorded calls by these, such as those of one generated input. */
   restart(calls: readonly Call[] = []): void {
     this.calls = [...calls];
     this.from = 0;
-    this.isJudged = false;
+    this.hasAssertionPassed = false;
   }
 
   /** Drops the log's large parts, to free memory for the other checks. */
@@ -113,11 +113,11 @@ export class CallLog {
    */
   attempted<Result>(state: Data, run: () => Result, stateOf: (result: Result) => Data): Result {
     const previousCall = this.latest;
-    const after = isObject(state) ? this.leftBy.get(state) : undefined;
+    const after = isObject(state) ? this.producerByState.get(state) : undefined;
     try {
       const result = run();
       const newState = stateOf(result);
-      if (this.latest !== undefined && isObject(newState)) this.leftBy.set(newState, this.latest);
+      if (this.latest !== undefined && isObject(newState)) this.producerByState.set(newState, this.latest);
       return result;
     } finally {
       if (this.latest !== undefined && this.latest !== previousCall) this.latest.attempt = { after };
@@ -133,7 +133,7 @@ let currentLog: CallLog | undefined;
 export const callLog = (): CallLog | undefined => currentLog;
 
 /** Runs a check whose calls go into `log`. */
-export function logged<Result>(log: CallLog, run: () => Result): Result {
+export function withCallLog<Result>(log: CallLog, run: () => Result): Result {
   currentLog = log;
   return withCleanUp(run, () => (currentLog = undefined));
 }

@@ -11,20 +11,20 @@ import type { FieldChange, Hit } from "../../lines/model";
 import type { NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import { AnswerError } from "../realm/answer";
-import { argumentsOf, CallLog, failingCalls, logged, recentMost, replyOf } from "./call-log";
-import type { Call, Copy } from "./call-log";
+import { argumentsOf, CallLog, failingCalls, withCallLog, maxRecentCalls, replyOf } from "./call-log";
+import type { Call, CallReplayer } from "./call-log";
 import { callWriter, codeText, effectsOf } from "./call-text";
 import type { Mark } from "./call-text";
 import { firstDifferent } from "./difference";
 import type { Outcome } from "../exercise";
-import { callsMost, markOf, sameReply } from "./failing-case";
+import { maxCaseCalls, markOf, sameReply } from "./failing-case";
 import type { JudgedAnswer } from "../realm/guest-answer";
 import { nodeStepsIn } from "../realm/system";
 import type { NodeStep } from "../realm/system";
 import { handleAgain } from "./printed";
 import type { Failure } from "../checks/run-checks";
-import type { Seen, SeenInStep, Variables } from "../compiler/observer";
-import { boundedStep, hitsMost, stepsMost } from "./stepped-case";
+import type { ObjectObservation, StepObservation, Variables } from "../compiler/observer";
+import { boundedStep, maxStepHits, maxCaseSteps } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
 import { allFrames } from "./story-lines";
 
@@ -39,7 +39,7 @@ export interface Copies {
 interface PlannedStep extends Omit<CaseStep, "hits"> {
   readonly calls: readonly Call[];
   /** The node steps, used instead of `calls` if the answer is a whole system. */
-  readonly ofNodes?: readonly NodeStep[];
+  readonly nodeSteps?: readonly NodeStep[];
 }
 
 /** The calls and steps to replay for a failing case. */
@@ -89,7 +89,7 @@ export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies):
   const replayRun = (run: Traced): void => {
     for (const [index, event] of run.trace.events.slice(0, Math.max(...storyEventIds) + 1).entries()) {
       const [step] = nodeStepsIn(() => handleAgain(run, event, states));
-      if (step && storyEventIds.has(index)) origins[index] = (step.seenIn(counted, true) as SeenInStep).origins;
+      if (step && storyEventIds.has(index)) origins[index] = (step.seenIn(counted, true) as StepObservation).origins;
     }
   };
   if (storyEventIds.size > 0)
@@ -124,13 +124,13 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
       ? callsPlan(calls, { at: calls.length - 1, text: "fails" }, outcome)
       : undefined;
   const dependencyPlan = (): Plan | undefined => {
-    const needed = failingCalls(log, stepsMost);
+    const needed = failingCalls(log, maxCaseSteps);
     if (needed.length === 0 || needed.some((call) => isProbe(call))) return undefined;
     const mark = markOf(needed, log);
-    return mark === undefined && needed.length > callsMost ? undefined : callsPlan(needed, mark, outcome);
+    return mark === undefined && needed.length > maxCaseCalls ? undefined : callsPlan(needed, mark, outcome);
   };
   const samplePlan = (calls: readonly Call[], before: readonly Call[] = []): Plan => {
-    const shownCalls = calls.filter((call) => !isProbe(call)).slice(0, recentMost);
+    const shownCalls = calls.filter((call) => !isProbe(call)).slice(0, maxRecentCalls);
     const setupCalls = before.filter(({ objectId }) => objectId !== 0);
     return { ...callsPlan(shownCalls, undefined, outcome), before: setupCalls, kind: "sample" };
   };
@@ -139,7 +139,7 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
     () => run && judged.inOneCheck!(() => runPlan(run.traced, storyEvents(outcome))),
     () => reportedCase && { ...callsPlan(reportedCase.calls, reportedCase.mark, outcome), kind: "retold" },
     dependencyPlan,
-    () => failurePlan(failingCalls({ calls: callsToFailure, from: callsToFailure.length - 1 }, callsMost)),
+    () => failurePlan(failingCalls({ calls: callsToFailure, from: callsToFailure.length - 1 }, maxCaseCalls)),
     () => failurePlan([failedCall!]),
     () => samplePlan(allCalls.slice(from), allCalls.slice(0, from)),
     () => samplePlan(recent),
@@ -188,8 +188,8 @@ function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected
 }
 
 function lastSteps(steps: readonly PlannedStep[]): Omit<Plan, "kind"> {
-  const before = steps.slice(0, -stepsMost).flatMap(({ calls }) => calls);
-  return { before, steps: steps.slice(-stepsMost), isPart: steps.length > stepsMost };
+  const before = steps.slice(0, -maxCaseSteps).flatMap(({ calls }) => calls);
+  return { before, steps: steps.slice(-maxCaseSteps), isPart: steps.length > maxCaseSteps };
 }
 
 /** Splits a `callAll` batch into single calls. Their replies are blanked, since later calls may have mutated them. */
@@ -212,7 +212,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
     const before = states.get(node) ?? null;
     const stepLog = new CallLog();
     const stepEvents = events.slice(event, playerSteps[index + 1]?.event);
-    const nodeSteps = logged(stepLog, () =>
+    const nodeSteps = withCallLog(stepLog, () =>
       nodeStepsIn(() => {
         for (const stepEvent of stepEvents) handleAgain(run, stepEvent, states);
       }),
@@ -223,7 +223,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
     const isFailure = first.kind === "violation" || first.kind === "fail";
     return {
       calls,
-      ofNodes: nodeSteps,
+      nodeSteps,
       event,
       node: isOneNode ? node : "",
       when: timeText(run.trace.time, first.at),
@@ -243,7 +243,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
       ...(isFailure ? { wrong: "" } : {}),
     };
   });
-  const from = steps.length <= stepsMost ? 0 : steps.length - stepsMost + storyEventIds.size;
+  const from = steps.length <= maxCaseSteps ? 0 : steps.length - maxCaseSteps + storyEventIds.size;
   if (storyEventIds.size === 0) return { ...lastSteps(steps), kind: "run" };
   return {
     kind: "run",
@@ -263,26 +263,26 @@ const maxEndlessCallSteps = 10_000;
 
 /** Replays a plan in the instrumented copy. @throws AnswerError if the copy behaves differently from the judged one */
 function replayPlan({ before, steps }: Plan, instrumented: JudgedAnswer): readonly CaseStep[] {
-  if (steps.some(({ ofNodes: nodeSteps = [] }) => nodeSteps.length > 0))
+  if (steps.some(({ nodeSteps = [] }) => nodeSteps.length > 0))
     return steps.map((step) => replayNodeSteps(step, instrumented));
   const first = before[0] ?? steps.find(({ calls }) => calls.length > 0)?.calls[0];
   if (first === undefined) return [];
   const replay = new Replay(first.copy("fresh", instrumented.place), first);
-  for (const call of before) replay.make(call, false);
+  for (const call of before) replay.replayCall(call, false);
   return steps.map(({ calls, ...step }) => {
-    const observations = calls.map((call) => replay.make(call, true)!);
+    const observations = calls.map((call) => replay.replayCall(call, true)!);
     const hits = new Map(observations.flatMap((observation) => observation.hits).map((hit) => [String(hit), hit]));
     const changes = [...step.changes, ...observations.flatMap((observation) => observation.changes)];
     // Omit a protocol object's variables, which hold only its configuration.
-    const ownVariables = calls[0]?.request.kind === "handle" ? [] : (observations[0]?.own ?? []);
+    const ownVariables = calls[0]?.request.kind === "handle" ? [] : (observations[0]?.ownVariables ?? []);
     const given = [...ownVariables.map(([name, value]) => `${name} = ${value}`), ...step.given];
     // The answer controls these values, so they are truncated before they leave its process.
     return boundedStep({ ...step, hits: [...hits.values()], changes, given }, Infinity);
   });
 }
 
-function replayNodeSteps({ ofNodes: nodeSteps = [], ...step }: PlannedStep, instrumented: JudgedAnswer): CaseStep {
-  const observations = nodeSteps.map((item) => item.seenIn(instrumented) as SeenInStep);
+function replayNodeSteps({ nodeSteps = [], ...step }: PlannedStep, instrumented: JudgedAnswer): CaseStep {
+  const observations = nodeSteps.map((item) => item.seenIn(instrumented) as StepObservation);
   const hits = new Map(observations.flatMap((item) => item.hits).map((hit) => [String(hit), hit]));
   const locals = observations.length === 1 ? observations[0]!.locals.map(([name, value]) => `${name} = ${value}`) : [];
   const printed = nodeSteps.flatMap((item) => item.printed);
@@ -302,55 +302,55 @@ interface ObservedCall {
   readonly hits: readonly Hit[];
   readonly changes: readonly FieldChange[];
   /** The object's variables before the call. */
-  readonly own: Variables;
+  readonly ownVariables: Variables;
 }
 
 /** Replays calls in the instrumented copy. */
 class Replay {
   constructor(
-    private readonly copy: Copy,
+    private readonly copy: CallReplayer,
     private readonly anyCall: Call,
   ) {
-    this.grant(maxReplaySteps);
+    this.setStepBudget(maxReplaySteps);
   }
 
   /** @throws AnswerError if the result differs from the recorded one */
-  make(recordedCall: Call, isShown: boolean): ObservedCall | undefined {
+  replayCall(recordedCall: Call, isShown: boolean): ObservedCall | undefined {
     // In a case that repeats its calls, the repeat's objects have negated ids (failing-case.ts).
     const call = { ...recordedCall, objectId: Math.abs(recordedCall.objectId) };
     const isNew = call.request.kind === "create";
-    const before = isShown || isNew ? this.look(isNew ? 0 : call.objectId) : undefined;
+    const before = isShown || isNew ? this.inspect(isNew ? 0 : call.objectId) : undefined;
     const reply = call.said === "" ? undefined : replyOf(call);
-    if (reply?.kind === "fault" && reply.fault === "out of time") this.makeEndless(call);
+    if (reply?.kind === "fault" && reply.fault === "out of time") this.replayEndlessCall(call);
     else {
       const replyJson = this.copy(call);
       if (reply && replyJson !== call.said && !sameReply(call, { said: replyJson }))
         throw new AnswerError("threw", "another result");
     }
     if (before === undefined) return undefined;
-    const after = this.look(call.objectId);
+    const after = this.inspect(call.objectId);
     const changes = [...changedVariables(before.own, after.own), ...changedVariables(before.shared, after.shared)];
-    return { hits: after.hits.slice(0, hitsMost), changes, own: before.own };
+    return { hits: after.hits.slice(0, maxStepHits), changes, ownVariables: before.own };
   }
 
-  private makeEndless(call: Call): void {
-    this.grant(maxEndlessCallSteps + call.asked.length);
+  private replayEndlessCall(call: Call): void {
+    this.setStepBudget(maxEndlessCallSteps + call.asked.length);
     try {
       this.copy(call);
     } catch {
-      return this.grant(maxReplaySteps);
+      return this.setStepBudget(maxReplaySteps);
     }
     throw new AnswerError("threw", "this call ends: others had used up the steps");
   }
 
-  private grant(steps: number): void {
+  private setStepBudget(steps: number): void {
     this.copy(this.anyCall, JSON.stringify({ kind: "grant", objectId: 0, name: "", steps }));
   }
 
-  private look(objectId: number): Seen {
+  private inspect(objectId: number): ObjectObservation {
     const reply = replyOf({ said: this.copy(this.anyCall, JSON.stringify({ kind: "look", objectId, name: "" })) });
     if (reply.kind !== "value") throw new AnswerError("threw", "the answer cannot be looked at");
-    const observation = reply.value as Seen;
+    const observation = reply.value as ObjectObservation;
     return objectId === 0 ? { ...observation, own: [] } : observation;
   }
 }

@@ -2,7 +2,7 @@
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
 import { evidenceLines } from "../../labs/story/text";
 import { counted } from "../../text/plural";
-import { isStopped, stageResults, standing, startedFromText } from "../stages";
+import { isStopped, stageResults, scoreSummary, startedFromText } from "../stages";
 import { measureHistories, measureText } from "./measures";
 
 export { evidenceLines };
@@ -37,11 +37,11 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   const { id, title, checks, problems, typeErrors, printed, difference } = result;
   const settings = withDefaults(options, `distlab check ${id} --full`);
   const { emphasis } = settings;
-  const heading = `${emphasis.strong(title)}  ${standing(result)}  ${emphasis.quiet(id)}`;
+  const heading = `${emphasis.strong(title)}  ${scoreSummary(result)}  ${emphasis.quiet(id)}`;
   const lines = [heading, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
   lines.push(...startedFromText(result).map((line) => `  ${line}`));
   // Skip checks that did not run because of a problem listed above.
-  const failures = tellingFailures(checks).filter(({ message }) => !problems.includes(message));
+  const failures = failuresToExplain(checks).filter(({ message }) => !problems.includes(message));
   // A lab's storyboard (the key steps of its failing run) goes first, so that it is visible without scrolling.
   const leadingFailure = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
   if (leadingFailure) lines.push(...failureLines(leadingFailure, settings), "");
@@ -88,7 +88,7 @@ const maxRunEventsAfterCase = 12;
  * Selects the failures to show in full: the first, since checks go from simple to hard, and the first with a short
  * drawn run.
  */
-export function tellingFailures(checks: readonly CheckResult[]): readonly CheckResult[] {
+export function failuresToExplain(checks: readonly CheckResult[]): readonly CheckResult[] {
   const failures = checks.filter(({ passed }) => !passed);
   // An exception fails every check of a lab's stage, and is reported once.
   const errorFailure = failures.find(({ evidence }) => evidence?.kind === "error");
@@ -194,7 +194,7 @@ export function expectation({ message, expected, happened }: CheckResult): reado
 function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Settings): readonly string[] {
   const lines = [
     `  ${title}`,
-    ...(run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : shortened(run.lines, seeAll)),
+    ...(run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll)),
   ];
   const printed = printedLines(run).map((line) => `  ${line}`);
   if (printed.length > 0) lines.push("", ...(full ? printed : cutInTheMiddle(printed, seeAll)));
@@ -225,7 +225,7 @@ const maxLineLength = 320;
 const maxCycleLength = 8;
 
 /** The numbered lines of a run. Cycles that differ only in their times are collapsed into a count. */
-export function shortened(lines: readonly string[], seeAll = ""): readonly string[] {
+export function condenseRunLines(lines: readonly string[], seeAll = ""): readonly string[] {
   const linesWithoutTimes = lines.map((line) => line.replaceAll(/^\s*\d+\.\d+|[\d.,]+ ms\b/g, "").trim());
   const numberedLines = numberLines(lines).map((line) =>
     line.length > maxLineLength ? `${line.slice(0, maxLineLength - 1)}…` : line,

@@ -8,13 +8,13 @@ import { argumentsOf, failingCalls, replyOf } from "./call-log";
 import type { Call, CallLog, Compared, WhichCopy } from "./call-log";
 import { callLines, codeText } from "./call-text";
 import type { Mark } from "./call-text";
-import { simulated } from "../checks/kinds";
+import { toFailingSimulation } from "../checks/kinds";
 import { firstDifferent, isRecord, sameResult } from "./difference";
 import type { Outcome } from "../exercise";
 import { statesNote } from "./run-ending";
 
 /** The most calls that a case shows. A longer case cannot be followed by hand. */
-export const callsMost = 50;
+export const maxCaseCalls = 50;
 
 export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
 
@@ -25,7 +25,7 @@ const hiddenStateHint =
   "Which of your variables still has its value when the next call begins? Servers share no memory, and a restart clears it.";
 
 /** Hidden state between an answer's calls: allowed, detected although forbidden, or not detected. */
-export type Memory = "allowed" | "seen" | "not seen";
+export type HiddenStateStatus = "allowed" | "seen" | "not seen";
 
 /** An outcome with the recorded calls from which its `calls` text was generated, unless the check wrote that text. */
 export interface CaseOutcome extends Outcome {
@@ -33,7 +33,7 @@ export interface CaseOutcome extends Outcome {
 }
 
 /** Adds the calls that led to the failure to the outcome of an `example` check. */
-export function withCase(outcome: Outcome, log: CallLog, hiddenState: Memory): CaseOutcome {
+export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStateStatus): CaseOutcome {
   const isStateless = hiddenState !== "allowed";
   // If the answer may have hidden state, replaying in the judged copy could change the verdicts of later checks.
   const copyKind = hiddenState === "not seen" ? "any" : "fresh";
@@ -41,13 +41,13 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: Memory): C
   if (outcome.calls !== undefined)
     return dependsOnEarlierCalls(log) ? { ...outcome, note: orderDependenceNote } : outcome;
   if (log.run !== undefined)
-    return { ...statesNote(log.run, log.run.states), ...outcome, run: simulated(log.run, outcome.message) };
-  const allCalls = failingCalls(log, callsMost);
+    return { ...statesNote(log.run, log.run.states), ...outcome, run: toFailingSimulation(log.run, outcome.message) };
+  const allCalls = failingCalls(log, maxCaseCalls);
   if (allCalls.length === 0 || !allCalls.every((call) => canBeFollowed(call))) return withFailingCall(outcome, log);
   const mark = markOf(allCalls, log);
   const calls = allCalls.slice(0, mark === undefined ? undefined : mark.at + 1);
   const formattedCase = formatCase(calls, mark);
-  if (formattedCase.calls.length > 4 * callsMost) return withFailingCall(outcome, log);
+  if (formattedCase.calls.length > 4 * maxCaseCalls) return withFailingCall(outcome, log);
   const replayed = replayCalls(calls, copyKind);
   if (replayed === undefined && hiddenState === "seen") return { ...outcome, ...formattedCase, note: memoryNote };
   if (replayed !== undefined && firstChangedIndex(calls, replayed) !== undefined) {
@@ -83,7 +83,7 @@ const formatCase = (calls: readonly Call[], mark: Mark | undefined): FormattedCa
  * (`$defined`), since that function may have state of its own.
  */
 function dependsOnEarlierCalls(log: CallLog): boolean {
-  const calls = failingCalls(log, 4 * callsMost);
+  const calls = failingCalls(log, 4 * maxCaseCalls);
   if (calls.length === 0 || calls.some(({ asked }) => asked.includes('"$defined"'))) return false;
   const replayed = replayCalls(calls, "fresh");
   return replayed !== undefined && firstChangedIndex(calls, replayed) !== undefined;
@@ -93,7 +93,7 @@ function dependsOnEarlierCalls(log: CallLog): boolean {
 export function withStoppedCall(outcome: Outcome, log: CallLog): Outcome {
   const last = log.calls?.at(-1);
   if (last === undefined || replyOf(last).kind !== "fault" || outcome.calls !== undefined) return outcome;
-  const needed = failingCalls({ calls: log.calls, from: log.calls!.length - 1 }, callsMost);
+  const needed = failingCalls({ calls: log.calls, from: log.calls!.length - 1 }, maxCaseCalls);
   const calls = needed.length > 0 && needed.every((call) => canBeFollowed(call)) ? needed : [last];
   const lines = callLines(calls, { at: calls.length - 1, text: "stopped here" });
   return { ...outcome, calls: lines.filter((line) => line.trim() !== "") };
@@ -240,7 +240,7 @@ function withPlainNames(outcome: CaseOutcome, calls: readonly Call[], copyKind: 
 const maxSequences = 12;
 
 /** The feedback for an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
-export function remembering({ first }: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
+export function detectHiddenState({ first }: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
   const sequences = sequencesOf(first);
   const stride = Math.ceil(sequences.length / maxSequences);
   // Replay backwards and twice, so that each call has different predecessors than it had in the check.
@@ -265,7 +265,7 @@ function sequencesOf(calls: readonly Call[]): readonly (readonly Call[])[] {
     const key = call.objectId === 0 ? call : call.objectId;
     if (call.objectId === 0 || call.request.kind === "create") sequences.set(key, []);
     const sequence = sequences.get(key);
-    if (sequence !== undefined && sequence.length < callsMost) sequence.push(call);
+    if (sequence !== undefined && sequence.length < maxCaseCalls) sequence.push(call);
   }
   return [...sequences.values()];
 }
@@ -273,7 +273,7 @@ function sequencesOf(calls: readonly Call[]): readonly (readonly Call[])[] {
 /** Demonstrates hidden state: runs a sequence twice in a fresh copy, with other calls between if they are needed. */
 function findDifferingRepeat(sequence: readonly Call[], allCalls: readonly Call[]): FormattedCase | undefined {
   const others = sequencesOf(allCalls.slice(0, 200)).filter((other) => !sequence.includes(other[0]!));
-  for (const between of [[], ...others.slice(0, maxSequences), others.flat().slice(0, callsMost / 2)]) {
+  for (const between of [[], ...others.slice(0, maxSequences), others.flat().slice(0, maxCaseCalls / 2)]) {
     const replayed = replayCalls([...sequence, ...between, ...sequence], "fresh");
     if (replayed === undefined) return undefined;
     const repeatStart = sequence.length + between.length;
@@ -295,7 +295,7 @@ function findInterferingCalls(
   allCalls: readonly Call[],
 ): FormattedCase | undefined {
   const others = sequencesOf(allCalls.slice(0, 200)).filter((other) => !sequence.includes(other[0]!));
-  for (const before of [...others.slice(0, maxSequences), others.flat().slice(0, callsMost / 2)]) {
+  for (const before of [...others.slice(0, maxSequences), others.flat().slice(0, maxCaseCalls / 2)]) {
     const replayed = replayCalls([...before, ...sequence], "fresh");
     if (replayed === undefined) return undefined;
     const changedIndex = firstChangedIndex(isolatedCalls, replayed.slice(before.length));

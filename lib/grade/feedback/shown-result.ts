@@ -1,6 +1,6 @@
 /** Converts an exercise's result into notebook outputs for `check`: the text, then a drawing of the failing run. */
 import type { MimeBundle } from "../../draw/drawing";
-import { explainResult, tellingFailures } from "./explain";
+import { explainResult, failuresToExplain } from "./explain";
 import type { ExerciseResult } from "../result";
 
 /** Tags an output as a check's result. It depends on the reader's answer, so comparisons of chapter outputs skip it. */
@@ -13,7 +13,7 @@ export function resultBundles(result: ExerciseResult): readonly MimeBundle[] {
   const { id, score, maxScore, checks } = result;
   const checkTag = { [checkMimeType]: { id, score, maxScore, ...(result.isQuick && { isQuick: true }) } };
   const text = explainResult(result, { diagram: false, seeAll: "the player below" });
-  const runBundle = tellingFailures(checks).find(({ run: failingRun }) => failingRun?.bundle !== undefined)?.run
+  const runBundle = failuresToExplain(checks).find(({ run: failingRun }) => failingRun?.bundle !== undefined)?.run
     ?.bundle;
   const textBundle = {
     ...checkTag,

@@ -40,8 +40,8 @@ export interface SteppedCase extends CaseSteps {
   readonly file: CodeFile;
 }
 
-export const stepsMost = 200;
-export const hitsMost = 1000;
+export const maxCaseSteps = 200;
+export const maxStepHits = 1000;
 const maxLines = 16;
 const maxLocals = 60;
 const maxTextLength = 1000;
@@ -65,7 +65,7 @@ const isIndex = (value: unknown, length: number): value is number =>
  */
 export function steppedCase(reportedCase: unknown, file: CodeFile): SteppedCase | undefined {
   const { kind: reportedKind, steps: reportedSteps, opening, isPart } = (reportedCase ?? {}) as Unvalidated<CaseSteps>;
-  const steps = boundedList(reportedSteps, stepsMost).map((step) => boundedStep(step ?? {}, file.sites.length));
+  const steps = boundedList(reportedSteps, maxCaseSteps).map((step) => boundedStep(step ?? {}, file.sites.length));
   const kind = kinds.find((candidate) => candidate === reportedKind);
   if (kind === undefined) return undefined;
   if (!isIndex(opening, steps.length) || steps.every(({ hits }) => hits.length === 0)) return undefined;
@@ -74,7 +74,7 @@ export function steppedCase(reportedCase: unknown, file: CodeFile): SteppedCase 
 
 /** Validates and truncates one step. @param siteCount the number of counter sites in the answer's file */
 export function boundedStep(step: Unvalidated<CaseStep>, siteCount: number): CaseStep {
-  const hits = boundedList(step.hits, hitsMost).flatMap((hit): Hit[] => {
+  const hits = boundedList(step.hits, maxStepHits).flatMap((hit): Hit[] => {
     const [, site, outcome] = boundedList(hit, 3);
     if (!isIndex(site, siteCount)) return [];
     return [outcome === 0 || outcome === 1 ? [0, site, outcome] : [0, site]];

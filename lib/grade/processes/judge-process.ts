@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { tookMemory } from "./messages";
-import type { Told } from "./messages";
+import type { JudgeMessage } from "./messages";
 
 /** The memory used besides the answer: Node, the library, and uncollected garbage. */
 const overheadMb = 256;
@@ -15,11 +15,11 @@ const memoryPollMs = 50;
 const killSelf = (): void => void process.kill(process.pid, "SIGKILL");
 
 function serve(memoryMbMax: number): void {
-  const send = (message: Told, onSent?: () => void): void => void process.send!(message, undefined, undefined, onSent);
+  const send = (message: JudgeMessage, onSent?: () => void): void => void process.send!(message, undefined, undefined, onSent);
   const resourceLimits = { maxOldGenerationSizeMb: memoryMbMax };
   const worker = new Worker(join(__dirname, "worker.js"), { resourceLimits, stdout: true, stderr: true });
   let memoryTimer: ReturnType<typeof setInterval> | undefined;
-  const exitWith = (message: Told): void => {
+  const exitWith = (message: JudgeMessage): void => {
     clearInterval(memoryTimer);
     send(message);
     send({ kind: "done" }, killSelf);
@@ -34,7 +34,7 @@ function serve(memoryMbMax: number): void {
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
     worker.postMessage(task);
   });
-  worker.on("message", (message: Told) => {
+  worker.on("message", (message: JudgeMessage) => {
     if (message.kind === "done") clearInterval(memoryTimer);
     send(message);
   });

@@ -13,9 +13,9 @@ import { TakesTooLong, withTimeLimit, realmAnswer } from "../realm/realm";
 import { runChecks } from "../checks/run-checks";
 import type { Failure } from "../checks/run-checks";
 import { upToStage } from "../score";
-import type { Judgement, Told } from "./messages";
+import type { JudgeScriptOptions, JudgeMessage } from "./messages";
 
-export type { Judgement, Told } from "./messages";
+export type { JudgeScriptOptions, JudgeMessage } from "./messages";
 
 /** The sandbox that loads an answer, and its time limit. */
 export interface Confinement {
@@ -28,8 +28,8 @@ const realmConfinement: Confinement = { load: realmAnswer, withTimeLimit };
 /** Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. */
 export function judgeScript(
   exercise: Exercise,
-  judgement: Judgement,
-  report: (message: Told) => void,
+  judgement: JudgeScriptOptions,
+  report: (message: JudgeMessage) => void,
   confinement: Confinement = realmConfinement,
 ): void {
   const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax, isQuick, stage, seed, kept } = judgement;
@@ -80,8 +80,8 @@ export function judgeScript(
 function reportCases(
   failures: readonly Failure[],
   copies: Copies,
-  { onlyStoryboards = false }: Judgement,
-  report: (message: Told) => void,
+  { onlyStoryboards = false }: JudgeScriptOptions,
+  report: (message: JudgeMessage) => void,
 ): void {
   for (const failure of failures) {
     const steps = onlyStoryboards ? undefined : caseSteps(failure, copies);

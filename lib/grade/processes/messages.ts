@@ -13,7 +13,7 @@ export interface ChecksModule {
 }
 
 /** Options for checking an exercise with stages. Other exercises ignore them. */
-export interface StagedHow {
+export interface StageCheckOptions {
   /** Whether to run the quick check, with fewer runs. Default: the thorough check, which awards the points. */
   readonly isQuick?: boolean | undefined;
   /** The number of the last stage to check. Default: all stages. */
@@ -25,14 +25,14 @@ export interface StagedHow {
 }
 
 /** Progress reporting and cancellation of a check. */
-export interface Watching {
+export interface CheckProgressOptions {
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
   /** Cancels the check. The results up to that point are still returned. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** A compiled answer and the options for judging it. */
-export interface Judgement extends StagedHow {
+export interface JudgeScriptOptions extends StageCheckOptions {
   /** The compiled answer, from `bundleAnswer`. */
   readonly script: string;
   /** The answer compiled with coverage counters, if feedback should show which lines ran. */
@@ -50,7 +50,7 @@ export interface Judgement extends StagedHow {
 }
 
 /** A message from the judge. */
-export type Told =
+export type JudgeMessage =
   | { readonly kind: "result"; readonly result: CheckResult }
   | { readonly kind: "progress"; readonly progress: CheckProgress }
   | { readonly kind: "problem"; readonly problem: string }
@@ -66,7 +66,7 @@ export type Told =
 /** A request to the judge. */
 export interface Task {
   readonly checks: ChecksModule;
-  readonly judgement: Judgement;
+  readonly judgement: JudgeScriptOptions;
 }
 
 /** The time and memory limits for judging one answer. */
@@ -76,25 +76,25 @@ export interface JudgeLimits {
 }
 
 /** The judge's reports on one answer, accumulated. */
-export interface Found {
+export interface JudgeReport {
   readonly results: CheckResult[];
   readonly problems: string[];
   readonly printed: string[];
   /** A message for each exceeded time or memory limit. */
   readonly unfinished: string[];
   /** `problems` and `unfinished` as they were when the last verdict arrived, so later errors cannot affect scores. */
-  judged?: Pick<Found, "problems" | "unfinished">;
+  judged?: Pick<JudgeReport, "problems" | "unfinished">;
   /** The failing cases, by check name. */
   cases?: ReadonlyMap<string, unknown>;
 }
 
-export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
+export const emptyJudgeReport = (): JudgeReport => ({ results: [], problems: [], printed: [], unfinished: [] });
 
 /** Adds a message from the judge to `report`. */
-export function note(
-  report: Found,
-  message: Exclude<Told, { readonly kind: "done" }>,
-  { onProgress }: Watching = {},
+export function recordJudgeMessage(
+  report: JudgeReport,
+  message: Exclude<JudgeMessage, { readonly kind: "done" }>,
+  { onProgress }: CheckProgressOptions = {},
 ): void {
   if (message.kind === "progress") onProgress?.(message.progress);
   else if (message.kind === "result") report.results.push(message.result);
@@ -106,7 +106,7 @@ export function note(
   else report.printed.push(...message.lines);
 }
 
-export const wasStopped = "the check was stopped before its end";
+export const checkStoppedMessage = "the check was stopped before its end";
 
 export const tookLonger = (milliseconds: number): string =>
   `took longer than ${milliseconds < 1000 ? `${milliseconds} ms` : `${Math.round(milliseconds / 100) / 10} s`}`;

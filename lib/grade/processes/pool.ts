@@ -6,16 +6,16 @@ import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
-import { note, nothingYet, saysOutOfMemory, tookLonger, tookMemory, wasStopped } from "./messages";
-import type { Found, JudgeLimits, Task, Told, Watching } from "./messages";
+import { recordJudgeMessage, emptyJudgeReport, saysOutOfMemory, tookLonger, tookMemory, checkStoppedMessage } from "./messages";
+import type { JudgeReport, JudgeLimits, Task, JudgeMessage, CheckProgressOptions } from "./messages";
 
 /** A process that judges one answer after the other. */
 interface JudgeProcess {
   /** The pool key: the process's memory limit and script path. */
-  readonly kind: string;
+  readonly poolKey: string;
   readonly child: ChildProcess;
   /** Returns the end of the process's standard error. */
-  readonly lastWords: () => string;
+  readonly stderrTail: () => string;
 }
 
 const poolKeyOf = (root: string, memoryMbMax: number): string =>
@@ -24,16 +24,16 @@ const poolKeyOf = (root: string, memoryMbMax: number): string =>
 /** Starts a judge process early, so that it loads the library while the caller prepares the task. */
 export function prepareJudge(root: string, memoryMbMax: number): void {
   const poolKey = poolKeyOf(root, memoryMbMax);
-  if (!idleJudges.some(({ judge }) => judge.kind === poolKey)) releaseToPool(spawnJudge(poolKey));
+  if (!idleJudges.some(({ judge }) => judge.poolKey === poolKey)) releaseToPool(spawnJudge(poolKey));
 }
 
 /** Judges an answer in a process of its own. @param root the course's folder, with the built library */
-export function judgedApart(task: Task, limits: JudgeLimits, root: string, options: Watching = {}): Promise<Found> {
+export function judgeInChildProcess(task: Task, limits: JudgeLimits, root: string, options: CheckProgressOptions = {}): Promise<JudgeReport> {
   const { timeMsMax, memoryMbMax } = limits;
   const poolKey = poolKeyOf(root, memoryMbMax);
   const judge = takeIdle(poolKey) ?? spawnJudge(poolKey);
   const { child } = judge;
-  const report = nothingYet();
+  const report = emptyJudgeReport();
   return new Promise((resolve) => {
     let settled = false;
     const settle = (isReusable: boolean): void => {
@@ -51,15 +51,15 @@ export function judgedApart(task: Task, limits: JudgeLimits, root: string, optio
       settle(false);
     };
     const stop = (): void => {
-      report.problems.push(wasStopped);
+      report.problems.push(checkStoppedMessage);
       settle(false);
     };
     options.signal?.addEventListener("abort", stop);
     // The child is unref'd, so only this timer keeps the parent alive until there is a result.
     const timer = setTimeout(() => endUnfinished(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
-    child.on("message", (message: Told) => {
+    child.on("message", (message: JudgeMessage) => {
       if (message.kind === "done") settle(true);
-      else note(report, message, options);
+      else recordJudgeMessage(report, message, options);
     });
     child.on("error", (error) => {
       report.problems.push(`the answer could not be checked: ${error.message}`);
@@ -67,7 +67,7 @@ export function judgedApart(task: Task, limits: JudgeLimits, root: string, optio
     });
     // Unlike "exit", "close" fires after the child's standard error has been read.
     child.on("close", (code, signal) => {
-      const stderrText = judge.lastWords();
+      const stderrText = judge.stderrTail();
       if (saysOutOfMemory(stderrText)) return endUnfinished(`the answer ${tookMemory(memoryMbMax)}`);
       endUnfinished(`the process that checked the answer ended (${signal ?? `exit code ${code}`})`);
     });
@@ -80,7 +80,7 @@ export function judgedApart(task: Task, limits: JudgeLimits, root: string, optio
 interface IdleJudge {
   readonly judge: JudgeProcess;
   readonly timer: ReturnType<typeof setTimeout>;
-  readonly forget: () => void;
+  readonly evict: () => void;
 }
 
 const idleJudges: IdleJudge[] = [];
@@ -102,7 +102,7 @@ function spawnJudge(poolKey: string): JudgeProcess {
   stderr.unref();
   child.unref();
   child.channel?.unref();
-  return { kind: poolKey, child, lastWords: () => stderrText };
+  return { poolKey, child, stderrTail: () => stderrText };
 }
 
 /** Kills a judge. SIGKILL works on every system, whatever the process is doing. */
@@ -113,7 +113,7 @@ function killJudge(child: ChildProcess): void {
 
 function takeIdle(poolKey: string): JudgeProcess | undefined {
   // A process that has just exited may still be listed.
-  const index = idleJudges.findIndex(({ judge }) => judge.kind === poolKey && judge.child.connected);
+  const index = idleJudges.findIndex(({ judge }) => judge.poolKey === poolKey && judge.child.connected);
   if (index === -1) return undefined;
   const [{ judge, timer }] = idleJudges.splice(index, 1) as [IdleJudge];
   clearTimeout(timer);
@@ -137,6 +137,6 @@ function releaseToPool(judge: JudgeProcess): void {
   child.on("close", evict);
   const timer = setTimeout(evict, idleTimeoutMs);
   timer.unref();
-  idleJudges.push({ judge, timer, forget: evict });
-  if (idleJudges.length > maxIdleJudges) idleJudges[0]!.forget();
+  idleJudges.push({ judge, timer, evict });
+  if (idleJudges.length > maxIdleJudges) idleJudges[0]!.evict();
 }

@@ -2,8 +2,8 @@
  * Gives an answer in a notebook cell the same globals as a sandboxed one. While a check runs, clocks, timers and random
  * sources are wrapped: they throw for the answer, and work normally for all other code.
  */
-import { reasons, timerFunctions, unsteadyFunctions, watchFormats } from "./clocks";
-import type { Unsteady } from "./clocks";
+import { reasons, timerFunctions, nondeterministicFunctions, watchFormats } from "./clocks";
+import type { NondeterministicFunction } from "./clocks";
 import type { Guest } from "./guest";
 import { withCleanUp } from "../../step/interrupt";
 
@@ -22,7 +22,7 @@ const forbiddenHostApis: readonly (readonly [owner: string, names: readonly stri
   ["crypto", ["getRandomValues", "randomUUID"], "chance"],
 ];
 
-function forbiddenHostFunctions(): readonly Unsteady[] {
+function forbiddenHostFunctions(): readonly NondeterministicFunction[] {
   const globals = globalThis as unknown as Owner;
   return forbiddenHostApis.flatMap(([ownerName, names, why]) => {
     const owner = (ownerName === "" ? globals : globals[ownerName]) as object | undefined;
@@ -32,12 +32,12 @@ function forbiddenHostFunctions(): readonly Unsteady[] {
 }
 
 /** Runs `run` with the globals wrapped. @param active its `guest` is set only while the answer's own code runs */
-export function lentTo<Result>(active: ActiveGuest, run: () => Result): Result {
+export function withAnswerGlobals<Result>(active: ActiveGuest, run: () => Result): Result {
   const throwIfInAnswer = (apiName: string, reason: keyof typeof reasons): void => {
     if (active.guest !== undefined) throw new TypeError(`${apiName} is not available in an answer: ${reasons[reason]}`);
   };
   const undoFunctions = [
-    ...[...unsteadyFunctions(), ...forbiddenHostFunctions()].map(({ owner, name, what, why }) =>
+    ...[...nondeterministicFunctions(), ...forbiddenHostFunctions()].map(({ owner, name, what, why }) =>
       patchMethod(owner as Owner, name, (original) => intercept(original, () => throwIfInAnswer(what, why))),
     ),
     watchFormats((what) => throwIfInAnswer(what, "time")),

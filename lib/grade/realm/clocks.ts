@@ -16,7 +16,7 @@ export const reasons = {
 export const timerFunctions = ["setTimeout", "setInterval", "clearTimeout", "clearInterval"];
 
 /** A nondeterministic built-in function. */
-export interface Unsteady {
+export interface NondeterministicFunction {
   readonly owner: object;
   readonly name: string;
   /** The function's name in error messages. */
@@ -28,8 +28,8 @@ export interface Unsteady {
  * The nondeterministic functions that every realm has. `Date` itself is not among them: `new Date(0)` does not read the
  * clock.
  */
-export function unsteadyFunctions(): Unsteady[] {
-  const functions: Unsteady[] = [
+export function nondeterministicFunctions(): NondeterministicFunction[] {
+  const functions: NondeterministicFunction[] = [
     { owner: Math, name: "random", what: "Math.random", why: "chance" },
     { owner: Date, name: "now", what: "Date.now", why: "time" },
   ];

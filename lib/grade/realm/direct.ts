@@ -5,11 +5,11 @@
  */
 import { AnswerError } from "./answer";
 import type { Program } from "../compiler/compile";
-import { guestHere } from "./guest";
+import { createLocalGuest } from "./guest";
 import type { Guest } from "./guest";
 import { guestAnswer } from "./guest-answer";
-import type { JudgedAnswer, Place } from "./guest-answer";
-import { lentTo } from "./cell-globals";
+import type { JudgedAnswer, RealmChannel } from "./guest-answer";
+import { withAnswerGlobals } from "./cell-globals";
 
 /** How often an answer may be called before it counts as non-terminating. */
 const defaultMaxCalls = 5_000_000;
@@ -33,7 +33,7 @@ export function compiledAnswer(program: Program, steps?: number): JudgedAnswer {
 
 function withGuardedGlobals(answer: JudgedAnswer): JudgedAnswer {
   const { inOneCheck } = answer;
-  return { ...answer, inOneCheck: (run) => lentTo(active, () => inOneCheck!(run)) };
+  return { ...answer, inOneCheck: (run) => withAnswerGlobals(active, () => inOneCheck!(run)) };
 }
 
 /** The guest that is handling a request, if any: while it is set, the running code is the answer's. */
@@ -51,23 +51,23 @@ function uncountedProgram(implementation: object): Program {
   };
 }
 
-class LocalRealm implements Place {
-  private readonly codes: unknown[] = [];
+class LocalRealm implements RealmChannel {
+  private readonly codeArguments: unknown[] = [];
   private readonly guest: Guest;
   private calls = 0;
 
   constructor(
     program: Program,
-    private readonly callsMax: number,
+    private readonly maxCalls: number,
   ) {
-    this.guest = guestHere(program, this.codes);
+    this.guest = createLocalGuest(program, this.codeArguments);
   }
 
   send(request: string): string {
     // Requests for a node's step start with "[". The lab's judge limits those, so they are not counted here.
     if (!request.startsWith("[")) this.calls += 1;
-    if (this.calls > this.callsMax) {
-      throw new AnswerError("out of time", `the answer was called more than ${this.callsMax} times and did not finish`);
+    if (this.calls > this.maxCalls) {
+      throw new AnswerError("out of time", `the answer was called more than ${this.maxCalls} times and did not finish`);
     }
     const previousGuest = active.guest;
     active.guest = this.guest;
@@ -79,6 +79,6 @@ class LocalRealm implements Place {
   }
 
   define(source: string): number {
-    return this.codes.push(new Function(`return (${source});`)() as unknown) - 1;
+    return this.codeArguments.push(new Function(`return (${source});`)() as unknown) - 1;
   }
 }

@@ -7,19 +7,19 @@ import { sameData } from "../../model/data";
 import { AnswerError, isCode } from "./answer";
 import type { Answer, AnswerFault, AnyHandler, Argument, Handle } from "./answer";
 import { callLog } from "../feedback/call-log";
-import type { Copy, WhichCopy } from "../feedback/call-log";
+import type { CallReplayer, WhichCopy } from "../feedback/call-log";
 import type { GuestReply, GuestRequest } from "./guest";
 import { changedText } from "../checks/pure";
-import type { Place } from "./place";
+import type { RealmChannel } from "./place";
 
-export type { Place } from "./place";
+export type { RealmChannel } from "./place";
 
 /** A loaded answer, with access to its console output. */
 export interface JudgedAnswer extends Answer {
   /** The console output: at most 100 truncated lines, then a line that counts the omitted ones. */
   printed(): readonly string[];
   /** The connection to the context in which the answer runs. */
-  readonly place: Place;
+  readonly place: RealmChannel;
 }
 
 /**
@@ -34,20 +34,20 @@ export const stepsMax = 100_000_000;
  * @param steps the step budget of one check. Default 100 million
  * @throws AnswerError when it fails or does not end while it is loaded
  */
-export function guestAnswer(realm: Place, steps: number = stepsMax): JudgedAnswer {
+export function guestAnswer(realm: RealmChannel, steps: number = stepsMax): JudgedAnswer {
   const client = new RpcClient(realm, steps);
-  client.grant();
-  const loadReply = client.ask({ kind: "load", objectId: 0, name: "" });
+  client.resetBudget();
+  const loadReply = client.request({ kind: "load", objectId: 0, name: "" });
   const exports = loadReply.kind === "names" && Array.isArray(loadReply.names) ? loadReply.names.map(String) : [];
-  client.grant();
+  client.resetBudget();
   return {
     exports,
     value: (name) => client.value({ kind: "value", objectId: 0, name }),
     ...callMethodsOf(client, 0),
     callPure: (name, ...args) =>
-      client.value({ kind: "call", objectId: 0, name, args: client.arguments(args), pure: true }),
+      client.value({ kind: "call", objectId: 0, name, args: client.encodeArguments(args), pure: true }),
     create(name, ...args) {
-      const reply = client.ask({ kind: "create", objectId: 0, name, args: client.arguments(args) });
+      const reply = client.request({ kind: "create", objectId: 0, name, args: client.encodeArguments(args) });
       if (reply.kind !== "created" || typeof reply.objectId !== "number") throw malformedReplyError();
       return handleOf(client, reply.objectId);
     },
@@ -60,7 +60,7 @@ export function guestAnswer(realm: Place, steps: number = stepsMax): JudgedAnswe
 
 function callMethodsOf(client: RpcClient, objectId: number): Pick<Handle, "call" | "handler"> {
   return {
-    call: (name, ...args) => client.value({ kind: "call", objectId, name, args: client.arguments(args) }),
+    call: (name, ...args) => client.value({ kind: "call", objectId, name, args: client.encodeArguments(args) }),
     handler<Handler extends AnyHandler>(name: string): Handler {
       if (!client.has(objectId, name))
         throw new AnswerError("missing", `the answer has no ${name}; it should be a function`);
@@ -75,29 +75,29 @@ function handleOf(client: RpcClient, objectId: number): Handle {
     ...callMethodsOf(client, objectId),
     has: (method) => client.has(objectId, method),
     callAll: (calls) =>
-      client.value({ kind: "calls", objectId, name: "", args: client.arguments(calls) }) as readonly Data[],
+      client.value({ kind: "calls", objectId, name: "", args: client.encodeArguments(calls) }) as readonly Data[],
   };
 }
 
 /** The host's side of the JSON requests and replies between a check and the guest. */
 class RpcClient {
   /** The error that stopped the answer; later requests in this check rethrow it. */
-  private stopped: AnswerError | undefined;
+  private stopError: AnswerError | undefined;
   /** A cache of the functions known to exist, by object id and name, because checks look them up repeatedly. */
-  private readonly found = new Set<string>();
+  private readonly knownFunctions = new Set<string>();
   /** The source text of each `Code` argument, by its id in the guest. */
   private readonly sources = new Map<number, string>();
 
   constructor(
-    private readonly place: Place,
+    private readonly realm: RealmChannel,
     private steps: number,
   ) {}
 
   /** @throws AnswerError if the guest reports a fault or sends a malformed reply */
-  ask(request: GuestRequest): GuestReply {
-    if (this.stopped !== undefined) throw this.stopped;
+  request(request: GuestRequest): GuestReply {
+    if (this.stopError !== undefined) throw this.stopError;
     const requestJson = JSON.stringify(request);
-    const replyJson = this.place.send(requestJson);
+    const replyJson = this.realm.send(requestJson);
     const reply = parseReply(replyJson);
     if (request.args !== undefined && reply.kind !== "asks") {
       const objectId = reply.kind === "created" ? reply.objectId : request.objectId;
@@ -109,14 +109,14 @@ class RpcClient {
       throw new AnswerError(fault, changedText(request.name, Number(reply.message), request.kind === "handle"));
     }
     if (fault !== "out of time" || reply.message !== "") throw new AnswerError(fault, String(reply.message));
-    this.stopped = new AnswerError(fault, outOfStepsMessage(request, this.steps));
+    this.stopError = new AnswerError(fault, outOfStepsMessage(request, this.steps));
     // An answer that loops in one check usually loops in the next, so lower its budget.
     if (this.steps === stepsMax) this.steps = stepsMax / 4;
-    throw this.stopped;
+    throw this.stopError;
   }
 
   /** Returns a function that replays recorded calls in a copy of the answer, with console output muted. */
-  private readonly copy = (which: WhichCopy, realm = this.place): Copy => {
+  private readonly copy = (which: WhichCopy, realm = this.realm): CallReplayer => {
     const send = (request: GuestRequest): string => {
       const replyJson = realm.send(JSON.stringify({ ...request, quiet: true }));
       const reply = parseReply(replyJson);
@@ -141,63 +141,63 @@ class RpcClient {
   };
 
   /** Resets the answer's step budget. */
-  grant(): void {
-    this.stopped = undefined;
-    this.ask({ kind: "grant", objectId: 0, name: "", steps: this.steps });
+  resetBudget(): void {
+    this.stopError = undefined;
+    this.request({ kind: "grant", objectId: 0, name: "", steps: this.steps });
   }
 
   /** Runs one check on a fresh budget. Rethrows a budget error even if a simulation or the check has caught it. */
   inOneCheck<Result>(run: () => Result): Result {
-    this.grant();
+    this.resetBudget();
     let result: Result;
     try {
       result = run();
     } catch (error) {
-      throw this.stopped ?? error;
+      throw this.stopError ?? error;
     }
     // A result obtained after the answer was stopped is meaningless.
-    if (this.stopped !== undefined) throw this.stopped;
+    if (this.stopError !== undefined) throw this.stopError;
     return result;
   }
 
   value(request: GuestRequest): Data {
-    const reply = this.ask(request);
+    const reply = this.request(request);
     if (reply.kind !== "value") throw malformedReplyError();
     return (reply.value ?? null) as Data;
   }
 
   has(objectId: number, name: string): boolean {
-    if (this.stopped !== undefined) throw this.stopped;
+    if (this.stopError !== undefined) throw this.stopError;
     const key = `${objectId} ${name}`;
-    if (this.found.has(key)) return true;
-    const reply = this.ask({ kind: "has", objectId, name });
+    if (this.knownFunctions.has(key)) return true;
+    const reply = this.request({ kind: "has", objectId, name });
     const has = reply.kind === "has" && reply.has === true;
-    if (has) this.found.add(key);
+    if (has) this.knownFunctions.add(key);
     return has;
   }
 
   printed(): readonly string[] {
-    const reply = parseReply(this.place.send("printed"));
+    const reply = parseReply(this.realm.send("printed"));
     return reply.kind === "printed" && Array.isArray(reply.lines) ? reply.lines.slice(0, 101).map(String) : [];
   }
 
   /** Encodes arguments for the guest, and defines each `Code` among them in its realm. */
-  arguments(args: readonly Argument[]): readonly unknown[] {
-    return args.map((argument) => this.argument(argument));
+  encodeArguments(args: readonly Argument[]): readonly unknown[] {
+    return args.map((argument) => this.encodeArgument(argument));
   }
 
-  private argument(argument: Argument): unknown {
+  private encodeArgument(argument: Argument): unknown {
     if (argument === undefined) return { $undefined: true };
     // A random generator has state, so each use gets its own instance.
     if (isCode(argument)) {
-      const $defined = this.place.define(argument.$code);
+      const $defined = this.realm.define(argument.$code);
       this.sources.set($defined, argument.$code);
       return { $defined };
     }
     if (typeof argument !== "object" || argument === null) return argument;
-    if (Array.isArray(argument)) return this.arguments(argument as readonly Argument[]);
+    if (Array.isArray(argument)) return this.encodeArguments(argument as readonly Argument[]);
     return Object.fromEntries(
-      Object.entries(argument).map(([field, item]) => [field, this.argument(item as Argument)]),
+      Object.entries(argument).map(([field, item]) => [field, this.encodeArgument(item as Argument)]),
     );
   }
 
@@ -211,7 +211,7 @@ class RpcClient {
     );
     const queryResults: unknown[] = [];
     for (;;) {
-      const reply = this.ask({
+      const reply = this.request({
         kind: "handle",
         objectId,
         name,

@@ -10,18 +10,18 @@ import { watchBuiltins } from "./guest-builtins";
 /** The guest's helpers for formatting and console output. */
 interface TextTools {
   /** Formats a thrown value. */
-  told(error: unknown): string;
+  formatError(error: unknown): string;
   /** The console's mode: whether it is muted, and a buffer that captures output while it is set. */
-  readonly manner: { isQuiet: boolean; lines: string[] | undefined };
+  readonly consoleMode: { isQuiet: boolean; lines: string[] | undefined };
 }
 
 /** The guest's helpers for plain data. */
 interface DataTools {
   readonly Fault: new (fault: string, message: string) => { readonly fault: string; readonly message: string };
   /** Thrown to abort a handler that needs a value from the host. */
-  readonly Asks: new (asks: readonly unknown[]) => object;
+  readonly HostQuery: new (asks: readonly unknown[]) => object;
   /** Returns the value, or throws a `Fault` if it is not plain data. */
-  plain(value: unknown, path: string): unknown;
+  expectPlain(value: unknown, path: string): unknown;
 }
 
 /** A node's resource limits. All are counts, so they are the same on every machine. */
@@ -39,13 +39,13 @@ export interface NodeLimits {
  * How to create a node's protocol: call the export `name` with `args`. `view` names the export that maps a state to its
  * view, the part that the lab's judge may read.
  */
-export type Recipe = readonly [name: string, args: readonly unknown[], view: string | null, limits: NodeLimits];
+export type ProtocolRecipe = readonly [name: string, args: readonly unknown[], view: string | null, limits: NodeLimits];
 
 /** The host's inputs to a step: the clock reading, if known, and the random choices in order. */
 type HostInputs = readonly [clock: number | null, ...choices: number[]];
 
 /** The input of one step in a node's life, which lasts from a boot to a crash. */
-export type Line =
+export type NodeStepInput =
   /** `saved` is JSON. */
   | readonly [told: HostInputs, kind: "start", self: string, saved: string]
   /** A life that begins with a given state. */
@@ -60,7 +60,7 @@ export type Line =
 export type Detail = 0 | 1 | 2 | 3;
 
 /** A request to run one step of the node with the index `slot`. Only a life's first step has a `recipe`. */
-type NodeRequest = readonly [slot: number, detail: Detail, line: Line, recipe?: Recipe];
+type NodeRequest = readonly [slot: number, detail: Detail, line: NodeStepInput, recipe?: ProtocolRecipe];
 
 /**
  * How a value has changed: it is replaced, a list keeps its first items and gains others, or some fields have changed.
@@ -82,7 +82,7 @@ export interface NodeReply {
   /** With `asks`: whether the state is as it was before the step. */
   readonly isIntact?: boolean;
   readonly printed?: readonly string[];
-  /** For an instrumented answer: the lines that ran and the local variables (a `SeenInStep`). */
+  /** For an instrumented answer: the lines that ran and the local variables (a `StepObservation`). */
   readonly seen?: unknown;
 }
 
@@ -99,16 +99,16 @@ interface NodeInstance {
   view: unknown;
   /** The number of handler calls so far. */
   steps: number;
-  spent: number;
+  budgetSpent: number;
   /** Serialises the node's saves as JSON. */
-  written: ((saved: unknown) => string) | undefined;
+  serialiseSave: ((saved: unknown) => string) | undefined;
   /** The handler call at which the state is validated next, and the state's size at the last validation. */
-  inspectAt: number;
+  validateAt: number;
   size: number;
 }
 
 /** Creates the request handler for nodes in the caller's realm. */
-export function nodesHere(program: Program, textTools: TextTools, data: DataTools): (request: string) => string {
+export function createLocalNodes(program: Program, textTools: TextTools, data: DataTools): (request: string) => string {
   const values = makeValueTools(data);
   const out = makeOut(data, values, makeSaveWriter(values));
   const lifecycle = makeLifecycle(program, data, values, makeViewDiffer(values), {
@@ -131,7 +131,7 @@ type ValueTools = ReturnType<typeof makeValueTools>;
 type StepOut = ReturnType<typeof makeOut>;
 
 /** Fast helpers for plain data: error paths are built only for invalid values. */
-function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
+function makeValueTools({ Fault, expectPlain }: DataTools) {
   const { freeze, getPrototypeOf, isFrozen, keys, prototype } = Object;
   const { isArray } = Array;
   const { isFinite } = Number;
@@ -186,7 +186,7 @@ function makeValueTools({ Fault, plain: expectPlain }: DataTools) {
     else for (const field in copy) copy[field] = deepCopy(copy[field], copies);
     return copy;
   };
-  return { isObject, isArray, keys, check, textOf, frozen: deepFreeze, copied: deepCopy };
+  return { isObject, isArray, keys, check, textOf, deepFreeze, deepCopy };
 }
 
 /** The cached JSON of the last save, as a tree. */
@@ -291,17 +291,17 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
 
 /** The `out` that all handlers receive: it serialises each effect at once, and records queries for the host. */
 function makeOut(
-  { Fault, Asks: HostQuery }: DataTools,
+  { Fault, HostQuery }: DataTools,
   { textOf }: ValueTools,
   writer: ReturnType<typeof makeSaveWriter>,
 ) {
   const newStep = (limits: NodeLimits | undefined, hostInputs: HostInputs) => ({
     limits,
-    told: hostInputs,
+    hostInputs,
     effects: "",
     count: 0,
     choices: 0,
-    life: undefined as NodeInstance | undefined,
+    node: undefined as NodeInstance | undefined,
     hasReadClock: false,
     /** The pending query. It is also thrown, but a handler may catch that. */
     asks: undefined as number | undefined,
@@ -316,7 +316,7 @@ function makeOut(
   };
   const queryHost = (optionCount: number): number => {
     const { step } = current;
-    const answer = step.told[optionCount === 0 ? 0 : ++step.choices] ?? null;
+    const answer = step.hostInputs[optionCount === 0 ? 0 : ++step.choices] ?? null;
     if (answer === null) throw new HostQuery([(step.asks ??= optionCount)]);
     return answer;
   };
@@ -334,7 +334,7 @@ function makeOut(
       addEffect(`["setTimer",${text(timer, "timer")},${text(after, "after")}]`),
     cancelTimer: (timer: unknown) => addEffect(`["cancelTimer",${text(timer, "timer")}]`),
     save(saved: unknown) {
-      addEffect(`=${(current.step.life!.written ??= writer(current.step.limits!.data))(saved)}`);
+      addEffect(`=${(current.step.node!.serialiseSave ??= writer(current.step.limits!.data))(saved)}`);
     },
     choose(options: readonly unknown[]) {
       if (!(options.length > 0)) throw new Fault("", "called choose with an empty list");
@@ -352,19 +352,19 @@ function makeOut(
 function makeLifecycle(
   program: Program,
   { Fault }: DataTools,
-  { isObject, keys, check, frozen: deepFreeze, copied: deepCopy }: ValueTools,
+  { isObject, keys, check, deepFreeze, deepCopy }: ValueTools,
   { isSame, patchOf }: ReturnType<typeof makeViewDiffer>,
   { out, checkBuiltins }: StepOut & { readonly checkBuiltins: () => void },
 ) {
   const { parse } = JSON;
-  const initialFields = { state: null, view: undefined, steps: 0, spent: 0, written: undefined, inspectAt: 0, size: 0 };
+  const initialFields = { state: null, view: undefined, steps: 0, budgetSpent: 0, serialiseSave: undefined, validateAt: 0, size: 0 };
   let sharedExports: object | undefined;
   const getFunction = (owner: Fields, name: string, ownerName: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;
     throw new Fault("missing", `${ownerName} has no ${name}; it should be a function`);
   };
   /** A boot reloads the answer's module, as a process would: nodes share no variables, and a crash loses them. */
-  const createNode = ([name, args, view, limits]: Recipe, isBoot: boolean): NodeInstance => {
+  const createNode = ([name, args, view, limits]: ProtocolRecipe, isBoot: boolean): NodeInstance => {
     checkBuiltins();
     const exported = (isBoot ? program.run() : (sharedExports ??= program.run())) as Fields;
     const protocol = getFunction(exported, name, "the answer")(...args);
@@ -372,7 +372,7 @@ function makeLifecycle(
     const viewOf = view === null ? undefined : getFunction(exported, view, "the answer");
     return { protocol, viewOf, limits, ...initialFields };
   };
-  const handle = (node: NodeInstance, input: Line): void => {
+  const handle = (node: NodeInstance, input: NodeStepInput): void => {
     const { protocol, state } = node;
     if (input[1] === "state") return void (node.state = input[3]);
     const handler = getFunction(protocol, input[1], "the protocol");
@@ -389,9 +389,9 @@ function makeLifecycle(
   };
   /** Validation is slower than a step, so it runs often only in a node's first steps and while the state grows fast. */
   const validateState = (node: NodeInstance): void => {
-    if (node.steps < node.inspectAt) return;
+    if (node.steps < node.validateAt) return;
     const size = check(node.state, "state", node.limits.data);
-    node.inspectAt = node.steps + (size > 2 * node.size ? 1 : node.steps < 44 ? 1 + (node.steps >> 2) : 12);
+    node.validateAt = node.steps + (size > 2 * node.size ? 1 : node.steps < 44 ? 1 + (node.steps >> 2) : 12);
     node.size = size;
   };
   const viewChange = (node: NodeInstance): Patch | undefined => {
@@ -403,13 +403,13 @@ function makeLifecycle(
     node.view = deepCopy(view);
     return patch;
   };
-  return { born: createNode, handle, inspect: validateState, viewChange, copied: deepCopy };
+  return { createNode, handle, validateState, viewChange, deepCopy };
 }
 
 /** Step accounting, failure messages and the observation of steps for feedback. */
 function makeAccounting(
   program: Program,
-  { told: formatError, manner: consoleMode }: TextTools,
+  { formatError, consoleMode }: TextTools,
   { Fault }: DataTools,
   { out }: StepOut,
 ) {
@@ -424,8 +424,8 @@ function makeAccounting(
   const charge = (node: NodeInstance, characters: number): void => {
     const { stepsInCall, stepsInLife } = node.limits;
     node.steps += 1;
-    node.spent += stepsInCall - program.left() + (characters >> 2);
-    if (node.spent <= stepsInLife && program.left() >= 0) return;
+    node.budgetSpent += stepsInCall - program.left() + (characters >> 2);
+    if (node.budgetSpent <= stepsInLife && program.left() >= 0) return;
     const advice = "look for work, messages or saved data that keep growing";
     throw new Fault("", `was stopped: the node has taken more than ${stepsInLife} steps since it started; ${advice}`);
   };
@@ -463,15 +463,15 @@ function makeAccounting(
       feedback.seen = collectCoverage(node);
     }
   };
-  return { reasonOf, charge, observed: runObserved, manner: consoleMode };
+  return { reasonOf, charge, runObserved, consoleMode };
 }
 
 /** Creates the request handler, which runs one step of a node and serialises the reply. */
 function makeNodeHandler(
   program: Program,
-  { reasonOf, charge, observed: runObserved, manner: consoleMode }: ReturnType<typeof makeAccounting>,
+  { reasonOf, charge, runObserved, consoleMode }: ReturnType<typeof makeAccounting>,
   { begin }: StepOut,
-  { born: createNode, handle, inspect: validateState, viewChange, copied: deepCopy }: ReturnType<typeof makeLifecycle>,
+  { createNode, handle, validateState, viewChange, deepCopy }: ReturnType<typeof makeLifecycle>,
 ): (request: string) => string {
   const { parse, stringify } = JSON;
   const nodes: NodeInstance[] = [];
@@ -490,7 +490,7 @@ function makeNodeHandler(
     program.grant(limits.stepsInCall);
     try {
       const node = recipe === undefined ? nodes[slot]! : (nodes[slot] = createNode(recipe, input[1] === "start"));
-      step.life = node;
+      step.node = node;
       if (feedback === undefined) handle(node, input);
       else runObserved(node, feedback, () => handle(node, input), detail === 3 ? step : undefined);
       if (step.asks !== undefined) throw new RangeError("the handler has caught its question");

@@ -5,7 +5,7 @@
  * nothing by tampering with the guest, since the host treats every reply as the answer's own output.
  */
 import type { Program } from "../compiler/compile";
-import { nodesHere, nodesSource } from "./guest-nodes";
+import { createLocalNodes, nodesSource } from "./guest-nodes";
 
 /** A request to the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {
@@ -57,7 +57,7 @@ export type GuestReply =
  * Creates a guest in the caller's realm.
  * @param codeArguments the evaluated `Code` arguments, such as callbacks, by id
  */
-export function guestHere(program: Program, codeArguments: readonly unknown[]): Guest {
+export function createLocalGuest(program: Program, codeArguments: readonly unknown[]): Guest {
   const textTools = makeTextTools();
   const data = makeDataTools(textTools, codeArguments);
   const objects = makeObjectTable(data, textTools);
@@ -65,7 +65,7 @@ export function guestHere(program: Program, codeArguments: readonly unknown[]): 
   const handlers = makeRequestHandlers(program, textTools, data, handle, objects);
   return {
     console: textTools.console,
-    answer: makeGuest(textTools, data, handlers, program, nodesHere(program, textTools, data)),
+    answer: makeGuest(textTools, data, handlers, program, createLocalNodes(program, textTools, data)),
   };
 }
 
@@ -144,11 +144,11 @@ function makeTextTools() {
   const allLines = (): readonly string[] => (omittedCount === 0 ? printed : [...printed, `… and ${omittedCount} more`]);
   return {
     describe,
-    told: formatError,
+    formatError,
     lines: allLines,
     shorten,
-    texts: snapshot,
-    manner: consoleMode,
+    snapshot,
+    consoleMode,
     console: Object.freeze(consoleMethods),
   };
 }
@@ -215,11 +215,11 @@ function makeDataTools({ describe, shorten }: TextTools, codeArguments: readonly
     for (const field of keys(fields)) fields[field] = decode(fields[field]);
     return fields;
   };
-  return { Fault, Asks: HostQuery, plain: expectPlain, received: decode };
+  return { Fault, HostQuery, expectPlain, decode };
 }
 
 /** The `out` of a handler: it records effects, and queries the host for the clock, choices and guards. */
-function makeRecorder({ Fault, Asks: HostQuery, plain: expectPlain }: DataTools, program: Program) {
+function makeRecorder({ Fault, HostQuery, expectPlain }: DataTools, program: Program) {
   const { parse, stringify } = JSON;
   return (queryResults: readonly unknown[], effects: GuestEffect[]): object => {
     let queryCount = 0;
@@ -253,7 +253,7 @@ function makeRecorder({ Fault, Asks: HostQuery, plain: expectPlain }: DataTools,
 }
 
 /** The table of the answer's exports and created objects, by id. */
-function makeObjectTable({ Fault, Asks: HostQuery }: DataTools, { told: formatError, texts: snapshot }: TextTools) {
+function makeObjectTable({ Fault, HostQuery }: DataTools, { formatError, snapshot }: TextTools) {
   const plainPrototype = Object.prototype as unknown as Fields;
   const objects: unknown[] = [undefined];
   const find = (objectId: number, name: string): unknown => {
@@ -285,8 +285,8 @@ function makeObjectTable({ Fault, Asks: HostQuery }: DataTools, { told: formatEr
 
 /** Runs one of the answer's handlers, and returns its effects and new state. */
 function makeHandlerRunner(
-  { texts: snapshot }: TextTools,
-  { plain: expectPlain, received: decode }: DataTools,
+  { snapshot }: TextTools,
+  { expectPlain, decode }: DataTools,
   recorder: Recorder,
   objectTable: ObjectTable,
 ): RequestHandlers["handle"] {
@@ -312,8 +312,8 @@ function makeHandlerRunner(
 /** The handler for each kind of request. */
 function makeRequestHandlers(
   program: Program,
-  { describe, told: formatError, texts: snapshot }: TextTools,
-  { Fault, plain: expectPlain, received: decode }: DataTools,
+  { describe, formatError, snapshot }: TextTools,
+  { Fault, expectPlain, decode }: DataTools,
   handle: RequestHandlers["handle"],
   { objects, find, missing, run, expectUnchanged }: ObjectTable,
 ): RequestHandlers {
@@ -379,8 +379,8 @@ function makeGuest(
   program: Program,
   nodes: (text: string) => string,
 ): (text: string) => string {
-  const { told: formatError, lines, manner: consoleMode } = textTools;
-  const { Fault, Asks: HostQuery } = data;
+  const { formatError, lines, consoleMode } = textTools;
+  const { Fault, HostQuery } = data;
   const { parse, stringify } = JSON;
   const replyTo = (text: string): string => {
     try {

@@ -14,11 +14,11 @@
 import { createContext, Script } from "node:vm";
 import type { Context } from "node:vm";
 import { AnswerError } from "./answer";
-import { reasons, timerFunctions, unsteadyFunctions, watchFormats } from "./clocks";
+import { reasons, timerFunctions, nondeterministicFunctions, watchFormats } from "./clocks";
 import { plainClone } from "./clone";
 import { guestSource } from "./guest";
 import { guestAnswer } from "./guest-answer";
-import type { JudgedAnswer, Place } from "./guest-answer";
+import type { JudgedAnswer, RealmChannel } from "./guest-answer";
 import { tookLonger } from "../processes/messages";
 import { withCleanUp } from "../../step/interrupt";
 
@@ -50,7 +50,7 @@ const lockdownSource = `"use strict"; (() => {
     fix(globalThis, name, refuse(name, once));
   }
   delete Array.fromAsync;
-  for (const one of (${unsteadyFunctions.toString()})()) fix(one.owner, one.name, refuse(one.what, why[one.why]));
+  for (const one of (${nondeterministicFunctions.toString()})()) fix(one.owner, one.name, refuse(one.what, why[one.why]));
   (${watchFormats.toString()})((what) => refuse(what, time)());
   globalThis.structuredClone = (${plainClone.toString()})();
   const RealDate = Date;
@@ -70,7 +70,7 @@ const lockdownSource = `"use strict"; (() => {
 })();`;
 
 /** The `vm` context that enforces time limits. It holds only the body that is running. */
-let timeoutRunner: { readonly place: Context; readonly runBody: Script } | undefined;
+let timeoutRunner: { readonly context: Context; readonly runBody: Script } | undefined;
 let isLimitActive = false;
 
 /**
@@ -88,8 +88,8 @@ export class TakesTooLong extends Error {
  */
 export function withTimeLimit<Result>(timeoutMs: number, body: () => Result): Result {
   if (isLimitActive) return body();
-  timeoutRunner ??= { place: createContext(Object.create(null) as object), runBody: new Script("body()") };
-  const { place: context, runBody } = timeoutRunner;
+  timeoutRunner ??= { context: createContext(Object.create(null) as object), runBody: new Script("body()") };
+  const { context, runBody } = timeoutRunner;
   let result: { readonly value: Result } | undefined;
   // `result` and `thrown` distinguish a body that throws from one that times out.
   let thrown: { readonly error: unknown } | undefined;
@@ -129,7 +129,7 @@ export function realmAnswer(script: string, options: RealmOptions = {}): JudgedA
  * Creates a realm with the guest (guest.ts), which handles requests in it. The answer is not loaded until requested.
  * @throws AnswerError with the fault `does not load` when the script has a syntax error
  */
-function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): Place {
+function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): RealmChannel {
   const context = createContext(Object.create(null) as object, {
     name: "answer",
     codeGeneration: { strings: false, wasm: false },

@@ -11,7 +11,7 @@ import { Recorder } from "../../step";
 import { Misstep } from "../../step/types";
 import { AnswerError } from "./answer";
 import type { Answer } from "./answer";
-import type { Detail, NodeLimits, NodeReply, Patch, Recipe } from "./guest-nodes";
+import type { Detail, NodeLimits, NodeReply, Patch, ProtocolRecipe } from "./guest-nodes";
 import { withCleanUp } from "../../step/interrupt";
 
 /** An answer's protocol, wrapped for the simulator, with functions to inspect its nodes. */
@@ -65,14 +65,14 @@ export function systemFrom<View extends Data = Data>(
   { view, peers }: SystemOptions = {},
 ): System<View> {
   for (const exported of view === undefined ? [name] : [name, view]) answer.handler(exported);
-  const recipe: Recipe = [name, args, view ?? null, nodeLimits];
+  const recipe: ProtocolRecipe = [name, args, view ?? null, nodeLimits];
   const nodes = new NodeClient(answer, JSON.stringify(recipe), peers);
   const views = new WeakMap<object, Data>();
   const viewOf = (state: Data): Data => {
     if (isObject(state) && historySymbol in state) return state[historySymbol]!.view;
     if (isObject(state) && historyField in state) return state["view"]!;
-    if (!isObject(state) || !Object.isFrozen(state)) return nodes.adopted(state).view;
-    if (!views.has(state)) views.set(state, nodes.adopted(state).view);
+    if (!isObject(state) || !Object.isFrozen(state)) return nodes.adoptState(state).view;
+    if (!views.has(state)) views.set(state, nodes.adoptState(state).view);
     return views.get(state)!;
   };
   return {
@@ -138,7 +138,7 @@ function opaqueProtocol(name: string, nodes: NodeClient): AnyProtocol {
 function transparentProtocol(name: string, nodes: NodeClient): AnyProtocol {
   const runStep = (draft: Data, input: string, out: AnyOut): void => {
     const attachedHistory = isObject(draft) ? draft[historySymbol] : undefined;
-    const { state, ...history } = nodes.step(attachedHistory ?? nodes.adopted(draft), input, out, 1);
+    const { state, ...history } = nodes.step(attachedHistory ?? nodes.adoptState(draft), input, out, 1);
     if (!isObject(draft)) return;
     if (Array.isArray(draft)) draft.length = 0;
     for (const field of Object.keys(draft)) delete draft[field];
@@ -186,7 +186,7 @@ const malformedReplyError = (): Misstep => new Misstep("broke what it runs on");
 /** The RPC client that runs one system's handlers in the guest. */
 class NodeClient {
   readsClock = false;
-  private readonly ask: (request: string) => string;
+  private readonly request: (request: string) => string;
   private readonly slots: Slots;
 
   constructor(
@@ -195,13 +195,13 @@ class NodeClient {
     private readonly peers: readonly NodeId[] = [],
   ) {
     if (askNodes === undefined) throw new AnswerError("missing", "this kind of answer cannot run a whole system");
-    this.ask = askNodes;
+    this.request = askNodes;
     this.slots = slotsByAnswer.get(askNodes) ?? new Map();
     slotsByAnswer.set(askNodes, this.slots);
   }
 
   /** Loads a state into the guest, and returns a history that begins with that state. */
-  adopted(state: Data): NodeHistory {
+  adoptState(state: Data): NodeHistory {
     const past = `[[null],"state",null,${JSON.stringify(state)}]\n`;
     const { view, fault } = parseReply(this.send({ node: "", past: "", view: null }, past, 0));
     if (fault !== undefined) throw new Misstep(String(fault));
@@ -223,7 +223,7 @@ class NodeClient {
         else choices += `,${choiceOf(reply.asks, out)}`;
         continue;
       }
-      if (listener !== undefined) listener(this.told(history, line, reply));
+      if (listener !== undefined) listener(this.recordStep(history, line, reply));
       if (reply.hasReadClock === true) this.clockOf(out);
       if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
       applyEffects(reply, replyText, out, detail, this.peers);
@@ -244,7 +244,7 @@ class NodeClient {
     return out.localTime;
   }
 
-  private told(history: NodeHistory, line: string, { printed }: NodeReply): NodeStep {
+  private recordStep(history: NodeHistory, line: string, { printed }: NodeReply): NodeStep {
     return {
       printed: Array.isArray(printed) ? printed.slice(0, 101).map((text) => String(text).slice(0, 300)) : [],
       seenIn: (instrumented, withOrigins = false) => {
@@ -265,12 +265,12 @@ class NodeClient {
     slot.recipe = this.recipe;
     if (!isLoaded) {
       for (const [index, pastLine] of past.trimEnd().split("\n").entries()) {
-        const reply = parseReply(this.ask(`[${slot.number},0,${pastLine}${index === 0 ? `,${this.recipe}` : ""}]`));
+        const reply = parseReply(this.request(`[${slot.number},0,${pastLine}${index === 0 ? `,${this.recipe}` : ""}]`));
         if (reply.fault !== undefined || reply.asks !== undefined)
           throw new Misstep("is not deterministic: the same steps gave another result");
       }
     }
-    return this.ask(`[${slot.number},${detail},${line}${past === "" ? `,${this.recipe}` : ""}]`);
+    return this.request(`[${slot.number},${detail},${line}${past === "" ? `,${this.recipe}` : ""}]`);
   }
 }
 

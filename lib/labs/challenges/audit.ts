@@ -6,39 +6,39 @@ import type { Millis, World } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LabProblem } from "../scene";
 import { afterTheDeadline } from "./challenge";
-import type { Asked, Auditor, Cast, Challenge, Objection } from "./challenge";
+import type { RequestOperation, Auditor, ChallengeNodes, Challenge, AuditViolation } from "./challenge";
 
 /** Feeds one run's growing history to an auditor: the challenge's checker of replies. */
 class HistoryAudit {
-  fault: Objection | undefined;
-  private read = 0;
+  violation: AuditViolation | undefined;
+  private readCount = 0;
   /** The history index of each client's latest operation, until the operation is answered. */
-  private readonly open = new Map<string, number>();
+  private readonly pendingIndices = new Map<string, number>();
   private calmAtMs: Millis | undefined;
-  private verdict: true | Objection | undefined;
+  private cachedLiveness: true | AuditViolation | undefined;
 
   constructor(private readonly auditor: Auditor<CallRequest>) {}
 
-  catchUp(history: readonly Asked<CallRequest>[]): void {
-    for (; this.read < history.length; this.read++) {
-      this.auditor.invoked(history[this.read]!);
-      this.open.set(history[this.read]!.client, this.read);
+  catchUp(history: readonly RequestOperation<CallRequest>[]): void {
+    for (; this.readCount < history.length; this.readCount++) {
+      this.auditor.invoked(history[this.readCount]!);
+      this.pendingIndices.set(history[this.readCount]!.client, this.readCount);
     }
-    for (const [client, index] of this.open) {
+    for (const [client, index] of this.pendingIndices) {
       if (history[index]!.returned === undefined) continue;
-      this.open.delete(client);
-      this.fault ??= this.auditor.answered(history[index]!);
-      this.verdict = undefined;
+      this.pendingIndices.delete(client);
+      this.violation ??= this.auditor.answered(history[index]!);
+      this.cachedLiveness = undefined;
     }
   }
 
-  isSettled(history: readonly Asked<CallRequest>[], calmAtMs?: Millis): true | Objection {
+  checkLiveness(history: readonly RequestOperation<CallRequest>[], calmAtMs?: Millis): true | AuditViolation {
     const sinceMs = (this.calmAtMs ??= calmAtMs ?? history.at(-1)?.invoked ?? -1);
-    return (this.verdict ??= this.auditor.missing(history.filter(({ invoked }) => invoked > sinceMs)) ?? true);
+    return (this.cachedLiveness ??= this.auditor.missing(history.filter(({ invoked }) => invoked > sinceMs)) ?? true);
   }
 }
 
-const problemOf = (rule: string, violation: Objection): LabProblem =>
+const problemOf = (rule: string, violation: AuditViolation): LabProblem =>
   typeof violation === "string" ? { rule, sentence: violation } : { rule, ...violation };
 
 type Rule = (world: World) => LabProblem | undefined;
@@ -49,11 +49,11 @@ type Rule = (world: World) => LabProblem | undefined;
  */
 export function challengeRules(
   challenge: Challenge,
-  nodes: Cast,
+  nodes: ChallengeNodes,
   calmAtMs?: Millis,
 ): { readonly safety: Rule; readonly liveness: Rule } {
   const audits = new WeakMap<World, HistoryAudit>();
-  const historyOf = (world: World): readonly Asked<CallRequest>[] => world.history as readonly Asked<CallRequest>[];
+  const historyOf = (world: World): readonly RequestOperation<CallRequest>[] => world.history as readonly RequestOperation<CallRequest>[];
   const updatedAuditOf = (world: World): HistoryAudit => {
     let audit = audits.get(world);
     if (audit === undefined) audits.set(world, (audit = new HistoryAudit(challenge.auditor(nodes))));
@@ -62,11 +62,11 @@ export function challengeRules(
   };
   return {
     safety(world) {
-      const { fault: violation } = updatedAuditOf(world);
+      const { violation } = updatedAuditOf(world);
       return violation === undefined ? undefined : problemOf(challenge.rule, violation);
     },
     liveness(world) {
-      const unmetGoal = updatedAuditOf(world).isSettled(historyOf(world), calmAtMs);
+      const unmetGoal = updatedAuditOf(world).checkLiveness(historyOf(world), calmAtMs);
       if (unmetGoal === true) return undefined;
       const problem = problemOf("the servers make progress within the deadline", unmetGoal);
       return { ...problem, sentence: afterTheDeadline(problem.sentence) };

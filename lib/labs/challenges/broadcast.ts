@@ -1,13 +1,13 @@
 /** The broadcast challenge of chapter 25: a value that one server has accepted must reach all servers. */
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { NodeId, Operation } from "../../protocol";
-import { scored, serverOf } from "./challenge";
-import type { Asked, Auditor, Cast, Challenge, Trial } from "./challenge";
+import { createScore, serverOf } from "./challenge";
+import type { RequestOperation, Auditor, ChallengeNodes, Challenge, Trial } from "./challenge";
 import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonly value: number };
 
-function createAuditor(nodes: Cast): Auditor<Request> {
+function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const broadcastValues = new Set<unknown>();
   const acknowledgedBy = new Map<number, NodeId>();
   /** By client: the values that its server has acknowledged or listed. */
@@ -23,17 +23,17 @@ function createAuditor(nodes: Cast): Auditor<Request> {
         return void previousValues.add(operation.value);
       }
       if (!Array.isArray(result))
-        return `${server} answers a read with ${printed(result)}; it must be a list of values`;
+        return `${server} answers a read with ${formatForError(result)}; it must be a list of values`;
       const listedValues = new Set<unknown>(result);
       confirmedValues.set(client, listedValues);
       if (listedValues.size < result.length)
-        return `${server} lists ${printed(result.find((item, index) => result.indexOf(item) < index))} twice`;
+        return `${server} lists ${formatForError(result.find((item, index) => result.indexOf(item) < index))} twice`;
       for (const value of listedValues)
-        if (!broadcastValues.has(value)) return `${server} lists ${printed(value)}, which no client has broadcast`;
+        if (!broadcastValues.has(value)) return `${server} lists ${formatForError(value)}, which no client has broadcast`;
       for (const value of previousValues)
         if (!listedValues.has(value))
           return {
-            sentence: `${server} does not list ${printed(value)}, which it has acknowledged or listed before`,
+            sentence: `${server} does not list ${formatForError(value)}, which it has acknowledged or listed before`,
             about: { value: value as number, server },
           };
       return undefined;
@@ -57,7 +57,7 @@ function createAuditor(nodes: Cast): Auditor<Request> {
 
 /** Each value's propagation time, from its request until the last read that lacks it has returned; shortest first. */
 function propagationTimes(history: readonly Operation[]): readonly number[] {
-  const operations = history as readonly Asked<Request>[];
+  const operations = history as readonly RequestOperation<Request>[];
   const reads = operations.flatMap(({ operation, returned, result }) =>
     operation.kind === "read" && returned !== undefined
       ? [{ returned, values: new Set(result as readonly number[]) }]
@@ -90,13 +90,13 @@ const efficiencyTrial = (
   score(usage, history) {
     const times = propagationTimes(history);
     return [
-      scored("messages per operation", usage.messages / usage.operations, "messages", maxMessages),
-      scored("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", maxMedianMs),
-      scored("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", maxLongestMs),
+      createScore("messages per operation", usage.messages / usage.operations, "messages", maxMessages),
+      createScore("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", maxMedianMs),
+      createScore("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", maxLongestMs),
       ...(maxCharacters === undefined
         ? []
         : [
-            scored(
+            createScore(
               "characters per operation",
               Math.round(usage.characters / usage.operations),
               "characters",

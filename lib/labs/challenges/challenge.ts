@@ -13,17 +13,17 @@ export type ChallengeConfig = { readonly servers: readonly NodeId[] };
 export type Servers = (config: ChallengeConfig) => Pick<LabSystem, "protocol" | "withStates">;
 
 /** The nodes of a run. Each server has one client, at the same index in the list. */
-export interface Cast {
+export interface ChallengeNodes {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   readonly services: readonly NodeId[];
 }
 
 /** An operation of the history, whose `operation` is the client's request without its id. */
-export type Asked<Request> = Operation & { readonly operation: Request };
+export type RequestOperation<Request> = Operation & { readonly operation: Request };
 
 /** The context in which a client chooses its next request. */
-export interface Turn {
+export interface RequestContext {
   /** A whole number from 1 that no other request of the run has. */
   readonly unique: number;
   /** Whether this request is part of the main workload. Other requests only probe that the servers make progress. */
@@ -35,16 +35,16 @@ export interface Turn {
 }
 
 /** A rule violation: a sentence, or a sentence with the value that it is about. */
-export type Objection = string | Pick<LabProblem, "sentence" | "about">;
+export type AuditViolation = string | Pick<LabProblem, "sentence" | "about">;
 
 /** Checks the history of one run, operation by operation. */
 export interface Auditor<Request> {
   /** Records a client's request. */
-  invoked(operation: Asked<Request>): void;
+  invoked(operation: RequestOperation<Request>): void;
   /** Checks a reply, and returns the violation if the reply is wrong. */
-  answered(operation: Asked<Request>): Objection | undefined;
+  answered(operation: RequestOperation<Request>): AuditViolation | undefined;
   /** The liveness condition that is still unmet after the faults have ended; `recent` are the operations since then. */
-  missing(recent: readonly Asked<Request>[]): Objection | undefined;
+  missing(recent: readonly RequestOperation<Request>[]): AuditViolation | undefined;
 }
 
 /** A metric of a run. Lower is better, and `par` is the highest value that passes. */
@@ -76,7 +76,7 @@ export interface Trial {
   readonly calmAtMs: Millis;
   /** The latency between servers. Default 1 to 15 ms. */
   readonly latencyMs?: Millis;
-  readonly faults?: (run: LiveRun, nodes: Cast, calmAtMs: Millis) => void;
+  readonly faults?: (run: LiveRun, nodes: ChallengeNodes, calmAtMs: Millis) => void;
   /** Whether a request may go unanswered before the faults end. */
   readonly excusesSilence?: boolean;
   readonly score?: (usage: Usage, history: readonly Operation[]) => readonly ChallengeScore[];
@@ -97,10 +97,10 @@ export interface Challenge<Request extends CallRequest = CallRequest> {
   readonly answerWithinMs: Millis;
   readonly services?: { readonly [node: NodeId]: AnyProtocol };
   /** Chooses a client's next request. */
-  next(context: Turn): Request;
+  next(context: RequestContext): Request;
   /** Updates a client's private state after a reply. */
-  note?(notes: Turn["notes"], request: Request, result: Data): void;
-  auditor(nodes: Cast): Auditor<Request>;
+  note?(notes: RequestContext["notes"], request: Request, result: Data): void;
+  auditor(nodes: ChallengeNodes): Auditor<Request>;
   readonly levels: readonly Level[];
 }
 
@@ -110,11 +110,11 @@ export const settleMs = 5000;
 export const afterTheDeadline = (unmetGoal: string): string =>
   `${settleMs / 1000} s after the last fault, ${unmetGoal}`;
 
-export const serverOf = ({ servers, clients }: Cast, client: NodeId): NodeId => servers[clients.indexOf(client)]!;
+export const serverOf = ({ servers, clients }: ChallengeNodes, client: NodeId): NodeId => servers[clients.indexOf(client)]!;
 
 export const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
 /** Creates a score with the limit `par`. The value is rounded up to two decimals, for both display and comparison. */
-export function scored(name: string, value: number, unit: string, par: number): ChallengeScore {
+export function createScore(name: string, value: number, unit: string, par: number): ChallengeScore {
   return { name, value: Math.max(0, Math.ceil(value * 100 - 1e-6) / 100), unit, par };
 }

@@ -3,15 +3,15 @@
  */
 import type { AnyProtocol, Data, Millis, Protocol } from "../../protocol";
 import type { CallRequest } from "../../sequential";
-import type { Cast, Challenge, Trial, Turn } from "./challenge";
+import type { ChallengeNodes, Challenge, Trial, RequestContext } from "./challenge";
 
 /** `asked` counts the requests sent, `open` is the pending one, and `notes` is the challenge's own client state. */
-type ClientState = { asked: number; open: CallRequest | null; notes: Turn["notes"] };
+type ClientState = { asked: number; open: CallRequest | null; notes: RequestContext["notes"] };
 
 const defaultPauseMs = [20, 95] as const;
 
 /** How long a client waits for an answer. */
-export const patienceMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
+export const clientTimeoutMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
 
 /**
  * Creates the client of the server at `serverIndex`.
@@ -20,12 +20,12 @@ export const patienceMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerW
 export function clientOf(
   challenge: Challenge,
   trial: Trial,
-  { servers }: Cast,
+  { servers }: ChallengeNodes,
   serverIndex: number,
   workloadIds?: ReadonlySet<number>,
 ): AnyProtocol {
   const { pauseMs = defaultPauseMs, requests, isBurst = false } = trial;
-  const timeoutMs = patienceMs(challenge);
+  const timeoutMs = clientTimeoutMs(challenge);
   const client: Protocol<ClientState, Data, "next request"> = {
     name: "client",
     start(_self, _saved, out) {

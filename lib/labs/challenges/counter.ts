@@ -1,31 +1,31 @@
 /** The counter challenge of chapter 25: every server accepts additions at once, and eventually shows their sum. */
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { Operation } from "../../protocol";
-import { isWhole, scored, serverOf } from "./challenge";
-import type { Asked, Auditor, Cast, Challenge } from "./challenge";
-import { crashAll, crashBeforeLateSaves, crashEvery, noNetwork, randomFaults, together } from "./faults";
+import { isWhole, createScore, serverOf } from "./challenge";
+import type { RequestOperation, Auditor, ChallengeNodes, Challenge } from "./challenge";
+import { crashAll, crashBeforeLateSaves, crashEvery, noNetwork, randomFaults, combineFaults } from "./faults";
 import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "add"; readonly amount: number };
 
-function createAuditor(nodes: Cast): Auditor<Request> {
+function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   let [requestedSum, acknowledgedSum] = [0, 0];
   /** By client: its server's last total, and what that server has acknowledged since. */
-  const totalsByClient = new Map(nodes.clients.map((client) => [client, { shown: 0, added: 0 }]));
+  const totalsByClient = new Map(nodes.clients.map((client) => [client, { lastTotal: 0, addedSince: 0 }]));
   return {
     invoked({ operation }) {
       if (operation.kind === "add") requestedSum += operation.amount;
     },
     answered({ client, operation, result }) {
-      const [server, { shown: lastTotal, added: addedSince }] = [serverOf(nodes, client), totalsByClient.get(client)!];
+      const [server, { lastTotal, addedSince }] = [serverOf(nodes, client), totalsByClient.get(client)!];
       if (operation.kind === "add") {
         acknowledgedSum += operation.amount;
-        return void totalsByClient.set(client, { shown: lastTotal, added: addedSince + operation.amount });
+        return void totalsByClient.set(client, { lastTotal, addedSince: addedSince + operation.amount });
       }
-      if (!isWhole(result)) return `${server} answers a read with ${printed(result)}; it must be a whole number`;
+      if (!isWhole(result)) return `${server} answers a read with ${formatForError(result)}; it must be a whole number`;
       if (result > requestedSum)
         return `${server} shows ${result}, but all additions together are only ${requestedSum}`;
-      totalsByClient.set(client, { shown: result, added: 0 });
+      totalsByClient.set(client, { lastTotal: result, addedSince: 0 });
       if (result >= lastTotal + addedSince) return undefined;
       const reasons = [
         ...(lastTotal > 0 ? [`shown ${lastTotal}`] : []),
@@ -51,7 +51,7 @@ function createAuditor(nodes: Cast): Auditor<Request> {
 
 /** The greatest staleness of a read: how long the sum of all additions had already exceeded its result. */
 function maxStalenessMs(history: readonly Operation[]): number {
-  const operations = history as readonly Asked<Request>[];
+  const operations = history as readonly RequestOperation<Request>[];
   const exceededAtMs = operations.flatMap(({ operation, invoked }) =>
     operation.kind === "add" ? Array.from({ length: operation.amount }, () => invoked) : [],
   );
@@ -82,7 +82,7 @@ export const counter: Challenge<Request> = {
         {
           ...crashTrialDefaults,
           title: "all servers crash while none can reach another",
-          faults: together(noNetwork, crashAll(0.4, 0.9)),
+          faults: combineFaults(noNetwork, crashAll(0.4, 0.9)),
         },
         {
           ...crashTrialDefaults,
@@ -111,9 +111,9 @@ export const counter: Challenge<Request> = {
           calmAtMs: 10_000,
           latencyMs: 100,
           score: (usage, history) => [
-            scored("messages per operation", usage.messages / usage.operations, "messages", 0.7),
-            scored("characters in the longest message", usage.longestMessage, "characters", 300),
-            scored("age of the oldest total", Math.round(maxStalenessMs(history)), "ms", 1000),
+            createScore("messages per operation", usage.messages / usage.operations, "messages", 0.7),
+            createScore("characters in the longest message", usage.longestMessage, "characters", 300),
+            createScore("age of the oldest total", Math.round(maxStalenessMs(history)), "ms", 1000),
           ],
         },
       ],

@@ -113,7 +113,7 @@ export const crashAroundSaves: FaultInjector = (run, { servers, clients }, fault
   }
 };
 
-export const together =
+export const combineFaults =
   (...injectors: readonly FaultInjector[]): FaultInjector =>
   (run, nodes, faultsEndMs) => {
     for (const faults of injectors) faults(run, nodes, faultsEndMs);

@@ -1,9 +1,9 @@
 /** The log challenge of chapter 25: in each partition, records keep their offsets, and committed offsets never fall. */
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { AnyProtocol, Data, NodeId } from "../../protocol";
 import { keyValueService } from "../../sequential";
-import { isWhole, scored, serverOf } from "./challenge";
-import type { Asked, Auditor, Cast, Challenge, Turn } from "./challenge";
+import { isWhole, createScore, serverOf } from "./challenge";
+import type { RequestOperation, Auditor, ChallengeNodes, Challenge, RequestContext } from "./challenge";
 import { crashAll, crashEvery, noNetwork, randomFaults } from "./faults";
 
 type Request = { readonly partition: string } & (
@@ -20,86 +20,86 @@ interface ObservedOffsets {
 
 /** Checks the replies about one partition against everything that clients have seen of it. */
 class PartitionAuditor {
-  known: ObservedOffsets = { end: 0, committed: 0 };
-  private readonly appended = new Set<Data>();
+  observedOffsets: ObservedOffsets = { end: 0, committed: 0 };
+  private readonly appendedRecords = new Set<Data>();
   private readonly commits = new Set<Data>([0]);
   private readonly records = new Map<number, Data>();
   private readonly offsets = new Map<Data, number>();
 
   constructor(private readonly name: string) {}
 
-  invoked(request: Request): void {
-    if (request.kind === "append") this.appended.add(request.record);
+  recordRequest(request: Request): void {
+    if (request.kind === "append") this.appendedRecords.add(request.record);
     if (request.kind === "commit") this.commits.add(request.offset);
   }
 
   /** Describes the error in a reply, if there is one. The caller puts the server's name in front. */
-  answered(request: Request, result: Data, atRequest: ObservedOffsets): string | undefined {
-    if (request.kind === "append") return this.acknowledged(request.record, result, atRequest);
-    if (request.kind === "poll") return this.polled(request.offset, result, atRequest);
+  checkReply(request: Request, result: Data, atRequest: ObservedOffsets): string | undefined {
+    if (request.kind === "append") return this.checkAppend(request.record, result, atRequest);
+    if (request.kind === "poll") return this.checkPoll(request.offset, result, atRequest);
     const offset = request.kind === "commit" ? request.offset : result;
-    const claim = `says that the committed offset of ${this.name} is ${printed(result)}`;
+    const claim = `says that the committed offset of ${this.name} is ${formatForError(result)}`;
     if (!this.commits.has(offset)) return `${claim}, which no client has committed`;
     if (request.kind === "committed" && (offset as number) < atRequest.committed)
       return `${claim}, although it was already ${atRequest.committed}`;
-    this.known = { ...this.known, committed: Math.max(this.known.committed, offset as number) };
+    this.observedOffsets = { ...this.observedOffsets, committed: Math.max(this.observedOffsets.committed, offset as number) };
     return undefined;
   }
 
-  private acknowledged(record: string, offset: Data, atRequest: ObservedOffsets): string | undefined {
-    if (!isWhole(offset)) return `answers an append with ${printed(offset)}; it must be the record's offset`;
-    if (offset >= this.appended.size)
-      return `gives "${record}" the offset ${offset} of ${this.name}, but the appends so far can only fill the offsets 0 to ${this.appended.size - 1}`;
-    const problem = this.place(record, offset);
+  private checkAppend(record: string, offset: Data, atRequest: ObservedOffsets): string | undefined {
+    if (!isWhole(offset)) return `answers an append with ${formatForError(offset)}; it must be the record's offset`;
+    if (offset >= this.appendedRecords.size)
+      return `gives "${record}" the offset ${offset} of ${this.name}, but the appends so far can only fill the offsets 0 to ${this.appendedRecords.size - 1}`;
+    const problem = this.assignOffset(record, offset);
     if (problem || offset >= atRequest.end) return problem;
     return `gives "${record}" the offset ${offset} of ${this.name}, although offset ${atRequest.end - 1} was taken before that append began`;
   }
 
-  private polled(offset: number, records: Data, atRequest: ObservedOffsets): string | undefined {
-    if (!Array.isArray(records)) return `answers a poll with ${printed(records)}; it must be a list of records`;
+  private checkPoll(offset: number, records: Data, atRequest: ObservedOffsets): string | undefined {
+    if (!Array.isArray(records)) return `answers a poll with ${formatForError(records)}; it must be a list of records`;
     if (records.length === 0 && offset < atRequest.end)
       return `finds no record at offset ${offset} of ${this.name}, although a client had already been given offset ${atRequest.end - 1}`;
     for (const [index, record] of (records as readonly Data[]).entries()) {
-      const problem = this.appended.has(record)
-        ? this.place(record, offset + index)
-        : `finds ${printed(record)} in ${this.name}, which no client has appended there`;
+      const problem = this.appendedRecords.has(record)
+        ? this.assignOffset(record, offset + index)
+        : `finds ${formatForError(record)} in ${this.name}, which no client has appended there`;
       if (problem) return problem;
     }
     return undefined;
   }
 
-  private place(record: Data, offset: number): string | undefined {
+  private assignOffset(record: Data, offset: number): string | undefined {
     const [existingRecord, existingOffset = offset] = [this.records.get(offset) ?? record, this.offsets.get(record)];
-    const claim = `says that ${printed(record)} is at offset ${offset} of ${this.name}`;
-    if (existingRecord !== record) return `${claim}, but a client was told that ${printed(existingRecord)} is there`;
+    const claim = `says that ${formatForError(record)} is at offset ${offset} of ${this.name}`;
+    if (existingRecord !== record) return `${claim}, but a client was told that ${formatForError(existingRecord)} is there`;
     if (existingOffset !== offset) return `${claim}, but a client was told that it is at offset ${existingOffset}`;
     this.records.set(offset, record);
     this.offsets.set(record, offset);
-    this.known = { ...this.known, end: Math.max(this.known.end, offset + 1) };
+    this.observedOffsets = { ...this.observedOffsets, end: Math.max(this.observedOffsets.end, offset + 1) };
     return undefined;
   }
 }
 
 const partitionNames = ["lamps", "desks"];
 
-function createAuditor(nodes: Cast): Auditor<Request> {
+function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const partitions = new Map(partitionNames.map((name) => [name, new PartitionAuditor(name)]));
   const offsetsAtRequest = new Map<NodeId, ObservedOffsets>();
   return {
     invoked({ client, operation }) {
       const partition = partitions.get(operation.partition)!;
-      partition.invoked(operation);
-      offsetsAtRequest.set(client, partition.known);
+      partition.recordRequest(operation);
+      offsetsAtRequest.set(client, partition.observedOffsets);
     },
     answered({ client, operation, result = null }) {
-      const problem = partitions.get(operation.partition)!.answered(operation, result, offsetsAtRequest.get(client)!);
+      const problem = partitions.get(operation.partition)!.checkReply(operation, result, offsetsAtRequest.get(client)!);
       return problem && `${serverOf(nodes, client)} ${problem}`;
     },
     missing(recentOperations) {
       for (const name of nodes.clients) {
         const isAnswered = (kind: string): boolean =>
           recentOperations.some(
-            ({ client, operation, returned }: Asked<Request>) =>
+            ({ client, operation, returned }: RequestOperation<Request>) =>
               client === name && operation.kind === kind && returned !== undefined,
           );
         const kind = ["append", "poll"].find((requestKind) => !isAnswered(requestKind));
@@ -111,7 +111,7 @@ function createAuditor(nodes: Cast): Auditor<Request> {
 }
 
 /** Chooses a client's next request. `notes` holds its last kind of request, and its read offset in each partition. */
-function nextRequest({ isBusy, choose, notes, unique }: Turn): Request {
+function nextRequest({ isBusy, choose, notes, unique }: RequestContext): Request {
   const choice = isBusy
     ? choose([
         "in turn",
@@ -136,7 +136,7 @@ function nextRequest({ isBusy, choose, notes, unique }: Turn): Request {
 }
 
 /** The share of all records that the average client has not reached when the run ends, in per cent. */
-function unreadPercentage(history: readonly Asked<Request>[]): number {
+function unreadPercentage(history: readonly RequestOperation<Request>[]): number {
   const readOffsets = new Map<string, number>();
   for (const { client, operation, result } of history) {
     if (operation.kind !== "poll" || !Array.isArray(result)) continue;
@@ -212,9 +212,9 @@ export const log: Challenge<Request> = {
           calmAtMs: 10_000,
           latencyMs: 5,
           score: ({ messages, characters, operations }, history) => [
-            scored("messages per operation", messages / operations, "messages", 5),
-            scored("characters per operation", Math.round(characters / operations), "characters", 300),
-            scored("records not yet read", unreadPercentage(history as readonly Asked<Request>[]), "%", 25),
+            createScore("messages per operation", messages / operations, "messages", 5),
+            createScore("characters per operation", Math.round(characters / operations), "characters", 300),
+            createScore("records not yet read", unreadPercentage(history as readonly RequestOperation<Request>[]), "%", 25),
           ],
         },
       ],

@@ -7,7 +7,7 @@ import type { StagePlan } from "../judge/stage";
 import type { LabDraw, LabProblem, LabScene } from "../scene";
 import { challengeRules } from "./audit";
 import { serverOf, settleMs } from "./challenge";
-import type { Cast, Challenge, Level, Trial, Usage } from "./challenge";
+import type { ChallengeNodes, Challenge, Level, Trial, Usage } from "./challenge";
 import { clientOf } from "./client";
 import { challengeStory } from "./story";
 
@@ -25,7 +25,7 @@ export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
   })),
 });
 
-export function castOf({ services = {} }: Challenge, trial: Trial): Cast {
+export function challengeNodesOf({ services = {} }: Challenge, trial: Trial): ChallengeNodes {
   const servers = nodeNames(trial.servers);
   const clients = servers.map((server, index) => clientNames[index] ?? `client ${server}`);
   return { servers, clients, services: Object.keys(services) };
@@ -34,7 +34,7 @@ export function castOf({ services = {} }: Challenge, trial: Trial): Cast {
 function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
   const { calmAtMs, score } = trial;
   const { services = {} } = challenge;
-  const nodes = castOf(challenge, trial);
+  const nodes = challengeNodesOf(challenge, trial);
   const { servers, clients } = nodes;
   const clientLinks = clients.flatMap((client, index) => [
     `${client}->${servers[index]}`,
@@ -72,7 +72,7 @@ function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): L
 function findLateReply(
   { history, endedAtMs }: Run,
   { answerWithinMs }: Challenge,
-  nodes: Cast,
+  nodes: ChallengeNodes,
 ): LabProblem | undefined {
   const isLate = ({ invoked, returned = endedAtMs }: Operation): boolean => returned - invoked > answerWithinMs;
   const lateOperation = history.find(isLate);
@@ -82,7 +82,7 @@ function findLateReply(
   return { rule: lateRule, sentence, about: { server }, atMs: lateOperation.invoked + answerWithinMs };
 }
 
-function countUsage(run: LiveRun, nodes: Cast, trial: Trial, usage: Usage): void {
+function countUsage(run: LiveRun, nodes: ChallengeNodes, trial: Trial, usage: Usage): void {
   const clients = new Set(nodes.clients);
   run.afterStep(({ node, effects }) => {
     if (run.nowMs > trial.calmAtMs) return;

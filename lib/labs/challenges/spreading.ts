@@ -2,13 +2,13 @@
  * Test scenarios and helpers shared by the broadcast and counter challenges. In both, any server accepts a write at
  * once, and the write must eventually reach all servers.
  */
-import type { Asked, Level, Trial } from "./challenge";
+import type { RequestOperation, Level, Trial } from "./challenge";
 import { noNetwork, randomFaults } from "./faults";
 
 /** Each client's latest answered read among these operations. */
 export function latestReads<Request extends { readonly kind: string }>(
-  operations: readonly Asked<Request>[],
-): ReadonlyMap<string, Asked<Request>> {
+  operations: readonly RequestOperation<Request>[],
+): ReadonlyMap<string, RequestOperation<Request>> {
   const reads = operations.filter(({ operation, returned }) => operation.kind === "read" && returned !== undefined);
   return new Map(reads.map((read) => [read.client, read]));
 }

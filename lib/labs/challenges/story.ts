@@ -7,9 +7,9 @@ import { briefData } from "../../trace/brief";
 import type { LabProblem } from "../scene";
 import { fieldsOf, gainsOf, occurrences } from "../story/story";
 import type { LabNote, LabStep, LabStory } from "../story/story";
-import type { Cast } from "./challenge";
+import type { ChallengeNodes } from "./challenge";
 
-export function challengeStory({ about }: LabProblem, steps: readonly LabStep[], { servers, clients }: Cast): LabStory {
+export function challengeStory({ about }: LabProblem, steps: readonly LabStep[], { servers, clients }: ChallengeNodes): LabStory {
   const { value, server } = (about ?? {}) as { readonly value?: Data; readonly server?: NodeId };
   const nodes = server === undefined ? servers : [server];
   const replyNotesOf = ({ sent }: LabStep): readonly (LabNote & { readonly result: Data })[] =>

@@ -1,21 +1,21 @@
 /** The unique ids challenge of chapter 25: every server hands out whole numbers at once, and no number twice. */
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { NodeId } from "../../protocol";
 import { clock } from "../../sim";
-import { isWhole, scored, serverOf } from "./challenge";
-import type { Auditor, Cast, Challenge, Trial } from "./challenge";
-import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaults, together } from "./faults";
+import { isWhole, createScore, serverOf } from "./challenge";
+import type { Auditor, ChallengeNodes, Challenge, Trial } from "./challenge";
+import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaults, combineFaults } from "./faults";
 
 type Request = { readonly kind: "generate" };
 
-function createAuditor(nodes: Cast): Auditor<Request> {
+function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const issuerById = new Map<number, NodeId>();
   return {
     invoked() {},
     answered({ client, result }) {
       const server = serverOf(nodes, client);
       if (!isWhole(result))
-        return `${server} hands out ${printed(result)}; an id must be a whole number from 0 to 2^53 − 1`;
+        return `${server} hands out ${formatForError(result)}; an id must be a whole number from 0 to 2^53 − 1`;
       const previousIssuer = issuerById.get(result);
       issuerById.set(result, server);
       if (previousIssuer === undefined) return undefined;
@@ -80,7 +80,7 @@ export const uniqueIds: Challenge<Request> = {
         {
           ...trialDefaults,
           title: "the clocks are set back during a crash",
-          faults: together(crashAll(0.5), clocksGoBack),
+          faults: combineFaults(crashAll(0.5), clocksGoBack),
           excusesSilence: true,
         },
         {
@@ -89,7 +89,7 @@ export const uniqueIds: Challenge<Request> = {
           servers: 2,
           pauseMs: [0, 0],
           calmAtMs: 2500,
-          faults: together(crashBeforeLateSaves, crashAll(0.9)),
+          faults: combineFaults(crashBeforeLateSaves, crashAll(0.9)),
           excusesSilence: true,
         },
         {
@@ -124,8 +124,8 @@ export const uniqueIds: Challenge<Request> = {
           score({ saves, operations }, history) {
             const ids = history.flatMap(({ result }) => (isWhole(result) ? [result] : []));
             return [
-              scored("saves per 100 ids", (100 * saves) / operations, "saves", 3),
-              scored("largest id ÷ number of ids", Math.max(...ids) / ids.length, "times", 1.5),
+              createScore("saves per 100 ids", (100 * saves) / operations, "saves", 3),
+              createScore("largest id ÷ number of ids", Math.max(...ids) / ids.length, "times", 1.5),
             ];
           },
         },

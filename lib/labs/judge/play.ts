@@ -22,7 +22,7 @@ export interface Setup {
 }
 
 /** A run that is ready to simulate: its inputs, its scene (nodes, faults and rules), and the learner's servers. */
-export interface Staged extends Setup {
+export interface PreparedRun extends Setup {
   readonly scene: LabScene;
   readonly system: LabSystem;
   /** How many items the whole workload has. */
@@ -38,7 +38,7 @@ export interface Finding extends LabProblem {
 }
 
 /** A finished run, with its setup, its scores and the problem found, if any. */
-export interface Played extends Staged {
+export interface JudgedRun extends PreparedRun {
   readonly run: Run;
   readonly finding: Finding | undefined;
   readonly scores: readonly LabScore[];
@@ -75,7 +75,7 @@ const sceneFields = {
  * Builds the scene and the learner's servers for a seed.
  * @throws OptionError if the scene has an unknown field, which may be a rule that would go unchecked
  */
-export function stage({ systems, trial, seed, omitted }: Setup): Staged {
+export function prepareRun({ systems, trial, seed, omitted }: Setup): PreparedRun {
   let itemCount = 0;
   const omittedIndices = new Set(omitted);
   const shrinkable = <Item>(workload: readonly Item[]): readonly Item[] =>
@@ -87,7 +87,7 @@ export function stage({ systems, trial, seed, omitted }: Setup): Staged {
 }
 
 /** The options for simulating the scene, without its faults. */
-export function simulationOf({ scene, seed }: Staged, server: AnyProtocol): SimulateOptions {
+export function simulationOf({ scene, seed }: PreparedRun, server: AnyProtocol): SimulateOptions {
   const { config, services, clients, network = { latencyMs: [1, 15] } } = scene;
   const nodes = { ...Object.fromEntries(config.servers.map((name) => [name, server])), ...services, ...clients };
   return { protocol: nodes as { [node: NodeId]: AnyProtocol }, seed, network, onFailure: "report" };
@@ -101,8 +101,8 @@ interface RunOverrides {
 }
 
 /** Simulates the run that `setup` determines, and checks the scene's rules and scores. */
-export function play(setup: Setup, overrides: RunOverrides = {}): Played {
-  const preparedRun = stage(setup);
+export function play(setup: Setup, overrides: RunOverrides = {}): JudgedRun {
+  const preparedRun = prepareRun(setup);
   const { scene, system } = preparedRun;
   const { calmAtMs = 0, minMs = 1.5 * calmAtMs, limits = {}, config } = scene;
   const observations: Observations = {};
@@ -165,7 +165,7 @@ export const eventsMaxOf = ({ limits, config }: LabScene): number => limits?.eve
 
 function findProblem(
   run: Run,
-  { scene, system }: Staged,
+  { scene, system }: PreparedRun,
   { world, finding, script }: Observations,
 ): Finding | undefined {
   if (run.failure) return errorFinding(run.failure, scene);

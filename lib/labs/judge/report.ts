@@ -14,8 +14,8 @@ import type { RunStep } from "../story/steps";
 import { storyboardOf } from "../story/storyboard";
 import { evidenceLines, framesLines } from "../story/text";
 import { errorFinding } from "./play";
-import type { Finding, Staged } from "./play";
-import type { Replayed } from "./shrink";
+import type { Finding, PreparedRun } from "./play";
+import type { ReplayedFailure } from "./shrink";
 
 /** A lab's run, prepared for display. */
 export interface LabRun {
@@ -70,14 +70,14 @@ export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
 
 /** A failing verdict without the run or a storyboard. */
 export function briefFailure(
-  { trial: { title: situation }, seed }: Staged,
+  { trial: { title: situation }, seed }: PreparedRun,
   { kind, rule, sentence }: Finding,
 ): LabVerdict {
   return { passed: false, sentence, situation, seed, evidence: { kind, rule, situation, isShrunk: false } };
 }
 
 /** A failing verdict with the run and its storyboard. */
-export function shownFailure(preparedRun: Staged, replay: Replayed, isShrunk: boolean): LabVerdict {
+export function failureWithStoryboard(preparedRun: PreparedRun, replay: ReplayedFailure, isShrunk: boolean): LabVerdict {
   const { scene } = preparedRun;
   const { steps, traced, clients } = readRun(preparedRun, replay.traced);
   const error = steps.at(-1)?.error;
@@ -103,7 +103,7 @@ export function shownFailure(preparedRun: Staged, replay: Replayed, isShrunk: bo
 }
 
 /** A passing verdict with its run. */
-export function shownPass(preparedRun: Staged, fullRun: Traced): LabVerdict {
+export function passWithRun(preparedRun: PreparedRun, fullRun: Traced): LabVerdict {
   const { steps, traced } = readRun(preparedRun, fullRun);
   const { seed, trial } = preparedRun;
   const sentence = `no mistake found in the run with seed ${seed}`;
@@ -119,7 +119,7 @@ export function shownPass(preparedRun: Staged, fullRun: Traced): LabVerdict {
 
 /** The steps of a run, and the run without the clients that take no part in it. */
 function readRun(
-  { scene, system }: Staged,
+  { scene, system }: PreparedRun,
   fullRun: Traced,
 ): { readonly steps: readonly RunStep[]; readonly traced: Traced; readonly clients: ReadonlySet<NodeId> } {
   const steps = readSteps(fullRun, scene.config.servers, system);
@@ -153,7 +153,7 @@ function formatRun(allSteps: readonly RunStep[], frames: Frames): readonly strin
  * Whether the steps' times should be shown. Except in a stall, shrinking gives the steps new times but keeps the nodes'
  * clock readings. Side by side, the two would look like a clock fault, so only the readings are shown.
  */
-function shouldShowTimes({ traced: { trace }, moves, finding }: Replayed): boolean {
+function shouldShowTimes({ traced: { trace }, moves, finding }: ReplayedFailure): boolean {
   const isRetimed = moves !== undefined && finding.kind !== "stall";
   return trace.time === "ms" && !(isRetimed && trace.events.some((event) => "clockMs" in event));
 }

@@ -9,41 +9,41 @@ import type { KeptSchedule, ShrinkOptions } from "../../seeds";
 import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
-import { fewest } from "../../verify/fewest";
+import { minimiseFailing } from "../../verify/fewest";
 import type { LabRule, LabStall } from "../scene";
 import type { Links } from "../story/cuts";
 import { deadlineOf, errorRule, play, simulationOf } from "./play";
-import type { Finding, Played, Staged } from "./play";
+import type { Finding, JudgedRun, PreparedRun } from "./play";
 
 /** Scales a shrinking budget down for a run with more than twelve nodes, in which each step costs more. */
-const scaleBudget = (budget: number, { run }: Played): number =>
+const scaleBudget = (budget: number, { run }: JudgedRun): number =>
   Math.round(budget * Math.min(1, 12 / run.nodes.length));
 
 /** A shrinking budget in simulated events, so that the result is the same on every machine. */
 class EventBudget {
-  constructor(private left: number) {}
+  constructor(private remainingEvents: number) {}
 
   get isSpent(): boolean {
-    return this.left <= 0;
+    return this.remainingEvents <= 0;
   }
 
   /** Whether `other` breaks the same rule in the same way as the first run. Charges its events to the budget. */
-  failsAlike({ finding }: Played, other: Played | undefined): other is Played {
-    this.left -= (other?.run.events ?? 0) + 50;
+  failsTheSameWay({ finding }: JudgedRun, other: JudgedRun | undefined): other is JudgedRun {
+    this.remainingEvents -= (other?.run.events ?? 0) + 50;
     return other?.finding?.kind === finding!.kind && other.finding.rule === finding!.rule;
   }
 }
 
 /** The failing run and a few later seeds of its scenario that fail in the same way, smallest run first. */
-export function similarFailures(original: Played, seedStep: number): readonly Played[] {
+export function similarFailures(original: JudgedRun, seedStep: number): readonly JudgedRun[] {
   const budget = new EventBudget(scaleBudget(60_000, original));
   const failures = [original];
   for (let offset = 1; offset <= Math.min(80, 4 * (original.trial.runs[1] - 1)); offset++) {
     if (budget.isSpent || failures.length === 8) break;
     const other = tryToPlay({ ...original, seed: original.seed + offset * seedStep });
-    if (budget.failsAlike(original, other)) failures.push(other);
+    if (budget.failsTheSameWay(original, other)) failures.push(other);
   }
-  const size = ({ scene, run }: Played): number => scene.config.servers.length * 10_000 + run.events;
+  const size = ({ scene, run }: JudgedRun): number => scene.config.servers.length * 10_000 + run.events;
   return failures.toSorted((failure, other) => size(failure) - size(other));
 }
 
@@ -51,7 +51,7 @@ export function similarFailures(original: Played, seedStep: number): readonly Pl
  * Simulates a variant of a failing run. Returns undefined if the variant is invalid: for example, a fault names a
  * client that was removed, or a restart remains without its crash.
  */
-function tryToPlay(...variant: Parameters<typeof play>): Played | undefined {
+function tryToPlay(...variant: Parameters<typeof play>): JudgedRun | undefined {
   try {
     return play(...variant);
   } catch {
@@ -60,7 +60,7 @@ function tryToPlay(...variant: Parameters<typeof play>): Played | undefined {
 }
 
 /** Removes as many workload items as possible while the run still fails in the same way. */
-export function withLessWork(original: Played): Played {
+export function withLessWork(original: JudgedRun): JudgedRun {
   const budget = new EventBudget(scaleBudget(50_000, original));
   const itemIndices = Array.from({ length: original.items }, (_, index) => index).toReversed();
   let best = original;
@@ -69,23 +69,23 @@ export function withLessWork(original: Played): Played {
     const omitted = itemIndices.filter((index) => !remainingSet.has(index));
     if (remainingSet.size === 0) return false;
     const candidate = tryToPlay({ ...original, omitted }, { eventsMax: Math.ceil(1.1 * original.run.events) + 20 });
-    if (budget.failsAlike(original, candidate)) best = candidate;
+    if (budget.failsTheSameWay(original, candidate)) best = candidate;
     return best === candidate;
   };
-  fewest(itemIndices, stillFails, budget);
+  minimiseFailing(itemIndices, stillFails, budget);
   return best;
 }
 
-export function withFewerFaults(original: Played): Played {
+export function withFewerFaults(original: JudgedRun): JudgedRun {
   if (original.scene.script || original.scene.needsAllFaults === true) return original;
   const budget = new EventBudget(scaleBudget(50_000, original));
   let best = original;
   // Remove the latest faults first, which leaves the earlier part of the run unchanged.
-  fewest(
+  minimiseFailing(
     (original.run.options.faults ?? []).toReversed(),
     (faults) => {
       const candidate = tryToPlay(original, { faults: faults.toReversed(), eventsMax: 2 * original.run.events + 20 });
-      if (budget.failsAlike(original, candidate)) best = candidate;
+      if (budget.failsTheSameWay(original, candidate)) best = candidate;
       return best === candidate;
     },
     budget,
@@ -94,19 +94,19 @@ export function withFewerFaults(original: Played): Played {
 }
 
 /** The options that simulate a finished run again, with its recorded faults in place of its script. */
-export function repeated(judgedRun: Played, server: AnyProtocol): SimulateOptions {
+export function replayOptionsOf(judgedRun: JudgedRun, server: AnyProtocol): SimulateOptions {
   const { options, endedAtMs } = judgedRun.run;
   const untilMs = (judgedRun.finding?.atMs ?? endedAtMs) + 0.001;
   return { ...simulationOf(judgedRun, server), faults: options.faults ?? [], untilMs };
 }
 
 /** Shrinks the run step by step. Undefined if the problem is about the whole run, or a replay does not show it. */
-export function withFewerSteps(judgedRun: Played): KeptSchedule | undefined {
+export function withFewerSteps(judgedRun: JudgedRun): KeptSchedule | undefined {
   const { scene, system, run } = judgedRun;
   const { kind, shownBy, stall } = judgedRun.finding!;
   if (kind !== "error" && (scene.needsAllFaults === true || (!shownBy && !stall))) return undefined;
   const untilMs = stall && Math.max(run.endedAtMs, stall.sinceMs + deadlineOf(scene));
-  const simulation = { ...repeated(judgedRun, system.protocol), ...(untilMs !== undefined && { untilMs }) };
+  const simulation = { ...replayOptionsOf(judgedRun, system.protocol), ...(untilMs !== undefined && { untilMs }) };
   const isUntimed =
     scene.isAsynchronous === true &&
     !simulate({ ...simulation, maxEvents: run.events + 1 }).trace.events.some((event) => "clockMs" in event);
@@ -131,7 +131,7 @@ export function withFewerSteps(judgedRun: Played): KeptSchedule | undefined {
 }
 
 /** A failing run, replayed with readable server states for display. */
-export interface Replayed {
+export interface ReplayedFailure {
   readonly traced: Traced;
   readonly finding: Finding;
   /** The number of events; for a stall, only those before the faults end. */
@@ -144,17 +144,17 @@ export interface Replayed {
 
 /** Replays a schedule. Undefined if it cannot be played, or no longer fails. */
 export function replaySchedule(
-  preparedRun: Staged,
+  preparedRun: PreparedRun,
   schedule: KeptSchedule,
   stall: LabStall | undefined,
-): Replayed | undefined {
+): ReplayedFailure | undefined {
   return replayOf(simulationOf(preparedRun, preparedRun.system.withStates), new ShrinkRules(preparedRun, stall), {
     schedule,
   });
 }
 
 /** Replays a run that an exhaustive search has found. */
-export function replayCounterexample(preparedRun: Staged, run: Traced): Replayed | undefined {
+export function replayCounterexample(preparedRun: PreparedRun, run: Traced): ReplayedFailure | undefined {
   return replayOf(run, new ShrinkRules(preparedRun, undefined), {});
 }
 
@@ -162,12 +162,12 @@ function replayOf(
   source: SimulateOptions | Traced,
   rules: ShrinkRules,
   extraOptions: ShrinkOptions,
-): Replayed | undefined {
+): ReplayedFailure | undefined {
   const failure = shrinkRun(source, { ...rules.options, ...extraOptions, movesMax: 0 });
   if (failure === undefined) return undefined;
   const { kind, run, size, sentence } = failure;
   const finding: Finding | undefined =
-    kind === "fail" ? { kind: "error", rule: errorRule, sentence } : rules.found(kind);
+    kind === "fail" ? { kind: "error", rule: errorRule, sentence } : rules.lastFinding(kind);
   return (
     finding && {
       traced: run,
@@ -185,26 +185,26 @@ function replayOf(
  */
 class ShrinkRules {
   readonly options: ShrinkOptions;
-  private broken: ReturnType<LabRule>;
-  private missing: () => ReturnType<LabRule> = () => undefined;
+  private lastViolation: ReturnType<LabRule>;
+  private unmetGoal: () => ReturnType<LabRule> = () => undefined;
   private world: World | undefined;
 
   /** @param originalFinding the failure that a smaller run must reproduce */
   constructor(
-    private readonly staged: Staged,
+    private readonly preparedRun: PreparedRun,
     stall: LabStall | undefined,
-    private readonly wanted?: Finding,
+    private readonly originalFinding?: Finding,
   ) {
-    const { scene, system } = staged;
-    const isCostly = wanted ? wanted.shownBy === "costlySafety" : stall === undefined;
+    const { scene, system } = preparedRun;
+    const isCostly = originalFinding ? originalFinding.shownBy === "costlySafety" : stall === undefined;
     const properties = this.propertiesOf([scene.safety, isCostly ? scene.costlySafety : undefined]);
     this.options = { properties };
     const goal = stall && scene.goalOf?.(stall);
     if (!goal) return;
-    this.missing = () => goal.missing(this.world!, system);
+    this.unmetGoal = () => goal.missing(this.world!, system);
     const until = (world: World): true | string => {
       const problem = goal.missing(world, system);
-      this.missing = () => problem;
+      this.unmetGoal = () => problem;
       return problem?.sentence ?? true;
     };
     const progress = { afterMs: stall.sinceMs, withinMs: deadlineOf(scene), ...(goal.isAnswers !== true && { until }) };
@@ -220,21 +220,21 @@ class ShrinkRules {
     const holds = (world: World): true | string => {
       this.world = world;
       problem = undefined;
-      for (const rule of rules) problem ??= rule?.(world, this.staged.system);
+      for (const rule of rules) problem ??= rule?.(world, this.preparedRun.system);
       if (problem?.isUndecided === true) problem = undefined;
       if (problem === undefined) return true;
-      this.broken = problem;
-      return problem.rule !== this.wanted?.rule || problem.sentence;
+      this.lastViolation = problem;
+      return problem.rule !== this.originalFinding?.rule || problem.sentence;
     };
     return [always("the same rule", holds), always("a rule is broken", () => problem?.sentence ?? true)];
   }
 
-  found(kind: "violation" | "stall"): Finding | undefined {
-    const problem = kind === "stall" ? this.missing() : this.broken;
+  lastFinding(kind: "violation" | "stall"): Finding | undefined {
+    const problem = kind === "stall" ? this.unmetGoal() : this.lastViolation;
     return problem && { ...problem, kind };
   }
 }
 
 /** The options with which `shrinkRun` checks the scene's rules in a replay. */
-export const rulesOf = (preparedRun: Staged, stall: LabStall | undefined): ShrinkOptions =>
+export const rulesOf = (preparedRun: PreparedRun, stall: LabStall | undefined): ShrinkOptions =>
   new ShrinkRules(preparedRun, stall).options;

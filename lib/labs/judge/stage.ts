@@ -6,11 +6,11 @@ import { simulate } from "../../sim";
 import type { Run } from "../../sim";
 import { counted } from "../../verify/explore/limits";
 import type { LabScore, LabSystem, LabSystems, LabTrial } from "../scene";
-import { eventsMaxOf, play, scoreText, stage as staged } from "./play";
-import type { Played } from "./play";
-import { briefFailure, shownFailure, shownPass } from "./report";
+import { eventsMaxOf, play, scoreText, prepareRun as staged } from "./play";
+import type { JudgedRun } from "./play";
+import { briefFailure, failureWithStoryboard, passWithRun } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
-import { repeated, replaySchedule, similarFailures, withFewerFaults, withFewerSteps, withLessWork } from "./shrink";
+import { replayOptionsOf, replaySchedule, similarFailures, withFewerFaults, withFewerSteps, withLessWork } from "./shrink";
 
 export const stageOptions = {
   /** Whether to try about fifteen times as many runs. Default false. */
@@ -57,7 +57,7 @@ export function plannedSeeds(
 }
 
 /** Memoises a factory of servers by configuration. */
-export function cached(createSystem: LabSystems): LabSystems {
+export function memoiseSystems(createSystem: LabSystems): LabSystems {
   const cache = new Map<string, LabSystem>();
   return (config) => {
     const key = JSON.stringify(config);
@@ -71,14 +71,14 @@ export function cached(createSystem: LabSystems): LabSystems {
  * @throws OptionError if `options.seed` does not belong to this stage
  */
 export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: StageOptions): LabVerdict {
-  const systems = cached(createSystem);
+  const systems = memoiseSystems(createSystem);
   if (options.seed !== undefined) return judgeSeed(plan, systems, options.seed, options.shrink !== false);
   const searchResult = plan.search?.(systems, options.thorough === true) ?? "";
   if (typeof searchResult !== "string") return searchResult;
   const seeds = plannedSeeds(plan, options);
   const reachedTrials = new Set<LabTrial>();
   const passedTrials: LabTrial[] = [];
-  const undecidedRuns = new Map<LabTrial, Played>();
+  const undecidedRuns = new Map<LabTrial, JudgedRun>();
   let scores: readonly LabScore[] = [];
   for (const [done, seed] of seeds.entries()) {
     const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [] });
@@ -111,7 +111,7 @@ function judgeSeed(plan: StagePlan, systems: LabSystems, seed: number, shrink: b
   const judgedRun = play({ systems, trial, seed, omitted: [] });
   return judgedRun.finding
     ? reportFailure(judgedRun, shrink)
-    : { ...shownPass(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores };
+    : { ...passWithRun(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores };
 }
 
 /** Replays a failure stored in an earlier verdict. Undefined if it cannot be replayed, or no longer fails. */
@@ -123,21 +123,21 @@ export function replayFailure(
   const { seed, omitted = [], schedule, stall } = storedFailure;
   const trial = trialOf(plan, seed);
   if (trial === undefined) return undefined;
-  const setup = { systems: cached(createSystem), trial, seed, omitted };
+  const setup = { systems: memoiseSystems(createSystem), trial, seed, omitted };
   if (schedule === undefined) {
     const judgedRun = play(setup);
     return judgedRun.finding && reportFailure(judgedRun, true);
   }
   const preparedRun = staged(setup);
   const replay = replaySchedule(preparedRun, schedule, stall);
-  return replay && { ...shownFailure(preparedRun, replay, true), kept: storedFailure };
+  return replay && { ...failureWithStoryboard(preparedRun, replay, true), kept: storedFailure };
 }
 
 /** If a shrunk schedule has more moves than this, a second failing run is shrunk, and the shorter one is shown. */
 const maxShortMoves = 20;
 
 /** @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead */
-function reportFailure(firstFailure: Played, shrink: boolean, seedStep?: number): LabVerdict {
+function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: number): LabVerdict {
   const { kind } = firstFailure.finding!;
   if (!shrink || kind === "over par" || kind === "undecided")
     return { ...briefFailure(firstFailure, firstFailure.finding!), scores: firstFailure.scores };
@@ -152,14 +152,14 @@ function reportFailure(firstFailure: Played, shrink: boolean, seedStep?: number)
   const { stall } = judgedRun.finding!;
   const replay = schedule && replaySchedule(judgedRun, schedule, stall);
   if (replay)
-    return { ...shownFailure(judgedRun, replay, true), kept: { seed, omitted, schedule, ...(stall && { stall }) } };
+    return { ...failureWithStoryboard(judgedRun, replay, true), kept: { seed, omitted, schedule, ...(stall && { stall }) } };
   return {
-    ...shownFailure(judgedRun, { traced: replayWithStates(judgedRun), finding: judgedRun.finding! }, isReduced),
+    ...failureWithStoryboard(judgedRun, { traced: replayWithStates(judgedRun), finding: judgedRun.finding! }, isReduced),
     kept: { seed },
   };
 }
 
-function shrinkFailure(original: Played): { played: Played; schedule: StoredFailure["schedule"]; isReduced: boolean } {
+function shrinkFailure(original: JudgedRun): { played: JudgedRun; schedule: StoredFailure["schedule"]; isReduced: boolean } {
   const judgedRun = withFewerFaults(withLessWork(original));
   return { played: judgedRun, schedule: withFewerSteps(judgedRun), isReduced: judgedRun !== original };
 }
@@ -167,8 +167,8 @@ function shrinkFailure(original: Played): { played: Played; schedule: StoredFail
 /** A run that reached its event limit is shown only up to this many events. */
 const maxFloodEvents = 1000;
 
-function replayWithStates(judgedRun: Played): Run {
+function replayWithStates(judgedRun: JudgedRun): Run {
   const { run, scene, system } = judgedRun;
   const maxEvents = run.events >= eventsMaxOf(scene) ? maxFloodEvents : Math.max(1, run.events);
-  return simulate({ ...repeated(judgedRun, system.withStates), maxEvents });
+  return simulate({ ...replayOptionsOf(judgedRun, system.withStates), maxEvents });
 }

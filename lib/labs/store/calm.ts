@@ -4,7 +4,7 @@
  */
 import type { Millis, NodeId, Operation } from "../../protocol";
 import type { Director, Steps } from "./director";
-import type { About } from "./dispute";
+import type { ViolationSubject } from "./dispute";
 import type { Breach, Ledger } from "./ledger";
 import { commandText } from "./system";
 import type { StoreOperation } from "./types";
@@ -13,7 +13,7 @@ export const deadlineMs = 5000;
 const deadlineText = `${deadlineMs / 1000} s with a healthy network`;
 
 /** Ends all faults, except that the servers in `excludedServers` stay cut off or down, and then checks liveness. */
-export function* calm(director: Director, excludedServers: readonly NodeId[] = []): Steps {
+export function* healAndCheckLiveness(director: Director, excludedServers: readonly NodeId[] = []): Steps {
   const { run, servers, clients, scene } = director;
   const healedServers = director.others(...excludedServers);
   director.connect(healedServers, excludedServers);
@@ -30,14 +30,14 @@ export function* calm(director: Director, excludedServers: readonly NodeId[] = [
   if (servers.length > 1) yield* expectCatchUp(director, connected, sinceMs);
 }
 
-const stallViolation = (description: string, about: About): Breach => ({
+const stallViolation = (description: string, about: ViolationSubject): Breach => ({
   rule: "the store makes progress within the deadline",
   sentence: `after ${deadlineText}, ${description}`,
   about,
 });
 
 /** Describes how these servers fail to have exactly one leader, of the highest epoch; undefined if they have one. */
-export function leaderGap(ledger: Ledger, connected: readonly NodeId[]): string | undefined {
+export function leadershipProblem(ledger: Ledger, connected: readonly NodeId[]): string | undefined {
   const leaders = connected.filter((server) => ledger.leads(server) !== null);
   const [leader] = leaders;
   if (leader === undefined) return `none of ${connected.join(", ")} leads`;
@@ -50,7 +50,7 @@ export function leaderGap(ledger: Ledger, connected: readonly NodeId[]): string 
 
 /** The liveness violation if the connected servers do not have exactly one current leader. */
 export function missingLeader(ledger: Ledger, connected: readonly NodeId[]): Breach | undefined {
-  const problem = leaderGap(ledger, connected);
+  const problem = leadershipProblem(ledger, connected);
   return problem === undefined
     ? undefined
     : stallViolation(problem, { isElection: true, servers: connected, connected });
@@ -90,9 +90,9 @@ function* expectReplies(director: Director, connected: readonly NodeId[], sinceM
   const isPending = ({ returned }: Operation): boolean => returned === undefined;
   const hasReturned = (operation: Operation, matches: (operation: StoreOperation) => boolean): boolean =>
     !isPending(operation) && matches(operation.operation as StoreOperation);
-  yield* serving(director, connected, sinceMs, () => !director.history.slice(0, initialCount).some(isPending));
+  yield* expectRepliesUntil(director, connected, sinceMs, () => !director.history.slice(0, initialCount).some(isPending));
   const firstNewIndex = director.history.length;
-  yield* serving(director, connected, sinceMs, () => {
+  yield* expectRepliesUntil(director, connected, sinceMs, () => {
     const newOperations = director.history.slice(firstNewIndex);
     const hasWrite = newOperations.some((operation) => hasReturned(operation, ({ kind }) => kind !== "get"));
     const hasRead = newOperations.some((operation) =>
@@ -103,7 +103,7 @@ function* expectReplies(director: Director, connected: readonly NodeId[], sinceM
 }
 
 /** Waits until replies have made `isDone` true, and reports a stall if a client waits past the deadline. */
-export function* serving(
+export function* expectRepliesUntil(
   director: Director,
   connected: readonly NodeId[],
   sinceMs: Millis,

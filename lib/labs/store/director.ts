@@ -57,7 +57,7 @@ export class Director implements LabScript {
   private readonly holds = new Map<string, HoldFault>();
   private readonly crashes = new Map<NodeId, CrashFault>();
   /** The backlog's batches that are still held back. Each maps a server to the fault that holds its requests. */
-  private readonly waves: ReadonlyMap<NodeId, HoldFault>[] = [];
+  private readonly heldBatches: ReadonlyMap<NodeId, HoldFault>[] = [];
   private readonly script: Steps;
   private condition = (): boolean => true;
 
@@ -205,13 +205,13 @@ export class Director implements LabScript {
     for (let batch = 0; batch < batchCount; batch++) {
       const clients = this.scene.backlog.filter((_, index) => index % batchCount === batch);
       const hold = (server: NodeId): HoldFault => this.run.inject(holdLinks(clients, [server], { atMs: 0 }));
-      if (clients.length > 0) this.waves.push(new Map(this.servers.map((server) => [server, hold(server)])));
+      if (clients.length > 0) this.heldBatches.push(new Map(this.servers.map((server) => [server, hold(server)])));
     }
   }
 
   /** Releases the backlog's next batch, if there is one, to this server. Returns the batch's number of writes. */
   *letThrough(server: NodeId): Steps<number> {
-    const hold = this.waves.shift()?.get(server);
+    const hold = this.heldBatches.shift()?.get(server);
     if (hold === undefined) return 0;
     this.run.end(hold);
     yield* this.wait(16);
@@ -232,20 +232,20 @@ export class Director implements LabScript {
   }
 
   cut(from: Nodes, to: Nodes): void {
-    this.begin(this.cuts, from, to, cutLinks);
+    this.beginLinkFaults(this.cuts, from, to, cutLinks);
   }
 
   heal(from: Nodes, to: Nodes): void {
-    this.end(this.cuts, from, to);
+    this.endLinkFaults(this.cuts, from, to);
   }
 
   /** Delays messages on these links until `release`. Cutting a link does not drop the messages already held. */
   hold(from: Nodes, to: Nodes): void {
-    this.begin(this.holds, from, to, holdLinks);
+    this.beginLinkFaults(this.holds, from, to, holdLinks);
   }
 
   release(from: Nodes, to: Nodes): void {
-    this.end(this.holds, from, to);
+    this.endLinkFaults(this.holds, from, to);
   }
 
   /** Changes how these links behave, for a time. */
@@ -254,7 +254,7 @@ export class Director implements LabScript {
     this.run.inject(linkFault(from, to, { atMs, untilMs: atMs + forMs, ...options }));
   }
 
-  private begin<Fault extends CutFault | HoldFault>(
+  private beginLinkFaults<Fault extends CutFault | HoldFault>(
     faults: Map<string, Fault>,
     from: Nodes,
     to: Nodes,
@@ -269,7 +269,7 @@ export class Director implements LabScript {
     }
   }
 
-  private end(faults: Map<string, CutFault | HoldFault>, from: Nodes, to: Nodes): void {
+  private endLinkFaults(faults: Map<string, CutFault | HoldFault>, from: Nodes, to: Nodes): void {
     for (const [link, fault] of faults) {
       if (!from.includes(fault.from[0]!) || !to.includes(fault.to[0]!)) continue;
       this.run.end(fault);

@@ -5,11 +5,11 @@
 import type { NodeId } from "../../protocol";
 import { fieldsOf } from "../story/story";
 import type { LabStep } from "../story/story";
-import { faultOfView } from "./system";
+import { viewShapeProblem } from "./system";
 import type { StoreCommand, StoreRequest, StoreView } from "./types";
 
 /** The subject of a violation, as the store's rules report it in `LabProblem.about`. */
-export type About = {
+export type ViolationSubject = {
   readonly position?: number;
   readonly command?: StoreCommand;
   /** The servers that the violation's message names. */
@@ -29,9 +29,9 @@ export interface Dispute {
 }
 
 const emptyView: StoreView = { leads: null, compacted: 0, committed: [] };
-export const asView = (view: unknown): StoreView => (faultOfView(view) === undefined ? (view as StoreView) : emptyView);
+export const asView = (view: unknown): StoreView => (viewShapeProblem(view) === undefined ? (view as StoreView) : emptyView);
 /** The highest committed log position in a view. */
-export const topOf = ({ compacted, committed }: StoreView): number => compacted + committed.length;
+export const commitIndexOf = ({ compacted, committed }: StoreView): number => compacted + committed.length;
 
 /** A command's short name, for example `ann 2`, or `?` if the learner's view holds something that is no command. */
 export const nameOf = (command: unknown): string => {
@@ -45,14 +45,14 @@ export function entryAt(
   position: number,
 ): { readonly name: string; readonly epoch?: number } | undefined {
   if (position <= view.compacted) return undefined;
-  if (position <= topOf(view)) return { name: nameOf(view.committed[position - view.compacted - 1]) };
-  const entry = Array.isArray(view.uncommitted) ? (view.uncommitted[position - topOf(view) - 1] as unknown) : undefined;
+  if (position <= commitIndexOf(view)) return { name: nameOf(view.committed[position - view.compacted - 1]) };
+  const entry = Array.isArray(view.uncommitted) ? (view.uncommitted[position - commitIndexOf(view) - 1] as unknown) : undefined;
   if (typeof entry !== "object" || entry === null) return undefined;
   const { command, epoch } = entry as { readonly command?: unknown; readonly epoch?: unknown };
   return { name: nameOf(command), ...(typeof epoch === "number" && { epoch }) };
 }
 
-export function disputeOf(about: About, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
+export function disputeOf(about: ViolationSubject, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
   const requests = steps.flatMap(({ node, sent }) => (servers.includes(node) ? [] : sent));
   const sent = new Map(
     requests.map(({ message }) => (message as StoreRequest).command).map((command) => [nameOf(command), command]),
@@ -102,7 +102,7 @@ function explainWrongReply(
 
 /** The server that ends furthest behind, and the first position that it has not committed; undefined if none lags. */
 function findLaggingServer(lastStep: LabStep, connected: readonly NodeId[]): Omit<Dispute, "commands"> | undefined {
-  const commitIndices = connected.map((server) => topOf(asView(lastStep.viewOf(server))));
+  const commitIndices = connected.map((server) => commitIndexOf(asView(lastStep.viewOf(server))));
   const minCommitIndex = Math.min(...commitIndices);
   // Under load, a healthy follower is a few positions behind.
   if (Math.max(...commitIndices) - minCommitIndex < 5) return undefined;
@@ -113,7 +113,7 @@ function findLaggingServer(lastStep: LabStep, connected: readonly NodeId[]): Omi
 function positionOf(command: StoreCommand, steps: readonly LabStep[]): number | undefined {
   for (const step of steps.filter(({ view, viewBefore }) => view !== viewBefore)) {
     const view = asView(step.view);
-    const lastPosition = topOf(view) + (Array.isArray(view.uncommitted) ? view.uncommitted.length : 0);
+    const lastPosition = commitIndexOf(view) + (Array.isArray(view.uncommitted) ? view.uncommitted.length : 0);
     for (let position = view.compacted + 1; position <= lastPosition; position++)
       if (entryAt(view, position)?.name === nameOf(command)) return position;
   }

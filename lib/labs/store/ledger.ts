@@ -1,8 +1,8 @@
 /** Records the leaders and commits in the servers' views during a run, and checks their invariants after every step. */
 import type { NodeId, Operation, World } from "../../protocol";
 import { backlogCommand } from "./backlog";
-import type { About } from "./dispute";
-import { commandText, faultOfView, shown } from "./system";
+import type { ViolationSubject } from "./dispute";
+import { commandText, viewShapeProblem, truncatedJson } from "./system";
 import type { StoreSystem } from "./system";
 import type { StoreCommand, StoreConfig, StoreOperation, StoreView } from "./types";
 
@@ -18,7 +18,7 @@ export const rules = {
 export interface Breach {
   readonly rule: string;
   readonly sentence: string;
-  readonly about?: About;
+  readonly about?: ViolationSubject;
 }
 
 const maxPositions = 5000;
@@ -38,7 +38,7 @@ export class Ledger {
   private readonly leaders = new Map<number, NodeId>();
   /** The latest views of the servers that are up. */
   private readonly views = new Map<NodeId, { view: StoreView; leads: number | null; compacted: number; top: number }>();
-  private readonly sent = new Map<NodeId, StoreOperation[]>();
+  private readonly operationsByClient = new Map<NodeId, StoreOperation[]>();
   private operationsRead = 0;
 
   constructor(
@@ -71,15 +71,15 @@ export class Ledger {
       }
       const view = this.system.viewOf(state);
       if (view === this.views.get(server)?.view) continue;
-      const problem = faultOfView(view);
+      const problem = viewShapeProblem(view);
       if (problem !== undefined) return { rule: rules.view, sentence: `${server}'s view ${problem}` };
-      const violation = this.take(server, view as StoreView, world.history);
+      const violation = this.recordView(server, view as StoreView, world.history);
       if (violation) return violation;
     }
     return undefined;
   }
 
-  private take(server: NodeId, view: StoreView, history: readonly Operation[]): Breach | undefined {
+  private recordView(server: NodeId, view: StoreView, history: readonly Operation[]): Breach | undefined {
     const { leads, compacted, committed } = view;
     const [previousCommitIndex, commitIndex] = [this.topOf(server), compacted + committed.length];
     this.views.set(server, { view, leads, compacted, top: commitIndex });
@@ -114,21 +114,21 @@ export class Ledger {
         (recordedEntry.command === command || isSameCommand(recordedEntry.command, command))
       )
         continue;
-      const violation = this.enter(server, compacted + offset + 1, command, history);
+      const violation = this.recordCommit(server, compacted + offset + 1, command, history);
       if (violation) return violation;
     }
     return undefined;
   }
 
-  private enter(
+  private recordCommit(
     server: NodeId,
     position: number,
     candidate: unknown,
     history: readonly Operation[],
   ): Breach | undefined {
-    const command = candidate === null ? null : this.sentAs(candidate as Partial<StoreCommand> | undefined, history);
+    const command = candidate === null ? null : this.findSentCommand(candidate as Partial<StoreCommand> | undefined, history);
     if (command === undefined) {
-      const sentence = `${server} shows ${shown(candidate)} at position ${position}, which is neither null nor a command that a client sent`;
+      const sentence = `${server} shows ${truncatedJson(candidate)} at position ${position}, which is neither null nor a command that a client sent`;
       return { rule: rules.view, sentence };
     }
     const recordedEntry = this.log[position - 1];
@@ -139,18 +139,18 @@ export class Ledger {
   }
 
   /** Returns an entry of a view as a command if a client has really sent it, and otherwise undefined. */
-  private sentAs(
+  private findSentCommand(
     candidate: Partial<StoreCommand> | undefined,
     history: readonly Operation[],
   ): StoreCommand | undefined {
     for (; this.operationsRead < history.length; this.operationsRead++) {
       const { client, operation } = history[this.operationsRead]!;
-      if (!this.sent.has(client)) this.sent.set(client, []);
-      this.sent.get(client)!.push(operation as StoreOperation);
+      if (!this.operationsByClient.has(client)) this.operationsByClient.set(client, []);
+      this.operationsByClient.get(client)!.push(operation as StoreOperation);
     }
     const { client = "", seq = 0 } = candidate ?? {};
     if (typeof client !== "string" || typeof seq !== "number") return undefined;
-    const operation = (this.sent.get(client) ?? [backlogCommand(client)?.operation])[seq - 1];
+    const operation = (this.operationsByClient.get(client) ?? [backlogCommand(client)?.operation])[seq - 1];
     if (operation === undefined || !isSameCommand({ client, seq, operation }, candidate)) return undefined;
     return Object.isFrozen(candidate) ? (candidate as StoreCommand) : { client, seq, operation };
   }
@@ -179,7 +179,7 @@ export class Ledger {
       if (writesAndValues.has(isRead ? `${command.operation.key}=${result as string}` : `${client} ${command.seq}`))
         continue;
       const sentence = isRead
-        ? `${commandText(command)} returned ${shown(result)}, but the writes in the view never give that value`
+        ? `${commandText(command)} returned ${truncatedJson(result)}, but the writes in the view never give that value`
         : `${commandText(command)} was acknowledged, but no server shows it as committed`;
       return { rule: isRead ? rules.view : rules.acknowledged, sentence, about: { command } };
     }

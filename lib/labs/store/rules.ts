@@ -13,19 +13,19 @@ export const model = models.keyValue();
 /** One `Ledger` (a record of leaders and commits) per run. A run is identified by its `world` object. */
 export class Ledgers {
   private readonly byWorld = new WeakMap<World, Ledger>();
-  private next: Ledger | undefined;
+  private pendingLedger: Ledger | undefined;
 
   constructor(private readonly config: StoreConfig) {}
 
   /** Creates the ledger for a run that has no world yet. The next call of `of` attaches it to the new world. */
   ofNextRun(system: StoreSystem): Ledger {
-    return (this.next = new Ledger(system, this.config));
+    return (this.pendingLedger = new Ledger(system, this.config));
   }
 
   of(world: World, system: StoreSystem): Ledger {
     let ledger = this.byWorld.get(world);
-    if (ledger === undefined) this.byWorld.set(world, (ledger = this.next ?? new Ledger(system, this.config)));
-    this.next = undefined;
+    if (ledger === undefined) this.byWorld.set(world, (ledger = this.pendingLedger ?? new Ledger(system, this.config)));
+    this.pendingLedger = undefined;
     return ledger;
   }
 }

@@ -1,10 +1,10 @@
 /** The store lab's six stages, each with its allowed faults and test scenarios. A stage adds to those before it. */
 import { adversary } from "../../adversary";
-import { calm } from "./calm";
+import { healAndCheckLiveness } from "./calm";
 import type { Director, Steps } from "./director";
 import { noSnapshots } from "./ledger";
 import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
-import { blackout, lostReply, tornSteps } from "./situations/crashes";
+import { blackout, lostReply, midStepCrashes } from "./situations/crashes";
 import { lateRival, lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
 import { deposedLeader, freshLeader, retriedRead } from "./situations/reads";
 import {
@@ -16,7 +16,7 @@ import {
   noFaults,
   serverAway,
   sharedBacklog,
-  troubledReturn,
+  faultsDuringCatchUp,
   withBacklog,
 } from "./situations/replication";
 import { answerBeforeSnapshot, messagesBeforeSnapshot, voteAfterSnapshot } from "./situations/snapshots";
@@ -42,7 +42,7 @@ function* randomFaults(director: Director): Steps {
   );
   director.hasReached = true;
   yield* director.wait(untilMs + 1);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 const scripts = {
@@ -59,11 +59,11 @@ const scripts = {
   "acknowledgements arrive an epoch too late": lateAcknowledgements,
   "a server misses 300 commands": serverAway(300),
   "a server misses 20 commands": serverAway(20),
-  "a server is disturbed while it catches up": troubledReturn,
+  "a server is disturbed while it catches up": faultsDuringCatchUp,
   "a deposed leader is asked to read": deposedLeader,
   "a new leader is asked to read at once": freshLeader,
   "all servers crash right after an answer": blackout,
-  "servers crash in the middle of a step": tornSteps,
+  "servers crash in the middle of a step": midStepCrashes,
   "1,000 commands on a small disk": smallDisk,
   "the clients only read": onlyReads,
   "messages are counted": fewMessages,
@@ -72,12 +72,12 @@ const scripts = {
   "a leader returns with a backlog of old entries (figure 8)": withBacklog(figure8, 1),
   "a leader returns with hundreds of old entries (figure 8)": withBacklog(figure8, 1),
   "acknowledgements of a backlog arrive an epoch too late": withBacklog(lateAcknowledgements, 1),
-  "a server returns with a long tail of other entries": withBacklog(troubledReturn, 2),
+  "a server returns with a long tail of other entries": withBacklog(faultsDuringCatchUp, 2),
   "one leader after another is cut off with a backlog": withBacklog(succession, 3),
   "a rival's request for votes arrives after the election": lateRival,
   "logs diverge after a backlog that they share": withBacklog(sharedBacklog, 2),
   "the leader depends on a server that has just received a snapshot": installedSnapshot,
-  "long logs diverge": afterLongLog(figure8, troubledReturn, troubledReturn, succession),
+  "long logs diverge": afterLongLog(figure8, faultsDuringCatchUp, faultsDuringCatchUp, succession),
   "retries with an unusual mix of operations": (director) => director.random.pick([lostReply, lateCopies])(director),
   "leaders change under an unusual mix of operations": (director) =>
     director.random.pick([succession, freshLeader])(director),

@@ -8,11 +8,11 @@ import type { StoryBox, StoryCell } from "../evidence";
 import type { LabProblem } from "../scene";
 import { fieldsOf, gainsOf } from "../story/story";
 import type { LabNote, LabStep, LabStory } from "../story/story";
-import { asView, disputeOf, entryAt, nameOf, topOf } from "./dispute";
-import type { About, Dispute } from "./dispute";
+import { asView, disputeOf, entryAt, nameOf, commitIndexOf } from "./dispute";
+import type { ViolationSubject, Dispute } from "./dispute";
 
 export function storeStory(problem: LabProblem, steps: readonly LabStep[], servers: readonly NodeId[]): LabStory {
-  const about = (problem.about ?? {}) as About;
+  const about = (problem.about ?? {}) as ViolationSubject;
   const dispute = disputeOf(about, steps, servers);
   const { position, commands } = dispute;
   const subjectParts = [
@@ -99,7 +99,7 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
   if (position === undefined) return [];
   const [oldView, newView] = [asView(step.viewBefore), asView(step.view)];
   const [oldEntry, newEntry] = [entryAt(oldView, position), entryAt(newView, position)];
-  const [wasCommitted, isCommitted] = [topOf(oldView) >= position, topOf(newView) >= position];
+  const [wasCommitted, isCommitted] = [commitIndexOf(oldView) >= position, commitIndexOf(newView) >= position];
   const notes: LabNote[] = [];
   const isCompacted = newView.compacted >= position;
   const hasEntryChanged =
@@ -158,7 +158,7 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
         field: `state.${field}${gain > 0 ? "+" : ""}`,
       });
     }
-    for (let index = Math.max(topOf(oldView), newView.compacted) + 1; index <= topOf(newView); index++) {
+    for (let index = Math.max(commitIndexOf(oldView), newView.compacted) + 1; index <= commitIndexOf(newView); index++) {
       if (index !== position && entryAt(newView, index)?.name === name)
         notes.push({ text: `commits ${name}`, field: "view.committed+" });
     }
@@ -180,7 +180,7 @@ function cellOf(rawView: unknown, positions: readonly number[]): StoryCell {
   const boxes = positions.map((position): StoryBox | null => {
     const entry = position <= view.compacted ? { name: "snapshot" } : entryAt(view, position);
     if (entry === undefined) return null;
-    const marks = { isCommitted: position <= topOf(view), isMarked: position === positions.at(-1) };
+    const marks = { isCommitted: position <= commitIndexOf(view), isMarked: position === positions.at(-1) };
     return { text: entry.name, ...(entry.epoch !== undefined && { detail: `epoch ${entry.epoch}` }), ...marks };
   });
   return { boxes, ...(view.leads !== null && { caption: `leads epoch ${view.leads}` }) };

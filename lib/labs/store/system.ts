@@ -3,7 +3,7 @@
  * implements the same interface for code that runs in a sandbox.
  */
 import type { AnyProtocol, Data, NodeView } from "../../protocol";
-import { cached } from "../judge/stage";
+import { memoiseSystems } from "../judge/stage";
 import type { LabSystem } from "../scene";
 import type { Store, StoreCommand, StoreConfig, StoreView } from "./types";
 
@@ -56,11 +56,11 @@ export function preparedSystems(createSystem: StoreSystems): StoreSystems {
       sizeOf: (saved) => system.sizeOf(saved),
     };
   };
-  return cached((config) => prepare(createSystem(config as StoreConfig)));
+  return memoiseSystems((config) => prepare(createSystem(config as StoreConfig)));
 }
 
 function nodeView(view: unknown): NodeView {
-  if (faultOfView(view) !== undefined) return {};
+  if (viewShapeProblem(view) !== undefined) return {};
   const { leads, compacted, committed } = view as StoreView;
   const fields = { leads, compacted, committed: compacted + committed.length };
   return { role: leads === null ? "follower" : "leader", fields };
@@ -69,16 +69,16 @@ function nodeView(view: unknown): NodeView {
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
 /** Validates a view's shape, apart from its commands. Returns the problem, if there is one. */
-export function faultOfView(view: unknown): string | undefined {
-  if (typeof view !== "object" || view === null) return `is ${shown(view)}; it must be { leads, compacted, committed }`;
+export function viewShapeProblem(view: unknown): string | undefined {
+  if (typeof view !== "object" || view === null) return `is ${truncatedJson(view)}; it must be { leads, compacted, committed }`;
   const { leads, compacted, committed } = view as Partial<StoreView>;
-  if (leads !== null && !isCount(leads)) return `has leads: ${shown(leads)}; it must be null, or a whole number from 0`;
-  if (!isCount(compacted)) return `has compacted: ${shown(compacted)}; it must be a whole number from 0`;
-  return Array.isArray(committed) ? undefined : `has committed: ${shown(committed)}; it must be a list`;
+  if (leads !== null && !isCount(leads)) return `has leads: ${truncatedJson(leads)}; it must be null, or a whole number from 0`;
+  if (!isCount(compacted)) return `has compacted: ${truncatedJson(compacted)}; it must be a whole number from 0`;
+  return Array.isArray(committed) ? undefined : `has committed: ${truncatedJson(committed)}; it must be a list`;
 }
 
 /** Formats a value as JSON, truncated to 120 characters. */
-export function shown(value: unknown): string {
+export function truncatedJson(value: unknown): string {
   const text = JSON.stringify(value) ?? "undefined";
   return text.length > 120 ? `${text.slice(0, 120)}…` : text;
 }

@@ -4,11 +4,11 @@ import { always, nodeNames } from "../../protocol";
 import type { Property } from "../../protocol";
 import { explore } from "../../verify/explore";
 import type { Exploration } from "../../verify/explore";
-import { grouped } from "../../verify/explore/limits";
+import { formatThousands } from "../../verify/explore/limits";
 import { linearizable } from "../../verify/history";
-import { errorRule, simulationOf, stage } from "../judge/play";
-import type { Staged } from "../judge/play";
-import { briefFailure, shownFailure } from "../judge/report";
+import { errorRule, simulationOf, prepareRun } from "../judge/play";
+import type { PreparedRun } from "../judge/play";
+import { briefFailure, failureWithStoryboard } from "../judge/report";
 import type { LabVerdict } from "../judge/report";
 import { replayCounterexample } from "../judge/shrink";
 import type { LabSystems } from "../scene";
@@ -36,7 +36,7 @@ const scenarioTitle = "every run of a tiny cluster";
 export interface Searched {
   readonly exploration: Exploration;
   readonly properties: readonly Property[];
-  readonly staged: Staged;
+  readonly staged: PreparedRun;
 }
 
 /** Runs the model checker. Undefined for a store that reads its clock, since the checker does not model time. */
@@ -46,7 +46,7 @@ export function searchTiny(storeSystems: StoreSystems, bounds: TinyCluster, maxS
   const config = { servers: nodeNames(size), snapshotEvery: noSnapshots };
   const clients = operations.length > 0 ? { ann: storeClient({ servers: config.servers, operations }) } : {};
   const scene = { ...storeRules(config, new Ledgers(config), size > 1), clients };
-  const preparedRun = stage({
+  const preparedRun = prepareRun({
     systems,
     seed: 0,
     omitted: [],
@@ -82,11 +82,11 @@ export function judgeTiny(systems: StoreSystems, bounds: TinyCluster, isThorough
   const run = counterexample ?? failure?.run;
   const sentence = failure?.error.message ?? run?.sentence;
   if (sentence === undefined) {
-    return `, or in every run${complete ? "" : ` of up to ${depth} steps`} of a tiny cluster (${grouped(distinct)} states)`;
+    return `, or in every run${complete ? "" : ` of up to ${depth} steps`} of a tiny cluster (${formatThousands(distinct)} states)`;
   }
   const replay = run && replayCounterexample(preparedRun, run);
   const { seed: _none, ...verdict } = replay
-    ? shownFailure(preparedRun, replay, false)
+    ? failureWithStoryboard(preparedRun, replay, false)
     : briefFailure(preparedRun, { kind: failure ? "error" : "violation", rule: run?.property ?? errorRule, sentence });
   return verdict;
 }

@@ -24,7 +24,7 @@ const maxEffects = 5;
 /** Converts the steps of one run into storyboard frames. */
 export class Frames {
   private readonly abbreviations = new WeakMap<object, Data>();
-  private readonly places: ReadonlyMap<TraceEvent, number>;
+  private readonly eventIndices: ReadonlyMap<TraceEvent, number>;
 
   constructor(
     trace: Trace,
@@ -32,12 +32,12 @@ export class Frames {
     private readonly story: LabStory,
     private readonly showsTimes = trace.time === "ms",
   ) {
-    this.places = new Map(trace.events.map((event, index) => [event, index]));
+    this.eventIndices = new Map(trace.events.map((event, index) => [event, index]));
   }
 
   /** The index of the step's first event in the trace. */
   eventOf(step: RunStep): number {
-    return this.places.get(step.first) ?? 0;
+    return this.eventIndices.get(step.first) ?? 0;
   }
 
   /** Builds the frame for a step. */
@@ -148,12 +148,12 @@ function titleOf({ first, node, from, message, sentIn, number, arrival }: RunSte
 }
 
 /** Whether a number falls, a list loses items, or a value is removed. */
-export function goesBack(before: Data | undefined, after: Data | undefined): boolean {
+export function hasDecreased(before: Data | undefined, after: Data | undefined): boolean {
   if (before === after || before === undefined || before === null) return false;
   if (after === undefined || after === null) return true;
   if (typeof before === "number" && typeof after === "number") return after < before;
   if (typeof before !== "object" || typeof after !== "object") return false;
-  return Object.entries(before).some(([field, part]) => goesBack(part, (after as { [field: string]: Data })[field]));
+  return Object.entries(before).some(([field, part]) => hasDecreased(part, (after as { [field: string]: Data })[field]));
 }
 
 /**
@@ -180,7 +180,7 @@ function changeActionsOf(
       return {
         field,
         text,
-        rank: text.length - (goesBack(oldFields[field], newFields[field]) ? 100 : 0) - (field in saved ? 300 : 0),
+        rank: text.length - (hasDecreased(oldFields[field], newFields[field]) ? 100 : 0) - (field in saved ? 300 : 0),
       };
     })
     .toSorted((a, b) => a.rank - b.rank);

@@ -40,9 +40,9 @@ class StepReader {
   /** Each node's current state, which is passed to its next handler. */
   private readonly states = new Map<NodeId, Data>();
   /** Each node's steps, with their indices in `steps`. */
-  private readonly byNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
+  private readonly stepsByNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
   private readonly senders = new Map<number, { readonly step: RunStep | undefined; readonly message: Data }>();
-  private readonly arrived = new Set<number>();
+  private readonly deliveredIds = new Set<number>();
   private readonly newestOnLink = new Map<string, number>();
 
   constructor(
@@ -53,17 +53,17 @@ class StepReader {
 
   read(event: TraceEvent): void {
     const { kind } = event;
-    if (kind === "send") this.senders.set(event.id, { step: this.lastOf(event.node), message: event.message });
+    if (kind === "send") this.senders.set(event.id, { step: this.lastStepOf(event.node), message: event.message });
     else if (kind === "lose" || kind === "duplicate") this.add(event, event.to, this.envelope(event));
-    else if (kind === "crash" && this.lastOf(event.node)?.effectsKept === undefined) this.add(event, event.node, {});
-    else if (kind === "start" || kind === "timer") this.add(event, event.node, this.handle(event));
+    else if (kind === "crash" && this.lastStepOf(event.node)?.effectsKept === undefined) this.add(event, event.node, {});
+    else if (kind === "start" || kind === "timer") this.add(event, event.node, this.rerunHandler(event));
     else if (kind === "deliver") {
-      this.add(event, event.node, { ...this.envelope(event), arrival: this.arrivalOf(event), ...this.handle(event) });
+      this.add(event, event.node, { ...this.envelope(event), arrival: this.arrivalOf(event), ...this.rerunHandler(event) });
     }
   }
 
-  private lastOf(node: NodeId): RunStep | undefined {
-    return this.byNode.get(node)?.at(-1)?.[1];
+  private lastStepOf(node: NodeId): RunStep | undefined {
+    return this.stepsByNode.get(node)?.at(-1)?.[1];
   }
 
   private envelope({ id, from }: { readonly id: number; readonly from: NodeId }): Partial<RunStep> {
@@ -72,17 +72,17 @@ class StepReader {
   }
 
   private arrivalOf({ id, from, node }: Extract<TraceEvent, { kind: "deliver" }>): RunStep["arrival"] {
-    if (this.arrived.has(id)) return "again";
-    this.arrived.add(id);
+    if (this.deliveredIds.has(id)) return "again";
+    this.deliveredIds.add(id);
     const link = `${from}->${node}`;
     if (id < (this.newestOnLink.get(link) ?? 0)) return "late";
     this.newestOnLink.set(link, id);
     return undefined;
   }
 
-  private handle(event: HandlerEvent): Partial<RunStep> {
+  private rerunHandler(event: HandlerEvent): Partial<RunStep> {
     const { node, effectsKept } = event;
-    const previousStep = this.lastOf(node);
+    const previousStep = this.lastStepOf(node);
     try {
       const { state, effects } = stepAgain(this.run, this.states.get(node) ?? null, event);
       this.states.set(node, state);
@@ -96,7 +96,7 @@ class StepReader {
   }
 
   private add(first: TraceEvent, node: NodeId, details: Partial<RunStep>): void {
-    const previousStep = this.lastOf(node);
+    const previousStep = this.lastStepOf(node);
     const { after = null, view = null } = previousStep ?? {};
     const index = this.steps.length;
     const step: RunStep = {
@@ -118,8 +118,8 @@ class StepReader {
     };
     this.steps.push(step);
     if (step.kind === "lose" || step.kind === "duplicate") return;
-    if (previousStep === undefined) this.byNode.set(node, []);
-    this.byNode.get(node)!.push([index, step]);
+    if (previousStep === undefined) this.stepsByNode.set(node, []);
+    this.stepsByNode.get(node)!.push([index, step]);
   }
 
   /**
@@ -128,7 +128,7 @@ class StepReader {
    */
   private snapshot(node: NodeId, index: number): Snapshot {
     const [lastIndex, step] =
-      this.byNode.get(node)?.findLast(([stepIndex, { number }]) => stepIndex <= index || number === 0) ?? [];
+      this.stepsByNode.get(node)?.findLast(([stepIndex, { number }]) => stepIndex <= index || number === 0) ?? [];
     const isDown =
       step === undefined || step.kind === "crash" || (step.effectsKept !== undefined && lastIndex !== index);
     return isDown ? emptySnapshot : { state: step.after, view: step.view };

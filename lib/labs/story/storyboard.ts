@@ -8,7 +8,7 @@ import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
 import { withCuts } from "./cuts";
 import type { CutsAt } from "./cuts";
 import { endingOf, originsOfRepeats, repeatsOf } from "./ending";
-import { goesBack } from "./frames";
+import { hasDecreased } from "./frames";
 import type { Frames } from "./frames";
 import type { RunStep } from "./steps";
 import { gainsOf, occurrences } from "./story";
@@ -183,7 +183,7 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
       hasMajorNote ? weights.note : stepNotes.length > 0 ? weights.minor : 0,
       weightWithoutNotes(source, step),
     );
-    const isUnusual = base > weights.other && (step.arrival !== undefined || goesBack(step.before, step.after));
+    const isUnusual = base > weights.other && (step.arrival !== undefined || hasDecreased(step.before, step.after));
     // A step that only repeats an earlier one gets less weight each time.
     const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
     const isNotedDuplicate = hasMajorNote && step.arrival === "again";

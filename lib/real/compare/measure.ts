@@ -5,7 +5,7 @@
 import { checkWhole } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
-import { askProgram } from "../programs";
+import { runMeasurement } from "../programs";
 import type { ClusterFigures } from "./figures";
 
 const measureOptions = {
@@ -49,5 +49,5 @@ export interface MeasuredCluster extends ClusterFigures {
  */
 export async function measureCluster(options: MeasureClusterOptions = {}): Promise<MeasuredCluster | null> {
   const config = readOptions(measureOptions, options);
-  return (await askProgram({ program: "cluster", options: config })) as MeasuredCluster | null;
+  return (await runMeasurement({ program: "cluster", options: config })) as MeasuredCluster | null;
 }

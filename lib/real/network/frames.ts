@@ -33,16 +33,16 @@ export function encodeFrame(body: Uint8Array, maxBytes: number = frameBytesMax):
 /** Splits a byte stream into frames, wherever its chunks end. */
 export class FrameDecoder {
   private chunks: Buffer[] = [];
-  private held = 0;
+  private bufferedBytes = 0;
   /** How many bytes are needed to continue decoding: a header, or a header and its body. */
-  private wanted = headerBytes;
+  private neededBytes = headerBytes;
 
   /** @param bytesMax how long a body may be */
   constructor(private readonly bytesMax: number = frameBytesMax) {}
 
   /** How many bytes of an incomplete frame are buffered. Never more than a header, a body and one chunk. */
   get heldBytes(): number {
-    return this.held;
+    return this.bufferedBytes;
   }
 
   /**
@@ -51,20 +51,20 @@ export class FrameDecoder {
    */
   push(chunk: Uint8Array, onBody: (body: Uint8Array) => void): void {
     this.chunks.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength));
-    this.held += chunk.length;
-    if (this.held < this.wanted) return;
-    const buffer = this.chunks.length === 1 ? this.chunks[0]! : Buffer.concat(this.chunks, this.held);
-    this.cut(buffer, onBody);
+    this.bufferedBytes += chunk.length;
+    if (this.bufferedBytes < this.neededBytes) return;
+    const buffer = this.chunks.length === 1 ? this.chunks[0]! : Buffer.concat(this.chunks, this.bufferedBytes);
+    this.splitFrames(buffer, onBody);
   }
 
-  private cut(buffer: Buffer, onBody: (body: Uint8Array) => void): void {
+  private splitFrames(buffer: Buffer, onBody: (body: Uint8Array) => void): void {
     let offset = 0;
-    this.wanted = headerBytes;
+    this.neededBytes = headerBytes;
     while (buffer.length - offset >= headerBytes) {
       const length = buffer.readUInt32BE(offset);
       if (length > this.bytesMax) throw frameTooLongError(length, this.bytesMax);
       if (buffer.length - offset < headerBytes + length) {
-        this.wanted = headerBytes + length;
+        this.neededBytes = headerBytes + length;
         break;
       }
       const body = buffer.subarray(offset + headerBytes, offset + headerBytes + length);
@@ -76,7 +76,7 @@ export class FrameDecoder {
     }
     const rest = buffer.subarray(offset);
     this.chunks = rest.length === 0 ? [] : [rest];
-    this.held = rest.length;
+    this.bufferedBytes = rest.length;
   }
 }
 

@@ -45,14 +45,14 @@ export class Link {
   private socket: Socket | undefined;
   private connected = false;
   private failures = 0;
-  private flushing = false;
-  private draining = false;
+  private isFlushScheduled = false;
+  private awaitsDrain = false;
   private closed = false;
-  private pushedBack = false;
-  private retry: NodeJS.Timeout | undefined;
-  private stalled: NodeJS.Timeout | undefined;
-  private readonly delayed: { readonly parcel: Parcel; readonly dueMs: number }[] = [];
-  private delaying: NodeJS.Timeout | undefined;
+  private hasBackPressure = false;
+  private reconnectTimer: NodeJS.Timeout | undefined;
+  private stallTimer: NodeJS.Timeout | undefined;
+  private readonly delayedParcels: { readonly parcel: Parcel; readonly dueMs: number }[] = [];
+  private delayTimer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly address: () => Address | undefined,
@@ -66,53 +66,53 @@ export class Link {
   }
 
   send(parcel: Parcel): void {
-    if (this.delayMs === 0 && this.delayed.length === 0) return this.enqueue(parcel);
+    if (this.delayMs === 0 && this.delayedParcels.length === 0) return this.enqueue(parcel);
     // Never overtake an earlier message, even if `delayMs` has been lowered since.
-    const dueMs = Math.max(machineClock() + this.delayMs, this.delayed.at(-1)?.dueMs ?? 0);
-    this.delayed.push({ parcel, dueMs });
-    if (this.delayed.length === 1) this.waitForDelayed();
+    const dueMs = Math.max(machineClock() + this.delayMs, this.delayedParcels.at(-1)?.dueMs ?? 0);
+    this.delayedParcels.push({ parcel, dueMs });
+    if (this.delayedParcels.length === 1) this.waitForDelayed();
   }
 
   private waitForDelayed(): void {
-    const [first] = this.delayed;
+    const [first] = this.delayedParcels;
     if (first === undefined) return;
     const enqueueDue = (): void => {
       const now = machineClock();
-      const dueCount = this.delayed.findIndex(({ dueMs }) => dueMs > now);
-      for (const { parcel } of this.delayed.splice(0, dueCount < 0 ? Infinity : dueCount)) this.enqueue(parcel);
+      const dueCount = this.delayedParcels.findIndex(({ dueMs }) => dueMs > now);
+      for (const { parcel } of this.delayedParcels.splice(0, dueCount < 0 ? Infinity : dueCount)) this.enqueue(parcel);
       this.waitForDelayed();
     };
-    this.delaying = setTimeout(enqueueDue, Math.max(0, Math.ceil(first.dueMs - machineClock())));
+    this.delayTimer = setTimeout(enqueueDue, Math.max(0, Math.ceil(first.dueMs - machineClock())));
   }
 
   private enqueue(parcel: Parcel): void {
     if (this.closed) return;
     if (!this.outbox.add(parcel)) return this.options.onLoss([parcel], "loss");
-    this.tellPushBack();
-    if (this.socket === undefined && this.retry === undefined) this.connect();
+    this.reportBackPressure();
+    if (this.socket === undefined && this.reconnectTimer === undefined) this.connect();
     this.flushSoon();
   }
 
   /** Batches all sends of one turn of the event loop. */
   private flushSoon(): void {
-    if (this.flushing) return;
-    this.flushing = true;
+    if (this.isFlushScheduled) return;
+    this.isFlushScheduled = true;
     setImmediate(() => {
-      this.flushing = false;
+      this.isFlushScheduled = false;
       this.flush();
     });
   }
 
   private flush(): void {
     const { socket } = this;
-    if (socket === undefined || !this.connected || this.draining || this.outbox.length === 0) return;
+    if (socket === undefined || !this.connected || this.awaitsDrain || this.outbox.length === 0) return;
     this.options.beforeSend();
-    while (this.outbox.length > 0 && !this.draining) {
+    while (this.outbox.length > 0 && !this.awaitsDrain) {
       const parcels = this.outbox.take(maxParcelsPerFrame);
-      this.draining = !this.write(socket, parcels);
+      this.awaitsDrain = !this.write(socket, parcels);
     }
-    if (this.draining) this.watchStall(socket);
-    this.tellPushBack();
+    if (this.awaitsDrain) this.watchStall(socket);
+    this.reportBackPressure();
   }
 
   /**
@@ -136,15 +136,15 @@ export class Link {
     if (address === undefined || this.closed) return;
     const socket = createConnection({ ...address, noDelay: true });
     this.socket = socket;
-    socket.on("connect", () => this.begin(socket));
-    socket.on("drain", () => this.drained());
+    socket.on("connect", () => this.onConnect(socket));
+    socket.on("drain", () => this.onDrain());
     // The connection is one-way: discard incoming data.
     socket.resume();
     socket.on("error", () => undefined);
-    socket.on("close", () => this.broken(socket));
+    socket.on("close", () => this.onClose(socket));
   }
 
-  private begin(socket: Socket): void {
+  private onConnect(socket: Socket): void {
     const { cluster, process } = this.options;
     this.connected = true;
     this.failures = 0;
@@ -152,51 +152,51 @@ export class Link {
     this.flush();
   }
 
-  private drained(): void {
-    clearTimeout(this.stalled);
-    this.draining = false;
+  private onDrain(): void {
+    clearTimeout(this.stallTimer);
+    this.awaitsDrain = false;
     this.flush();
   }
 
   private watchStall(socket: Socket): void {
-    clearTimeout(this.stalled);
-    this.stalled = setTimeout(() => socket.destroy(), this.options.stalledMs ?? 5000);
-    this.stalled.unref();
+    clearTimeout(this.stallTimer);
+    this.stallTimer = setTimeout(() => socket.destroy(), this.options.stalledMs ?? 5000);
+    this.stallTimer.unref();
   }
 
-  private broken(socket: Socket): void {
+  private onClose(socket: Socket): void {
     if (this.socket !== socket) return;
-    clearTimeout(this.stalled);
+    clearTimeout(this.stallTimer);
     this.socket = undefined;
     this.connected = false;
-    this.draining = false;
+    this.awaitsDrain = false;
     if (this.closed) return;
     this.failures += 1;
     // The peer is down or stalled. Drop its queued messages, which would be stale when it returns.
     const lostParcels = this.outbox.take();
     if (lostParcels.length > 0) this.options.onLoss(lostParcels, "down");
-    this.tellPushBack();
-    this.retry = setTimeout(
+    this.reportBackPressure();
+    this.reconnectTimer = setTimeout(
       () => {
-        this.retry = undefined;
+        this.reconnectTimer = undefined;
         this.connect();
       },
       backoffMs(this.failures, this.options.random),
     );
-    this.retry.unref();
+    this.reconnectTimer.unref();
   }
 
-  private tellPushBack(): void {
-    if (this.outbox.pushesBack === this.pushedBack) return;
-    this.pushedBack = this.outbox.pushesBack;
-    this.options.onPushBack(this.pushedBack);
+  private reportBackPressure(): void {
+    if (this.outbox.pushesBack === this.hasBackPressure) return;
+    this.hasBackPressure = this.outbox.pushesBack;
+    this.options.onPushBack(this.hasBackPressure);
   }
 
   close(): void {
     this.closed = true;
-    clearTimeout(this.retry);
-    clearTimeout(this.stalled);
-    clearTimeout(this.delaying);
+    clearTimeout(this.reconnectTimer);
+    clearTimeout(this.stallTimer);
+    clearTimeout(this.delayTimer);
     this.socket?.destroy();
   }
 }

@@ -76,7 +76,7 @@ export class Transport {
     if (this.isCut(from, to)) return this.options.onLoss(parcel, "cut");
     const process = this.directory.processOf[to]!;
     if (process === this.options.process) return void setImmediate(() => this.options.onParcel(parcel));
-    this.link(process).send(parcel);
+    this.linkTo(process).send(parcel);
   }
 
   /** Cuts these links and restores all others. */
@@ -87,7 +87,7 @@ export class Transport {
   /** Delays messages to a node's process. */
   slow(node: NodeId, delayMs: number): void {
     const process = ownField(this.directory.processOf, node);
-    if (process !== undefined) this.link(process).delayMs = delayMs;
+    if (process !== undefined) this.linkTo(process).delayMs = delayMs;
   }
 
   /** Pauses or resumes reading from all peers. Meanwhile their messages queue up at the sender. */
@@ -104,7 +104,7 @@ export class Transport {
     return this.cuts.size > 0 && this.cuts.has(`${from} ${to}`);
   }
 
-  private link(process: string): Link {
+  private linkTo(process: string): Link {
     const existingLink = this.links.get(process);
     if (existingLink !== undefined) return existingLink;
     const { onLoss } = this.options;
@@ -148,12 +148,12 @@ export class Listener {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
   /** The latest connection from each process. */
-  private readonly callers = new Map<string, Socket>();
-  private readonly held = new Set<string>();
-  private holdsAll = false;
+  private readonly socketsByProcess = new Map<string, Socket>();
+  private readonly pausedProcesses = new Set<string>();
+  private areAllPaused = false;
 
   constructor(private readonly options: ListenerOptions) {
-    this.server = createServer({ noDelay: true }, (socket) => this.take(socket));
+    this.server = createServer({ noDelay: true }, (socket) => this.acceptConnection(socket));
   }
 
   /**
@@ -174,20 +174,20 @@ export class Listener {
 
   /** Pauses or resumes reading from a process. Meanwhile its messages queue up at the sender. */
   hold(process: string, isPaused: boolean): void {
-    if (isPaused) this.held.add(process);
-    else this.held.delete(process);
-    this.settle(process);
+    if (isPaused) this.pausedProcesses.add(process);
+    else this.pausedProcesses.delete(process);
+    this.pauseOrResume(process);
   }
 
   /** Pauses or resumes reading from all processes. */
   holdAll(isPaused: boolean): void {
-    this.holdsAll = isPaused;
-    for (const process of this.callers.keys()) this.settle(process);
+    this.areAllPaused = isPaused;
+    for (const process of this.socketsByProcess.keys()) this.pauseOrResume(process);
   }
 
-  private settle(process: string): void {
-    const socket = this.callers.get(process);
-    if (this.holdsAll || this.held.has(process)) socket?.pause();
+  private pauseOrResume(process: string): void {
+    const socket = this.socketsByProcess.get(process);
+    if (this.areAllPaused || this.pausedProcesses.has(process)) socket?.pause();
     else socket?.resume();
   }
 
@@ -196,7 +196,7 @@ export class Listener {
     await new Promise<void>((resolve) => this.server.close(() => resolve()));
   }
 
-  private take(socket: Socket): void {
+  private acceptConnection(socket: Socket): void {
     const decoder = new FrameDecoder(this.options.frameBytesMax);
     let process: string | undefined;
     this.sockets.add(socket);
@@ -204,12 +204,12 @@ export class Listener {
     socket.on("error", () => undefined);
     socket.on("close", () => {
       this.sockets.delete(socket);
-      if (process !== undefined && this.callers.get(process) === socket) this.callers.delete(process);
+      if (process !== undefined && this.socketsByProcess.get(process) === socket) this.socketsByProcess.delete(process);
     });
     socket.on("data", (chunk: Uint8Array) => {
       try {
         decoder.push(chunk, (body) => {
-          if (process === undefined) process = this.greet(socket, body);
+          if (process === undefined) process = this.readHandshake(socket, body);
           else this.options.onParcels(decodeParcels(body), process);
         });
       } catch (error) {
@@ -219,13 +219,13 @@ export class Listener {
     });
   }
 
-  private greet(socket: Socket, body: Uint8Array): string {
+  private readHandshake(socket: Socket, body: Uint8Array): string {
     const { process } = decodeHello(body, this.options.cluster);
     socket.setTimeout(0);
     // On a reconnect, close the old connection: its remaining data must not arrive after newer data.
-    this.callers.get(process)?.destroy();
-    this.callers.set(process, socket);
-    this.settle(process);
+    this.socketsByProcess.get(process)?.destroy();
+    this.socketsByProcess.set(process, socket);
+    this.pauseOrResume(process);
     return process;
   }
 

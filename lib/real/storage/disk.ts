@@ -4,7 +4,7 @@
 import { open, readFile, rm } from "node:fs/promises";
 import type { FileHandle } from "node:fs/promises";
 import { dirname } from "node:path";
-import { renameWithPatience } from "./rename";
+import { renameWithRetries } from "./rename";
 
 /** A file that is open for appending. */
 export interface OpenFile {
@@ -73,7 +73,7 @@ export const realDisk: Disk = {
     return new RealFile(handle);
   },
   async replace(path, sourcePath) {
-    await renameWithPatience(sourcePath, path);
+    await renameWithRetries(sourcePath, path);
     await syncFolder(path);
   },
   remove: (path) => rm(path, { force: true }),

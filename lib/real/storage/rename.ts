@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 const maxAttempts = 6;
 
 /** Retries only on Windows, which refuses a rename while another program has the file open, usually briefly. */
-export async function renameWithPatience(
+export async function renameWithRetries(
   from: string,
   to: string,
   { platform, move }: { readonly platform: string; readonly move: typeof rename } = {

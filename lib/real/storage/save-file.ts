@@ -49,24 +49,24 @@ export class SaveFile {
   readonly counts = { syncs: 0, saves: 0, bytes: 0, compactions: 0 };
   /** Called once, when the disk fails. */
   onFailure: (error: Error) => void = () => undefined;
-  private waiting: PendingSave[] = [];
-  private busy: Promise<void> | undefined;
+  private pendingSaves: PendingSave[] = [];
+  private writeLoop: Promise<void> | undefined;
   private failure: Error | undefined;
-  private confirmed: number;
+  private confirmedLength: number;
   /** The file's length after opening or the last compaction. */
-  private fullBytes: number;
+  private baselineLength: number;
 
   private constructor(
     private readonly options: Required<SaveFileOptions>,
     private file: OpenFile,
     /** The value that is on the disk. */
-    private held: Data,
+    private durableValue: Data,
     private length: number,
     /** How many bytes of a torn write were cut off when the file was opened. */
     readonly tornBytes: number,
   ) {
-    this.confirmed = length;
-    this.fullBytes = length;
+    this.confirmedLength = length;
+    this.baselineLength = length;
   }
 
   /**
@@ -90,78 +90,78 @@ export class SaveFile {
     // A killed process's writes may be readable but not yet durable, and the node will now rely on them.
     await file.sync();
     const saveFile = new SaveFile(options, file, frozenCopy(savedValue), end, torn);
-    if (header === undefined) await saveFile.begin();
+    if (header === undefined) await saveFile.writeHeader();
     return saveFile;
   }
 
   /** The last value that the disk has confirmed; null if there is none. */
   get saved(): Data {
-    return this.held;
+    return this.durableValue;
   }
 
   /** Replaces what is saved; `onDisk` is called once the disk has confirmed it, in the order of the calls. */
   save(saved: Data, onDisk: () => void): void {
     if (this.failure !== undefined) return;
-    this.waiting.push({ saved, onDisk });
-    this.busy ??= this.work();
+    this.pendingSaves.push({ saved, onDisk });
+    this.writeLoop ??= this.runWriteLoop();
   }
 
   /** Waits for pending writes, and closes the file. Unconfirmed saves may or may not be on the disk. */
   async close(): Promise<void> {
-    await this.busy;
+    await this.writeLoop;
     this.failure ??= new Error("the save file is closed");
     await this.file.close();
   }
 
-  private async begin(): Promise<void> {
-    const bytes = this.headRecord();
+  private async writeHeader(): Promise<void> {
+    const bytes = this.encodeHeader();
     await this.file.write(bytes, 0);
     await this.file.sync();
-    this.length = this.confirmed = this.fullBytes = bytes.length;
+    this.length = this.confirmedLength = this.baselineLength = bytes.length;
   }
 
-  private headRecord(): Uint8Array {
+  private encodeHeader(): Uint8Array {
     const { protocol, node } = this.options;
     return encodeJsonRecord({ format: "distlab save 1", protocol, node } satisfies FileHeader, 0, 0);
   }
 
-  private async work(): Promise<void> {
+  private async runWriteLoop(): Promise<void> {
     try {
       // A save made while the confirmation record is written needs another round: no other call would start one.
-      while (this.waiting.length > 0) {
-        await this.writeWaiting();
-        if (this.waiting.length === 0) await this.tellConfirmed();
+      while (this.pendingSaves.length > 0) {
+        await this.writeBatch();
+        if (this.pendingSaves.length === 0) await this.appendConfirmation();
       }
     } catch (error) {
       this.fail(error as Error);
     } finally {
-      this.busy = undefined;
+      this.writeLoop = undefined;
     }
   }
 
-  private async writeWaiting(): Promise<void> {
-    const batch = this.options.groupCommit ? this.waiting : [this.waiting[0]!];
-    this.waiting = this.options.groupCommit ? [] : this.waiting.slice(1);
+  private async writeBatch(): Promise<void> {
+    const batch = this.options.groupCommit ? this.pendingSaves : [this.pendingSaves[0]!];
+    this.pendingSaves = this.options.groupCommit ? [] : this.pendingSaves.slice(1);
     await this.write(batch.at(-1)!.saved);
     this.counts.saves += batch.length;
     for (const { onDisk } of batch) onDisk();
   }
 
   private async write(saved: Data): Promise<void> {
-    const change = difference(this.held, saved);
+    const change = difference(this.durableValue, saved);
     if (change !== undefined) {
-      if (this.isTooLong()) await this.compact(saved);
+      if (this.needsCompaction()) await this.compact(saved);
       else {
-        await this.add(encodeJsonRecord(change, this.confirmed, this.length));
+        await this.append(encodeJsonRecord(change, this.confirmedLength, this.length));
         await this.file.sync();
         this.counts.syncs += 1;
       }
-      this.held = saved;
+      this.durableValue = saved;
     }
-    this.confirmed = this.length;
+    this.confirmedLength = this.length;
   }
 
-  private async add(bytes: Uint8Array): Promise<void> {
+  private async append(bytes: Uint8Array): Promise<void> {
     await this.file.write(bytes, this.length);
     this.length += bytes.length;
     this.counts.bytes += bytes.length;
@@ -171,19 +171,19 @@ export class SaveFile {
    * Appends an empty record that states the confirmed length, so that recovery can distinguish corruption from a torn
    * write. The record gets no fsync of its own.
    */
-  private async tellConfirmed(): Promise<void> {
-    await this.add(confirmation(this.confirmed, this.length));
+  private async appendConfirmation(): Promise<void> {
+    await this.append(confirmation(this.confirmedLength, this.length));
   }
 
-  private isTooLong(): boolean {
+  private needsCompaction(): boolean {
     const { compactAtFactor, compactFromBytes } = this.options;
-    return this.length > Math.max(compactFromBytes, compactAtFactor * this.fullBytes);
+    return this.length > Math.max(compactFromBytes, compactAtFactor * this.baselineLength);
   }
 
   /** Writes the whole value to a new file, then renames it over the old one. */
   private async compact(saved: Data): Promise<void> {
     const { disk, path } = this.options;
-    const header = this.headRecord();
+    const header = this.encodeHeader();
     const snapshotRecord = encodeJsonRecord([0, saved] satisfies Difference, header.length, header.length);
     const file = await disk.open(`${path}.new`, true);
     await file.write(header, 0);
@@ -192,7 +192,7 @@ export class SaveFile {
     await disk.replace(path, `${path}.new`);
     await this.file.close();
     this.file = file;
-    this.length = this.fullBytes = header.length + snapshotRecord.length;
+    this.length = this.baselineLength = header.length + snapshotRecord.length;
     this.counts.bytes += this.length;
     this.counts.syncs += 1;
     this.counts.compactions += 1;
@@ -201,7 +201,7 @@ export class SaveFile {
   private fail(error: Error): void {
     const { path } = this.options;
     this.failure = new Error(`${path} cannot be written: ${error.message}`, { cause: error });
-    this.waiting = [];
+    this.pendingSaves = [];
     this.onFailure(this.failure);
   }
 }

@@ -8,12 +8,12 @@ import { Agenda, Clocks } from "../agenda";
 import type { SentMessage } from "../in-flight";
 import { nodeOf } from "../schedule";
 import type { Timing } from "../timing";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import type { Referee } from "./referee";
-import type { Failing, Trial } from "./trial";
+import type { FailingSchedule, Trial } from "./trial";
 
 /** The timing constraints of the original run. */
-export interface Promised {
+export interface OriginalTiming {
   readonly timing: Timing;
   /** Whether the original run lost messages. If so, a message that the shrunk run does not deliver need not arrive. */
   readonly isLossy: boolean;
@@ -25,7 +25,7 @@ export interface Promised {
 const maxInsertedMoves = 2000;
 
 /** @param referee decides whether a run has the original failure; it must have no timing constraints */
-export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLossy, isPinned }: Promised): boolean {
+export function failsInTime(referee: Referee, { lines }: FailingSchedule, { timing, isLossy, isPinned }: OriginalTiming): boolean {
   const trial = referee.begin();
   const { replay, played } = trial;
   const isUsedBySchedule = (sent: SentMessage): boolean =>
@@ -43,7 +43,7 @@ export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLo
     times,
   );
   const clocks = new Clocks();
-  const play = (line: Line, atMs: Millis): boolean => trial.follow(line, "skip") && times.push(atMs) > 0;
+  const play = (line: TranscriptLine, atMs: Millis): boolean => trial.follow(line, "skip") && times.push(atMs) > 0;
   for (const line of lines) {
     clocks.note(nodeOf(line.move), line.move, line.atMs ?? 0);
     while (!replay.wrong && played.length < lines.length + maxInsertedMoves) {
@@ -62,7 +62,7 @@ export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLo
   return referee.judge(trial, Infinity) !== undefined;
 }
 
-function earliestMs(trial: Trial, line: Line, times: readonly Millis[], timing: Timing): Millis {
+function earliestMs(trial: Trial, line: TranscriptLine, times: readonly Millis[], timing: Timing): Millis {
   const { move } = line;
   const { replay } = trial;
   if (move.kind === "deliver") {

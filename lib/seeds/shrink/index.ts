@@ -1,5 +1,5 @@
 /** Shrinking: reduces a failing schedule to a small one that fails in the same way. `strategy.ts` has the phases. */
 /** @public */
 export { Shrinker } from "./shrinker";
-export { attempt } from "./trial";
+export { reproduceFailure } from "./trial";
 export { shrinkSmallest } from "./strategy";

@@ -1,14 +1,14 @@
 /** Reorders a shrunk run's moves (its `lines`) for readability, so that causes are close to their effects. */
 import { nodeOf } from "../schedule";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import type { Referee } from "./referee";
-import type { Failing } from "./trial";
+import type { FailingSchedule } from "./trial";
 
 /** A longer run is not reordered, because each move costs one replay. */
 const maxMoves = 100;
 
 /** Postpones each move until just before the first move that depends on it, provided that the run still fails. */
-export function inReadingOrder(referee: Referee, failing: Failing): Failing {
+export function inReadingOrder(referee: Referee, failing: FailingSchedule): FailingSchedule {
   if (failing.lines.length > maxMoves) return failing;
   let best = failing;
   for (const { origin } of failing.lines.toReversed()) {
@@ -23,6 +23,6 @@ export function inReadingOrder(referee: Referee, failing: Failing): Failing {
   return best;
 }
 
-function dependsOn(later: Line, earlier: Line): boolean {
+function dependsOn(later: TranscriptLine, earlier: TranscriptLine): boolean {
   return later.sentBy === earlier.origin || nodeOf(later.move) === nodeOf(earlier.move);
 }

@@ -2,13 +2,13 @@
  * The shrinker's test oracle: `Referee` replays a candidate schedule (a trial), decides whether it still has the
  * original failure, and charges the moves to the shrinking budget.
  */
-import type { Participants, Wrong } from "../participants";
-import type { Line } from "../transcript";
+import type { Participants, ReplayFailure } from "../participants";
+import type { TranscriptLine } from "../transcript";
 import { Trial, weightOf } from "./trial";
-import type { Failing, Orphans } from "./trial";
+import type { FailingSchedule, OrphanPolicy } from "./trial";
 
 /** The shrinking budget. It counts moves, not real time, so that the result is the same on every machine. */
-export class Work {
+export class ShrinkBudget {
   /** How many moves have been played, boots included. */
   played = 0;
   /** How many schedules have been tried. */
@@ -31,23 +31,23 @@ export class Work {
 }
 
 /** Extra conditions that a shrunk run must meet. */
-export interface Demands {
+export interface ShrinkConditions {
   /** Finds a trial's failure, and may play further moves to do so. Default: the failed property or handler. */
-  readonly wrongOf?: (trial: Trial) => Wrong | undefined;
+  readonly wrongOf?: (trial: Trial) => ReplayFailure | undefined;
   /** Whether this run could occur in the simulation. */
-  readonly isPossible?: (failing: Failing) => boolean;
+  readonly isPossible?: (failing: FailingSchedule) => boolean;
 }
 
 export class Referee {
   constructor(
     readonly participants: Participants,
-    private readonly like: Pick<Failing, "start" | "wrong">,
-    readonly work: Work,
-    private readonly demands: Demands = {},
+    private readonly original: Pick<FailingSchedule, "start" | "wrong">,
+    readonly work: ShrinkBudget,
+    private readonly conditions: ShrinkConditions = {},
   ) {}
 
   /** Replays the recorded moves, skipping impossible ones, and judges the result. */
-  try(lines: readonly Line[], maxWeight: number, orphanPolicy: Orphans = "alike"): Failing | undefined {
+  try(lines: readonly TranscriptLine[], maxWeight: number, orphanPolicy: OrphanPolicy = "alike"): FailingSchedule | undefined {
     const trial = this.begin();
     for (const line of lines) {
       if (trial.replay.wrong) break;
@@ -60,12 +60,12 @@ export class Referee {
 
   /** Starts an empty trial from the original run's initial conditions. */
   begin(): Trial {
-    return new Trial(this.participants, this.like.start);
+    return new Trial(this.participants, this.original.start);
   }
 
   /** The trial's schedule, if it has the original failure and at most `maxWeight` moves and faults within them. */
-  judge(trial: Trial, maxWeight: number): Failing | undefined {
-    const { like: original, work, demands: conditions } = this;
+  judge(trial: Trial, maxWeight: number): FailingSchedule | undefined {
+    const { original, work, conditions } = this;
     const { replay } = trial;
     const isCandidate = (conditions.wrongOf ?? replay.wrong) && weightOf(trial.played) <= maxWeight && replay.isInTime;
     const failure = !isCandidate ? undefined : conditions.wrongOf ? conditions.wrongOf(trial) : replay.wrong;

@@ -12,14 +12,14 @@ import type { NodeId } from "../../protocol";
 import { createRandom } from "../../sim/random";
 import { nodeOf } from "../schedule";
 import type { Move } from "../schedule";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import type { Referee } from "./referee";
-import { crashing } from "./shrinker";
+import { withCrashInStep } from "./shrinker";
 import { weightOf } from "./trial";
-import type { Failing, Trial } from "./trial";
+import type { FailingSchedule, Trial } from "./trial";
 
 /** A recorded move, or a wildcard for any move that is possible at that point. */
-type PlannedMove = Line | "any";
+type PlannedMove = TranscriptLine | "any";
 
 /** How far a run's weight may exceed the best so far for the search to continue from that run. */
 const maxExtraWeight = 3;
@@ -27,34 +27,34 @@ const maxExtraWeight = 3;
 export class Search {
   private readonly random = createRandom(1, "shrinking");
   /** The moves of the original run, by shape: the kind of move, with its node or link. */
-  private readonly seen = new Map<string, Move[]>();
-  private readonly changes: readonly ((lines: readonly PlannedMove[]) => readonly PlannedMove[])[];
+  private readonly movesByShape = new Map<string, Move[]>();
+  private readonly mutations: readonly ((lines: readonly PlannedMove[]) => readonly PlannedMove[])[];
 
   /** @param isPinned whether moves must keep their times, because handlers read their clocks */
   constructor(
     private readonly referee: Referee,
-    originalLines: readonly Line[],
+    originalLines: readonly TranscriptLine[],
     private readonly isPinned: boolean,
   ) {
     for (const { move } of originalLines) {
       for (const shape of shapesOf(move)) {
-        if (!this.seen.has(shape)) this.seen.set(shape, []);
-        this.seen.get(shape)!.push(move);
+        if (!this.movesByShape.has(shape)) this.movesByShape.set(shape, []);
+        this.movesByShape.get(shape)!.push(move);
       }
     }
     const timePreservingMutations = [
-      this.leaveOut,
-      this.leaveOutRow,
-      this.leaveOutAlike,
-      this.takeAnother,
-      this.chooseAnew,
+      this.removeMove,
+      this.removeRange,
+      this.removeTimerAcrossNodes,
+      this.deliverOtherMessage,
+      this.resampleChoices,
     ];
-    const otherMutations = [this.shift, this.insert, this.replace, this.rename, this.restartFrom, this.crashElsewhere];
-    this.changes = [...timePreservingMutations, ...(isPinned ? [] : otherMutations)].map((mutate) => mutate.bind(this));
+    const otherMutations = [this.moveRange, this.insertWildcard, this.replaceRange, this.swapNodes, this.replacePrefix, this.moveCrash];
+    this.mutations = [...timePreservingMutations, ...(isPinned ? [] : otherMutations)].map((mutate) => mutate.bind(this));
   }
 
   /** Searches from a failing run, and returns the smallest found. It gives up sooner on a short run. */
-  from(failing: Failing): Failing {
+  from(failing: FailingSchedule): FailingSchedule {
     const { referee, random } = this;
     const { work } = referee;
     let [best, current] = [failing, failing];
@@ -63,7 +63,7 @@ export class Search {
       const [bestWeight, weight] = [weightOf(best.lines), weightOf(current.lines)];
       const maxWeight = random.chance(0.3) ? Math.min(bestWeight + maxExtraWeight, weight + 2) : weight;
       let plan: readonly PlannedMove[] = current.lines;
-      do plan = random.pick(this.changes)(plan);
+      do plan = random.pick(this.mutations)(plan);
       while (plan.length > 0 && random.chance(0.4));
       if (plan === current.lines) work.played += 1;
       else current = this.play(plan, maxWeight) ?? current;
@@ -72,31 +72,31 @@ export class Search {
     return best;
   }
 
-  private play(plan: readonly PlannedMove[], maxWeight: number): Failing | undefined {
+  private play(plan: readonly PlannedMove[], maxWeight: number): FailingSchedule | undefined {
     const { referee, random } = this;
     const trial = referee.begin();
     const { replay, played } = trial;
     const orphanPolicy = random.chance(0.75) ? "alike" : "skip";
     for (const line of plan) {
       if (replay.wrong || played.length >= maxWeight) break;
-      if (line === "any") this.improvise(trial);
+      if (line === "any") this.playRandomMove(trial);
       else trial.follow(line, orphanPolicy);
     }
     if (!this.isPinned && random.chance(0.5)) {
       for (let remaining = maxWeight - weightOf(played); remaining > 0 && !replay.wrong; remaining--)
-        this.improvise(trial);
+        this.playRandomMove(trial);
     }
     return referee.judge(trial, maxWeight);
   }
 
   /** Plays a random move that is not a fault, usually the delivery of a recent message. */
-  private improvise(trial: Trial): void {
+  private playRandomMove(trial: Trial): void {
     const { random } = this;
     const { replay } = trial;
     const moves: Move[] = [];
     if (random.chance(0.8)) {
       for (const { from, to, nth } of replay.inFlight.pending.toReversed()) {
-        if (random.chance(0.4) && this.make(trial, { kind: "deliver", from, to, nth })) return;
+        if (random.chance(0.4) && this.playIfKnownShape(trial, { kind: "deliver", from, to, nth })) return;
       }
     }
     for (const node of replay.participants.nodes) {
@@ -104,34 +104,34 @@ export class Search {
       if (replay.timeoutOf(node)) moves.push({ kind: "wake", node });
       if (!replay.isUp(node)) moves.push({ kind: "restart", node });
     }
-    random.shuffled(moves).some((move) => this.make(trial, move));
+    random.shuffled(moves).some((move) => this.playIfKnownShape(trial, move));
   }
 
-  private make(trial: Trial, move: Move): boolean {
-    return this.seen.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
+  private playIfKnownShape(trial: Trial, move: Move): boolean {
+    return this.movesByShape.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
   }
 
   /** Gives the move the choices of a random move of the same shape in the original run. */
   private withChoices(move: Move): Move {
-    const sampleMove = this.random.pick(this.seen.get(shapesOf(move)[0]!) ?? [move]);
+    const sampleMove = this.random.pick(this.movesByShape.get(shapesOf(move)[0]!) ?? [move]);
     return "choices" in sampleMove ? ({ ...move, choices: sampleMove.choices } as Move) : move;
   }
 
   // The mutations of a plan.
 
-  private leaveOut(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private removeMove(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     return plan.toSpliced(this.random.index(plan.length), 1);
   }
 
-  private leaveOutRow(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private removeRange(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     return plan.toSpliced(random.index(plan.length), 2 + random.index(1 + random.index(plan.length >> 1)));
   }
 
   /** Removes one firing of the same timer at each of several nodes, so that counters such as terms stay in step. */
-  private leaveOutAlike(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private removeTimerAcrossNodes(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const timers = this.random.shuffled(linesIn(plan).filter(({ move }) => move.kind === "timer"));
-    const nameOf = ({ move }: Line): string => (move.kind === "timer" ? move.timer : "");
+    const nameOf = ({ move }: TranscriptLine): string => (move.kind === "timer" ? move.timer : "");
     const sameTimerLines = timers.filter((line) => nameOf(line) === nameOf(timers[0]!));
     const removedLines = new Set<PlannedMove>(
       new Map(sameTimerLines.map((line) => [nodeOf(line.move), line])).values(),
@@ -140,23 +140,23 @@ export class Search {
   }
 
   /** Makes one delivery take another message of the same kind. */
-  private takeAnother(plan: readonly PlannedMove[]): readonly PlannedMove[] {
-    return this.changeOne(
+  private deliverOtherMessage(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+    return this.mutateOne(
       plan,
       ({ move }) => move.kind === "deliver",
       (line) => ({ ...line, sentBy: line }),
     );
   }
 
-  private chooseAnew(plan: readonly PlannedMove[]): readonly PlannedMove[] {
-    return this.changeOne(
+  private resampleChoices(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+    return this.mutateOne(
       plan,
       ({ move }) => "choices" in move,
       (line) => ({ ...line, move: this.withChoices(line.move) }),
     );
   }
 
-  private changeOne(plan: readonly PlannedMove[], isEligible: (line: Line) => boolean, mutate: (line: Line) => Line) {
+  private mutateOne(plan: readonly PlannedMove[], isEligible: (line: TranscriptLine) => boolean, mutate: (line: TranscriptLine) => TranscriptLine) {
     const candidates = linesIn(plan).filter(isEligible);
     if (candidates.length === 0) return plan;
     const line = this.random.pick(candidates);
@@ -164,31 +164,31 @@ export class Search {
   }
 
   /** Moves a few consecutive moves to another position. */
-  private shift(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private moveRange(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     const [from, count] = [random.index(plan.length), 1 + random.index(3)];
     const rest = plan.toSpliced(from, count);
     return rest.toSpliced(random.index(rest.length + 1), 0, ...plan.slice(from, from + count));
   }
 
-  private insert(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private insertWildcard(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     return plan.toSpliced(this.random.index(plan.length), 0, "any");
   }
 
-  private replace(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private replaceRange(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     const count = 1 + random.index(4);
     return plan.toSpliced(random.index(plan.length), count, ...Array<PlannedMove>(1 + random.index(count)).fill("any"));
   }
 
   /** Replaces a prefix of the plan with a few wildcards. */
-  private restartFrom(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private replacePrefix(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const from = this.random.index(plan.length);
     return [...Array<PlannedMove>(this.random.index(Math.min(from, 6))).fill("any"), ...plan.slice(from)];
   }
 
   /** Swaps two nodes of the same protocol, or replaces one with the other, in all or part of the plan. */
-  private rename(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private swapNodes(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     const { nodes, protocols } = this.referee.participants;
     const nameOf = (node: NodeId): string | undefined => ownField(protocols, node)?.name;
@@ -209,12 +209,12 @@ export class Search {
         "node" in oldMove
           ? { ...oldMove, node: mapNode(oldMove.node) }
           : { ...oldMove, from: mapNode(oldMove.from), to: mapNode(oldMove.to) };
-      return shapesOf(move).every((shape) => this.seen.has(shape)) ? [{ ...line, move }] : [];
+      return shapesOf(move).every((shape) => this.movesByShape.has(shape)) ? [{ ...line, move }] : [];
     });
   }
 
   /** Moves a crash and its restart to another step of the same node. */
-  private crashElsewhere(plan: readonly PlannedMove[]): readonly PlannedMove[] {
+  private moveCrash(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     const lines = linesIn(plan);
     const crashes = lines.filter(({ move }) => move.kind === "crash" || "effectsKept" in move);
@@ -223,15 +223,15 @@ export class Search {
     const nodeLines = lines.filter(({ move }) => nodeOf(move) === nodeOf(crash.move));
     const restart = nodeLines.slice(nodeLines.indexOf(crash)).find(({ move }) => move.kind === "restart");
     const step = random.pick(nodeLines);
-    const crashLines = crash.move.kind === "crash" ? [step, crash] : [crashing(step, random.index(5))];
+    const crashLines = crash.move.kind === "crash" ? [step, crash] : [withCrashInStep(step, random.index(5))];
     if (!restart || step === crash || step === restart || !crashLines[0]) return plan;
     return lines.flatMap((line) =>
-      line === step ? [...(crashLines as Line[]), restart] : line === crash || line === restart ? [] : [line],
+      line === step ? [...(crashLines as TranscriptLine[]), restart] : line === crash || line === restart ? [] : [line],
     );
   }
 }
 
-const linesIn = (plan: readonly PlannedMove[]): readonly Line[] => plan.filter((line) => line !== "any");
+const linesIn = (plan: readonly PlannedMove[]): readonly TranscriptLine[] => plan.filter((line) => line !== "any");
 
 /** For how many moves the search goes on without finding a smaller run. */
 function maxMovesWithoutProgress(length: number): number {

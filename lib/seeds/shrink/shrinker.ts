@@ -3,94 +3,94 @@
  * have caused the failure, then whole nodes and kinds of timers, then ever smaller chunks (delta debugging), then
  * ranges and pairs of moves, until none can be removed: a local minimum.
  */
-import { fewest } from "../../verify/fewest";
+import { minimiseFailing } from "../../verify/fewest";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import { Referee } from "./referee";
-import type { Demands, Work } from "./referee";
+import type { ShrinkConditions, ShrinkBudget } from "./referee";
 import { weightOf } from "./trial";
-import type { Failing, Orphans } from "./trial";
+import type { FailingSchedule, OrphanPolicy } from "./trial";
 
 export class Shrinker {
   /** The size of the best schedule so far: its moves, plus the faults within them. */
   private weight: number;
   private readonly referee: Referee;
   /** The keys of the schedules tried since the last success. */
-  private readonly tried = new Set<string>();
-  private numbers = new Map<Line, number>();
+  private readonly triedKeys = new Set<string>();
+  private lineIds = new Map<TranscriptLine, number>();
 
   constructor(
     participants: Participants,
-    private best: Failing,
-    private readonly work: Work,
-    conditions: Demands,
+    private best: FailingSchedule,
+    private readonly budget: ShrinkBudget,
+    conditions: ShrinkConditions,
   ) {
-    this.referee = new Referee(participants, best, work, conditions);
+    this.referee = new Referee(participants, best, budget, conditions);
     this.weight = weightOf(best.lines);
   }
 
   /** Shrinks the schedule. With at most `maxMovesForPairs` moves, it also tries pairs, ranges and earlier crashes. */
-  shrink(maxMovesForPairs: number): Failing {
+  shrink(maxMovesForPairs: number): FailingSchedule {
     let previousWeight = Infinity;
-    while (this.weight < previousWeight && !this.work.isSpent) {
+    while (this.weight < previousWeight && !this.budget.isSpent) {
       previousWeight = this.weight;
       this.try(causalPast(this.best.lines));
-      this.leaveOutGroups();
-      this.leaveOutParts();
+      this.removeGroups();
+      this.removeChunks();
       this.simplify();
       if (this.weight < previousWeight || this.best.lines.length > maxMovesForPairs) continue;
-      this.leaveOutRuns();
-      this.leaveOutTwo();
+      this.removeRanges();
+      this.removePairs();
       this.crashEarlier();
     }
     return this.best;
   }
 
-  private try(lines: readonly Line[], orphanPolicy: Orphans = "alike"): boolean {
-    if (this.work.isSpent || weightOf(lines) >= this.weight) return false;
+  private try(lines: readonly TranscriptLine[], orphanPolicy: OrphanPolicy = "alike"): boolean {
+    if (this.budget.isSpent || weightOf(lines) >= this.weight) return false;
     const key = this.keyOf(lines) + orphanPolicy;
-    if (this.tried.has(key)) return false;
-    this.tried.add(key);
+    if (this.triedKeys.has(key)) return false;
+    this.triedKeys.add(key);
     const smallerSchedule = this.referee.try(lines, this.weight - 1, orphanPolicy);
     if (!smallerSchedule) return false;
     this.best = smallerSchedule;
     this.weight = weightOf(smallerSchedule.lines);
-    this.tried.clear();
-    this.numbers = new Map();
+    this.triedKeys.clear();
+    this.lineIds = new Map();
     return true;
   }
 
-  private keyOf(lines: readonly Line[]): string {
+  private keyOf(lines: readonly TranscriptLine[]): string {
     let key = "";
     for (const line of lines) {
-      let lineId = this.numbers.get(line);
-      if (lineId === undefined) this.numbers.set(line, (lineId = this.numbers.size));
+      let lineId = this.lineIds.get(line);
+      if (lineId === undefined) this.lineIds.set(line, (lineId = this.lineIds.size));
       key += `${lineId},`;
     }
     return key;
   }
 
-  private leaveOutGroups(): void {
+  private removeGroups(): void {
     for (const group of new Set(this.best.lines.flatMap(groupsOf))) {
-      if (!this.work.isSpent) this.try(this.best.lines.filter((line) => !groupsOf(line).includes(group)));
+      if (!this.budget.isSpent) this.try(this.best.lines.filter((line) => !groupsOf(line).includes(group)));
     }
   }
 
   /** Delta debugging, latest moves first, since that leaves the earlier part of the run unchanged. */
-  private leaveOutParts(): void {
+  private removeChunks(): void {
     const latestFirst = this.best.lines.map(({ origin }) => origin).toReversed();
-    const fails = (remaining: readonly (Line | undefined)[]): boolean => {
+    const fails = (remaining: readonly (TranscriptLine | undefined)[]): boolean => {
       const remainingOrigins = new Set(remaining);
       const lines = this.best.lines.filter(({ origin }) => remainingOrigins.has(origin));
       if (lines.length === this.best.lines.length) return true;
       return this.try(lines) || (hasOrphans(lines, remainingOrigins) && this.try(lines, "skip"));
     };
-    fewest(latestFirst, fails, this.work);
+    minimiseFailing(latestFirst, fails, this.budget);
   }
 
   /** Removes ranges of consecutive moves, the longest first, such as rounds that only increment counters. */
-  private leaveOutRuns(): void {
+  private removeRanges(): void {
     for (let size = this.best.lines.length - 1; size > 2; size--) {
       for (let from = 0; from + size <= this.best.lines.length; from++) {
         this.try(this.best.lines.toSpliced(from, size));
@@ -98,7 +98,7 @@ export class Shrinker {
     }
   }
 
-  private leaveOutTwo(): void {
+  private removePairs(): void {
     for (let first = 0; first < this.best.lines.length; first++) {
       for (let second = first + 1; second < this.best.lines.length; second++) {
         this.try(this.best.lines.toSpliced(second, 1).toSpliced(first, 1));
@@ -122,7 +122,7 @@ export class Shrinker {
     const step = lines[earlierIndex]!;
     if (nodeOf(step.move) !== nodeOf(lines[index]!.move)) return false;
     for (let effectsKept = 0; effectsKept <= maxEffectsBeforeCrash; effectsKept++) {
-      const crashLine = crashing(step, effectsKept);
+      const crashLine = withCrashInStep(step, effectsKept);
       if (crashLine && this.try(lines.toSpliced(index, 1).with(earlierIndex, crashLine))) return true;
     }
     return false;
@@ -138,14 +138,14 @@ export class Shrinker {
 }
 
 /** Whether a remaining move refers to a message whose sending step was removed. */
-function hasOrphans(lines: readonly Line[], remainingOrigins: ReadonlySet<Line | undefined>): boolean {
+function hasOrphans(lines: readonly TranscriptLine[], remainingOrigins: ReadonlySet<TranscriptLine | undefined>): boolean {
   return lines.some(({ sentBy }) => sentBy && !remainingOrigins.has(sentBy));
 }
 
 /** The last move and its causal past: earlier steps of its node, the steps that sent their messages, and so on. */
-function causalPast(lines: readonly Line[]): readonly Line[] {
+function causalPast(lines: readonly TranscriptLine[]): readonly TranscriptLine[] {
   const nodes = new Set(lines.slice(-1).map(({ move }) => nodeOf(move)));
-  const senders = new Set<Line | null | undefined>();
+  const senders = new Set<TranscriptLine | null | undefined>();
   const past = lines.toReversed().filter(({ move, origin, sentBy }) => {
     if (!nodes.has(nodeOf(move)) && !senders.has(origin)) return false;
     nodes.add(nodeOf(move));
@@ -159,17 +159,17 @@ function causalPast(lines: readonly Line[]): readonly Line[] {
 const maxEffectsBeforeCrash = 4;
 
 /** The same step with a crash after `effectsKept` effects; undefined if the move calls no handler. */
-export function crashing(line: Line, effectsKept: number): Line | undefined {
+export function withCrashInStep(line: TranscriptLine, effectsKept: number): TranscriptLine | undefined {
   const { move } = line;
   const isStep = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
   return isStep ? { ...line, move: { ...move, effectsKept } } : undefined;
 }
 
-const timeOf = ({ atMs }: Line): Pick<Line, "atMs"> => (atMs === undefined ? {} : { atMs });
+const timeOf = ({ atMs }: TranscriptLine): Pick<TranscriptLine, "atMs"> => (atMs === undefined ? {} : { atMs });
 
-function simplerVariantsOf(line: Line): readonly Line[] {
+function simplerVariantsOf(line: TranscriptLine): readonly TranscriptLine[] {
   const { move } = line;
-  const variants: Line[] = [];
+  const variants: TranscriptLine[] = [];
   if ("effectsKept" in move) {
     const { effectsKept: _kept, saved, ...plainMove } = move;
     const node = move.kind === "deliver" ? move.to : move.node;
@@ -191,7 +191,7 @@ function simplerVariantsOf(line: Line): readonly Line[] {
 }
 
 /** The groups of a move that may be removed as a whole: a node, a timer, a kind of fault, a link. */
-function groupsOf({ move }: Line): readonly string[] {
+function groupsOf({ move }: TranscriptLine): readonly string[] {
   switch (move.kind) {
     case "deliver":
       return [`node ${move.from}`, `node ${move.to}`, `link ${move.from} ${move.to}`];

@@ -7,15 +7,15 @@ import { untimed } from "../participants";
 import type { Participants } from "../participants";
 import { eventCount } from "../size";
 import { transcribe } from "../transcript";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import { failsInTime } from "./in-time";
 import { inReadingOrder } from "./reading-order";
-import { Referee, Work } from "./referee";
-import type { Demands } from "./referee";
+import { Referee, ShrinkBudget } from "./referee";
+import type { ShrinkConditions } from "./referee";
 import { Search } from "./search";
 import { Shrinker } from "./shrinker";
-import { attempt, weightOf } from "./trial";
-import type { Failing } from "./trial";
+import { reproduceFailure, weightOf } from "./trial";
+import type { FailingSchedule } from "./trial";
 
 /** The default budget for shrinking one run, in moves played. */
 export const defaultMovesMax = 300_000;
@@ -26,27 +26,27 @@ const maxShortRunMoves = 12;
 export class Reduction {
   /** Whether no single move can be left out of `best`. */
   isMinimal = false;
-  private readonly first: readonly Line[];
+  private readonly originalLines: readonly TranscriptLine[];
   /** Whether moves must stay at their recorded times, because handlers read their clocks. */
   private readonly isPinned: boolean;
   private participants: Participants;
-  private demands: Demands = {};
+  private conditions: ShrinkConditions = {};
 
   /** @param mayOmit whether the result may omit steps that only timing constraints require, such as heartbeats */
   constructor(
     participants: Participants,
-    public best: Failing,
-    private readonly work: Work,
+    public best: FailingSchedule,
+    private readonly budget: ShrinkBudget,
     private readonly mayOmit: boolean,
   ) {
     this.participants = participants;
-    this.first = best.lines;
+    this.originalLines = best.lines;
     this.isPinned = best.lines.some(({ move }) => "clockMs" in move);
   }
 
   /** Removes every move that the failure does not need. */
   leaveOut(): void {
-    const { work: budget, best } = this;
+    const { budget, best } = this;
     const { timing } = this.participants;
     if (!timing || !this.mayOmit) return this.shrink();
     budget.share(0.1, () => this.shrink());
@@ -56,13 +56,13 @@ export class Reduction {
     const originalTiming = {
       timing,
       isPinned: this.isPinned,
-      isLossy: this.first.some(({ move }) => move.kind === "drop"),
+      isLossy: this.originalLines.some(({ move }) => move.kind === "drop"),
     };
-    const isPossible = (failing: Failing): boolean => failsInTime(referee, failing, originalTiming);
+    const isPossible = (failing: FailingSchedule): boolean => failsInTime(referee, failing, originalTiming);
     const bestWithTiming = this.best;
     this.best = best;
     budget.share(0.5, () => this.shrink());
-    this.demands = { isPossible };
+    this.conditions = { isPossible };
     if (weightOf(this.best.lines) < weightOf(bestWithTiming.lines) && isPossible(this.best)) return;
     this.best = bestWithTiming;
     this.shrink();
@@ -70,8 +70,8 @@ export class Reduction {
 
   /** Looks for a smaller run that is not a subsequence of this one, and orders its moves for reading. */
   search(): void {
-    const { work: budget, best, participants, demands: conditions } = this;
-    const search = new Search(new Referee(participants, best, budget, conditions), this.first, this.isPinned);
+    const { budget, best, participants, conditions } = this;
+    const search = new Search(new Referee(participants, best, budget, conditions), this.originalLines, this.isPinned);
     this.best = budget.share(0.9, () => search.from(best));
     if (this.best !== best) this.shrink(0);
     if (this.isPinned || budget.tries === 0 || this.best.lines.length <= maxShortRunMoves) return;
@@ -79,8 +79,8 @@ export class Reduction {
   }
 
   private shrink(maxMovesForPairs = 20): void {
-    this.best = new Shrinker(this.participants, this.best, this.work, this.demands).shrink(maxMovesForPairs);
-    this.isMinimal = !this.work.isSpent;
+    this.best = new Shrinker(this.participants, this.best, this.budget, this.conditions).shrink(maxMovesForPairs);
+    this.isMinimal = !this.budget.isSpent;
   }
 }
 
@@ -93,11 +93,11 @@ export function mayOmitSteps({ protocols }: Participants, time: CheckSeedsOption
 }
 
 /** The smallest of several failing runs. */
-export interface Smallest {
+export interface SmallestFailure {
   /** The index of the simulation that the run came from. */
   readonly place: number;
   readonly participants: Participants;
-  readonly failing: Failing;
+  readonly failing: FailingSchedule;
   /** Statistics for the report. `from` is the run's size before shrinking. */
   readonly effort: { readonly from: number; readonly tries: number; readonly isMinimal: boolean };
 }
@@ -111,14 +111,14 @@ export function shrinkSmallest(
   simulations: readonly SimulateOptions[],
   time: CheckSeedsOptions["time"],
   maxMoves: number,
-): Smallest | undefined {
-  const budget = new Work(Math.min(maxMoves, defaultMovesMax * (1 + simulations.length)));
+): SmallestFailure | undefined {
+  const budget = new ShrinkBudget(Math.min(maxMoves, defaultMovesMax * (1 + simulations.length)));
   const candidates = simulations.flatMap((simulation, index) => {
     if (budget.isSpent) return [];
     const { trace, options } = simulate({ ...simulation, trace: true });
     const participants = participantsOf(options, time);
     const { start, lines } = transcribe(trace, participants);
-    const failing = attempt(participants, start, lines);
+    const failing = reproduceFailure(participants, start, lines);
     if (!failing) return [];
     const reduction = new Reduction(participants, failing, budget, mayOmitSteps(participants, time));
     reduction.leaveOut();

@@ -6,25 +6,25 @@
 import { sameData } from "../../model/data";
 import { kindOf } from "../../step";
 import type { SentMessage } from "../in-flight";
-import type { Participants, Wrong } from "../participants";
+import type { Participants, ReplayFailure } from "../participants";
 import { ScheduleReplayer } from "../replayer";
 import type { Beginning, Move, Which } from "../schedule";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 
 /** A failing schedule: its initial conditions, its moves, and its failure (`wrong`). */
-export interface Failing {
+export interface FailingSchedule {
   readonly start: Beginning;
-  readonly lines: readonly Line[];
-  readonly wrong: Wrong;
+  readonly lines: readonly TranscriptLine[];
+  readonly wrong: ReplayFailure;
 }
 
 /** How to play a move whose message's sending step was removed: `skip` it, or use a message of that kind (`alike`). */
-export type Orphans = "skip" | "alike";
+export type OrphanPolicy = "skip" | "alike";
 
 export class Trial {
   readonly replay: ScheduleReplayer;
   /** The lines that have been played. `messages` has the message of each at the same index. */
-  readonly played: Line[] = [];
+  readonly played: TranscriptLine[] = [];
   private readonly messages: (SentMessage | undefined)[] = [];
 
   constructor(
@@ -35,7 +35,7 @@ export class Trial {
   }
 
   /** Plays a line; false if it is not possible. */
-  follow(line: Line, orphanPolicy: Orphans = "alike"): boolean {
+  follow(line: TranscriptLine, orphanPolicy: OrphanPolicy = "alike"): boolean {
     let { move } = line;
     let sent: SentMessage | undefined;
     if ("nth" in move) {
@@ -50,7 +50,7 @@ export class Trial {
   }
 
   /** The in-flight message that the line refers to in this replay. */
-  messageOf({ message, sentBy }: Line, messageRef: Which, orphanPolicy: Orphans): SentMessage | undefined {
+  messageOf({ message, sentBy }: TranscriptLine, messageRef: Which, orphanPolicy: OrphanPolicy): SentMessage | undefined {
     const { inFlight } = this.replay;
     if (message === undefined) return inFlight.find(messageRef);
     const kind = kindOf(message);
@@ -72,13 +72,13 @@ export class Trial {
   }
 
   /** The line of the original run that corresponds to the step that sent the message; null for a first boot. */
-  senderOf({ sentAt }: SentMessage): Line | null {
+  senderOf({ sentAt }: SentMessage): TranscriptLine | null {
     const line = this.played[sentAt - 1];
     return line ? (line.origin ?? line) : null;
   }
 
   /** The lines played, each with the message that it took in this run. */
-  lines(): readonly Line[] {
+  lines(): readonly TranscriptLine[] {
     return this.played.map((line, index) => {
       const sent = this.messages[index];
       const origin = line.origin ?? line;
@@ -90,7 +90,7 @@ export class Trial {
 }
 
 /** Plays lines, skipping impossible ones. Undefined unless the run fails and meets its timing constraints, if any. */
-export function attempt(participants: Participants, start: Beginning, lines: readonly Line[]): Failing | undefined {
+export function reproduceFailure(participants: Participants, start: Beginning, lines: readonly TranscriptLine[]): FailingSchedule | undefined {
   const trial = new Trial(participants, start);
   const { replay } = trial;
   for (const line of lines) if (!replay.wrong) trial.follow(line);
@@ -98,7 +98,7 @@ export function attempt(participants: Participants, start: Beginning, lines: rea
 }
 
 /** The size that shrinking minimises: a move counts once for itself, and once for each fault within it. */
-export function weightOf(lines: readonly Line[]): number {
+export function weightOf(lines: readonly TranscriptLine[]): number {
   let weight = 0;
   for (const { move } of lines) {
     weight += 1;

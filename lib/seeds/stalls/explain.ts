@@ -8,7 +8,7 @@ import { briefData } from "../../trace/brief";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Move, Schedule } from "../schedule";
-import { numberedLines, DescribedReplay, wrapped } from "../described-replay";
+import { numberedLines, DescribedReplay, wrapReportText } from "../described-replay";
 import type { StepDescription } from "../described-replay";
 import type { Stall } from "./shrink-stall";
 
@@ -56,7 +56,7 @@ export function explainStall(
       : describeInactivity(describedReplay, handlerSteps.at(-1)?.number ?? stall.lines.length);
   const digits = String(schedule.moves.length).length;
   const lines = [
-    ...wrapped(calmText(stall), "  ", "  "),
+    ...wrapReportText(calmText(stall), "  ", "  "),
     ...oneOffLines(oneOffSteps, digits),
     ...repeatedLines(repeatingGroups, digits),
     ...finalStateLines(describedReplay),
@@ -160,7 +160,7 @@ function repeatedLines(repeatingGroups: readonly (readonly CalmStep[])[], digits
 function finalStateLines(describedReplay: DescribedReplay): readonly string[] {
   const { replay } = describedReplay;
   const nodes = replay.world.nodes.filter((node) => !describedReplay.isClient(node));
-  const lines = nodes.slice(0, 5).flatMap((node) => wrapped(finalStateText(describedReplay, node), "    "));
+  const lines = nodes.slice(0, 5).flatMap((node) => wrapReportText(finalStateText(describedReplay, node), "    "));
   return ["  At the end:", ...lines, ...(nodes.length > 5 ? [`    (and ${nodes.length - 5} more nodes)`] : [])];
 }
 

@@ -6,14 +6,14 @@ import type { Millis, NodeId } from "../../protocol";
 import type { NetworkOptions, Run } from "../../sim";
 import type { TraceEvent } from "../../trace/trace";
 import { untimed } from "../participants";
-import type { Participants, Wrong } from "../participants";
+import type { Participants, ReplayFailure } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Beginning, Move } from "../schedule";
-import type { Work } from "../shrink/referee";
+import type { ShrinkBudget } from "../shrink/referee";
 import { Shrinker } from "../shrink/shrinker";
 import { Trial } from "../shrink/trial";
 import { transcribe } from "../transcript";
-import type { Line } from "../transcript";
+import type { TranscriptLine } from "../transcript";
 import { playCalm } from "./calm";
 import type { Calm, Stalled } from "./calm";
 import { goalOf, openOperations } from "./stall";
@@ -22,7 +22,7 @@ import type { StallOptions } from "./stall";
 /** A stalled run: `lines` are the moves up to the time `fromMs`, and `moves` are those that then make no progress. */
 export interface Stall extends Stalled {
   readonly start: Beginning;
-  readonly lines: readonly Line[];
+  readonly lines: readonly TranscriptLine[];
   readonly fromMs: Millis;
   /** The calm that reproduces the stall. Missing if none does; `moves` then come from the original simulation. */
   readonly calm?: Calm;
@@ -35,7 +35,7 @@ export interface StallSetting {
   readonly network: NetworkOptions;
 }
 
-export const noProgress: Wrong = { kind: "stall", name: "progress", sentence: "" };
+export const noProgress: ReplayFailure = { kind: "stall", name: "progress", sentence: "" };
 /** A stall may depend on random timing, so several seeds are tried. */
 const calmSeeds = [1, 2, 3, 4, 5, 6];
 
@@ -43,9 +43,9 @@ const calmSeeds = [1, 2, 3, 4, 5, 6];
 export function stallAfter(
   { participants, stall, network }: StallSetting,
   start: Beginning,
-  lines: readonly Line[],
+  lines: readonly TranscriptLine[],
   calm: Calm,
-  budget: Work,
+  budget: ShrinkBudget,
 ): Stall | undefined {
   const trial = new Trial(untimed(participants), start);
   const stalled = lines.every((line) => trial.follow(line)) ? playCalm(trial, calm, stall, network) : undefined;
@@ -57,7 +57,7 @@ export function stallAfter(
  * Shrinks the run's stall. Undefined if the run does not stall.
  * @param respectsTiming whether the moves before the calm must respect the simulation's latencies and timers
  */
-export function shrinkStall(run: Run, setting: StallSetting, budget: Work, respectsTiming: boolean): Stall | undefined {
+export function shrinkStall(run: Run, setting: StallSetting, budget: ShrinkBudget, respectsTiming: boolean): Stall | undefined {
   const originalStall = recordedStall(run, setting);
   if (!originalStall) return undefined;
   const { start, lines, fromMs } = originalStall;
@@ -82,7 +82,7 @@ export function shrinkStall(run: Run, setting: StallSetting, budget: Work, respe
   return minimiseStall(confirmedStall ?? reproducedStall, { ...setting, participants }, clients, budget);
 }
 
-function minimiseStall(reproducedStall: Stall, setting: StallSetting, clients: readonly NodeId[], budget: Work): Stall {
+function minimiseStall(reproducedStall: Stall, setting: StallSetting, clients: readonly NodeId[], budget: ShrinkBudget): Stall {
   const { participants, stall, network } = setting;
   let best = reproducedStall;
   for (let previousBest; best !== previousBest && !budget.isSpent;) {
@@ -91,7 +91,7 @@ function minimiseStall(reproducedStall: Stall, setting: StallSetting, clients: r
       if (!budget.isSpent) best = stallAfter(setting, best.start, best.lines, simplify(best.calm!), budget) ?? best;
     }
     const calm: Calm = best.calm!;
-    const wrongOf = (trial: Trial): Wrong | undefined => playCalm(trial, calm, stall, network) && noProgress;
+    const wrongOf = (trial: Trial): ReplayFailure | undefined => playCalm(trial, calm, stall, network) && noProgress;
     const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, budget, { wrongOf }).shrink(16);
     if (lines !== best.lines) best = stallAfter(setting, best.start, lines, calm, budget) ?? best;
   }

@@ -2,7 +2,7 @@
 import { ownField } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { CallRequest } from "../messages";
-import { refusing } from "../operation";
+import { withArgumentCheck } from "../operation";
 import { service } from "../service";
 import type { Service } from "../service";
 import { call, send } from "../steps";
@@ -44,8 +44,8 @@ export function mailService(): Service<Mailbox, MailCalls> {
   return {
     ...service({ name: "mail service", state, requests: { send: deliver } }),
     at: (node) => ({
-      send: (text, options) => refusing(() => send(node, requestFor(text, options))),
-      sendAndWait: (text, options) => refusing(() => call<void>(node, requestFor(text, options))),
+      send: (text, options) => withArgumentCheck(() => send(node, requestFor(text, options))),
+      sendAndWait: (text, options) => withArgumentCheck(() => call<void>(node, requestFor(text, options))),
     }),
   };
 }

@@ -9,10 +9,10 @@ import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import { PairMap, Sequences } from "./tables";
 
 /** The kinds of event that can be bounded. */
-export type Bounded = keyof FaultBounds | "firings";
+export type BoundedEvent = keyof FaultBounds | "firings";
 
 /** The cost of an event that no bound counts. */
-export const free = 0;
+export const noCost = 0;
 
 /** The result for an event that is forbidden, or whose budget is used up. */
 export const refused = -1;
@@ -23,18 +23,18 @@ export class Budgets {
   /** Whether any bound needs a counter. */
   readonly isCounting: boolean;
   private readonly counters = new Map<string, number>();
-  private readonly rows = new Sequences();
+  private readonly budgetTable = new Sequences();
   private readonly costs = new Sequences();
-  private readonly spent = new PairMap();
+  private readonly spendCache = new PairMap();
 
   constructor(
     private readonly bounds: FaultBounds & { readonly firings?: number },
     private readonly nodes: readonly NodeId[],
     /** The number of nodes that can crash. Scripted clients come after them, and never crash. */
-    private readonly mortal = nodes.length,
+    private readonly crashableNodeCount = nodes.length,
   ) {
     const initialCounts: number[] = [];
-    for (const [fault, bound] of Object.entries(bounds) as [Bounded, Bound][]) {
+    for (const [fault, bound] of Object.entries(bounds) as [BoundedEvent, Bound][]) {
       const namedBounds: [string, number][] =
         typeof bound === "number"
           ? [[fault, bound]]
@@ -46,46 +46,46 @@ export class Budgets {
       }
     }
     this.isCounting = initialCounts.length > 0;
-    this.initial = this.rows.intern(initialCounts);
+    this.initial = this.budgetTable.intern(initialCounts);
   }
 
   /** Whether the fault may happen to the node in some run. */
-  allows(fault: Bounded, node: number): boolean {
-    return this.most(fault, node) > 0;
+  allows(fault: BoundedEvent, node: number): boolean {
+    return this.boundOf(fault, node) > 0;
   }
 
-  private most(fault: Bounded, node: number): number {
-    if (node >= this.mortal && (fault === "crashes" || fault === "restarts" || fault === "lostSaves")) return 0;
+  private boundOf(fault: BoundedEvent, node: number): number {
+    if (node >= this.crashableNodeCount && (fault === "crashes" || fault === "restarts" || fault === "lostSaves")) return 0;
     const bound = this.bounds[fault] ?? (fault === "firings" ? Infinity : 0);
     return typeof bound === "number" ? bound : (ownField(bound, this.nodes[node]!) ?? 0);
   }
 
-  /** The cost of these faults together at this node: `free`, `refused`, or a cost's id. */
-  cost(faults: readonly Bounded[], node: number): number {
+  /** The cost of these faults together at this node: `noCost`, `refused`, or a cost's id. */
+  cost(faults: readonly BoundedEvent[], node: number): number {
     if (!faults.every((fault) => this.allows(fault, node))) return refused;
-    const counters = faults.map((fault) => this.counter(fault, node)).filter((counter) => counter !== undefined);
+    const counters = faults.map((fault) => this.counterIndexOf(fault, node)).filter((counter) => counter !== undefined);
     return this.costs.intern(counters.toSorted((a, b) => a - b));
   }
 
-  private counter(fault: Bounded, node: number): number | undefined {
+  private counterIndexOf(fault: BoundedEvent, node: number): number | undefined {
     return this.counters.get(fault) ?? this.counters.get(`${fault} ${this.nodes[node]!}`);
   }
 
   /** The budget after paying the cost, or `refused`. */
   spend(budget: number, cost: number): number {
-    if (cost === free) return budget;
-    const cached = this.spent.get(budget, cost);
+    if (cost === noCost) return budget;
+    const cached = this.spendCache.get(budget, cost);
     // `refused` is cached as −2, since −1 means a cache miss.
     if (cached !== -1) return cached === -2 ? refused : cached;
-    const remaining = [...this.rows.items(budget)];
+    const remaining = [...this.budgetTable.items(budget)];
     for (const counter of this.costs.items(cost)) remaining[counter]! -= 1;
-    const result = remaining.some((count) => count < 0) ? refused : this.rows.intern(remaining);
-    this.spent.set(budget, cost, result === refused ? -2 : result);
+    const result = remaining.some((count) => count < 0) ? refused : this.budgetTable.intern(remaining);
+    this.spendCache.set(budget, cost, result === refused ? -2 : result);
     return result;
   }
 
   /** Whether the fault may still happen to the node. */
-  affords(budget: number, fault: Bounded, node: number): boolean {
+  affords(budget: number, fault: BoundedEvent, node: number): boolean {
     const cost = this.cost([fault], node);
     return cost !== refused && this.spend(budget, cost) !== refused;
   }

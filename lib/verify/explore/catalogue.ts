@@ -32,10 +32,10 @@ export class Catalogue {
   readonly histories: Histories;
   readonly handlers: Handlers;
   readonly bundles: Bundle[] = [{ sends: [], events: [] }];
-  private readonly bundleNumbers = new Map<string, number>([["|", noEffects]]);
+  private readonly bundleIds = new Map<string, number>([["|", noEffects]]);
   /** Messages, as pairs of a sender and contents. The receiver is implied by the inbox that holds the message. */
   private readonly messages = new Pairs();
-  private readonly places: ReadonlyMap<NodeId, number>;
+  private readonly indexByNode: ReadonlyMap<NodeId, number>;
 
   constructor(readonly setting: Setting) {
     const { nodes, time, network, faults, firings } = setting;
@@ -45,7 +45,7 @@ export class Catalogue {
     this.histories = new Histories(nodes);
     const orderMatters = nodes.some((_, node) => this.budgets.allows("crashes", node));
     this.handlers = new Handlers(this.values, setting, orderMatters);
-    this.places = new Map(nodes.map((node, index) => [node, index]));
+    this.indexByNode = new Map(nodes.map((node, index) => [node, index]));
   }
 
   /** Interns a message, given its sender's index and the id of its contents. */
@@ -73,24 +73,24 @@ export class Catalogue {
     for (const effect of effects) {
       const { node } = call;
       if (effect.kind === "send") {
-        sends.push(this.receiver(call, effect.to), this.message(node, this.values.intern(effect.message)));
+        sends.push(this.receiverIndexOf(call, effect.to), this.message(node, this.values.intern(effect.message)));
       } else if (effect.kind === "invoke" || effect.kind === "complete") {
         const data = effect.kind === "invoke" ? effect.operation : effect.result;
         events.push(this.histories.event({ kind: effect.kind, node, data }));
       }
     }
     const key = `${sends.join()}|${events.join()}`;
-    if (!this.bundleNumbers.has(key)) this.bundleNumbers.set(key, this.bundles.push({ sends, events }) - 1);
-    return this.bundleNumbers.get(key)!;
+    if (!this.bundleIds.has(key)) this.bundleIds.set(key, this.bundles.push({ sends, events }) - 1);
+    return this.bundleIds.get(key)!;
   }
 
   /** A node's index, by its name. */
   place(node: NodeId): number {
-    return this.places.get(node)!;
+    return this.indexByNode.get(node)!;
   }
 
-  private receiver(call: HandlerCall, to: NodeId): number {
-    const index = this.places.get(to);
+  private receiverIndexOf(call: HandlerCall, to: NodeId): number {
+    const index = this.indexByNode.get(to);
     if (index !== undefined) return index;
     const names = this.setting.nodes.join(", ");
     throw this.handlers.error(call, `called send(${to}): there is no node of that name; the nodes are ${names}`);
@@ -123,10 +123,10 @@ interface History {
  */
 class Histories {
   private readonly histories: History[] = [];
-  private readonly numbers = new Map<string, number>();
+  private readonly historyIds = new Map<string, number>();
   private readonly events: OperationEvent[] = [];
-  private readonly eventNumbers = new Map<string, number>();
-  private readonly after = new PairMap();
+  private readonly eventIds = new Map<string, number>();
+  private readonly extensionCache = new PairMap();
   readonly empty: number;
 
   constructor(private readonly nodes: readonly NodeId[]) {
@@ -140,17 +140,17 @@ class Histories {
   /** Interns an event, and returns its id. */
   event(event: OperationEvent): number {
     const key = `${event.kind} ${event.node} ${canonical(event.data)}`;
-    let id = this.eventNumbers.get(key);
+    let id = this.eventIds.get(key);
     if (id === undefined) {
       id = this.events.push(event) - 1;
-      this.eventNumbers.set(key, id);
+      this.eventIds.set(key, id);
     }
     return id;
   }
 
   /** The history after an event, or −1 if a client completes an operation without having begun one. */
   extend(history: number, event: number): number {
-    const cached = this.after.get(history, event);
+    const cached = this.extensionCache.get(history, event);
     if (cached >= 0) return cached;
     const { kind, node, data } = this.events[event]!;
     const extended =
@@ -159,7 +159,7 @@ class Histories {
         : completeOperation(this.histories[history]!, node, data);
     if (!extended) return -1;
     const id = this.intern(extended);
-    this.after.set(history, event, id);
+    this.extensionCache.set(history, event, id);
     return id;
   }
 
@@ -196,10 +196,10 @@ class Histories {
         entry.result === undefined ? "" : canonical(entry.result),
       ]),
     ]);
-    let id = this.numbers.get(key);
+    let id = this.historyIds.get(key);
     if (id === undefined) {
       id = this.histories.push(history) - 1;
-      this.numbers.set(key, id);
+      this.historyIds.set(key, id);
     }
     return id;
   }

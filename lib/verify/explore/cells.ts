@@ -26,12 +26,12 @@ interface InternTables {
 }
 
 export class Cells {
-  private readonly lives = new Pairs();
+  private readonly stateSavedPairs = new Pairs();
   private readonly slots = new Pairs();
   private readonly cells = new Pairs();
-  private readonly received = new PairMap();
+  private readonly receiveCache = new PairMap();
   private readonly agedCells = new PairMap();
-  private readonly ages = new Pairs();
+  private readonly elapsedRanges = new Pairs();
   /** A cache of each cell's node state as data, which properties read in every explored state. */
   readonly shown: (Data | undefined)[] = [];
 
@@ -39,15 +39,15 @@ export class Cells {
 
   /** Interns a slot, and returns its id. */
   slot({ state, saved, timers }: Slot): number {
-    return this.slots.intern(this.lives.intern(state, saved), timers);
+    return this.slots.intern(this.stateSavedPairs.intern(state, saved), timers);
   }
 
   /** Decodes a slot's id. */
   parts(slot: number): Slot {
     const stateAndSaved = this.slots.left(slot);
     return {
-      state: this.lives.left(stateAndSaved),
-      saved: this.lives.right(stateAndSaved),
+      state: this.stateSavedPairs.left(stateAndSaved),
+      saved: this.stateSavedPairs.right(stateAndSaved),
       timers: this.slots.right(slot),
     };
   }
@@ -70,7 +70,7 @@ export class Cells {
   }
 
   isDown(cell: number): boolean {
-    return this.lives.left(this.slots.left(this.cells.left(cell))) === down;
+    return this.stateSavedPairs.left(this.slots.left(this.cells.left(cell))) === down;
   }
 
   timers(cell: number): readonly SetTimer[] {
@@ -87,10 +87,10 @@ export class Cells {
 
   /** The cell with one more message in its inbox. */
   receive(cell: number, message: number): number {
-    const cached = this.received.get(cell, message);
+    const cached = this.receiveCache.get(cell, message);
     if (cached >= 0) return cached;
     const after = this.cells.intern(this.cells.left(cell), this.catalogue.inboxes.add(this.cells.right(cell), message));
-    this.received.set(cell, message, after);
+    this.receiveCache.set(cell, message, after);
     return after;
   }
 
@@ -101,7 +101,7 @@ export class Cells {
 
   /** The cell with its timers advanced by an elapsed time in the given range. */
   aged(cell: number, minElapsedMs: number, maxElapsedMs: number): number {
-    const elapsedRange = this.ages.intern(minElapsedMs, maxElapsedMs);
+    const elapsedRange = this.elapsedRanges.intern(minElapsedMs, maxElapsedMs);
     const cached = this.agedCells.get(cell, elapsedRange);
     if (cached >= 0) return cached;
     const parts = this.partsOf(cell);
@@ -120,8 +120,8 @@ export const emptyInbox = 0;
  */
 export class Inboxes {
   private readonly lists = new Sequences();
-  private readonly added = new PairMap();
-  private readonly removed = new PairMap();
+  private readonly addCache = new PairMap();
+  private readonly removeCache = new PairMap();
 
   /** @param senderOf the sender of a message, by the message's id */
   constructor(
@@ -140,7 +140,7 @@ export class Inboxes {
   }
 
   add(inbox: number, message: number): number {
-    const cached = this.added.get(inbox, message);
+    const cached = this.addCache.get(inbox, message);
     if (cached >= 0) return cached;
     const before = this.contents(inbox);
     let after = before;
@@ -149,7 +149,7 @@ export class Inboxes {
       after = before.toSpliced(index < 0 ? before.length : index, 0, message);
     }
     const id = this.lists.intern(after);
-    this.added.set(inbox, message, id);
+    this.addCache.set(inbox, message, id);
     return id;
   }
 
@@ -161,11 +161,11 @@ export class Inboxes {
 
   /** The inbox after one copy of `message`, which must be among `next`, has arrived or is lost. */
   remove(inbox: number, message: number): number {
-    const cached = this.removed.get(inbox, message);
+    const cached = this.removeCache.get(inbox, message);
     if (cached >= 0) return cached;
     const before = this.contents(inbox);
     const id = this.lists.intern(before.toSpliced(before.indexOf(message), 1));
-    this.removed.set(inbox, message, id);
+    this.removeCache.set(inbox, message, id);
     return id;
   }
 

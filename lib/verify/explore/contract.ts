@@ -9,7 +9,7 @@ import { remarkLine } from "../../options/remarks";
 import type { AnyProtocol, Contract, NodeId } from "../../protocol";
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
-import { howFar, Printed } from "./exploration";
+import { describeCoverage, Printed } from "./exploration";
 import type { FaultBounds } from "../../options/fault-bounds";
 import type { ExploreOptions, Network, Time } from "./options";
 import { protocolOptions, settingOf } from "./options";
@@ -99,7 +99,7 @@ export function checkContract(protocol: ExploreOptions["protocol"], options: Con
   const baseline = run();
   const switchedOff = (options.switchOff ?? assumptions).map((assumption) => ({
     assumption,
-    text: without[assumption],
+    text: withoutAssumptionText[assumption],
     exploration: run(assumption),
   }));
   return new PrintedContract(baseline, switchedOff);
@@ -166,7 +166,7 @@ function assumptionsOf({ time, failures, spared = [], links }: Contract): readon
 }
 
 /** For each assumption, a clause that describes its absence. */
-export const without: { readonly [assumption in Assumption]: string } = {
+export const withoutAssumptionText: { readonly [assumption in Assumption]: string } = {
   time: "if time is asynchronous",
   "no crashes": "if a node may crash",
   "spared nodes": "if any node may crash",
@@ -233,6 +233,6 @@ function summariseResult(exploration: Exploration): string {
   const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
   if (violatedVerdict) return `✗ "${violatedVerdict.property}" is ${violatedVerdict.text}`;
   if (exploration.failure) return `✗ ${exploration.failure.error.message}`;
-  if (exploration.holds) return `✓ all properties hold: ${howFar(exploration)}`;
-  return `? no violation ${exploration.complete ? "within the bounds" : "so far"}: ${howFar(exploration)}`;
+  if (exploration.holds) return `✓ all properties hold: ${describeCoverage(exploration)}`;
+  return `? no violation ${exploration.complete ? "within the bounds" : "so far"}: ${describeCoverage(exploration)}`;
 }

@@ -4,8 +4,8 @@ import type { Property } from "../../protocol";
 import type { HandlerError } from "../../step";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
-import type { WayOn } from "./graph";
-import { counted, grouped } from "./limits";
+import type { RunContinuation } from "./graph";
+import { counted, formatThousands } from "./limits";
 import type { Stop } from "./limits";
 
 /** A property that is evaluated on the state that the search is currently visiting. */
@@ -109,7 +109,7 @@ export interface Exploration {
 }
 
 /** An exploration without its derived fields. */
-export type Found = Omit<Exploration, "holds" | "complete" | "replay" | "counterexample">;
+export type ExplorationFields = Omit<Exploration, "holds" | "complete" | "replay" | "counterexample">;
 
 const outcomeSymbols = { held: "✓", violated: "✗", unknown: "?" } as const;
 
@@ -139,7 +139,7 @@ class PrintedExploration extends Printed {
 
   override toString(this: Exploration): string {
     const lines = [this.subject, ...this.verdicts.map(verdictLine)];
-    if (this.verdicts.length === 0) lines.push(`  ${howFar(this)}`);
+    if (this.verdicts.length === 0) lines.push(`  ${describeCoverage(this)}`);
     if (this.failure) lines.push(`✗ ${this.failure.error.message}`);
     const run = runToShow(this);
     // Without a heading, the run would seem to belong to the verdict above it.
@@ -149,17 +149,17 @@ class PrintedExploration extends Printed {
     if (this.advice !== undefined) lines.push(this.advice);
     lines.push(...this.remarks.map(remarkLine));
     const counts = [
-      `${counted(this.distinct, "distinct state")} of ${grouped(this.generated)} generated`,
+      `${counted(this.distinct, "distinct state")} of ${formatThousands(this.generated)} generated`,
       `depth ${this.depth}`,
       counted(this.handlerRuns, "handler run"),
-      `took ${grouped(Math.round(this.milliseconds))} ms`,
+      `took ${formatThousands(Math.round(this.milliseconds))} ms`,
     ];
     if (this.leftOut > 0) counts.push(`${counted(this.leftOut, "state")} excluded by \`within\``);
     return [...lines, counts.join(", ")].join("\n");
   }
 }
 
-export function explorationOf(fields: Found): Exploration {
+export function explorationOf(fields: ExplorationFields): Exploration {
   const complete = fields.stoppedBy === undefined && fields.failure === undefined;
   const holds = complete && fields.verdicts.every((verdict) => verdict.outcome === "held");
   const violated = fields.verdicts.find((verdict) => verdict.outcome === "violated" && verdict.run);
@@ -179,14 +179,14 @@ export interface Conclusion {
 }
 
 /** The continuation that is shown after a run's conclusion. */
-export interface Sequel {
+export interface ContinuationText {
   readonly lines: readonly string[];
-  readonly end: WayOn["end"];
+  readonly end: RunContinuation["end"];
   /** For each node, a sentence on why it makes no more progress. */
   readonly reasons: readonly string[];
 }
 
-const endingTexts: { readonly [end in WayOn["end"]]: string } = {
+const endingTexts: { readonly [end in RunContinuation["end"]]: string } = {
   over: "After this, nothing can change.",
   "only faults": "After this, only another fault can change anything.",
   again: "After this, the same steps can repeat for ever.",
@@ -203,7 +203,7 @@ export class PrintedRun extends Printed implements Counterexample {
   readonly sentence: string;
   readonly linesAfter: readonly string[];
   readonly reasons: readonly string[];
-  private readonly end: WayOn["end"] | undefined;
+  private readonly end: RunContinuation["end"] | undefined;
   private readonly mark: string;
 
   /** The run's last state must be loaded in the checker, because the conclusion's goal is evaluated on it. */
@@ -212,7 +212,7 @@ export class PrintedRun extends Printed implements Counterexample {
     conclusion: Conclusion,
     readonly lines: readonly string[],
     readonly steps: number,
-    continuation: Sequel | undefined,
+    continuation: ContinuationText | undefined,
     /** Descriptions of the messages sent at the first boots, which do not count as steps. */
     private readonly opening: readonly string[] = [],
   ) {
@@ -275,7 +275,7 @@ function verdictLine({ property, outcome, text }: Verdict): string {
 }
 
 /** Describes how many states an exploration checked, and why it stopped early if it did. */
-export function howFar(fields: Pick<Found, "distinct" | "depth" | "stoppedBy">): string {
+export function describeCoverage(fields: Pick<ExplorationFields, "distinct" | "depth" | "stoppedBy">): string {
   const states = counted(fields.distinct, "state");
   if (fields.stoppedBy === undefined) return `checked all ${states}`;
   return `checked ${states} up to depth ${fields.depth}, then ${stopText[fields.stoppedBy]}`;

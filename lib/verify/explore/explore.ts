@@ -15,7 +15,7 @@ import { ModelSubject } from "./model-subject";
 import type { ExploreModelOptions, ExploreOptions, Fields } from "./options";
 import { ProtocolSubject } from "./protocol-subject";
 import { Search } from "./search";
-import type { Stuck } from "./search";
+import type { StuckDiagnosis } from "./search";
 import type { Subject } from "./subject";
 
 const sliceMs = 40;
@@ -81,7 +81,7 @@ function createSearch(rawOptions: unknown): Search {
 function resultOf(search: Search): Exploration {
   getPartialResult = undefined;
   const { failure, stop, subject } = search;
-  if (!failure) return buildExploration(search, { onOptions: subject.advice(stop === undefined) });
+  if (!failure) return buildExploration(search, { optionsAdvice: subject.advice(stop === undefined) });
   if (!(failure.error instanceof HandlerError)) throw failure.error;
   if (subject.setting.onFailure === "report") return buildExploration(search, {});
   const { error, run } = reconstructFailure(search, failure.error);
@@ -123,7 +123,7 @@ function findHandlerError(subject: Subject): HandlerError | undefined {
 /** Builds a search's result. `isInterrupted` means that the search may have been stopped in the middle of a step. */
 function buildExploration(
   search: Search,
-  { onOptions: optionsAdvice, isInterrupted = false }: { onOptions?: string | undefined; isInterrupted?: boolean },
+  { optionsAdvice, isInterrupted = false }: { optionsAdvice?: string | undefined; isInterrupted?: boolean },
 ): Exploration {
   const { subject, stop, failure } = search;
   const advice = [adviceOn(stop, subject.setting.limits), optionsAdvice].filter(Boolean).join("\n");
@@ -215,7 +215,7 @@ function verdictFromFinding(
 }
 
 /** The conclusion about a property. The run's last state must be the one currently loaded. */
-function conclusionOf(checkedProperty: CheckedProperty, diagnosis: Stuck | undefined): Conclusion {
+function conclusionOf(checkedProperty: CheckedProperty, diagnosis: StuckDiagnosis | undefined): Conclusion {
   const property = checkedProperty.name;
   if (checkedProperty.kind === "sometimes") return { property, sentence: `reached: ${property}`, kind: "shown" };
   if (diagnosis) {

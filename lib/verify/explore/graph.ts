@@ -8,7 +8,7 @@ import { Integers } from "./tables";
 const incompleteFlag = 1;
 
 /** One continuation from a state that cannot reach a goal. It shows what can still happen. */
-export interface WayOn {
+export interface RunContinuation {
   /** The states that follow the stuck state. */
   readonly states: readonly number[];
   /**
@@ -19,21 +19,21 @@ export interface WayOn {
 }
 
 export class Graph {
-  private readonly marks = new Integers(1024);
-  private readonly starts = new Integers(1024);
-  private readonly ends = new Integers(1024);
+  private readonly flags = new Integers(1024);
+  private readonly edgeStarts = new Integers(1024);
+  private readonly edgeEnds = new Integers(1024);
   private readonly targets = new Integers(4096);
 
   /** Adds a state whose steps are not known yet. Bit n of `goals` is set if the n-th goal holds in it. */
   add(goals: number): void {
-    this.marks.push((goals << 1) | incompleteFlag);
-    this.starts.push(0);
-    this.ends.push(0);
+    this.flags.push((goals << 1) | incompleteFlag);
+    this.edgeStarts.push(0);
+    this.edgeEnds.push(0);
   }
 
   /** Starts the list of edges from `state`. */
   begin(state: number): void {
-    this.starts.put(state, this.targets.size);
+    this.edgeStarts.put(state, this.targets.size);
   }
 
   /**
@@ -45,8 +45,8 @@ export class Graph {
 
   /** Ends the list of edges from `state`. `complete` is false if some steps were not taken. */
   end(state: number, complete: boolean): void {
-    this.ends.put(state, this.targets.size);
-    if (complete) this.marks.put(state, this.marks.at(state) & ~incompleteFlag);
+    this.edgeEnds.put(state, this.targets.size);
+    if (complete) this.flags.put(state, this.flags.at(state) & ~incompleteFlag);
   }
 
   /**
@@ -54,23 +54,23 @@ export class Graph {
    * reach the goal.
    */
   firstBlocked(property: number): number {
-    return this.reaching(property, false).indexOf(0);
+    return this.findStatesReachingGoal(property, false).indexOf(0);
   }
 
   /** Whether faults can lead from the state to the property's goal. */
   isSavedByFaults(state: number, property: number): boolean {
-    return this.reaching(property, true)[state] === 1;
+    return this.findStatesReachingGoal(property, true)[state] === 1;
   }
 
   /** 1 for each state from which the property's goal can be reached. */
-  private reaching(property: number, withFaults: boolean): Uint8Array {
-    const size = this.marks.size;
-    const { offsets, sources } = this.reversed(withFaults);
+  private findStatesReachingGoal(property: number, withFaults: boolean): Uint8Array {
+    const size = this.flags.size;
+    const { offsets, sources } = this.reverseEdges(withFaults);
     const reaches = new Uint8Array(size);
     const worklist = new Integers();
     const goalMask = (1 << (property + 1)) | incompleteFlag;
     for (let state = 0; state < size; state++) {
-      if ((this.marks.at(state) & goalMask) === 0) continue;
+      if ((this.flags.at(state) & goalMask) === 0) continue;
       reaches[state] = 1;
       worklist.push(state);
     }
@@ -87,10 +87,10 @@ export class Graph {
   }
 
   /** The shortest path to a state with no fault-free step; if there is none, a path into a cycle. */
-  wayOn(from: number): WayOn {
+  wayOn(from: number): RunContinuation {
     const parents = new Map<number, number>([[from, from]]);
     for (const state of parents.keys()) {
-      const next = this.next(state);
+      const next = this.successorsOf(state);
       const steps = next.filter((target) => target >= 0);
       if (steps.length === 0) {
         const states: number[] = [];
@@ -99,15 +99,15 @@ export class Graph {
       }
       for (const target of steps) if (!parents.has(target)) parents.set(target, state);
     }
-    return { states: this.round(from, [...parents.keys()]), end: "again" };
+    return { states: this.pathIntoCycle(from, [...parents.keys()]), end: "again" };
   }
 
   /** Follows steps until a state repeats, always taking the successor that comes first in `discoveryOrder`. */
-  private round(from: number, discoveryOrder: readonly number[]): readonly number[] {
+  private pathIntoCycle(from: number, discoveryOrder: readonly number[]): readonly number[] {
     const rankByState = new Map(discoveryOrder.map((state, rank) => [state, rank]));
     const path = new Set<number>();
     for (let current = from; ;) {
-      const successorRanks = this.next(current).flatMap((target) => rankByState.get(target) ?? []);
+      const successorRanks = this.successorsOf(current).flatMap((target) => rankByState.get(target) ?? []);
       current = discoveryOrder[Math.min(...successorRanks)]!;
       if (path.has(current) || current === from) return [...path, current];
       path.add(current);
@@ -115,9 +115,9 @@ export class Graph {
   }
 
   /** The state's successors, without self-loops. */
-  private next(state: number): readonly number[] {
+  private successorsOf(state: number): readonly number[] {
     const successors: number[] = [];
-    for (let edge = this.starts.at(state); edge < this.ends.at(state); edge++) {
+    for (let edge = this.edgeStarts.at(state); edge < this.edgeEnds.at(state); edge++) {
       const target = this.targets.at(edge);
       if (target !== state && ~target !== state) successors.push(target);
     }
@@ -125,8 +125,8 @@ export class Graph {
   }
 
   /** Each state's predecessors: `sources` from `offsets[state]` to before `offsets[state + 1]`. */
-  private reversed(withFaults: boolean): { readonly offsets: Int32Array; readonly sources: Int32Array } {
-    const size = this.marks.size;
+  private reverseEdges(withFaults: boolean): { readonly offsets: Int32Array; readonly sources: Int32Array } {
+    const size = this.flags.size;
     const offsets = new Int32Array(size + 2);
     // Count at index + 2, so that filling moves each offset to its final value.
     this.forEachEdge(withFaults, (_, target) => (offsets[target + 2]! += 1));
@@ -137,8 +137,8 @@ export class Graph {
   }
 
   private forEachEdge(withFaults: boolean, visit: (source: number, target: number) => void): void {
-    for (let source = 0; source < this.marks.size; source++) {
-      for (let edge = this.starts.at(source); edge < this.ends.at(source); edge++) {
+    for (let source = 0; source < this.flags.size; source++) {
+      for (let edge = this.edgeStarts.at(source); edge < this.edgeEnds.at(source); edge++) {
         const target = this.targets.at(edge);
         if (target >= 0) visit(source, target);
         else if (withFaults) visit(source, ~target);

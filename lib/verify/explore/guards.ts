@@ -85,7 +85,7 @@ const neverRenamedGuards: readonly string[] = [
 export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuardNames.keys(), ...neverRenamedGuards]);
 
 /** The current and legacy names of the library's guards. */
-export const everGiven: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
+export const allLibraryGuardNames: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
 
 /**
  * Returns a "did you mean" message if a name in `knockedOut` is a misspelling of this library guard. Otherwise the
@@ -93,7 +93,7 @@ export const everGiven: ReadonlySet<string> = new Set([...libraryGuards, ...form
  */
 export function typoFor(guard: string, knockedOut: Iterable<string>): string | undefined {
   if (!libraryGuards.has(guard) || guard === "save") return undefined;
-  const typo = [...knockedOut].find((name) => !everGiven.has(name) && nearest(name, [...libraryGuards]) === guard);
+  const typo = [...knockedOut].find((name) => !allLibraryGuardNames.has(name) && nearest(name, [...libraryGuards]) === guard);
   return typo === undefined ? undefined : `"${typo}"; did you mean "${guard}"?`;
 }
 
@@ -101,7 +101,7 @@ export function typoFor(guard: string, knockedOut: Iterable<string>): string | u
  * A remark on disabled guards that no handler reached, so that disabling them changed nothing.
  * @throws RangeError for a name that no guard of the explored protocols has
  */
-export function remarkOnUnmet(
+export function remarkOnUnreachedGuards(
   knockedOut: Iterable<string>,
   reachedGuards: readonly string[],
   isComplete: boolean,
@@ -111,7 +111,7 @@ export function remarkOnUnmet(
   );
   const areAllLibraryGuards =
     reachedGuards.some((guard) => guard !== "save") && reachedGuards.every((guard) => libraryGuards.has(guard));
-  for (const name of unreachedNames.filter((candidate) => !everGiven.has(candidate))) {
+  for (const name of unreachedNames.filter((candidate) => !allLibraryGuardNames.has(candidate))) {
     const suggestion = nearest(name, reachedGuards);
     if (!areAllLibraryGuards && !(isComplete && suggestion !== undefined)) continue;
     const reachedText = `the handlers reach only ${reachedGuards.map((guard) => `"${guard}"`).join(", ")}`;

@@ -46,18 +46,18 @@ const maxFinalChecks = 256;
 class GuardRecorder extends Recorder {
   constructor(
     environment: Environment,
-    private readonly met: Set<string>,
+    private readonly reachedGuards: Set<string>,
   ) {
     super(environment);
   }
 
   override guard(name: string, condition: boolean): boolean {
-    this.met.add(name);
+    this.reachedGuards.add(name);
     return super.guard(name, condition);
   }
 
   override save(saved: Data): void {
-    this.met.add("save");
+    this.reachedGuards.add("save");
     super.save(saved);
   }
 
@@ -82,11 +82,11 @@ export class Handlers {
   hasReacted = false;
   /** Whether handling a message or timer has ever changed a state, a disk or the history. */
   hasChanged = false;
-  private readonly known: PairMap[];
+  private readonly outcomeCaches: PairMap[];
   private readonly outcomes: (readonly Outcome[])[] = [];
   /** The call of each entry in `outcomes`. */
   private readonly calls: HandlerCall[] = [];
-  private readonly hidden: readonly HiddenState[];
+  private readonly hiddenStateChecks: readonly HiddenState[];
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
   private sampleEvery = 1;
   /** Called with a sample of the new calls, for further checks such as symmetry. */
@@ -98,8 +98,8 @@ export class Handlers {
     /** Whether the order of a handler's effects matters: it does where a node can crash between two of them. */
     readonly orderMatters: boolean,
   ) {
-    this.known = setting.nodes.map(() => new PairMap());
-    this.hidden = setting.nodes.map(() => new HiddenState());
+    this.outcomeCaches = setting.nodes.map(() => new PairMap());
+    this.hiddenStateChecks = setting.nodes.map(() => new HiddenState());
   }
 
   /**
@@ -108,19 +108,19 @@ export class Handlers {
    * @throws HandlerError if the handler throws or breaks a rule for handlers
    */
   run(call: HandlerCall, inputId: number): readonly Outcome[] {
-    const cachedIndex = this.known[call.node]!.get(call.state, inputId);
+    const cachedIndex = this.outcomeCaches[call.node]!.get(call.state, inputId);
     if (cachedIndex >= 0) return this.outcomes[cachedIndex]!;
-    const outcomes = this.runOnce(call, false, this.hidden[call.node]);
+    const outcomes = this.runOnce(call, false, this.hiddenStateChecks[call.node]);
     this.runs++;
     if (!this.hasChanged && call.input.kind !== "start") this.noteReaction(call, outcomes);
     if (this.runs <= initialCheckCount || this.runs % checkInterval === 0) {
-      this.runAgain(call, outcomes);
+      this.checkRepeatable(call, outcomes);
       this.onLearned?.(call, outcomes);
     }
     const callIndex = this.outcomes.push(outcomes) - 1;
-    this.known[call.node]!.set(call.state, inputId, callIndex);
+    this.outcomeCaches[call.node]!.set(call.state, inputId, callIndex);
     this.calls.push(call);
-    this.sample(call, callIndex);
+    this.recordSample(call, callIndex);
     return outcomes;
   }
 
@@ -143,7 +143,7 @@ export class Handlers {
         optionCounts.push(optionCount);
         return fixedChoices[optionCounts.length - 1] ?? 0;
       };
-      const recorder = this.recorder(call, choose);
+      const recorder = this.createRecorder(call, choose);
       const state = this.perform(recorder, call, reversed, hiddenStateCheck);
       outcomes.push({ state, effects: recorder.effects, choices: recorder.choices });
       prefix = nextChoices(recorder.choices, optionCounts);
@@ -151,7 +151,7 @@ export class Handlers {
     return outcomes;
   }
 
-  private recorder(call: HandlerCall, choose: (options: number) => number): GuardRecorder {
+  private createRecorder(call: HandlerCall, choose: (options: number) => number): GuardRecorder {
     const localTime = (): never => {
       throw this.error(call, "read its clock (out.localTime), but the checker has no clocks: use timers");
     };
@@ -168,7 +168,7 @@ export class Handlers {
     const input = reversed ? reversedInput(call.input) : call.input;
     const previousGuardCount = this.guards.size;
     const nextState = recorder.perform(this.setting.protocols[node]!, this.setting.nodes[node]!, draft, input, true);
-    if (this.guards.size > previousGuardCount) this.refuseTypos([...this.guards].slice(previousGuardCount));
+    if (this.guards.size > previousGuardCount) this.assertNoGuardTypos([...this.guards].slice(previousGuardCount));
     try {
       const stateId = this.values.intern(nextState, "state");
       hiddenStateCheck?.add(stateId, nextState);
@@ -179,7 +179,7 @@ export class Handlers {
     }
   }
 
-  private refuseTypos(newGuards: readonly string[]): void {
+  private assertNoGuardTypos(newGuards: readonly string[]): void {
     const typo = newGuards
       .map((guard) => typoFor(guard, this.setting.knockedOut))
       .find((message) => message !== undefined);
@@ -193,13 +193,13 @@ export class Handlers {
   }
 
   /** Runs a call a second time, with every object's fields in reverse order, and compares. */
-  private runAgain(call: HandlerCall, expected: readonly Outcome[]): void {
+  private checkRepeatable(call: HandlerCall, expected: readonly Outcome[]): void {
     const reversed = this.runOnce(call, true);
-    if (this.same(expected, reversed)) return;
+    if (this.areSameOutcomes(expected, reversed)) return;
     // Rule out nondeterminism, such as a counter outside the state, before blaming field order: each order must
     // reproduce its own outcome.
     for (const isReversed of [false, false, true, true]) {
-      this.refuseChance(call, isReversed ? reversed : expected, isReversed);
+      this.assertDeterministic(call, isReversed ? reversed : expected, isReversed);
     }
     throw this.error(
       call,
@@ -208,11 +208,11 @@ export class Handlers {
     );
   }
 
-  private refuseChance(call: HandlerCall, expected: readonly Outcome[], reversed = false): void {
+  private assertDeterministic(call: HandlerCall, expected: readonly Outcome[], reversed = false): void {
     const repeatedOutcomes = this.runOnce(call, reversed);
-    if (this.same(expected, repeatedOutcomes, true)) return;
+    if (this.areSameOutcomes(expected, repeatedOutcomes, true)) return;
     const mismatchIndex = expected.findIndex(
-      (outcome, index) => !this.same([outcome], repeatedOutcomes.slice(index, index + 1), true),
+      (outcome, index) => !this.areSameOutcomes([outcome], repeatedOutcomes.slice(index, index + 1), true),
     );
     throw this.error(
       call,
@@ -221,7 +221,7 @@ export class Handlers {
     );
   }
 
-  private same(left: readonly Outcome[], right: readonly Outcome[], orderMatters = this.orderMatters): boolean {
+  private areSameOutcomes(left: readonly Outcome[], right: readonly Outcome[], orderMatters = this.orderMatters): boolean {
     return (
       left.length === right.length &&
       left.every((outcome, index) => {
@@ -240,7 +240,7 @@ export class Handlers {
     return truncate(text, 160);
   }
 
-  private sample(call: HandlerCall, outcomes: number): void {
+  private recordSample(call: HandlerCall, outcomes: number): void {
     if (this.runs % this.sampleEvery !== 0) return;
     this.samples.push({ call, outcomes });
     if (this.samples.length < maxFinalChecks) return;
@@ -251,7 +251,7 @@ export class Handlers {
 
   /** Repeats a sample of all calls, to detect data that a handler stores outside its state. */
   checkSamples(): void {
-    for (const { call, outcomes } of this.samples) this.refuseChance(call, this.outcomes[outcomes]!);
+    for (const { call, outcomes } of this.samples) this.assertDeterministic(call, this.outcomes[outcomes]!);
   }
 
   /** Remarks on each protocol that behaves differently when its state is not copied: see `HiddenState`. */
@@ -267,7 +267,7 @@ export class Handlers {
     const reportedProtocols = new Set<string>();
     for (const [node, nodeSteps] of steps.entries()) {
       const { name } = protocols[node]!;
-      const remark = reportedProtocols.has(name) ? undefined : this.hidden[node]!.remarkOn(nodeSteps);
+      const remark = reportedProtocols.has(name) ? undefined : this.hiddenStateChecks[node]!.remarkOn(nodeSteps);
       if (remark === undefined) continue;
       reportedProtocols.add(name);
       this.remarks.add(`${name}: ${remark}`);
@@ -276,7 +276,7 @@ export class Handlers {
 
   private repeat(call: HandlerCall, expected: Outcome, state: Data): Data | undefined {
     let choiceIndex = 0;
-    const recorder = this.recorder(call, () => expected.choices[choiceIndex++] ?? 0);
+    const recorder = this.createRecorder(call, () => expected.choices[choiceIndex++] ?? 0);
     try {
       const nextState = recorder.perform(
         this.setting.protocols[call.node]!,
@@ -285,7 +285,7 @@ export class Handlers {
         call.input,
       );
       const outcome = { state: this.values.intern(nextState), effects: recorder.effects, choices: recorder.choices };
-      return this.same([expected], [outcome]) ? nextState : undefined;
+      return this.areSameOutcomes([expected], [outcome]) ? nextState : undefined;
     } catch (error) {
       if (error instanceof HandlerError || error instanceof PlainDataError) return undefined;
       throw error;

@@ -50,13 +50,13 @@ const maxSampleRuns = 400;
 /** The hidden-state check for one node. */
 export class HiddenState {
   /** The states with aliases that handlers produced, one for each distinct state and pattern of aliasing. */
-  private readonly aliased = new Map<string, readonly [number: number, state: Data]>();
+  private readonly aliasedStates = new Map<string, readonly [number: number, state: Data]>();
 
   /** Called with each state that a handler produces. */
   add(stateId: number, state: Data): void {
     if (!hasAlias(state)) return;
     const key = `${stateId} ${aliasesIn(state).join()}`;
-    if (!this.aliased.has(key)) this.aliased.set(key, [stateId, state]);
+    if (!this.aliasedStates.has(key)) this.aliasedStates.set(key, [stateId, state]);
   }
 
   /**
@@ -68,12 +68,12 @@ export class HiddenState {
   }
 
   private followAliases(steps: readonly LocalStep[]): string | undefined {
-    if (this.aliased.size === 0) return undefined;
+    if (this.aliasedStates.size === 0) return undefined;
     const stepsFrom = new Map<number, LocalStep[]>();
     for (const step of steps) if (!stepsFrom.get(step.before)?.push(step)) stepsFrom.set(step.before, [step]);
     let runs = 0;
     // The loop also visits the entries that it adds.
-    for (const [stateId, state] of this.aliased.values()) {
+    for (const [stateId, state] of this.aliasedStates.values()) {
       if (runs > maxAliasRuns + steps.length) return `runs may have been left out: ${aliasAdvice(aliasesIn(state))}.`;
       for (const step of stepsFrom.get(stateId) ?? []) {
         runs++;

@@ -4,8 +4,8 @@
  */
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
-import { everGiven, namesGuard } from "./guards";
-import { howFar, Printed } from "./exploration";
+import { allLibraryGuardNames, namesGuard } from "./guards";
+import { describeCoverage, Printed } from "./exploration";
 import { counted } from "./limits";
 import { refuseUnknown } from "../../options/errors";
 import { remarkLine } from "../../options/remarks";
@@ -42,7 +42,7 @@ export function knockOut(options: KnockOutOptions): KnockOutReport {
   refuseUnknown("", options, ["guards", ...protocolOptions]);
   const { guards, ...rest } = options;
   const intact = explore(rest);
-  const unknownGuard = guards?.find((guard) => !isGuardReached(guard, intact) && !everGiven.has(guard));
+  const unknownGuard = guards?.find((guard) => !isGuardReached(guard, intact) && !allLibraryGuardNames.has(guard));
   if (unknownGuard !== undefined) {
     const reachedText = intact.guards.map((guard) => `"${guard}"`).join(", ");
     throw new RangeError(
@@ -92,6 +92,6 @@ function describeOutcome(exploration: Exploration): string {
   const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
   if (violatedVerdict) return `"${violatedVerdict.property}" ${violatedVerdict.text}.`;
   if (exploration.complete)
-    return `no violation within these bounds (${howFar(exploration)}). So why is this guard there?`;
-  return `no violation so far (${howFar(exploration)}).`;
+    return `no violation within these bounds (${describeCoverage(exploration)}). So why is this guard there?`;
+  return `no violation so far (${describeCoverage(exploration)}).`;
 }

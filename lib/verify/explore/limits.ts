@@ -44,10 +44,10 @@ export function limitsOf({ limits, order }: SearchSetting): Limits {
 export function adviceOn(stop: Stop | undefined, userLimits: Limits): string | undefined {
   const boundingAdvice = "If this never ends, bound it: with `firings`, `within`, or a counter that stops.";
   if (stop === "depth" && userLimits.depth === undefined) {
-    return `Not all states were seen: there are more beyond ${grouped(defaultMaxDepth)} steps. ${boundingAdvice} Otherwise set \`limits: { depth: … }\` higher.`;
+    return `Not all states were seen: there are more beyond ${formatThousands(defaultMaxDepth)} steps. ${boundingAdvice} Otherwise set \`limits: { depth: … }\` higher.`;
   }
   if (stop === "states" && userLimits.states === undefined) {
-    return `Not all states were seen: there are more than ${grouped(isCountedOnly() ? maxGradingStates : defaultMaxStates)}. ${boundingAdvice} Otherwise set \`limits: { states: … }\` higher.`;
+    return `Not all states were seen: there are more than ${formatThousands(isCountedOnly() ? maxGradingStates : defaultMaxStates)}. ${boundingAdvice} Otherwise set \`limits: { states: … }\` higher.`;
   }
   if (stop === "memory" && userLimits.megabytes === undefined) {
     return `Not all states were seen: they do not fit into memory. ${boundingAdvice} Otherwise set \`limits: { megabytes: … }\`, and node's own \`--max-old-space-size\`.`;
@@ -56,14 +56,14 @@ export function adviceOn(stop: Stop | undefined, userLimits: Limits): string | u
 }
 
 /** Monitors a search's time and memory against its limits, and reports its progress. */
-export class Gauge {
+export class ResourceMonitor {
   private startedMs = performance.now();
   private spentMs = 0;
   private nextProgressMs = 0;
   private nextMemoryMs = 0;
-  private readonly heapBytesMax: number;
-  private readonly bytesMax: number;
-  private readonly line = new StatusLine();
+  private readonly maxHeapBytes: number;
+  private readonly maxBytes: number;
+  private readonly statusLine = new StatusLine();
 
   constructor(
     private readonly limits: Limits,
@@ -71,9 +71,9 @@ export class Gauge {
     private readonly signal: AbortSignal | undefined,
   ) {
     const machineBytes = 0.8 * totalmem();
-    this.bytesMax = limits.megabytes === undefined ? Math.min(3e9, machineBytes) : limits.megabytes * 1e6;
+    this.maxBytes = limits.megabytes === undefined ? Math.min(3e9, machineBytes) : limits.megabytes * 1e6;
     const heapBytes = getHeapStatistics().heap_size_limit;
-    this.heapBytesMax = maxHeapShare * Math.max(heapBytes - nurseryBytes, heapBytes / 8);
+    this.maxHeapBytes = maxHeapShare * Math.max(heapBytes - nurseryBytes, heapBytes / 8);
   }
 
   /** Restarts the stopwatch when a paused search continues. */
@@ -99,12 +99,12 @@ export class Gauge {
     if (milliseconds >= (this.limits.milliseconds ?? Infinity) && !isCountedOnly()) return "time";
     if (milliseconds < this.nextMemoryMs) return undefined;
     this.nextMemoryMs = milliseconds + memoryCheckIntervalMs;
-    return this.isFull() ? "memory" : undefined;
+    return this.isMemoryFull() ? "memory" : undefined;
   }
 
-  private isFull(): boolean {
+  private isMemoryFull(): boolean {
     const { rss, heapUsed } = process.memoryUsage();
-    return rss > this.bytesMax || heapUsed > this.heapBytesMax;
+    return rss > this.maxBytes || heapUsed > this.maxHeapBytes;
   }
 
   /** Reports progress, at most every `progressIntervalMs`. */
@@ -118,22 +118,22 @@ export class Gauge {
 
   private print({ distinct, waiting, depth }: Omit<Progress, "milliseconds">): void {
     const rate = Math.round((distinct / this.milliseconds) * 1000);
-    const line = `exploring: ${grouped(distinct)} states, ${grouped(waiting)} waiting, depth ${depth}, ${grouped(rate)} per second`;
-    this.line.show(line);
+    const line = `exploring: ${formatThousands(distinct)} states, ${formatThousands(waiting)} waiting, depth ${depth}, ${formatThousands(rate)} per second`;
+    this.statusLine.show(line);
   }
 
   /** Clears the progress line. */
   clear(): void {
-    this.line.clear();
+    this.statusLine.clear();
   }
 }
 
 /** Formats a count with its noun: `1 state`, `412,331 states`. */
 export function counted(count: number, singular: string): string {
-  return `${grouped(count)} ${plural(count, singular)}`;
+  return `${formatThousands(count)} ${plural(count, singular)}`;
 }
 
 /** Formats an integer with commas as thousands separators. */
-export function grouped(count: number): string {
+export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }

@@ -10,7 +10,7 @@ import type { TraceEvent } from "../../trace/trace";
 import { truncate } from "../../text/truncate";
 import { PrintedRun, withConclusion } from "./exploration";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
-import type { WayOn } from "./graph";
+import type { RunContinuation } from "./graph";
 import { remarksOnProperties } from "../../options/remarks";
 import { modelSettingOf } from "./options";
 import type { ExploreModelOptions, Fields, Model, ModelStep, SearchSetting } from "./options";
@@ -52,11 +52,11 @@ export class ModelSubject extends Subject {
   private readonly model: Model;
   private readonly name: string;
   /** The permutations of names with which a sample of the steps is tested for symmetry. */
-  private readonly exchanges: readonly Renaming[] = [];
+  private readonly permutations: readonly Renaming[] = [];
   private readonly row: number[];
   private readonly drafts = new Drafts();
   /** Whether the search was stopped before `next` had yielded all steps of the current state. */
-  private isCut = false;
+  private isTruncated = false;
   /** The action that led to the current row, and its index among the steps. Valid during a visitor's `arrive`. */
   private action = "";
   private choice = 0;
@@ -73,13 +73,13 @@ export class ModelSubject extends Subject {
     this.row = this.fields.map(() => -1);
     // `States` needs at least two columns. If the model has only one field, the second column is padding.
     this.states = new States(Math.max(2, this.fields.length));
-    this.properties = properties.map((property) => checkedProperty(property, () => property.holds(this.state())));
+    this.properties = properties.map((property) => checkedProperty(property, () => property.holds(this.currentState())));
     this.remarks = () => remarksOnProperties(properties);
-    this.within = within && (() => within(this.state()));
+    this.within = within && (() => within(this.currentState()));
     this.text = [this.name, ...symmetry.map((group) => `${group.join(", ")} interchangeable`)].join("; ");
     if (symmetry.length === 0) return;
     const canonicaliser = new Canonicaliser(this, new ExchangeableNames(this), "names");
-    this.exchanges = canonicaliser.generators;
+    this.permutations = canonicaliser.generators;
     this.canonicalise = () => canonicaliser.run();
   }
 
@@ -93,7 +93,7 @@ export class ModelSubject extends Subject {
   }
 
   /** The current row's state. */
-  private state(): Fields {
+  private currentState(): Fields {
     const state: { [field: string]: Data } = {};
     for (let column = 0; column < this.fields.length; column++) {
       state[this.fields[column]!] = this.values.value(this.states.get(column));
@@ -102,14 +102,14 @@ export class ModelSubject extends Subject {
   }
 
   expand(visitor: Visitor): boolean {
-    const state = this.state();
+    const state = this.currentState();
     const { fields, row, states } = this;
     for (let column = 0; column < fields.length; column++) row[column] = states.get(column);
     this.runs++;
     const draft = this.drafts.of(state);
-    this.isCut = false;
+    this.isTruncated = false;
     const steps = this.stepsFrom(state, draft, visitor);
-    if (this.runs <= initialCheckCount || this.runs % checkInterval === 0) this.checkChance(state, steps, visitor);
+    if (this.runs <= initialCheckCount || this.runs % checkInterval === 0) this.checkDeterminism(state, steps, visitor);
     let choice = 0;
     for (const step of steps) {
       this.requireStep(step);
@@ -119,19 +119,19 @@ export class ModelSubject extends Subject {
       visitor.arrive();
       states.restore();
     }
-    return this.isCut;
+    return this.isTruncated;
   }
 
   /** The steps from a state. `next` receives `draft`, a writable copy; throws if `next` modifies that copy. */
   private stepsFrom(state: Fields, draft: Fields, visitor: Visitor): readonly ModelStep<Fields>[] {
-    const steps = this.listed(state, draft, visitor);
+    const steps = this.collectSteps(state, draft, visitor);
     if (isUnmodified(draft, state)) return steps;
     throw new ModelError(
       `next changed the state that it received (${canonical(state)}); return a new one instead: { ...state, x: 1 }`,
     );
   }
 
-  private listed(state: Fields, draft: Fields, visitor: Visitor): readonly ModelStep<Fields>[] {
+  private collectSteps(state: Fields, draft: Fields, visitor: Visitor): readonly ModelStep<Fields>[] {
     const steps: ModelStep<Fields>[] = [];
     try {
       const result: unknown = this.model.next(draft);
@@ -147,8 +147,8 @@ export class ModelSubject extends Subject {
             `next gave more than ${maxStepsPerState} steps from the state ${canonical(state)}; they must come to an end`,
           );
         }
-        this.isCut = steps.length % timeCheckInterval === 0 && visitor.isOver?.() === true;
-        if (this.isCut) break;
+        this.isTruncated = steps.length % timeCheckInterval === 0 && visitor.isOver?.() === true;
+        if (this.isTruncated) break;
       }
       return steps;
     } catch (error) {
@@ -169,18 +169,18 @@ export class ModelSubject extends Subject {
     const { fields, row, states } = this;
     let column = 0;
     for (const field in state) {
-      if (field !== fields[column]) return this.writeInOrder(state, action);
+      if (field !== fields[column]) return this.writeReordered(state, action);
       const value = state[field]!;
       const valueId =
-        before !== undefined && value === before[field] ? row[column]! : this.number(value, field, action);
+        before !== undefined && value === before[field] ? row[column]! : this.internField(value, field, action);
       states.set(column++, valueId);
     }
-    if (column !== fields.length) this.writeInOrder(state, action);
+    if (column !== fields.length) this.writeReordered(state, action);
     else if (fields.length === 1) states.set(1, 0);
   }
 
   /** Like `write`, for a state whose fields come in another order than those of the first state. */
-  private writeInOrder(state: Fields, action: string): void {
+  private writeReordered(state: Fields, action: string): void {
     const uncheckedState: unknown = state;
     const names =
       typeof uncheckedState === "object" && uncheckedState !== null ? Object.keys(uncheckedState).toSorted() : [];
@@ -190,10 +190,10 @@ export class ModelSubject extends Subject {
         `${action} leads to a state with ${fieldsText}; the fields must be ${this.fields.join(", ")}`,
       );
     }
-    this.fields.forEach((field, column) => this.states.set(column, this.number(state[field], field, action)));
+    this.fields.forEach((field, column) => this.states.set(column, this.internField(state[field], field, action)));
   }
 
-  private number(value: unknown, field: string, action: string): number {
+  private internField(value: unknown, field: string, action: string): number {
     try {
       return this.values.intern(value, `state.${field}`);
     } catch (error) {
@@ -203,20 +203,20 @@ export class ModelSubject extends Subject {
   }
 
   /** Calls `next` again, to check that it is deterministic and symmetric. */
-  private checkChance(state: Fields, steps: readonly ModelStep<Fields>[], visitor: Visitor): void {
-    if (this.isCut) return;
+  private checkDeterminism(state: Fields, steps: readonly ModelStep<Fields>[], visitor: Visitor): void {
+    if (this.isTruncated) return;
     const repeatedSteps = this.stepsFrom(state, this.drafts.of(state), visitor);
-    if (this.isCut) return;
+    if (this.isTruncated) return;
     if (stepsText(steps) !== stepsText(repeatedSteps)) {
       throw new ModelError(
         `next is not deterministic: called twice with ${canonical(state)}, it returned different steps`,
       );
     }
-    checkSymmetry(this.model, this.exchanges, state, steps);
+    checkSymmetry(this.model, this.permutations, state, steps);
   }
 
   /** Builds the counterexample for a path. Its trace has one node, whose timers stand for the model's actions. */
-  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample {
+  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: RunContinuation): Counterexample {
     const { name: node } = this;
     const { steps, states } = this.follow(path, continuation, () => ({ timer: this.action, choices: [this.choice] }));
     const last = path.length - 1;
@@ -225,7 +225,7 @@ export class ModelSubject extends Subject {
     let before: Fields = {};
     const [initialLine, ...lines] = states.map((state, at) => {
       this.states.load(state);
-      const after = this.state();
+      const after = this.currentState();
       const changed = this.fields.filter((field) => after[field] !== before[field]);
       const texts = changed.map((field) => `${field} = ${shorten(canonical(after[field]))}`);
       before = after;
@@ -352,7 +352,7 @@ const firstGroupRole = 2;
 class ExchangeableNames implements Exchangeable {
   private readonly names: readonly string[];
   private readonly groupOf = new Map<string, number>();
-  private readonly parts = new PairMap();
+  private readonly fingerprintCache = new PairMap();
 
   constructor(private readonly subject: ModelSubject) {
     const groups = subject.setting.symmetry;
@@ -364,20 +364,20 @@ class ExchangeableNames implements Exchangeable {
     const nameIndex = this.names.indexOf(name);
     let sum = 0;
     for (let column = 0; column < this.subject.fields.length; column++) {
-      sum = (sum + mix(column, this.part(this.subject.states.get(column), name, nameIndex))) | 0;
+      sum = (sum + mix(column, this.fingerprintOf(this.subject.states.get(column), name, nameIndex))) | 0;
     }
     return sum;
   }
 
-  private part(value: number, name: string, nameIndex: number): number {
-    const cached = this.parts.get(value, nameIndex);
+  private fingerprintOf(value: number, name: string, nameIndex: number): number {
+    const cached = this.fingerprintCache.get(value, nameIndex);
     if (cached >= 0) return cached;
     const hash = fingerprint(this.subject.values.value(value), (text) => {
       if (text === name) return selfRole;
       const group = this.groupOf.get(text);
       return group === undefined ? undefined : firstGroupRole + group;
     });
-    this.parts.set(value, nameIndex, hash);
+    this.fingerprintCache.set(value, nameIndex, hash);
     return hash;
   }
 

@@ -4,8 +4,8 @@
  * interned id of a node's inbox and its slot; a slot is its state, saved data and timers.
  */
 import type { Effect, Input } from "../../step";
-import { free, refused } from "./budgets";
-import type { Bounded } from "./budgets";
+import { noCost, refused } from "./budgets";
+import type { BoundedEvent } from "./budgets";
 import { noEffects } from "./catalogue";
 import type { Catalogue } from "./catalogue";
 import { Cells, down, emptyInbox } from "./cells";
@@ -62,7 +62,7 @@ function sortKeyOf(move: Move): number {
   return crashesMidStep ? 2 : 1;
 }
 
-const crashFaults = ({ savedLost }: Outcome): readonly Bounded[] =>
+const crashFaults = ({ savedLost }: Outcome): readonly BoundedEvent[] =>
   savedLost ? ["crashes", "lostSaves"] : ["crashes"];
 
 const choicesOf = ({ action }: Move): string => ("outcome" in action ? action.outcome.choices.join() : "");
@@ -75,8 +75,8 @@ export class NodeMoves {
   /** The encoded moves. Each cell has a block: its move count, its `isUrgent` count, then the moves themselves. */
   readonly pool = new Integers();
   private readonly reactions: Reactions;
-  private readonly starts = new Integers();
-  private readonly firingStarts = new PairMap();
+  private readonly poolOffsets = new Integers();
+  private readonly firingOffsets = new PairMap();
 
   constructor(
     private readonly catalogue: Catalogue,
@@ -88,15 +88,15 @@ export class NodeMoves {
 
   /** The node's first boot, once for each sequence of choices. */
   boots(): readonly Move[] {
-    return this.firstStarts().filter(({ cell }) => !this.cells.isDown(cell));
+    return this.allBootMoves().filter(({ cell }) => !this.cells.isDown(cell));
   }
 
   /** The ways in which a crash can interrupt one of `boots`. */
   crashesIn(boot: Move): readonly Move[] {
-    return this.firstStarts().filter((move) => this.cells.isDown(move.cell) && choicesOf(move) === choicesOf(boot));
+    return this.allBootMoves().filter((move) => this.cells.isDown(move.cell) && choicesOf(move) === choicesOf(boot));
   }
 
-  private firstStarts(): readonly Move[] {
+  private allBootMoves(): readonly Move[] {
     const { values, timers } = this.catalogue;
     const initialSlot = this.cells.slot({ state: down, saved: values.intern(null), timers: timers.none });
     const moves: Move[] = [];
@@ -113,24 +113,24 @@ export class NodeMoves {
 
   /** The offset in `pool` of the block with the cell's moves. */
   start(cell: number): number {
-    const cachedOffset = cell < this.starts.size ? this.starts.at(cell) : -1;
+    const cachedOffset = cell < this.poolOffsets.size ? this.poolOffsets.at(cell) : -1;
     if (cachedOffset >= 0) return cachedOffset;
-    const start = this.pour(this.moves(cell));
-    this.starts.put(cell, start, -1);
+    const start = this.appendToPool(this.moves(cell));
+    this.poolOffsets.put(cell, start, -1);
     return start;
   }
 
   /** The offset in `pool` of the block with the moves in which this timer fires. */
   firingStart(cell: number, timer: string): number {
-    const timerId = this.reactions.timerNumber(timer);
-    const cachedOffset = this.firingStarts.get(cell, timerId);
+    const timerId = this.reactions.timerIdOf(timer);
+    const cachedOffset = this.firingOffsets.get(cell, timerId);
     if (cachedOffset >= 0) return cachedOffset;
-    const start = this.pour(this.firings(cell, timer));
-    this.firingStarts.set(cell, timerId, start);
+    const start = this.appendToPool(this.firings(cell, timer));
+    this.firingOffsets.set(cell, timerId, start);
     return start;
   }
 
-  private pour(moves: readonly Move[]): number {
+  private appendToPool(moves: readonly Move[]): number {
     const start = this.pool.size;
     this.pool.push(moves.length);
     this.pool.push(moves.filter(isUrgent).length);
@@ -154,11 +154,11 @@ export class NodeMoves {
 
   private movesWhileUp(cell: number): Move[] {
     const moves: Move[] = [];
-    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) this.arrivals(cell, message, moves);
+    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) this.addMessageMoves(cell, message, moves);
     if (this.catalogue.setting.time === "asynchronous") {
       for (const { name } of this.cells.timers(cell)) moves.push(...this.firings(cell, name));
     }
-    this.crashes(cell, moves);
+    this.addCrashMoves(cell, moves);
     return moves;
   }
 
@@ -171,12 +171,12 @@ export class NodeMoves {
     }
     if (this.catalogue.setting.network === "persistent") return moves;
     for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) {
-      moves.push(this.loss(cell, message, free, "down"));
+      moves.push(this.lossMove(cell, message, noCost, "down"));
     }
     return moves;
   }
 
-  private arrivals(cell: number, message: number, moves: Move[]): void {
+  private addMessageMoves(cell: number, message: number, moves: Move[]): void {
     const { catalogue, cells } = this;
     const reactions = this.reactions.toMessage(cells.slotOf(cell), message);
     const inbox = cells.inbox(cell);
@@ -199,10 +199,10 @@ export class NodeMoves {
       }
     }
     const dropCost = this.cost(["drops"]);
-    if (dropCost !== refused) moves.push(this.loss(cell, message, dropCost, "drop"));
+    if (dropCost !== refused) moves.push(this.lossMove(cell, message, dropCost, "drop"));
   }
 
-  private loss(cell: number, message: number, cost: number, kind: "drop" | "down"): Move {
+  private lossMove(cell: number, message: number, cost: number, kind: "drop" | "down"): Move {
     const inbox = this.catalogue.inboxes.remove(this.cells.inbox(cell), message);
     return {
       cell: this.cells.cell(this.cells.slotOf(cell), inbox),
@@ -223,18 +223,18 @@ export class NodeMoves {
     return moves;
   }
 
-  private crashes(cell: number, moves: Move[]): void {
+  private addCrashMoves(cell: number, moves: Move[]): void {
     const { values, timers, budgets } = this.catalogue;
     if (!budgets.allows("crashes", this.node)) return;
     const { saved } = this.cells.partsOf(cell);
     const crashedSlot: Slot = { state: down, saved, timers: timers.none };
-    moves.push(this.crash(crashedSlot, cell, this.cost(["crashes"]), false));
+    moves.push(this.crashMove(crashedSlot, cell, this.cost(["crashes"]), false));
     const nullId = values.intern(null);
     if (!budgets.allows("lostSaves", this.node) || saved === nullId) return;
-    moves.push(this.crash({ ...crashedSlot, saved: nullId }, cell, this.cost(["crashes", "lostSaves"]), true));
+    moves.push(this.crashMove({ ...crashedSlot, saved: nullId }, cell, this.cost(["crashes", "lostSaves"]), true));
   }
 
-  private crash(crashedSlot: Slot, cell: number, cost: number, savedLost: boolean): Move {
+  private crashMove(crashedSlot: Slot, cell: number, cost: number, savedLost: boolean): Move {
     const after = this.cells.cell(this.cells.slot(crashedSlot), this.cells.inbox(cell));
     return { cell: after, effects: noEffects, cost, action: { kind: "crash", savedLost } };
   }
@@ -243,7 +243,7 @@ export class NodeMoves {
   private add(
     { slot, effects, outcome }: Reaction,
     inbox: number,
-    faults: readonly Bounded[],
+    faults: readonly BoundedEvent[],
     action: Action,
     moves: Move[],
   ): void {
@@ -251,8 +251,8 @@ export class NodeMoves {
     if (cost !== refused) moves.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
   }
 
-  private cost(faults: readonly Bounded[]): number {
-    return faults.length === 0 ? free : this.catalogue.budgets.cost(faults, this.node);
+  private cost(faults: readonly BoundedEvent[]): number {
+    return faults.length === 0 ? noCost : this.catalogue.budgets.cost(faults, this.node);
   }
 }
 
@@ -268,9 +268,9 @@ interface Reaction {
  * slot. They do not depend on the inbox, so they are computed once for each slot and input.
  */
 class Reactions {
-  private readonly numbers = new PairMap();
+  private readonly listIndices = new PairMap();
   private readonly lists: (readonly Reaction[])[] = [];
-  private readonly timerNumbers = new Map<string, number>();
+  private readonly timerIds = new Map<string, number>();
 
   constructor(
     private readonly catalogue: Catalogue,
@@ -279,7 +279,7 @@ class Reactions {
   ) {}
 
   toMessage(slot: number, message: number): readonly Reaction[] {
-    return this.to(slot, 3 * message, () => {
+    return this.reactionsTo(slot, 3 * message, () => {
       const { from, message: contents } = this.catalogue.envelope(message, this.node);
       return { kind: "message", from, message: contents };
     });
@@ -287,35 +287,35 @@ class Reactions {
 
   /** The reactions to a timer, which is cleared before its handler runs. */
   toTimer(slot: number, timer: string): readonly Reaction[] {
-    return this.to(slot, 3 * this.timerNumber(timer) + 1, () => ({ kind: "timer", timer }));
+    return this.reactionsTo(slot, 3 * this.timerIdOf(timer) + 1, () => ({ kind: "timer", timer }));
   }
 
   /** The reactions to a start or restart, with the node's saved data. */
   toStart(slot: number): readonly Reaction[] {
-    return this.to(slot, 2, () => ({
+    return this.reactionsTo(slot, 2, () => ({
       kind: "start",
       saved: this.catalogue.values.value(this.cells.parts(slot).saved),
     }));
   }
 
-  timerNumber(timer: string): number {
-    let timerId = this.timerNumbers.get(timer);
+  timerIdOf(timer: string): number {
+    let timerId = this.timerIds.get(timer);
     if (timerId === undefined) {
-      timerId = this.timerNumbers.size;
-      this.timerNumbers.set(timer, timerId);
+      timerId = this.timerIds.size;
+      this.timerIds.set(timer, timerId);
     }
     return timerId;
   }
 
-  private to(slot: number, inputId: number, inputOf: () => Input): readonly Reaction[] {
-    const cachedIndex = this.numbers.get(slot, inputId);
+  private reactionsTo(slot: number, inputId: number, inputOf: () => Input): readonly Reaction[] {
+    const cachedIndex = this.listIndices.get(slot, inputId);
     if (cachedIndex >= 0) return this.lists[cachedIndex]!;
-    const list = this.learn(this.cells.parts(slot), inputOf(), inputId);
-    this.numbers.set(slot, inputId, this.lists.push(list) - 1);
+    const list = this.computeReactions(this.cells.parts(slot), inputOf(), inputId);
+    this.listIndices.set(slot, inputId, this.lists.push(list) - 1);
     return list;
   }
 
-  private learn(slot: Slot, input: Input, inputId: number): readonly Reaction[] {
+  private computeReactions(slot: Slot, input: Input, inputId: number): readonly Reaction[] {
     const { catalogue, node } = this;
     const state = input.kind === "start" ? catalogue.values.intern(null) : slot.state;
     const call: HandlerCall = { node, state, input };
@@ -325,17 +325,17 @@ class Reactions {
       input.kind === "timer" ? { ...slot, timers: catalogue.timers.without(slot.timers, input.timer) } : slot;
     const mayCrash = catalogue.budgets.allows("crashes", node);
     return catalogue.handlers.run(call, cacheKey).flatMap((outcome) => {
-      const fullReaction = this.reaction(call, { ...before, state: outcome.state }, outcome, outcome.effects);
-      return mayCrash ? [fullReaction, ...this.cutShort(call, before, outcome)] : [fullReaction];
+      const fullReaction = this.buildReaction(call, { ...before, state: outcome.state }, outcome, outcome.effects);
+      return mayCrash ? [fullReaction, ...this.crashReactions(call, before, outcome)] : [fullReaction];
     });
   }
 
-  private cutShort(call: HandlerCall, before: Slot, outcome: Outcome): readonly Reaction[] {
+  private crashReactions(call: HandlerCall, before: Slot, outcome: Outcome): readonly Reaction[] {
     const { values, budgets } = this.catalogue;
     const nullId = values.intern(null);
     return crashPoints(outcome.effects).flatMap((effectsKept) => {
       const effectsBeforeCrash = outcome.effects.slice(0, effectsKept);
-      const crashed = this.reaction(call, { ...before, state: down }, { ...outcome, effectsKept }, effectsBeforeCrash);
+      const crashed = this.buildReaction(call, { ...before, state: down }, { ...outcome, effectsKept }, effectsBeforeCrash);
       const parts = this.cells.parts(crashed.slot);
       if (!budgets.allows("lostSaves", this.node) || parts.saved === nullId) return [crashed];
       const slot = this.cells.slot({ ...parts, saved: nullId });
@@ -343,7 +343,7 @@ class Reactions {
     });
   }
 
-  private reaction(call: HandlerCall, slot: Slot, outcome: Outcome, effects: readonly Effect[]): Reaction {
+  private buildReaction(call: HandlerCall, slot: Slot, outcome: Outcome, effects: readonly Effect[]): Reaction {
     const { catalogue, cells } = this;
     const save = effects.findLast((effect) => effect.kind === "save");
     const saved = save?.kind === "save" ? catalogue.values.intern(save.saved) : slot.saved;

@@ -29,7 +29,7 @@ export interface ProtocolRows {
 }
 
 /** An action, with the index of its node. */
-export interface Doing {
+export interface NodeAction {
   readonly node: number;
   readonly action: Action;
 }

@@ -10,12 +10,12 @@ import { nothingHappens, remarksOnProperties, remarksOnProtocols, watchGuards } 
 import type { Data, Envelope, NodeId, Operation, World } from "../../protocol";
 import { HandlerError } from "../../step";
 import type { Input } from "../../step";
-import { free, refused } from "./budgets";
+import { noCost, refused } from "./budgets";
 import { Catalogue, noEffects } from "./catalogue";
 import type { Cells } from "./cells";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
-import type { WayOn } from "./graph";
-import { remarkOnUnmet } from "./guards";
+import type { RunContinuation } from "./graph";
+import { remarkOnUnreachedGuards } from "./guards";
 import { moveWidth, NodeMoves } from "./moves";
 import type { Move } from "./moves";
 import { settingOf } from "./options";
@@ -26,7 +26,7 @@ import { States } from "./states";
 import { checkedProperty, Subject } from "./subject";
 import type { Visitor } from "./subject";
 import { Pairs } from "./tables";
-import type { Doing } from "./protocol-rows";
+import type { NodeAction } from "./protocol-rows";
 
 const noStateChangeRemark =
   "No handler ever changed its node's state. Assign to the state's fields (state.count += 1), not to a copy of them.";
@@ -49,30 +49,30 @@ export class ProtocolSubject extends Subject {
   /** The index of the column with that shared data. */
   readonly surroundingsColumn: number;
   /** Whether messages to a node that has crashed and cannot restart must be discarded. */
-  private readonly forgetful: boolean;
+  private readonly discardsUndeliverable: boolean;
   private readonly synchronous: boolean;
   /** The move that led to the current row: its node, index, pool offset (`at`), previous cell, and timer if any. */
-  private readonly doing = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
+  private readonly currentMove = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
   /** The outcome of each node's boot, while initial states are generated. */
-  private booted: readonly Move[] = [];
+  private currentBoots: readonly Move[] = [];
   /** For each initial state, the combinations of boots that lead to it, by their index. */
-  private readonly beginnings = new Map<number, Map<number, readonly Move[]>>();
+  private readonly bootsByInitialState = new Map<number, Map<number, readonly Move[]>>();
   private budget = 0;
   private history = 0;
   /** The loaded row's sleep set: a bit mask of the nodes whose moves are counted but not taken. */
-  private sleeping = 0;
-  private readonly unmetGuards: () => readonly string[];
+  private sleepSet = 0;
+  private readonly unreachedGuardRemarks: () => readonly string[];
 
   constructor(options: ExploreOptions) {
     super();
     const setting = (this.setting = settingOf(options));
-    this.unmetGuards = watchGuards(setting.protocols);
+    this.unreachedGuardRemarks = watchGuards(setting.protocols);
     this.catalogue = new Catalogue(setting);
     this.nodes = setting.nodes.map((_, node) => new NodeMoves(this.catalogue, node));
     this.states = new States(setting.nodes.length + 1);
     this.surroundingsColumn = setting.nodes.length;
     this.synchronous = setting.time === "synchronous";
-    this.forgetful =
+    this.discardsUndeliverable =
       setting.network !== "persistent" &&
       setting.nodes.some((_, node) => this.catalogue.budgets.allows("crashes", node));
     const world = (this.world = new RowWorld(this));
@@ -88,7 +88,7 @@ export class ProtocolSubject extends Subject {
   }
 
   override advice(isComplete: boolean): string | undefined {
-    return remarkOnUnmet(this.setting.knockedOut, this.guards, isComplete);
+    return remarkOnUnreachedGuards(this.setting.knockedOut, this.guards, isComplete);
   }
 
   readonly remarks = (isComplete: boolean): readonly string[] => {
@@ -103,17 +103,17 @@ export class ProtocolSubject extends Subject {
     if (!isComplete) return allRemarks;
     if (!hasReacted) allRemarks.push(nothingHappens);
     else if (!hasChanged && allRemarks.length === 0) allRemarks.push(noStateChangeRemark);
-    return [...allRemarks, ...this.unmetGuards()];
+    return [...allRemarks, ...this.unreachedGuardRemarks()];
   };
 
   protected override isSlow(): boolean {
-    return this.doings()[0]!.action.kind === "timer";
+    return this.currentActions()[0]!.action.kind === "timer";
   }
 
-  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample {
+  run(path: readonly number[], getConclusion: () => Conclusion, continuation?: RunContinuation): Counterexample {
     return buildCounterexample(
       this,
-      this.follow(path, continuation, () => this.doings()),
+      this.follow(path, continuation, () => this.currentActions()),
       getConclusion,
       continuation,
     );
@@ -134,25 +134,25 @@ export class ProtocolSubject extends Subject {
   /** Visits the initial states. All nodes boot first, and each combination of their choices is an initial state. */
   begin(visitor: Visitor): void {
     for (const [index, boots] of combinations(this.nodes.map((node) => node.boots())).entries()) {
-      const state = this.arriveAfter(boots, this.catalogue.budgets.initial, visitor, false);
-      this.beginnings.set(state, (this.beginnings.get(state) ?? new Map()).set(index, boots));
+      const state = this.visitAfterBoots(boots, this.catalogue.budgets.initial, visitor, false);
+      this.bootsByInitialState.set(state, (this.bootsByInitialState.get(state) ?? new Map()).set(index, boots));
     }
   }
 
-  private arriveAfter(boots: readonly Move[], budget: number, visitor: Visitor, byFault: boolean): number {
+  private visitAfterBoots(boots: readonly Move[], budget: number, visitor: Visitor, byFault: boolean): number {
     const { catalogue, states } = this;
-    this.booted = boots;
+    this.currentBoots = boots;
     this.budget = budget;
     this.history = catalogue.histories.empty;
     boots.forEach((boot, node) => states.set(node, boot.cell));
     boots.forEach((boot, node) => {
-      this.doing.node = node;
-      this.spread(boot.effects);
+      this.currentMove.node = node;
+      this.applyEffects(boot.effects);
     });
-    this.settle();
+    this.storeBudgetAndHistory();
     const state = visitor.arrive(byFault);
     states.restore();
-    this.booted = [];
+    this.currentBoots = [];
     return state;
   }
 
@@ -160,43 +160,43 @@ export class ProtocolSubject extends Subject {
    * Visits the states in which nodes with index `first` or higher have crashed during these boots. Such states count as
    * one step from the initial state, so that the run is not shorter than one with a crash just after the boot.
    */
-  private crashInBoots(boots: readonly Move[], first: number, budget: number, visitor: Visitor): void {
+  private visitBootCrashes(boots: readonly Move[], first: number, budget: number, visitor: Visitor): void {
     for (let node = first; node < boots.length; node++) {
       if (!this.catalogue.budgets.affords(budget, "crashes", node)) continue;
       for (const crash of this.nodes[node]!.crashesIn(boots[node]!)) {
         const remainingBudget = this.catalogue.budgets.spend(budget, crash.cost);
         if (remainingBudget === refused || visitor.isOver?.()) continue;
         const crashed = boots.with(node, crash);
-        this.arriveAfter(crashed, remainingBudget, visitor, true);
-        this.crashInBoots(crashed, node + 1, remainingBudget, visitor);
+        this.visitAfterBoots(crashed, remainingBudget, visitor, true);
+        this.visitBootCrashes(crashed, node + 1, remainingBudget, visitor);
       }
     }
   }
 
   expand(visitor: Visitor, sleepSet = 0): boolean {
-    const { states, nodes, doing: currentMove } = this;
+    const { states, nodes, currentMove } = this;
     const budgetAndHistory = states.get(this.surroundingsColumn);
     this.budget = this.surroundings.left(budgetAndHistory);
     this.history = this.surroundings.right(budgetAndHistory);
     currentMove.timer = "";
     let isQuiescent = true;
     let skippedCount = 0;
-    this.sleeping = sleepSet;
+    this.sleepSet = sleepSet;
     for (let node = 0; node < nodes.length; node++) {
       currentMove.node = node;
       currentMove.cell = states.get(node);
       const start = nodes[node]!.start(currentMove.cell);
       if (node < maxSleepSetNodes && (sleepSet & (1 << node)) !== 0)
-        skippedCount += this.affordable(nodes[node]!.pool.raw, start);
-      else if (this.take(start, visitor)) isQuiescent = false;
+        skippedCount += this.countAffordableMoves(nodes[node]!.pool.raw, start);
+      else if (this.takeMoves(start, visitor)) isQuiescent = false;
     }
     if (skippedCount > 0) visitor.skip?.(skippedCount);
     if (this.synchronous && isQuiescent) this.letTimePass(visitor);
-    const hasBlockedTimer = (isQuiescent || !this.synchronous) && this.isHeldBack();
-    const bootCombinations = this.beginnings.get(states.loadedState);
+    const hasBlockedTimer = (isQuiescent || !this.synchronous) && this.hasBlockedTimer();
+    const bootCombinations = this.bootsByInitialState.get(states.loadedState);
     if (bootCombinations)
       for (const boots of bootCombinations.values())
-        this.crashInBoots(boots, 0, this.catalogue.budgets.initial, visitor);
+        this.visitBootCrashes(boots, 0, this.catalogue.budgets.initial, visitor);
     return hasBlockedTimer;
   }
 
@@ -207,16 +207,16 @@ export class ProtocolSubject extends Subject {
    * empty if moves may not commute: after a fault, a budgeted move or a history event, and in synchronous time.
    */
   override asleep(): number {
-    if (this.synchronous || this.booted.length > 0) return 0;
-    const { node, at: offset } = this.doing;
+    if (this.synchronous || this.currentBoots.length > 0) return 0;
+    const { node, at: offset } = this.currentMove;
     const pool = this.nodes[node]!.pool.raw;
-    if (pool[offset + 2] !== free || pool[offset + 3] === 1) return 0;
+    if (pool[offset + 2] !== noCost || pool[offset + 3] === 1) return 0;
     if (this.catalogue.bundles[pool[offset + 1]!]!.events.length > 0) return 0;
-    return (((1 << Math.min(node, maxSleepSetNodes)) - 1) | this.sleeping) & ~this.states.changedBits;
+    return (((1 << Math.min(node, maxSleepSetNodes)) - 1) | this.sleepSet) & ~this.states.changedBits;
   }
 
   /** How many of the moves at `start` of the pool the budget allows. */
-  private affordable(pool: Int32Array, start: number): number {
+  private countAffordableMoves(pool: Int32Array, start: number): number {
     if (!this.catalogue.budgets.isCounting) return pool[start]!;
     let count = 0;
     for (
@@ -230,8 +230,8 @@ export class ProtocolSubject extends Subject {
   }
 
   /** Takes the moves at `start` of the pool; returns whether an urgent one changed anything. */
-  private take(start: number, visitor: Visitor): boolean {
-    const { states, nodes, doing: currentMove } = this;
+  private takeMoves(start: number, visitor: Visitor): boolean {
+    const { states, nodes, currentMove } = this;
     const pool = nodes[currentMove.node]!.pool.raw;
     const count = pool[start]!;
     const urgentCount = pool[start + 1]!;
@@ -250,13 +250,13 @@ export class ProtocolSubject extends Subject {
 
   /** Applies a move to the current row. Returns false if the budget does not allow it. */
   private apply(cell: number, effects: number, cost: number): boolean {
-    const { states, doing: currentMove } = this;
-    if (cost === free) {
+    const { states, currentMove } = this;
+    if (cost === noCost) {
       states.set(currentMove.node, cell);
       if (effects !== noEffects) {
         const history = this.history;
-        this.spread(effects);
-        if (this.history !== history) this.settle();
+        this.applyEffects(effects);
+        if (this.history !== history) this.storeBudgetAndHistory();
         this.history = history;
       }
       return true;
@@ -267,46 +267,46 @@ export class ProtocolSubject extends Subject {
     const history = this.history;
     this.budget = remainingBudget;
     states.set(currentMove.node, cell);
-    this.spread(effects);
-    this.forget();
-    this.settle();
+    this.applyEffects(effects);
+    this.discardUndeliverable();
+    this.storeBudgetAndHistory();
     this.budget = budget;
     this.history = history;
     return true;
   }
 
   /** Applies external effects: adds messages to inboxes and events to the history. */
-  private spread(effects: number): void {
+  private applyEffects(effects: number): void {
     if (effects === noEffects) return;
     const { states, nodes, catalogue } = this;
     const { sends, events } = catalogue.bundles[effects]!;
     for (let index = 0; index < sends.length; index += 2) {
       const to = sends[index]!;
       const cell = states.get(to);
-      if (this.forgetful && this.isGone(to, cell)) continue;
+      if (this.discardsUndeliverable && this.isPermanentlyDown(to, cell)) continue;
       states.set(to, nodes[to]!.cells.receive(cell, sends[index + 1]!));
     }
     for (const event of events) {
       this.history = catalogue.histories.extend(this.history, event);
-      if (this.history < 0) throw this.strayCompletion();
+      if (this.history < 0) throw this.unmatchedCompletionError();
     }
   }
 
   /** Empties the inboxes of nodes that will never restart. */
-  private forget(): void {
-    if (!this.forgetful) return;
+  private discardUndeliverable(): void {
+    if (!this.discardsUndeliverable) return;
     for (let node = 0; node < this.nodes.length; node++) {
       const cell = this.states.get(node);
-      if (this.isGone(node, cell)) this.states.set(node, this.nodes[node]!.cells.purge(cell));
+      if (this.isPermanentlyDown(node, cell)) this.states.set(node, this.nodes[node]!.cells.purge(cell));
     }
   }
 
   /** Whether the node is down and will not start again. */
-  private isGone(node: number, cell: number): boolean {
+  private isPermanentlyDown(node: number, cell: number): boolean {
     return this.nodes[node]!.cells.isDown(cell) && !this.catalogue.budgets.affords(this.budget, "restarts", node);
   }
 
-  private settle(): void {
+  private storeBudgetAndHistory(): void {
     this.states.set(this.surroundingsColumn, this.surroundings.intern(this.budget, this.history));
   }
 
@@ -315,7 +315,7 @@ export class ProtocolSubject extends Subject {
    * other's maximum. All other timers advance by the same amount.
    */
   private letTimePass(visitor: Visitor): void {
-    const { states, nodes, doing: currentMove } = this;
+    const { states, nodes, currentMove } = this;
     const cells = nodes.map((_, node) => states.get(node));
     const maxElapsedMs = Math.min(...cells.map((cell, node) => earliestDeadlineOf(nodes[node]!.cells.timers(cell))));
     for (let node = 0; node < nodes.length; node++) {
@@ -325,13 +325,13 @@ export class ProtocolSubject extends Subject {
         currentMove.node = node;
         currentMove.cell = agedCells[node]!;
         currentMove.timer = name;
-        this.fire(nodes[node]!.firingStart(currentMove.cell, name), agedCells, visitor);
+        this.fireTimer(nodes[node]!.firingStart(currentMove.cell, name), agedCells, visitor);
       }
     }
   }
 
-  private fire(start: number, agedCells: readonly number[], visitor: Visitor): void {
-    const { states, nodes, doing: currentMove } = this;
+  private fireTimer(start: number, agedCells: readonly number[], visitor: Visitor): void {
+    const { states, nodes, currentMove } = this;
     const { pool } = nodes[currentMove.node]!;
     const count = pool.at(start);
     for (let move = 0, offset = start + 2; move < count; move++, offset += moveWidth) {
@@ -344,7 +344,7 @@ export class ProtocolSubject extends Subject {
   }
 
   /** Whether a pending timer is blocked only by the bound on firings. */
-  private isHeldBack(): boolean {
+  private hasBlockedTimer(): boolean {
     if (this.setting.firings === Infinity) return false;
     return this.nodes.some(
       (node, nodeIndex) =>
@@ -354,25 +354,25 @@ export class ProtocolSubject extends Subject {
   }
 
   /** The actions that led to the current row, during `arrive`: one move, or all boots for an initial state. */
-  private doings(): readonly Doing[] {
-    if (this.booted.length > 0) return this.booted.map(({ action }, node) => ({ node, action }));
-    const { node, move, cell, timer } = this.doing;
+  private currentActions(): readonly NodeAction[] {
+    if (this.currentBoots.length > 0) return this.currentBoots.map(({ action }, node) => ({ node, action }));
+    const { node, move, cell, timer } = this.currentMove;
     const moves = timer === "" ? this.nodes[node]!.moves(cell) : this.nodes[node]!.firings(cell, timer);
     return [{ node, action: moves[move]!.action }];
   }
 
-  private strayCompletion(): HandlerError {
+  private unmatchedCompletionError(): HandlerError {
     const { setting } = this;
-    const { node } = this.doing;
+    const { node } = this.currentMove;
     const reason = "called complete, but it has no open operation";
-    return new HandlerError(setting.protocols[node]!.name, setting.nodes[node]!, this.inputOfDoing(), reason);
+    return new HandlerError(setting.protocols[node]!.name, setting.nodes[node]!, this.currentInput(), reason);
   }
 
-  private inputOfDoing(): Input {
-    const { action } = this.doings()[0]!;
+  private currentInput(): Input {
+    const { action } = this.currentActions()[0]!;
     if (action.kind === "timer") return { kind: "timer", timer: action.timer };
     if (action.kind !== "deliver") return { kind: "start", saved: null };
-    const { from, message } = this.catalogue.envelope(action.message, this.doing.node);
+    const { from, message } = this.catalogue.envelope(action.message, this.currentMove.node);
     return { kind: "message", from, message };
   }
 }
@@ -381,48 +381,48 @@ export class ProtocolSubject extends Subject {
 class RowWorld implements World {
   /** The nodes without the scripted clients, whose states properties cannot read. */
   readonly nodes: readonly NodeId[];
-  private readonly places: ReadonlyMap<NodeId, number>;
+  private readonly indexByNode: ReadonlyMap<NodeId, number>;
   /** A cache of each node's in-flight messages, by inbox number. */
   private readonly envelopes: (readonly Envelope[])[][];
   private readonly cells: readonly Cells[];
   private readonly row: Int32Array;
-  private readonly shown: readonly Cells["shown"][];
-  private likely = 0;
+  private readonly stateCaches: readonly Cells["shown"][];
+  private predictedIndex = 0;
 
   constructor(private readonly subject: ProtocolSubject) {
     const { members, nodes } = subject.setting;
     this.nodes = members;
-    this.places = new Map(members.map((node, nodeIndex) => [node, nodeIndex]));
+    this.indexByNode = new Map(members.map((node, nodeIndex) => [node, nodeIndex]));
     this.envelopes = nodes.map(() => []);
     this.cells = subject.nodes.map(({ cells }) => cells);
-    this.shown = this.cells.map(({ shown: stateCache }) => stateCache);
+    this.stateCaches = this.cells.map(({ shown: stateCache }) => stateCache);
     this.row = subject.states.current;
   }
 
   /** A node's index. Properties usually visit nodes in order, so the next one is tried before the lookup. */
-  private place(node: NodeId): number {
-    const nodeIndex = this.nodes[this.likely] === node ? this.likely : this.placeOf(node);
-    this.likely = nodeIndex + 1 === this.nodes.length ? 0 : nodeIndex + 1;
+  private indexOf(node: NodeId): number {
+    const nodeIndex = this.nodes[this.predictedIndex] === node ? this.predictedIndex : this.lookUpIndex(node);
+    this.predictedIndex = nodeIndex + 1 === this.nodes.length ? 0 : nodeIndex + 1;
     return nodeIndex;
   }
 
   /** A node's index; −1 for a scripted client. */
-  private placeOf(node: NodeId): number {
-    const nodeIndex = this.places.get(node);
+  private lookUpIndex(node: NodeId): number {
+    const nodeIndex = this.indexByNode.get(node);
     if (nodeIndex !== undefined) return nodeIndex;
     if (this.subject.setting.nodes.includes(node)) return -1;
     throw new RangeError(`node is ${node}; the nodes are ${this.nodes.join(", ")}`);
   }
 
   state(node: NodeId): Data {
-    const nodeIndex = this.place(node);
+    const nodeIndex = this.indexOf(node);
     if (nodeIndex < 0) return null;
     const cell = this.row[nodeIndex]!;
-    return this.shown[nodeIndex]![cell] ?? this.cells[nodeIndex]!.state(cell);
+    return this.stateCaches[nodeIndex]![cell] ?? this.cells[nodeIndex]!.state(cell);
   }
 
   saved(node: NodeId): Data {
-    const nodeIndex = this.place(node);
+    const nodeIndex = this.indexOf(node);
     if (nodeIndex < 0) return null;
     return this.subject.catalogue.values.value(this.cells[nodeIndex]!.partsOf(this.row[nodeIndex]!).saved);
   }

@@ -48,7 +48,7 @@ class ExchangeableNodes implements Exchangeable {
   private readonly groupOf = new Map<NodeId, number>();
   private readonly weights: readonly PairMap[];
   private readonly renamedCells: readonly PairMap[];
-  private readonly renamedSurroundings = new PairMap();
+  private readonly renamedHistories = new PairMap();
 
   constructor(private readonly subject: ProtocolRows) {
     subject.setting.symmetry.forEach((group, groupIndex) =>
@@ -61,9 +61,9 @@ class ExchangeableNodes implements Exchangeable {
   weight(name: NodeId): number {
     const { nodes } = this.subject.catalogue.setting;
     const nameIndex = nodes.indexOf(name);
-    let sum = this.partInHistory(name);
+    let sum = this.fingerprintInHistory(name);
     for (let node = 0; node < nodes.length; node++) {
-      const hash = this.partInCell(node, this.subject.states.get(node), nameIndex);
+      const hash = this.fingerprintInCell(node, this.subject.states.get(node), nameIndex);
       const group = this.groupOf.get(nodes[node]!);
       const ownerTag = node === nameIndex ? -1 : group === undefined ? 1000 + node : group;
       sum = (sum + mix(ownerTag, hash)) | 0;
@@ -72,7 +72,7 @@ class ExchangeableNodes implements Exchangeable {
   }
 
   /** A fingerprint of how the node with index `nameIndex` occurs in a cell of `node`. */
-  private partInCell(node: number, cell: number, nameIndex: number): number {
+  private fingerprintInCell(node: number, cell: number, nameIndex: number): number {
     const cached = this.weights[node]!.get(cell, nameIndex);
     if (cached >= 0) return cached;
     const { catalogue } = this.subject;
@@ -87,7 +87,7 @@ class ExchangeableNodes implements Exchangeable {
     return hash;
   }
 
-  private partInHistory(name: NodeId): number {
+  private fingerprintInHistory(name: NodeId): number {
     const { catalogue, surroundings: budgetHistoryPairs, surroundingsColumn: sharedColumn } = this.subject;
     const history = budgetHistoryPairs.right(this.subject.states.get(sharedColumn));
     if (history === catalogue.histories.empty) return 0;
@@ -138,10 +138,10 @@ class ExchangeableNodes implements Exchangeable {
     if (cached >= 0) return cached;
     const { catalogue, nodes } = this.subject;
     const sourceCells = nodes[node]!.cells;
-    const targetCells = nodes[this.placeOf(node, renaming)]!.cells;
+    const targetCells = nodes[this.renamedIndexOf(node, renaming)]!.cells;
     const { values, inboxes } = catalogue;
     const messages = inboxes.contents(sourceCells.inbox(cell)).map((message) => {
-      const from = this.placeOf(catalogue.sender(message), renaming);
+      const from = this.renamedIndexOf(catalogue.sender(message), renaming);
       return catalogue.message(from, values.renamed(catalogue.contents(message), renaming));
     });
     const { state, saved, timers } = sourceCells.partsOf(cell);
@@ -155,7 +155,7 @@ class ExchangeableNodes implements Exchangeable {
     return renamed;
   }
 
-  private placeOf(node: number, renaming: Renaming): number {
+  private renamedIndexOf(node: number, renaming: Renaming): number {
     const { catalogue } = this.subject;
     const newName = renaming.names.get(catalogue.setting.nodes[node]!);
     return newName === undefined ? node : catalogue.place(newName);
@@ -165,17 +165,17 @@ class ExchangeableNodes implements Exchangeable {
     const { catalogue, surroundings: budgetHistoryPairs } = this.subject;
     const history = budgetHistoryPairs.right(budgetAndHistory);
     if (history === catalogue.histories.empty) return budgetAndHistory;
-    const cached = this.renamedSurroundings.get(budgetAndHistory, renaming.number);
+    const cached = this.renamedHistories.get(budgetAndHistory, renaming.number);
     if (cached >= 0) return cached;
     const renamed = budgetHistoryPairs.intern(
       budgetHistoryPairs.left(budgetAndHistory),
       catalogue.histories.renamed(
         history,
-        (node) => this.placeOf(node, renaming),
+        (node) => this.renamedIndexOf(node, renaming),
         (data) => renameIn(data, renaming.names),
       ),
     );
-    this.renamedSurroundings.set(budgetAndHistory, renaming.number, renamed);
+    this.renamedHistories.set(budgetAndHistory, renaming.number, renamed);
     return renamed;
   }
 }

@@ -8,12 +8,12 @@ import { dataText, messageText } from "../../trace/brief";
 import type { DeliverEvent, LoseEvent } from "../../trace/trace";
 import { PrintedRun, withConclusion } from "./exploration";
 import type { Conclusion, Counterexample } from "./exploration";
-import type { WayOn } from "./graph";
+import type { RunContinuation } from "./graph";
 import { withoutGuards } from "./guards";
 import { aliasAdvice, aliasesIn } from "./hidden-state";
 import type { Setting } from "./options";
 import type { Path } from "./subject";
-import type { Doing, ProtocolRows } from "./protocol-rows";
+import type { NodeAction, ProtocolRows } from "./protocol-rows";
 import { failedEvent, TraceBuilder } from "./trace-builder";
 import { counted } from "../../text/plural";
 
@@ -24,9 +24,9 @@ import { counted } from "../../text/plural";
  */
 export function buildCounterexample(
   subject: ProtocolRows,
-  { steps, states }: Path<readonly Doing[]>,
+  { steps, states }: Path<readonly NodeAction[]>,
   getConclusion: () => Conclusion,
-  continuation: WayOn | undefined,
+  continuation: RunContinuation | undefined,
 ): Counterexample {
   const { nodes, protocols, knockedOut, network, properties } = subject.setting;
   const builder = new TraceBuilder(subject);
@@ -79,10 +79,10 @@ export function buildCounterexample(
   return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, bootLines);
 }
 
-const crashesMidStep = ({ action }: Doing): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
+const crashesMidStep = ({ action }: NodeAction): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
 
 /** Explains why a node is stuck in the loaded state: what can still happen to it, and which messages it missed. */
-function explainStuckNode(subject: ProtocolRows, nodeIndex: number, builder: TraceBuilder, end: WayOn["end"]): string {
+function explainStuckNode(subject: ProtocolRows, nodeIndex: number, builder: TraceBuilder, end: RunContinuation["end"]): string {
   const { setting, catalogue, states } = subject;
   const name = setting.nodes[nodeIndex]!;
   const { cells } = subject.nodes[nodeIndex]!;

@@ -30,23 +30,23 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
     name: "client",
     start(_self, _saved, out) {
       const state: ScriptedState = { heard: [], drawn: [], waitsFor: null };
-      new ScriptRun(self, script, state, out).goOn(null);
+      new ScriptRun(self, script, state, out).resume(null);
       return state;
     },
     onMessage(data, message, from, out) {
       const state = data as unknown as ScriptedState;
       if (state.waitsFor === null || state.waitsFor === "sleep") return;
       const run = new ScriptRun(self, script, state, out);
-      const { pause: wait } = run;
+      const { wait } = run;
       if (wait?.kind === "call") {
         if (!isReply(wait, message, from)) return;
         out.complete(wait.result ? wait.result(message) : message);
       }
       out.cancelTimer("wait");
-      run.hear(message);
+      run.logAndResume(message);
     },
     onTimer(data, _timer, out) {
-      new ScriptRun(self, script, data as unknown as ScriptedState, out).hear(null);
+      new ScriptRun(self, script, data as unknown as ScriptedState, out).logAndResume(null);
     },
     view: () => ({ role: "client" }),
   };
@@ -55,9 +55,9 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
 /** A running script. The constructor replays the state's log, which brings the script to its current wait. */
 class ScriptRun {
   /** The command that the script waits on now. */
-  pause: WaitCommand | undefined;
+  wait: WaitCommand | undefined;
   private readonly generator: ReturnType<Script>;
-  private draws = 0;
+  private choiceIndex = 0;
 
   constructor(
     self: NodeId,
@@ -71,29 +71,29 @@ class ScriptRun {
     this.generator = script(
       scriptContext(
         self,
-        exhaustiveRandom((optionCount) => this.draw(optionCount)),
+        exhaustiveRandom((optionCount) => this.nextChoice(optionCount)),
         now,
       ),
     );
     if (state.waitsFor === null) return;
-    this.pause = this.next(null, false);
-    for (const waitResult of state.heard) this.pause = this.next(waitResult, false);
+    this.wait = this.runToNextWait(null, false);
+    for (const waitResult of state.heard) this.wait = this.runToNextWait(waitResult, false);
   }
 
   /** Logs the result of a wait, and resumes the script. */
-  hear(waitResult: Data): void {
+  logAndResume(waitResult: Data): void {
     this.state.heard.push(waitResult);
-    this.goOn(waitResult);
+    this.resume(waitResult);
   }
 
   /** Runs the script until it waits again, and executes its commands. */
-  goOn(waitResult: Data): void {
-    this.pause = this.next(waitResult, true);
-    this.state.waitsFor = this.pause?.kind ?? null;
-    if (this.pause) this.begin(this.pause);
+  resume(waitResult: Data): void {
+    this.wait = this.runToNextWait(waitResult, true);
+    this.state.waitsFor = this.wait?.kind ?? null;
+    if (this.wait) this.startWait(this.wait);
   }
 
-  private next(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
+  private runToNextWait(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
     let input = waitResult;
     for (let sends = 0; sends < maxConsecutiveSends; sends++) {
       const { done, value } = this.generator.next(input);
@@ -106,7 +106,7 @@ class ScriptRun {
     throw new RangeError(`sent ${maxConsecutiveSends} messages without a wait: yield client.sleep(…) between them`);
   }
 
-  private begin(wait: WaitCommand): void {
+  private startWait(wait: WaitCommand): void {
     const { out } = this;
     if (wait.kind === "call") {
       out.invoke(wait.operation ?? wait.request);
@@ -119,11 +119,11 @@ class ScriptRun {
     out.setTimer("wait", [ms, ms]);
   }
 
-  private draw(optionCount: number): number {
+  private nextChoice(optionCount: number): number {
     const { drawn: choices } = this.state;
-    if (this.draws === choices.length)
+    if (this.choiceIndex === choices.length)
       choices.push(this.out.choose(Array.from({ length: optionCount }, (_, index) => index)));
-    return choices[this.draws++]!;
+    return choices[this.choiceIndex++]!;
   }
 }
 

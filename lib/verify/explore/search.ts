@@ -4,10 +4,10 @@
  * and a goal is the condition of a `canAlwaysReach` property.
  */
 import { noticeInterrupt } from "../../step/interrupt";
-import { watchingMachine } from "../../step/machine";
+import { withDeterminismChecks } from "../../step/machine";
 import { Graph } from "./graph";
-import type { WayOn } from "./graph";
-import { Gauge, limitsOf } from "./limits";
+import type { RunContinuation } from "./graph";
+import { ResourceMonitor, limitsOf } from "./limits";
 import type { Stop } from "./limits";
 import type { Limits } from "./options";
 import type { Subject, Visitor } from "./subject";
@@ -15,9 +15,9 @@ import { Integers } from "./tables";
 import type { CheckedProperty } from "./exploration";
 
 /** The diagnosis of a state that cannot reach a goal. */
-export interface Stuck {
+export interface StuckDiagnosis {
   /** An example of how the run can continue from the state. */
-  readonly wayOn: WayOn;
+  readonly wayOn: RunContinuation;
   /** Whether the goal would be reachable if more faults happened. */
   readonly isSavedByFaults: boolean;
 }
@@ -42,7 +42,7 @@ export class Search implements Visitor {
   /** Whether the user's `within` predicate has ever returned undefined instead of a boolean. */
   isBoundVague = false;
   finished = false;
-  readonly gauge: Gauge;
+  readonly gauge: ResourceMonitor;
   /** For each property, the state where an `always` fails, a `sometimes` holds, or a goal is unreachable. */
   readonly findings: (number | undefined)[];
   /** Each state's parent in the search tree; −1 for an initial state. */
@@ -53,30 +53,30 @@ export class Search implements Visitor {
    * Each state's sleep set: the nodes whose moves are redundant there (partial-order reduction). Used only if all
    * states are expanded in order, and edges are not needed.
    */
-  private readonly asleep: Integers | undefined;
+  private readonly sleepSets: Integers | undefined;
   private readonly graph: Graph | undefined;
   private readonly goals: readonly CheckedProperty[];
   private readonly limits: Limits;
-  private current = -1;
-  private next = 0;
+  private currentState = -1;
+  private queueHead = 0;
   private levelEnd = 0;
-  private expanded = 0;
-  private begun = false;
-  private stopAfterwards: Stop | undefined;
+  private expandedCount = 0;
+  private hasStarted = false;
+  private deferredStop: Stop | undefined;
   /** Whether the search has ended and the final checks of the handlers are running. */
-  private checking = false;
+  private isInFinalChecks = false;
 
   constructor(readonly subject: Subject) {
     const { setting, properties } = subject;
     this.limits = limitsOf(setting);
-    this.gauge = new Gauge(this.limits, setting.onProgress, setting.signal);
+    this.gauge = new ResourceMonitor(this.limits, setting.onProgress, setting.signal);
     this.findings = properties.map(() => undefined);
     this.goals = properties.filter((property) => property.kind === "canAlwaysReach");
     if (this.goals.length > 0) this.graph = new Graph();
     if (setting.order === "depth-first") {
       this.stack = new Integers();
       this.depths = new Integers();
-    } else if (!this.graph && !subject.within && !subject.canonicalise) this.asleep = new Integers(1024);
+    } else if (!this.graph && !subject.within && !subject.canonicalise) this.sleepSets = new Integers(1024);
   }
 
   get distinct(): number {
@@ -87,7 +87,7 @@ export class Search implements Visitor {
   run(sliceMs = Infinity): void {
     this.gauge.resume();
     try {
-      watchingMachine(() => this.explore(this.gauge.milliseconds + sliceMs));
+      withDeterminismChecks(() => this.explore(this.gauge.milliseconds + sliceMs));
     } catch (error) {
       // Rethrow an interrupt instead of recording a failure, so that `interruptedExploration` can report the search.
       noticeInterrupt();
@@ -105,38 +105,38 @@ export class Search implements Visitor {
       this.stop = "memory";
       return;
     }
-    this.failure = { error, state: this.checking ? undefined : this.current };
+    this.failure = { error, state: this.isInFinalChecks ? undefined : this.currentState };
   }
 
   private explore(untilMs: number): void {
-    if (!this.begun) {
-      this.begun = true;
+    if (!this.hasStarted) {
+      this.hasStarted = true;
       this.subject.begin(this);
       this.levelEnd = this.distinct;
     }
     while (this.stop === undefined) {
-      const state = this.choose();
+      const state = this.nextStateToExpand();
       if (state < 0) break;
       this.expand(state);
-      if (++this.expanded % limitCheckInterval === 0 && this.look() >= untilMs) return;
+      if (++this.expandedCount % limitCheckInterval === 0 && this.checkLimits() >= untilMs) return;
     }
     this.finished = true;
-    if (this.stop !== "violation") this.judgeGoals();
-    this.checking = true;
+    if (this.stop !== "violation") this.checkGoals();
+    this.isInFinalChecks = true;
     this.subject.checkSamples();
     if (this.stop === undefined) this.subject.checkHiddenState();
   }
 
   /** The next state to expand, or −1 where there is none. */
-  private choose(): number {
+  private nextStateToExpand(): number {
     const { stack } = this;
-    if (stack) return this.chooseDeepest(stack);
-    if (this.next === this.distinct) return -1;
-    if (this.next === this.levelEnd) {
+    if (stack) return this.popState(stack);
+    if (this.queueHead === this.distinct) return -1;
+    if (this.queueHead === this.levelEnd) {
       this.depth++;
       this.levelEnd = this.distinct;
     }
-    if (this.depth < (this.limits.depth ?? Infinity)) return this.next++;
+    if (this.depth < (this.limits.depth ?? Infinity)) return this.queueHead++;
     this.stop = "depth";
     return -1;
   }
@@ -147,21 +147,21 @@ export class Search implements Visitor {
     return this.depths?.at(this.distinct - 1) ?? this.depth + (this.distinct > this.levelEnd ? 1 : 0);
   }
 
-  private chooseDeepest(stack: Integers): number {
+  private popState(stack: Integers): number {
     while (stack.size > 0) {
       const state = stack.pop();
       const depth = this.depths!.at(state);
       if (depth > this.depth) this.depth = depth;
       if (depth < (this.limits.depth ?? Infinity)) return state;
-      this.stopAfterwards = "depth";
+      this.deferredStop = "depth";
     }
-    if (this.stopAfterwards) this.stop = this.stopAfterwards;
+    if (this.deferredStop) this.stop = this.deferredStop;
     return -1;
   }
 
   private expand(state: number): void {
     const { subject } = this;
-    this.current = state;
+    this.currentState = state;
     subject.states.load(state);
     if (subject.within && !this.isWithin(state)) {
       this.leftOut++;
@@ -169,7 +169,7 @@ export class Search implements Visitor {
     }
     this.graph?.begin(state);
     const generatedBefore = this.generated;
-    const hasOmittedSteps = subject.expand(this, this.asleep?.at(state) ?? 0);
+    const hasOmittedSteps = subject.expand(this, this.sleepSets?.at(state) ?? 0);
     if (hasOmittedSteps) this.heldBack++;
     else if (this.generated === generatedBefore) this.deadEnds++;
     this.graph?.end(state, !hasOmittedSteps);
@@ -198,13 +198,13 @@ export class Search implements Visitor {
   }
 
   /** Checks the limits and reports progress. Returns the elapsed milliseconds. */
-  private look(): number {
+  private checkLimits(): number {
     const { gauge } = this;
     this.stop ??= gauge.stopsNow();
     gauge.report(() => ({
       distinct: this.distinct,
       generated: this.generated,
-      waiting: this.stack ? this.stack.size : this.distinct - this.next,
+      waiting: this.stack ? this.stack.size : this.distinct - this.queueHead,
       depth: this.depth,
     }));
     return gauge.milliseconds;
@@ -215,9 +215,9 @@ export class Search implements Visitor {
     this.subject.canonicalise?.();
     this.generated++;
     const state = this.subject.states.add();
-    if (state === this.parents.size) this.welcome(state);
-    else if (this.depths && this.limits.depth !== undefined) this.shorten(state);
-    if (this.graph && this.current >= 0) this.graph.edge(state, byFault);
+    if (state === this.parents.size) this.registerState(state);
+    else if (this.depths && this.limits.depth !== undefined) this.revisitIfShorter(state);
+    if (this.graph && this.currentState >= 0) this.graph.edge(state, byFault);
     return state;
   }
 
@@ -231,22 +231,22 @@ export class Search implements Visitor {
   }
 
   /** Registers a new state, and checks the properties in it. */
-  private welcome(state: number): void {
-    this.parents.push(this.current);
-    this.asleep?.push(this.subject.asleep());
+  private registerState(state: number): void {
+    this.parents.push(this.currentState);
+    this.sleepSets?.push(this.subject.asleep());
     if (this.stack) {
-      this.depths!.push(this.current < 0 ? 0 : this.depths!.at(this.current) + 1);
+      this.depths!.push(this.currentState < 0 ? 0 : this.depths!.at(this.currentState) + 1);
       this.stack.push(state);
     }
-    this.graph?.add(this.goalsHere());
+    this.graph?.add(this.satisfiedGoalBits());
     const { properties } = this.subject;
     for (let index = 0; index < properties.length; index++) {
-      if (this.findings[index] === undefined) this.judge(properties[index]!, index, state);
+      if (this.findings[index] === undefined) this.checkProperty(properties[index]!, index, state);
     }
     if (state + 1 >= (this.limits.states ?? Infinity)) this.stop ??= "states";
   }
 
-  private judge(property: CheckedProperty, index: number, state: number): void {
+  private checkProperty(property: CheckedProperty, index: number, state: number): void {
     if (property.kind === "canAlwaysReach") return;
     const verdict = property.judge();
     if (property.kind === "sometimes") {
@@ -258,7 +258,7 @@ export class Search implements Visitor {
     if (this.subject.setting.until !== "everything") this.stop ??= "violation";
   }
 
-  private goalsHere(): number {
+  private satisfiedGoalBits(): number {
     let goals = 0;
     for (let index = 0; index < this.goals.length; index++) {
       if (this.goals[index]!.judge() === true) goals |= 1 << index;
@@ -267,15 +267,15 @@ export class Search implements Visitor {
   }
 
   /** A depth-limited depth-first search must expand a state again when it finds a shorter path to it. */
-  private shorten(state: number): void {
-    const depth = this.current < 0 ? 0 : this.depths!.at(this.current) + 1;
+  private revisitIfShorter(state: number): void {
+    const depth = this.currentState < 0 ? 0 : this.depths!.at(this.currentState) + 1;
     if (depth >= this.depths!.at(state)) return;
     this.depths!.put(state, depth);
-    this.parents.put(state, this.current);
+    this.parents.put(state, this.currentState);
     this.stack!.push(state);
   }
 
-  private judgeGoals(): void {
+  private checkGoals(): void {
     const { properties } = this.subject;
     let goal = 0;
     for (let index = 0; index < properties.length; index++) {
@@ -286,7 +286,7 @@ export class Search implements Visitor {
   }
 
   /** What can still happen where a `canAlwaysReach` fails, and whether faults could lead to its goal after all. */
-  stuck(property: CheckedProperty, state: number): Stuck {
+  stuck(property: CheckedProperty, state: number): StuckDiagnosis {
     const graph = this.graph!;
     return { wayOn: graph.wayOn(state), isSavedByFaults: graph.isSavedByFaults(state, this.goals.indexOf(property)) };
   }

@@ -12,37 +12,37 @@ export class States {
   /** The row that was loaded last, with its inner nodes. */
   private readonly loaded: Int32Array;
   /** For each inner node, the id of the pair that is currently decoded into `loaded`. */
-  private readonly opened: Int32Array;
+  private readonly decodedIds: Int32Array;
   /** For each inner node, the indices of its two children in a row. */
   private readonly left: Int32Array;
   private readonly right: Int32Array;
   private readonly tables: Pairs[] = [];
   /** Inner nodes above each column, lowest first, the root last. */
-  private readonly above: Int32Array[];
+  private readonly ancestors: Int32Array[];
   /** Flags for the inner nodes that must be interned again while a row is added. */
   private readonly stale: Uint8Array;
-  private readonly changed = new Integers();
+  private readonly changedColumns = new Integers();
 
   /** @param width how many columns a state has, at least 2 */
   constructor(readonly width: number) {
     const innerNodeCount = width - 1;
     this.current = new Int32Array(width + innerNodeCount).fill(-1);
     this.loaded = new Int32Array(width + innerNodeCount).fill(-1);
-    this.opened = new Int32Array(innerNodeCount).fill(-1);
+    this.decodedIds = new Int32Array(innerNodeCount).fill(-1);
     this.left = new Int32Array(innerNodeCount);
     this.right = new Int32Array(innerNodeCount);
     this.stale = new Uint8Array(innerNodeCount);
     const paths: number[][] = Array.from({ length: width }, () => []);
-    this.grow(0, width, paths);
-    this.above = paths.map((path) => Int32Array.from(path));
+    this.buildTree(0, width, paths);
+    this.ancestors = paths.map((path) => Int32Array.from(path));
   }
 
   /** Builds the tree over the columns from `from` to before `to`; returns the index of its root in a row. */
-  private grow(from: number, to: number, paths: number[][]): number {
+  private buildTree(from: number, to: number, paths: number[][]): number {
     if (to - from === 1) return from;
     const middle = (from + to) >> 1;
-    const leftIndex = this.grow(from, middle, paths);
-    const rightIndex = this.grow(middle, to, paths);
+    const leftIndex = this.buildTree(from, middle, paths);
+    const rightIndex = this.buildTree(middle, to, paths);
     const node = this.tables.length;
     this.left[node] = leftIndex;
     this.right[node] = rightIndex;
@@ -58,7 +58,7 @@ export class States {
 
   /** Makes `state` the current row. */
   load(state: number): void {
-    const { loaded, current, opened: decodedIds, left, right, width } = this;
+    const { loaded, current, decodedIds, left, right, width } = this;
     this.restore();
     loaded[2 * width - 2] = state;
     // States that are loaded one after the other have most of their tree in common.
@@ -80,25 +80,25 @@ export class States {
   /** A bit for each column that has been set since `load`. Columns that are 32 apart share one. */
   get changedBits(): number {
     let bits = 0;
-    for (let index = 0; index < this.changed.size; index++) bits |= 1 << this.changed.at(index);
+    for (let index = 0; index < this.changedColumns.size; index++) bits |= 1 << this.changedColumns.at(index);
     return bits;
   }
 
   set(column: number, value: number): void {
     if (this.current[column] === value) return;
     this.current[column] = value;
-    this.changed.push(column);
+    this.changedColumns.push(column);
   }
 
   /** Adds the current row, and returns its state id. New states get consecutive ids. */
   add(): number {
-    return this.changed.size === 1 ? this.addClimbing(this.changed.at(0)) : this.addMerging();
+    return this.changedColumns.size === 1 ? this.addWithOneChange(this.changedColumns.at(0)) : this.addWithManyChanges();
   }
 
   /** The fast path for one changed column: only its ancestors are interned again. */
-  private addClimbing(column: number): number {
+  private addWithOneChange(column: number): number {
     const { loaded, left, right, tables, width } = this;
-    const path = this.above[column]!;
+    const path = this.ancestors[column]!;
     let rowIndex = column;
     let id = this.current[column]!;
     for (let step = 0; step < path.length; step++) {
@@ -110,10 +110,10 @@ export class States {
     return id;
   }
 
-  private addMerging(): number {
+  private addWithManyChanges(): number {
     const { current, loaded, stale, left, right, tables, width } = this;
-    for (let index = 0; index < this.changed.size; index++) {
-      const path = this.above[this.changed.at(index)]!;
+    for (let index = 0; index < this.changedColumns.size; index++) {
+      const path = this.ancestors[this.changedColumns.at(index)]!;
       for (let step = 0; step < path.length && stale[path[step]!] === 0; step++) stale[path[step]!] = 1;
     }
     for (let node = 0; node < stale.length; node++) {
@@ -127,7 +127,7 @@ export class States {
 
   /** Undoes every change since `load`. */
   restore(): void {
-    const { current, loaded, changed: changedColumns } = this;
+    const { current, loaded, changedColumns } = this;
     while (changedColumns.size > 0) {
       const column = changedColumns.pop();
       current[column] = loaded[column]!;

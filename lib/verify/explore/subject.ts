@@ -6,7 +6,7 @@
 import { noVerdictText } from "../../options/common";
 import type { Property } from "../../protocol";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
-import type { WayOn } from "./graph";
+import type { RunContinuation } from "./graph";
 import type { SearchSetting } from "./options";
 import type { States } from "./states";
 
@@ -79,7 +79,7 @@ export abstract class Subject {
    * @param getConclusion called while the path's last state is the current row, so that it uses this run's node names
    * @param continuation further states, which show what can still happen after the path
    */
-  abstract run(path: readonly number[], getConclusion: () => Conclusion, continuation?: WayOn): Counterexample;
+  abstract run(path: readonly number[], getConclusion: () => Conclusion, continuation?: RunContinuation): Counterexample;
 
   /** Whether the step that led to the current row typically happens after all others, as a timeout does. */
   protected isSlow(): boolean {
@@ -87,7 +87,7 @@ export abstract class Subject {
   }
 
   /** A typical continuation from a state: no faults, and timers fire only when nothing else can happen. */
-  usualWayOn(from: number): WayOn {
+  usualWayOn(from: number): RunContinuation {
     const states: number[] = [];
     for (let current = from; states.length < maxContinuationSteps;) {
       const steps: { readonly state: number; readonly byFault: boolean; readonly isSlow: boolean }[] = [];
@@ -115,7 +115,7 @@ export abstract class Subject {
    */
   protected follow<Step>(
     path: readonly number[],
-    continuation: WayOn | undefined,
+    continuation: RunContinuation | undefined,
     getCurrentStep: () => Step,
   ): Path<Step> {
     const steps: Step[] = [];

@@ -19,7 +19,7 @@ export interface Exchangeable {
 
 /** Creates and caches renamings (permutations of names), each with a unique id. */
 class Renamings {
-  private readonly known = new Map<string, Renaming>();
+  private readonly cache = new Map<string, Renaming>();
 
   /** The renaming that takes `from[n]` to `to[n]`. */
   of(from: readonly string[], to: readonly string[]): Renaming {
@@ -27,10 +27,10 @@ class Renamings {
       .map((name, index) => `${name}>${to[index]!}`)
       .toSorted()
       .join();
-    let renaming = this.known.get(key);
+    let renaming = this.cache.get(key);
     if (!renaming) {
-      renaming = { number: this.known.size, names: new Map(from.map((name, index) => [name, to[index]!])) };
-      this.known.set(key, renaming);
+      renaming = { number: this.cache.size, names: new Map(from.map((name, index) => [name, to[index]!])) };
+      this.cache.set(key, renaming);
     }
     return renaming;
   }
@@ -65,36 +65,36 @@ export class Canonicaliser {
   /** Renamings that together generate every permutation. */
   readonly generators: readonly Renaming[];
   private readonly renamings = new Renamings();
-  private readonly everyExchange: readonly Renaming[];
-  private rows = 0;
+  private readonly allRenamings: readonly Renaming[];
+  private rowCount = 0;
 
   constructor(
     private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
     private readonly names: Exchangeable,
     /** The word for the names in error messages. */
-    private readonly called: "nodes" | "names",
+    private readonly pluralNoun: "nodes" | "names",
   ) {
     this.generators = subject.setting.symmetry.flatMap((group) => this.renamings.generators(group));
-    this.everyExchange = subject.setting.symmetry.flatMap((group) => this.renamings.all(group));
+    this.allRenamings = subject.setting.symmetry.flatMap((group) => this.renamings.all(group));
   }
 
   /** @throws RangeError if a property or `within` gives a different result once the names are permuted */
   private requireSymmetric(): void {
-    const isEarly = this.rows++ < initialCheckCount;
-    if (!isEarly && this.rows % checkInterval !== 0) return;
+    const isEarly = this.rowCount++ < initialCheckCount;
+    if (!isEarly && this.rowCount % checkInterval !== 0) return;
     const { states, properties, within } = this.subject;
     const predicates = properties.map((property) => ({ name: property.name, holds: () => property.judge() === true }));
     if (within) predicates.push({ name: "within", holds: within });
     const row = Array.from({ length: states.width }, (_, column) => states.get(column));
     const originalResults = predicates.map((predicate) => predicate.holds());
-    for (const renaming of isEarly ? this.everyExchange : this.generators) {
+    for (const renaming of isEarly ? this.allRenamings : this.generators) {
       this.write(this.names.renamedRow(renaming));
       const asymmetricPredicate = predicates.find((predicate, index) => predicate.holds() !== originalResults[index]);
       this.write(row);
       if (!asymmetricPredicate) continue;
       throw new RangeError(
-        `symmetry says that ${this.called} are interchangeable, but "${asymmetricPredicate.name}" tells them apart: leave symmetry ` +
-          `out, or write a property that treats all ${this.called} alike`,
+        `symmetry says that ${this.pluralNoun} are interchangeable, but "${asymmetricPredicate.name}" tells them apart: leave symmetry ` +
+          `out, or write a property that treats all ${this.pluralNoun} alike`,
       );
     }
   }
@@ -106,16 +106,16 @@ export class Canonicaliser {
     const names: string[] = [];
     for (const group of this.subject.setting.symmetry) {
       names.push(...group);
-      for (const block of this.blocks(group)) {
-        const orders = distinctOrders(this.twins(block));
+      for (const block of this.groupByWeight(group)) {
+        const orders = distinctOrders(this.splitIntoTwins(block));
         arrangements = arrangements.flatMap((start) => orders.map((order) => [...start, ...order]));
       }
     }
-    this.write(this.least(arrangements, names));
+    this.write(this.smallestRow(arrangements, names));
   }
 
   /** The group's names in the order of their weights; names of equal weight are one block. */
-  private blocks(group: readonly string[]): readonly (readonly string[])[] {
+  private groupByWeight(group: readonly string[]): readonly (readonly string[])[] {
     const weightedNames = group.map((name) => ({ name, weight: this.names.weight(name) }));
     weightedNames.sort((a, b) => a.weight - b.weight);
     const blocks: string[][] = [];
@@ -127,7 +127,7 @@ export class Canonicaliser {
   }
 
   /** Splits a block into classes of names whose exchange leaves the row as it is. */
-  private twins(block: readonly string[]): readonly (readonly string[])[] {
+  private splitIntoTwins(block: readonly string[]): readonly (readonly string[])[] {
     const classes: string[][] = [];
     for (const name of block) {
       const twin = classes.find(([first]) => this.areTwins(first!, name));
@@ -142,7 +142,7 @@ export class Canonicaliser {
     return row.every((entry, column) => entry === this.subject.states.get(column));
   }
 
-  private least(arrangements: readonly (readonly string[])[], names: readonly string[]): readonly number[] {
+  private smallestRow(arrangements: readonly (readonly string[])[], names: readonly string[]): readonly number[] {
     let smallest: readonly number[] | undefined;
     for (const arrangement of arrangements) {
       const row = this.names.renamedRow(this.renamings.of(arrangement, names));

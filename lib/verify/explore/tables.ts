@@ -61,11 +61,11 @@ export class Pairs {
     this.slots[slot] = (hashPair(left, right) & ~this.mask) | (id + 1);
     this.size = id + 1;
     // The table stays at most half full, so that a look-up rarely needs a second probe.
-    if (2 * this.size > this.mask) this.widen();
+    if (2 * this.size > this.mask) this.rehash();
     return id;
   }
 
-  private widen(): void {
+  private rehash(): void {
     const mask = 2 * this.mask + 1;
     const slots = new Int32Array(mask + 1);
     const { pairs, size } = this;

@@ -3,7 +3,7 @@ import type { Data, NodeId } from "../../protocol";
 import type { Effect, HandlerError } from "../../step";
 import type { DeliverEvent, TraceEvent } from "../../trace/trace";
 import type { Outcome } from "./handlers";
-import type { Doing, ProtocolRows } from "./protocol-rows";
+import type { NodeAction, ProtocolRows } from "./protocol-rows";
 
 /** The trace event of a handler call that threw. None of the call's effects happen, and it has no resulting state. */
 export function failedEvent(error: HandlerError, at: number, id: number): TraceEvent {
@@ -23,33 +23,33 @@ export class TraceBuilder {
   private statesBefore: readonly number[] = [];
   /** For each node and interned message, the trace ids of the copies in flight to that node, oldest first. */
   private readonly inFlight: Map<number, number[]>[];
-  private readonly arrived = new Set<number>();
+  private readonly deliveredIds = new Set<number>();
   /** The sent messages by id, with their fields in the order in which the sender wrote them. */
-  private readonly sent = new Map<number, Data>();
+  private readonly sentMessages = new Map<number, Data>();
   private readonly openOperations: number[][];
-  private lastMessage = 0;
-  private lastOperation = 0;
+  private lastMessageId = 0;
+  private lastOperationId = 0;
 
   constructor(private readonly subject: ProtocolRows) {
     this.inFlight = subject.nodes.map(() => new Map<number, number[]>());
     this.openOperations = subject.nodes.map(() => []);
   }
 
-  private name(node: number): NodeId {
+  private nameOf(node: number): NodeId {
     return this.subject.setting.nodes[node]!;
   }
 
-  add({ node, action }: Doing, at: number): void {
-    const name = this.name(node);
+  add({ node, action }: NodeAction, at: number): void {
+    const name = this.nameOf(node);
     switch (action.kind) {
       case "restart": {
-        const saved = this.savedBefore.get(node) ?? null;
+        const saved = this.savedData.get(node) ?? null;
         this.events.push({ kind: "start", node: name, at, saved, ...outcomeFields(action.outcome) });
-        return this.handled(node, action.outcome, at);
+        return this.addOutcome(node, action.outcome, at);
       }
       case "timer":
         this.events.push({ kind: "timer", node: name, at, timer: action.timer, ...outcomeFields(action.outcome) });
-        return this.handled(node, action.outcome, at);
+        return this.addOutcome(node, action.outcome, at);
       case "deliver":
         return this.deliver(node, action.message, action.stays, action.outcome, at);
       case "crash":
@@ -61,16 +61,16 @@ export class TraceBuilder {
   }
 
   /** Each node's saved data, as of the steps added so far. */
-  private readonly savedBefore = new Map<number, Data>();
+  private readonly savedData = new Map<number, Data>();
 
   private deliver(node: number, message: number, isDuplicated: boolean, outcome: Outcome, at: number): void {
     const { from, to } = this.subject.catalogue.envelope(message, node);
     const persistent = this.subject.setting.network === "persistent";
-    const ids = this.ids(node, message);
+    const ids = this.inFlightIds(node, message);
     const id = ids[0]!;
-    const contents = this.sent.get(id)!;
-    if (isDuplicated || this.arrived.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
-    if (persistent) this.arrived.add(id);
+    const contents = this.sentMessages.get(id)!;
+    if (isDuplicated || this.deliveredIds.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
+    if (persistent) this.deliveredIds.add(id);
     else if (!isDuplicated) ids.shift();
     const event: DeliverEvent = {
       kind: "deliver",
@@ -83,56 +83,56 @@ export class TraceBuilder {
     };
     this.events.push(event);
     if (outcome.effects.length === 0 && outcome.state === this.statesBefore[node]) this.ignored.push(event);
-    this.handled(node, outcome, at);
+    this.addOutcome(node, outcome, at);
   }
 
   private crash(node: number, savedLost: boolean, at: number): void {
-    const name = this.name(node);
+    const name = this.nameOf(node);
     this.events.push({ kind: "crash", node: name, at });
     if (!savedLost) return;
-    this.savedBefore.delete(node);
+    this.savedData.delete(node);
     this.events.push({ kind: "condition", node: name, at, what: "loses its saved data" });
   }
 
   private lose(node: number, message: number, why: "drop" | "down", at: number): void {
     const { from, to } = this.subject.catalogue.envelope(message, node);
-    const id = this.ids(node, message).shift()!;
-    const contents = this.sent.get(id)!;
+    const id = this.inFlightIds(node, message).shift()!;
+    const contents = this.sentMessages.get(id)!;
     this.events.push({ kind: "lose", at, id, from, to, message: contents, why: why === "drop" ? "loss" : "down" });
   }
 
-  private ids(node: number, message: number): number[] {
+  private inFlightIds(node: number, message: number): number[] {
     const idsByMessage = this.inFlight[node]!;
     if (!idsByMessage.has(message)) idsByMessage.set(message, []);
     return idsByMessage.get(message)!;
   }
 
   /** Records a handler's effects, and the crash that interrupted them, if any. */
-  private handled(node: number, { effects, effectsKept, savedLost = false }: Outcome, at: number): void {
-    for (const effect of effects.slice(0, effectsKept)) this.effect(node, effect, at);
+  private addOutcome(node: number, { effects, effectsKept, savedLost = false }: Outcome, at: number): void {
+    for (const effect of effects.slice(0, effectsKept)) this.addEffect(node, effect, at);
     if (effectsKept !== undefined) this.crash(node, savedLost, at);
   }
 
   /** Adds an effect's event to the trace. Setting or cancelling a timer has no event. */
-  private effect(node: number, effect: Effect, at: number): void {
-    const name = this.name(node);
+  private addEffect(node: number, effect: Effect, at: number): void {
+    const name = this.nameOf(node);
     switch (effect.kind) {
       case "send": {
-        const id = ++this.lastMessage;
-        this.sent.set(id, effect.message);
+        const id = ++this.lastMessageId;
+        this.sentMessages.set(id, effect.message);
         const to = this.subject.setting.nodes.indexOf(effect.to);
         const message = this.subject.catalogue.message(node, this.subject.catalogue.values.intern(effect.message));
         this.events.push({ kind: "send", node: name, at, id, to: effect.to, message: effect.message });
-        const ids = this.ids(to, message);
+        const ids = this.inFlightIds(to, message);
         if (this.subject.setting.network !== "persistent" || ids.length === 0) ids.push(id);
         break;
       }
       case "save":
-        this.savedBefore.set(node, effect.saved);
+        this.savedData.set(node, effect.saved);
         this.events.push({ kind: "save", node: name, at, saved: effect.saved });
         break;
       case "invoke": {
-        const op = ++this.lastOperation;
+        const op = ++this.lastOperationId;
         this.openOperations[node]!.push(op);
         this.events.push({ kind: "invoke", node: name, at, op, operation: effect.operation });
         break;
@@ -158,7 +158,7 @@ export class TraceBuilder {
         const { from, to } = catalogue.envelope(message, node);
         const remainingCopies = inbox.filter((other) => other === message).length;
         for (const id of ids.splice(0, ids.length - remainingCopies)) {
-          this.events.push({ kind: "lose", at, id, from, to, message: this.sent.get(id)!, why: "down" });
+          this.events.push({ kind: "lose", at, id, from, to, message: this.sentMessages.get(id)!, why: "down" });
         }
       }
     }
@@ -172,7 +172,7 @@ export class TraceBuilder {
       nodes.indexOf(error.input.from),
       this.subject.catalogue.values.intern(error.input.message),
     );
-    return this.ids(nodes.indexOf(error.node), message)[0] ?? 0;
+    return this.inFlightIds(nodes.indexOf(error.node), message)[0] ?? 0;
   }
 }
 

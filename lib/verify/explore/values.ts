@@ -25,7 +25,7 @@ interface Shape {
   readonly start: number;
   readonly sortedFields: readonly string[];
   /** For each sorted field, its index in this order of insertion. */
-  readonly places: readonly number[];
+  readonly insertionIndices: readonly number[];
 }
 
 /** A node in the trie of all field orders seen so far. */
@@ -33,19 +33,19 @@ class ShapeNode {
   shape: Shape | undefined;
   private readonly children = new Map<string, ShapeNode>();
   private latestField: string | undefined;
-  private latest: ShapeNode | undefined;
+  private latestChild: ShapeNode | undefined;
 
   constructor(readonly fields: readonly string[]) {}
 
   child(field: string): ShapeNode {
-    if (field === this.latestField) return this.latest!;
+    if (field === this.latestField) return this.latestChild!;
     let child = this.children.get(field);
     if (!child) {
       child = new ShapeNode([...this.fields, field]);
       this.children.set(field, child);
     }
     this.latestField = field;
-    this.latest = child;
+    this.latestChild = child;
     return child;
   }
 }
@@ -58,26 +58,26 @@ export interface Renaming {
 
 export class Values {
   /** The value of each id; undefined for a set that is rebuilt from its chain on demand. */
-  private readonly known: (Data | undefined)[] = [];
+  private readonly valuesById: (Data | undefined)[] = [];
   private readonly primitives = new Map<string | number | boolean | null, number>();
   /** The links of all chains. A chain's first link identifies the kind of container. */
   private readonly chains = new Pairs();
-  private readonly numberOfChain = new Integers();
+  private readonly idByChain = new Integers();
   private readonly shapeStarts = new Map<string, number>();
   private readonly shapes = new ShapeNode([]);
   private readonly stack = new Integers();
-  private sets = 0;
+  private setCount = 0;
   private readonly chainOfSet = new Integers();
-  private readonly atHand = new Map<number, Data>();
+  private readonly setCache = new Map<number, Data>();
   private readonly renamings = new PairMap();
 
   /** How many distinct values there are. */
   get size(): number {
-    return this.known.length;
+    return this.valuesById.length;
   }
 
   value(id: number): Data {
-    const storedValue = this.known[id];
+    const storedValue = this.valuesById[id];
     return storedValue === undefined ? this.setOf(id) : storedValue;
   }
 
@@ -89,7 +89,7 @@ export class Values {
   intern(value: unknown, path = "value"): number {
     const stackSize = this.stack.size;
     try {
-      return this.number(value, 0);
+      return this.internValue(value, 0);
     } catch (error) {
       this.stack.size = stackSize;
       if (error === notPlainError) canonical(value, path);
@@ -97,58 +97,58 @@ export class Values {
     }
   }
 
-  private number(value: unknown, depth: number): number {
+  private internValue(value: unknown, depth: number): number {
     switch (typeof value) {
       case "object":
-        if (value === null) return this.primitive(null);
+        if (value === null) return this.internPrimitive(null);
         if (depth > 200) throw notPlainError;
-        return Array.isArray(value) ? this.array(value, depth) : this.object(value as Record<string, unknown>, depth);
+        return Array.isArray(value) ? this.internArray(value, depth) : this.internObject(value as Record<string, unknown>, depth);
       case "number":
         if (!Number.isFinite(value)) throw notPlainError;
-        return this.primitive(value === 0 ? 0 : value);
+        return this.internPrimitive(value === 0 ? 0 : value);
       case "string":
       case "boolean":
-        return this.primitive(value);
+        return this.internPrimitive(value);
       default:
         throw notPlainError;
     }
   }
 
-  private primitive(value: string | number | boolean | null): number {
+  private internPrimitive(value: string | number | boolean | null): number {
     const id = this.primitives.get(value);
     if (id !== undefined) return id;
-    this.primitives.set(value, this.known.length);
-    return this.known.push(value) - 1;
+    this.primitives.set(value, this.valuesById.length);
+    return this.valuesById.push(value) - 1;
   }
 
-  private array(value: readonly unknown[], depth: number): number {
+  private internArray(value: readonly unknown[], depth: number): number {
     const base = this.stack.size;
-    for (let index = 0; index < value.length; index++) this.stack.push(this.number(value[index], depth + 1));
+    for (let index = 0; index < value.length; index++) this.stack.push(this.internValue(value[index], depth + 1));
     let chain = this.chains.intern(-1, 0);
     for (let position = base; position < this.stack.size; position++)
       chain = this.chains.intern(chain, this.stack.at(position));
-    const id = this.ofChain(chain);
+    const id = this.idOfChain(chain);
     const result = id >= 0 ? id : this.create(chain, this.valuesFrom(base));
     this.stack.size = base;
     return result;
   }
 
-  private object(value: Record<string, unknown>, depth: number): number {
+  private internObject(value: Record<string, unknown>, depth: number): number {
     requirePlain(value);
-    if (isSet(value)) return this.set(value);
+    if (isSet(value)) return this.internSet(value);
     const base = this.stack.size;
     let node = this.shapes;
     for (const field in value) {
       node = node.child(field);
-      this.stack.push(this.number(value[field], depth + 1));
+      this.stack.push(this.internValue(value[field], depth + 1));
     }
-    const shape = node.shape ?? this.describe(node);
+    const shape = node.shape ?? this.createShape(node);
     let chain = shape.start;
-    const { places: insertionIndices } = shape;
+    const { insertionIndices } = shape;
     for (let index = 0; index < insertionIndices.length; index++) {
       chain = this.chains.intern(chain, this.stack.at(base + insertionIndices[index]!));
     }
-    let id = this.ofChain(chain);
+    let id = this.idOfChain(chain);
     if (id < 0) {
       if (Object.hasOwn(value, "__proto__")) throw notPlainError;
       const items = this.valuesFrom(base);
@@ -164,29 +164,29 @@ export class Values {
    * Interns a set. Its chain lists its members in the order in which they were first interned, so adding a member
    * usually adds just one link, and sets need no `Shape`.
    */
-  private set(value: Record<string, unknown>): number {
+  private internSet(value: Record<string, unknown>): number {
     const base = this.stack.size;
-    for (const name in value) this.stack.push(this.primitive(name));
+    for (const name in value) this.stack.push(this.internPrimitive(name));
     this.stack.raw.subarray(base, this.stack.size).sort();
     let chain = this.chains.intern(setTag, 0);
     for (let position = base; position < this.stack.size; position++)
       chain = this.chains.intern(chain, this.stack.at(position));
     this.stack.size = base;
-    const id = this.ofChain(chain);
+    const id = this.idOfChain(chain);
     if (id >= 0) return id;
     if (Object.hasOwn(value, "__proto__")) throw notPlainError;
-    if (this.sets++ < maxStoredSets) return this.create(chain, this.namesOf(chain));
-    this.known.push(undefined);
-    this.numberOfChain.put(chain, this.known.length - 1, -1);
-    this.chainOfSet.put(this.known.length - 1, chain);
-    return this.known.length - 1;
+    if (this.setCount++ < maxStoredSets) return this.create(chain, this.buildSet(chain));
+    this.valuesById.push(undefined);
+    this.idByChain.put(chain, this.valuesById.length - 1, -1);
+    this.chainOfSet.put(this.valuesById.length - 1, chain);
+    return this.valuesById.length - 1;
   }
 
   /** The set of a chain, with its names sorted. */
-  private namesOf(chain: number): Data {
+  private buildSet(chain: number): Data {
     const names: string[] = [];
     for (let link = chain; this.chains.left(link) !== setTag; link = this.chains.left(link)) {
-      names.push(this.known[this.chains.right(link)] as string);
+      names.push(this.valuesById[this.chains.right(link)] as string);
     }
     const set: { [name: string]: true } = {};
     for (const name of names.toSorted()) set[name] = true;
@@ -194,15 +194,15 @@ export class Values {
   }
 
   private setOf(id: number): Data {
-    const cached = this.atHand.get(id);
+    const cached = this.setCache.get(id);
     if (cached !== undefined) return cached;
-    if (this.atHand.size >= maxCachedSets) this.atHand.clear();
-    const set = this.namesOf(this.chainOfSet.at(id));
-    this.atHand.set(id, set);
+    if (this.setCache.size >= maxCachedSets) this.setCache.clear();
+    const set = this.buildSet(this.chainOfSet.at(id));
+    this.setCache.set(id, set);
     return set;
   }
 
-  private describe(node: ShapeNode): Shape {
+  private createShape(node: ShapeNode): Shape {
     const sortedFields = node.fields.toSorted();
     const name = JSON.stringify(sortedFields);
     let start = this.shapeStarts.get(name);
@@ -210,12 +210,12 @@ export class Values {
       start = this.chains.intern(-2, this.shapeStarts.size);
       this.shapeStarts.set(name, start);
     }
-    node.shape = { start, sortedFields, places: sortedFields.map((field) => node.fields.indexOf(field)) };
+    node.shape = { start, sortedFields, insertionIndices: sortedFields.map((field) => node.fields.indexOf(field)) };
     return node.shape;
   }
 
-  private ofChain(chain: number): number {
-    return chain < this.numberOfChain.size ? this.numberOfChain.at(chain) : -1;
+  private idOfChain(chain: number): number {
+    return chain < this.idByChain.size ? this.idByChain.at(chain) : -1;
   }
 
   private valuesFrom(base: number): Data[] {
@@ -225,8 +225,8 @@ export class Values {
   }
 
   private create(chain: number, value: Data): number {
-    const id = this.known.push(Object.freeze(value)) - 1;
-    this.numberOfChain.put(chain, id, -1);
+    const id = this.valuesById.push(Object.freeze(value)) - 1;
+    this.idByChain.put(chain, id, -1);
     return id;
   }
 

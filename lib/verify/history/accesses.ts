@@ -44,7 +44,7 @@ export function accessesOf(
 }
 
 /** Whether one client did `first` before `second`. */
-export function inSession(first: Access, second: Access): boolean {
+export function precedesInSession(first: Access, second: Access): boolean {
   if (first.operation.client !== second.operation.client) return false;
   return isEarlier(first, second);
 }

@@ -5,7 +5,7 @@ import type { Fields } from "./operations";
 import { isRegister } from "./register";
 
 /** An append that took effect several times. */
-export interface Repeated {
+export interface RepeatedAppend {
   /** The append's index among the operations. */
   readonly append: number;
   readonly times: number;
@@ -19,7 +19,7 @@ const maxResultLength = 10_000;
  * concatenation of written values.
  * @param operations all operations on the read's key
  */
-export function appliedTwice(model: AnyModel, operations: readonly Operation[], read: Operation): Repeated | undefined {
+export function appliedTwice(model: AnyModel, operations: readonly Operation[], read: Operation): RepeatedAppend | undefined {
   const readValue = read.result;
   if (!isRegister(model) || typeof readValue !== "string" || readValue.length > maxResultLength) return undefined;
   const writtenValues = operations.map(({ operation, invoked }) => {

@@ -6,7 +6,7 @@
  *
  * Source: Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency", POPL 2017, table 3 and section 5.
  */
-import { inSession } from "./accesses";
+import { precedesInSession } from "./accesses";
 import type { Access, Source } from "./accesses";
 
 /**
@@ -19,14 +19,14 @@ import type { Access, Source } from "./accesses";
 export type CausalVariant = "weak" | "memory" | "convergent";
 
 /** A stale read: it read from `source`, although the write `missed` is causally between `source` and the read. */
-export interface Missed {
+export interface MissedWrite {
   readonly read: Access;
   readonly source: Source;
   readonly missed: Access;
 }
 
 /** A causality violation: a stale read, or `"cycle"` if an operation must precede itself. Undefined: no violation. */
-export type CausalFault = Missed | "cycle" | undefined;
+export type CausalFault = MissedWrite | "cycle" | undefined;
 
 /** A binary relation, stored as a bit matrix. */
 class Relation {
@@ -83,7 +83,7 @@ export function causalFault(
   const indexByAccess = new Map(accesses.map((access, index) => [access, index]));
   const causalOrder = new Relation(accesses.length);
   for (const [from, first] of accesses.entries()) {
-    for (const [to, second] of accesses.entries()) if (inSession(first, second)) causalOrder.add(from, to);
+    for (const [to, second] of accesses.entries()) if (precedesInSession(first, second)) causalOrder.add(from, to);
   }
   for (const [read, source] of sources) {
     if (source !== "initial") causalOrder.add(indexByAccess.get(source)!, indexByAccess.get(read)!);
@@ -95,9 +95,9 @@ export function causalFault(
     const otherWrites = accesses.flatMap((access, index) =>
       access.isWrite && access.key === read.key && index !== from ? [index] : [],
     );
-    return { at: readIndex, from, others: otherWrites };
+    return { readIndex, sourceIndex: from, otherWrites };
   });
-  for (const { at: readIndex, from, others: otherWrites } of reads) {
+  for (const { readIndex, sourceIndex: from, otherWrites } of reads) {
     const missed = otherWrites.find(
       (other) => causalOrder.has(other, readIndex) && (from < 0 || causalOrder.has(from, other)),
     );
@@ -113,9 +113,9 @@ export function causalFault(
 
 /** Indices into the accesses: a read, the write that it read from (-1: none), and the other writes of its key. */
 interface IndexedRead {
-  readonly at: number;
-  readonly from: number;
-  readonly others: readonly number[];
+  readonly readIndex: number;
+  readonly sourceIndex: number;
+  readonly otherWrites: readonly number[];
 }
 
 /**
@@ -124,7 +124,7 @@ interface IndexedRead {
  */
 function findWriteOrderCycle(causalOrder: Relation, reads: readonly IndexedRead[]): CausalFault {
   const order = causalOrder.copy();
-  for (const { at: readIndex, from: sourceIndex, others: otherWrites } of reads) {
+  for (const { readIndex, sourceIndex, otherWrites } of reads) {
     if (sourceIndex >= 0)
       for (const other of otherWrites) if (causalOrder.has(other, readIndex)) order.add(other, sourceIndex);
   }
@@ -138,7 +138,7 @@ function findClientOrderCycle(
   reads: readonly IndexedRead[],
 ): CausalFault {
   for (const [last, access] of accesses.entries()) {
-    if (accesses.some((other) => inSession(access, other))) continue;
+    if (accesses.some((other) => precedesInSession(access, other))) continue;
     const isInCausalPast = (index: number): boolean => index === last || causalOrder.has(index, last);
     const order = new Relation(accesses.length);
     for (let from = 0; from < accesses.length; from++) {
@@ -147,11 +147,11 @@ function findClientOrderCycle(
       }
     }
     const clientReads = reads.filter(
-      ({ at: readIndex }) => readIndex === last || inSession(accesses[readIndex]!, access),
+      ({ readIndex }) => readIndex === last || precedesInSession(accesses[readIndex]!, access),
     );
     for (let hasChanged = true; hasChanged;) {
       hasChanged = false;
-      for (const { at: readIndex, from, others: otherWrites } of clientReads) {
+      for (const { readIndex, sourceIndex: from, otherWrites } of clientReads) {
         for (const other of otherWrites) {
           if (!order.has(other, readIndex)) continue;
           if (from < 0) return "cycle";

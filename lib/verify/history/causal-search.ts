@@ -7,9 +7,9 @@ import { sourcesOf } from "./accesses";
 import type { Access, Source } from "./accesses";
 import { causalFault } from "./causal-order";
 import type { CausalFault, CausalVariant } from "./causal-order";
-import { explaining } from "./effort";
+import { explanationBudget } from "./effort";
 import type { Effort } from "./effort";
-import { fewest } from "../fewest";
+import { minimiseFailing } from "../fewest";
 
 /** The settings of a search: the consistency variant, each key's initial value, and how many assignments to try. */
 export interface SourceSearch {
@@ -86,11 +86,11 @@ export function smallestConflict(
     (access) => !access.isWrite && sourcesOf(access, writes, search.initial).length === 0,
   );
   if (readWithoutSource) return { conflict: [readWithoutSource], origins: [], fault: undefined };
-  const effort = explaining(timeLimitMs, maxShrinkSteps);
+  const effort = explanationBudget(timeLimitMs, maxShrinkSteps);
   const budgetedSearch = { ...search, effort };
   const fails = (subset: readonly Access[]): boolean =>
     someSourcesFit(restrictTo(accesses, subset), budgetedSearch).fits === false;
-  const conflict = fewest(accesses, fails, effort);
+  const conflict = minimiseFailing(accesses, fails, effort);
   const { fault } = someSourcesFit(restrictTo(accesses, conflict), budgetedSearch);
   const conflictWrites = conflict.filter(({ isWrite }) => isWrite);
   const otherWrites = writes.filter((write) => !conflictWrites.includes(write));

@@ -6,7 +6,7 @@ import type { CausalFault, CausalVariant } from "./causal-order";
 import { partOf, smallestConflict, someSourcesFit } from "./causal-search";
 import type { SourceSearch } from "./causal-search";
 import { untilTime } from "./effort";
-import { judgedOf, limitsOf } from "./options";
+import { indicesToCheck, limitsOf } from "./options";
 import type { HistoryLimits, HistoryOptions } from "./options";
 import { atTime, clientByClient } from "./sentences";
 import type { TimeUnit } from "./sentences";
@@ -39,7 +39,7 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
   if (!["weak", "memory", "convergent"].includes(variant)) {
     throw new RangeError(`variant is ${variant}; it must be "weak", "memory" or "convergent"`);
   }
-  const accesses = accessesOf("checkCausal", history, judgedOf(history));
+  const accesses = accessesOf("checkCausal", history, indicesToCheck(history));
   const search = { variant, initial, triesMax: limits.configurationsMax };
   const effort = untilTime(startMs + limits.timeLimitMs);
   const { fits, tried } = someSourcesFit(accesses, { ...search, effort });

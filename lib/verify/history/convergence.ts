@@ -3,7 +3,7 @@ import { canonical, ownField } from "../../model/data";
 import type { Data, NodeId, Operation } from "../../protocol";
 import { accessesOf, describedAccess, sourcesOf } from "./accesses";
 import type { Access } from "./accesses";
-import { judgedOf, limitsOf } from "./options";
+import { indicesToCheck, limitsOf } from "./options";
 import type { HistoryOptions } from "./options";
 import { atTime } from "./sentences";
 import { verdictOf } from "./verdict";
@@ -33,7 +33,7 @@ export function checkConvergence(history: readonly Operation[], options: Converg
   const { unit } = limitsOf(options, ["settleMs", "initial"]);
   const { settleMs = 0, initial = null } = options;
   if (!(settleMs >= 0)) throw new RangeError(`settleMs is ${settleMs}; it must be 0 or more`);
-  const accesses = accessesOf("checkConvergence", history, judgedOf(history));
+  const accesses = accessesOf("checkConvergence", history, indicesToCheck(history));
   const writes = accesses.filter(({ isWrite }) => isWrite);
   const settledReads = accesses.filter(
     (access) => !access.isWrite && access.operation.invoked > lastWriteTimeOf(access, writes) + settleMs,

@@ -36,7 +36,7 @@ export function untilTime(deadlineMs: number): Effort {
 }
 
 /** The cost of one call of the model, in steps. */
-export const stepsOfAsking = 20;
+export const stepsPerModelCall = 20;
 
 /** The approximate speed of an ordinary machine. */
 const stepsPerMs = 3_000;
@@ -45,7 +45,7 @@ const stepsPerMs = 3_000;
 const minExplanationSteps = 100_000;
 
 /** The budget for explaining a violation: the steps that typically fit in the time limit, up to `maxSteps`. */
-export function explaining(timeLimitMs: number, maxSteps: number): Steps {
+export function explanationBudget(timeLimitMs: number, maxSteps: number): Steps {
   return new Steps(Math.min(maxSteps, Math.max(minExplanationSteps, stepsPerMs * timeLimitMs)));
 }
 
@@ -75,6 +75,6 @@ export class Steps implements Effort {
 }
 
 /** A sub-budget: a fraction of the parent's remaining steps, and at most `maxSteps` steps. */
-export function share(fraction: number, parent: Effort, maxSteps = Infinity): Steps {
+export function subBudget(fraction: number, parent: Effort, maxSteps = Infinity): Steps {
   return new Steps(Math.min(maxSteps, fraction * parent.left), parent);
 }

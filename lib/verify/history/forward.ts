@@ -18,12 +18,12 @@
  */
 import { has, set, unset } from "./bits";
 import { Configurations, field } from "./configurations";
-import { stepsOfAsking } from "./effort";
+import { stepsPerModelCall } from "./effort";
 import { Multisets } from "./multisets";
 import { impossible } from "./states";
 import type { StateSpace } from "./states";
 import type { Limits, Outcome, Problem, Watch } from "./problem";
-import { hidden, orderOf } from "./steps";
+import { overwrittenFlag, orderOf } from "./steps";
 import { PendingOperations, mostPending } from "./pending-operations";
 import { Witness } from "./witness";
 
@@ -105,7 +105,7 @@ class ForwardSearch {
   /** Counts steps, and says whether to give up. They are charged in batches, since reading the clock is slow. */
   #shouldGiveUp(steps: number): boolean {
     const { asked: modelCalls } = this.#space;
-    this.#unchargedSteps += steps + stepsOfAsking * (modelCalls - this.#countedModelCalls);
+    this.#unchargedSteps += steps + stepsPerModelCall * (modelCalls - this.#countedModelCalls);
     this.#countedModelCalls = modelCalls;
     if (this.#unchargedSteps < 256) return false;
     this.#chargeBudget();
@@ -251,7 +251,7 @@ class ForwardSearch {
       this.#add(this.#worklist, state, spent, node);
       if (savedBits) this.#bits.set(savedBits);
     }
-    if (isOptional) this.#steps.push(hidden + this.#pending.operation[target]!);
+    if (isOptional) this.#steps.push(overwrittenFlag + this.#pending.operation[target]!);
     if (isDone || isOptional) this.#add(this.#next, state, spent, node);
   }
 
@@ -324,7 +324,7 @@ class ForwardSearch {
     if (!this.#requirePredecessor(this.#pending.waitsFor[slot]!)) return false;
     set(this.#bits, 0, slot);
     unset(this.#bits, this.#wordCount, slot);
-    this.#steps.push(hidden + this.#pending.operation[slot]!);
+    this.#steps.push(overwrittenFlag + this.#pending.operation[slot]!);
     return true;
   }
 

@@ -7,11 +7,11 @@
  */
 import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
-import { stepsOfAsking } from "./effort";
+import { stepsPerModelCall } from "./effort";
 import type { Effort } from "./effort";
 import { comesBefore } from "./events";
 import type { AnyModel } from "./model";
-import { groupsByPart, spaceOf, withoutUnseen } from "./parts";
+import { groupsByPart, spaceOf, withoutUnreadWrites } from "./parts";
 import type { StateSpace } from "./states";
 
 /** The input of the search. Operations are identified by their indices in the history. */
@@ -35,7 +35,7 @@ export function sessionsOf(
   const partOf = new Map<number, number>();
   const kindOf = new Map<number, number>();
   for (const group of groupsByPart(history, checkedIndices, model)) {
-    const indices = withoutUnseen(history, group, model);
+    const indices = withoutUnreadWrites(history, group, model);
     const prepared = model.prepare?.(indices.map((index) => history[index]!));
     const { space, kinds } = spaceOf(history, indices, model, prepared?.needsTimes ? undefined : prepared);
     for (const [position, index] of indices.entries()) {
@@ -90,7 +90,7 @@ function countModelCalls({ spaces }: Sessions): number {
 /** A frame of the depth-first search: the operations applied to reach it, and the options left to try. */
 interface SearchFrame {
   readonly states: readonly number[];
-  readonly did: readonly number[];
+  readonly appliedOperations: readonly number[];
   readonly options: { readonly operation: number; readonly state: number }[];
 }
 
@@ -205,7 +205,7 @@ class InterleavingSearch {
       effort.spend((explored & 255) * this.#lanes.length + this.#sessions.indices.length + this.#takeModelCallCost());
       return {
         found,
-        order: found === "an order" ? path.flatMap(({ did: appliedOperations }) => appliedOperations) : [],
+        order: found === "an order" ? path.flatMap(({ appliedOperations }) => appliedOperations) : [],
         explored,
       };
     };
@@ -214,7 +214,7 @@ class InterleavingSearch {
       const frame = path.at(-1)!;
       const option = frame.options.pop();
       if (option === undefined) {
-        for (const index of path.pop()!.did) this.#undo(index);
+        for (const index of path.pop()!.appliedOperations) this.#undo(index);
         continue;
       }
       explored++;
@@ -227,7 +227,7 @@ class InterleavingSearch {
       this.#apply(option.operation);
       const next = this.#buildFrame(states, [option.operation]);
       const key = this.#keyOf(states);
-      if (this.#visitedKeys.has(key)) for (const index of next.did) this.#undo(index);
+      if (this.#visitedKeys.has(key)) for (const index of next.appliedOperations) this.#undo(index);
       else {
         this.#visitedKeys.add(key);
         path.push(next);
@@ -239,7 +239,7 @@ class InterleavingSearch {
   /** The cost of the model calls since the last count. */
   #takeModelCallCost(): number {
     const modelCalls = countModelCalls(this.#sessions);
-    const steps = stepsOfAsking * (modelCalls - this.#countedModelCalls);
+    const steps = stepsPerModelCall * (modelCalls - this.#countedModelCalls);
     this.#countedModelCalls = modelCalls;
     return steps;
   }
@@ -282,7 +282,7 @@ class InterleavingSearch {
         const next = this.#sessions.spaces[part]!.allNext(states[part]!, this.#sessions.kindOf.get(index)!);
         if (this.#isReadOnly(index)) {
           if (!next.includes(states[part]!)) {
-            if (this.#isUnsatisfiableRead(index, part)) return { states, did: allApplied, options: [] };
+            if (this.#isUnsatisfiableRead(index, part)) return { states, appliedOperations: allApplied, options: [] };
             continue;
           }
           this.#apply(index);
@@ -297,7 +297,7 @@ class InterleavingSearch {
     const { history } = this.#sessions;
     return {
       states,
-      did: allApplied,
+      appliedOperations: allApplied,
       options: options.toSorted((a, b) => this.#rank(b.operation, history) - this.#rank(a.operation, history)),
     };
   }

@@ -1,23 +1,23 @@
 /** Checks linearizability: each operation must appear to take effect at one moment between its call and return. */
 import type { Operation } from "../../protocol";
 import { isExplanationRead } from "../counted";
-import { explaining, untilTime } from "./effort";
+import { explanationBudget, untilTime } from "./effort";
 import { searchForward } from "./forward";
 import type { Outcome } from "./forward";
 import { mergeOrders } from "./merge";
 import type { HistoryModel } from "./model";
 import { models } from "./models";
-import { judgedOf, limitsOf, whyUnknown } from "./options";
+import { indicesToCheck, limitsOf, whyUnknown } from "./options";
 import type { HistoryLimits, HistoryOptions } from "./options";
 import { partsOf, remarkOnModel } from "./parts";
-import type { Part } from "./parts";
-import { described } from "./sentences";
+import type { HistoryPartition } from "./parts";
+import { describeWithModel } from "./sentences";
 import type { TimeUnit } from "./sentences";
-import { smallestWrong } from "./shrink";
+import { shrinkViolation } from "./shrink";
 import { guessOrders } from "./small";
 import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
-import { whyTwice, whyWrong } from "./why";
+import { explainRepeatedAppend, whyWrong } from "./why";
 
 const defaultModel = models.keyValue();
 
@@ -44,7 +44,7 @@ export function checkLinearizable(
   const startMs = performance.now();
   const limits = limitsOf(options);
   const { timeLimitMs, configurationsMax, unit } = limits;
-  const checkedIndices = judgedOf(history);
+  const checkedIndices = indicesToCheck(history);
   // A limit on configurations applies only to the full search, so setting it skips the fast path.
   const fastPathResult =
     options.configurationsMax === undefined ? guessOrders(history, checkedIndices, model) : undefined;
@@ -59,7 +59,7 @@ export function checkLinearizable(
     ...outcome,
     remark: remarkOnModel(parts),
     history,
-    describe: (index) => described(model, history[index]!),
+    describe: (index) => describeWithModel(model, history[index]!),
     operations: checkedIndices.length,
     explored: fastPathResult?.explored ?? search.explored,
     ms: performance.now() - startMs,
@@ -69,9 +69,9 @@ export function checkLinearizable(
 /** The result of searching each part of a history. Parts, such as the keys of a store, are independent. */
 export interface PartsSearch {
   /** The linearization of each part for which one was found. */
-  readonly orders: ReadonlyMap<Part, readonly number[]>;
+  readonly orders: ReadonlyMap<HistoryPartition, readonly number[]>;
   /** A part without a linearization, the index of the event at which its search failed, and the beam width used. */
-  readonly stuck: { readonly part: Part; readonly stuckAt: number; readonly width: number } | undefined;
+  readonly stuck: { readonly part: HistoryPartition; readonly stuckAt: number; readonly width: number } | undefined;
   readonly outOfTime: boolean;
   readonly explored: number;
 }
@@ -84,8 +84,8 @@ function beamWidths(configurationsMax: number): readonly number[] {
 }
 
 /** Searches every part for a linearization, then retries the undecided parts with increasing beam widths. */
-export function searchParts(parts: readonly Part[], configurationsMax: number, deadlineMs: number): PartsSearch {
-  const orders = new Map<Part, readonly number[]>();
+export function searchParts(parts: readonly HistoryPartition[], configurationsMax: number, deadlineMs: number): PartsSearch {
+  const orders = new Map<HistoryPartition, readonly number[]>();
   let explored = 0;
   let outOfTime = false;
   for (const width of beamWidths(configurationsMax)) {
@@ -108,7 +108,7 @@ type VerdictFields = Pick<LinearizabilityVerdict, "verdict" | "why" | "lineariza
 type Orders = readonly (readonly number[])[];
 
 /** Each part's order, or undefined if any part has none. */
-function ordersOf(parts: readonly Part[], { orders }: PartsSearch): Orders | undefined {
+function ordersOf(parts: readonly HistoryPartition[], { orders }: PartsSearch): Orders | undefined {
   return orders.size === parts.length ? parts.map((part) => part.restore(orders.get(part)!)) : undefined;
 }
 
@@ -128,7 +128,7 @@ interface FailedSearch {
   readonly model: HistoryModel;
   readonly unit: TimeUnit;
   readonly timeLimitMs: number;
-  readonly part: Part;
+  readonly part: HistoryPartition;
   readonly stuckAt: number;
   readonly width: number;
 }
@@ -141,10 +141,10 @@ const maxShrinkSteps = 12_000_000;
 
 function reportViolation(failure: FailedSearch): VerdictFields {
   const { part, stuckAt, width, timeLimitMs } = failure;
-  const effort = explaining(isExplanationRead() ? timeLimitMs : 0, maxShrinkSteps);
+  const effort = explanationBudget(isExplanationRead() ? timeLimitMs : 0, maxShrinkSteps);
   const limits = { width: Math.max(width, minShrinkWidth), effort };
-  const shrunkViolation = smallestWrong(part.problem, stuckAt, limits);
-  const repeatedAppend = whyTwice({ ...failure, wrong: shrunkViolation });
+  const shrunkViolation = shrinkViolation(part.problem, stuckAt, limits);
+  const repeatedAppend = explainRepeatedAppend({ ...failure, wrong: shrunkViolation });
   if (repeatedAppend)
     return { verdict: "violation", why: repeatedAppend.why, wrong: repeatedAppend.operations, origins: [] };
   const why = whyWrong({ ...failure, wrong: shrunkViolation }, limits.width);

@@ -6,7 +6,7 @@ import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
 import { queue } from "./queue";
 import { compareAndSetKinds, registerKinds, registerLike } from "./register";
-import { shown } from "./sentences";
+import { formatReportValue } from "./sentences";
 import type { DeterministicModel, NondeterministicModel } from "./model";
 
 /** The options of the register and key-value models. */
@@ -53,8 +53,8 @@ function counter(options: { readonly initial?: number } = {}): NondeterministicM
     },
     describe(operation, result) {
       const { kind, by } = operation as Fields;
-      const resultText = result === undefined || result === null ? "" : ` to ${shown(result)}`;
-      return kind === "increment" ? `added ${shown(by ?? 1)}${resultText}` : `read ${shown(result)}`;
+      const resultText = result === undefined || result === null ? "" : ` to ${formatReportValue(result)}`;
+      return kind === "increment" ? `added ${formatReportValue(by ?? 1)}${resultText}` : `read ${formatReportValue(result)}`;
     },
     readOnly: changesNothing,
   };
@@ -98,15 +98,15 @@ function describeSet(operation: Data, result: Data | undefined): string {
   const { kind, value } = operation as Fields;
   switch (kind) {
     case "members":
-      return `found ${shown(result)} in the set`;
+      return `found ${formatReportValue(result)} in the set`;
     case "contains":
       return result === undefined
-        ? `looked for ${shown(value)}`
-        : `${result === true ? "found" : "did not find"} ${shown(value)}`;
+        ? `looked for ${formatReportValue(value)}`
+        : `${result === true ? "found" : "did not find"} ${formatReportValue(value)}`;
     default:
       if (result === false)
-        return kind === "add" ? `found ${shown(value)} already in the set` : `found no ${shown(value)} to remove`;
-      return `${kind === "add" ? "added" : "removed"} ${shown(value)}`;
+        return kind === "add" ? `found ${formatReportValue(value)} already in the set` : `found no ${formatReportValue(value)} to remove`;
+      return `${kind === "add" ? "added" : "removed"} ${formatReportValue(value)}`;
   }
 }
 
@@ -170,8 +170,8 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
     readOnly: (operation, result) => (operation as Fields).kind === "get" || result === false,
     describe(operation, result) {
       const { kind, key, from, to, amount } = operation as Fields;
-      if (kind === "get") return `read ${shown(result)} in ${String(key)}'s account`;
-      const transfer = `${shown(amount)} from ${String(from)} to ${String(to)}`;
+      if (kind === "get") return `read ${formatReportValue(result)} in ${String(key)}'s account`;
+      const transfer = `${formatReportValue(amount)} from ${String(from)} to ${String(to)}`;
       return result === false ? `could not move ${transfer}` : `moved ${transfer}`;
     },
   };

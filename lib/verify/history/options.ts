@@ -52,7 +52,7 @@ export function limitsOf(options: HistoryOptions, extraNames: readonly string[] 
 }
 
 /** Validates a history, and returns the indices of the operations to check: all that the system did not refuse. */
-export function judgedOf(history: readonly Operation[]): readonly number[] {
+export function indicesToCheck(history: readonly Operation[]): readonly number[] {
   assertHistory(history);
   return history.map((_, index) => index).filter((index) => !wasRefused(history[index]!));
 }

@@ -8,7 +8,7 @@ import type { AnyModel, PreparedModel } from "./model";
 import { StateSpace } from "./states";
 
 /** A partition of a history, which is checked independently of the others. */
-export interface Part {
+export interface HistoryPartition {
   /** Its operations, as indices into the history. */
   readonly indices: readonly number[];
   readonly problem: Problem;
@@ -17,7 +17,7 @@ export interface Part {
 }
 
 /** Splits the operations by the model's `partition`. If any operation touches all partitions, there is one part. */
-export function partsOf(history: readonly Operation[], indices: readonly number[], model: AnyModel): readonly Part[] {
+export function partsOf(history: readonly Operation[], indices: readonly number[], model: AnyModel): readonly HistoryPartition[] {
   return groupsByPart(history, indices, model).map((group) => buildPart(history, group, model));
 }
 
@@ -36,8 +36,8 @@ export function groupsByPart(
   return byKey.has(null) ? [indices] : [...byKey.values()];
 }
 
-function buildPart(history: readonly Operation[], groupIndices: readonly number[], model: AnyModel): Part {
-  const indices = withoutUnseen(history, groupIndices, model);
+function buildPart(history: readonly Operation[], groupIndices: readonly number[], model: AnyModel): HistoryPartition {
+  const indices = withoutUnreadWrites(history, groupIndices, model);
   const prepared = model.prepare?.(indices.map((index) => history[index]!));
   const { space, kinds } = spaceOf(history, indices, model, prepared);
   const problem = { space, starts: [space.initial], kinds, ...eventsOf(history, indices) };
@@ -46,7 +46,7 @@ function buildPart(history: readonly Operation[], groupIndices: readonly number[
 }
 
 /** A warning about the model, if checking the parts produced one. */
-export function remarkOnModel(parts: readonly Part[]): string | undefined {
+export function remarkOnModel(parts: readonly HistoryPartition[]): string | undefined {
   return parts.map(({ problem }) => problem.space.remark).find((remark) => remark !== undefined);
 }
 
@@ -67,7 +67,7 @@ export function spaceOf(
 }
 
 /** Removes the unreturned operations that only write a value that no operation read. */
-export function withoutUnseen(
+export function withoutUnreadWrites(
   history: readonly Operation[],
   indices: readonly number[],
   model: AnyModel,

@@ -8,7 +8,7 @@ import type { Masks } from "./configurations";
 import type { StateSpace } from "./states";
 
 /** A group of interchangeable operations that never return. */
-export interface Alike {
+export interface UnreturnedGroup {
   readonly kind: number;
   readonly operations: number[];
   /** The slot of an operation that must take effect before the group's operations can, or -1. */
@@ -23,7 +23,7 @@ export class PendingOperations implements Masks {
   readonly kind: number[] = [];
   readonly waitsFor: number[] = [];
   /** The groups of operations that never return. */
-  readonly alike: Alike[] = [];
+  readonly alike: UnreturnedGroup[] = [];
   /** A bit set of the slots with read-only operations. */
   readonly quiet: Int32Array;
   /** A bit set of the slots with blind writes, which overwrite any state. */

@@ -4,24 +4,24 @@
  */
 import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
-import { explaining } from "./effort";
+import { explanationBudget } from "./effort";
 import type { Effort } from "./effort";
 import { wasRefused } from "./events";
 import { searchForward } from "./forward";
 import type { AnyModel } from "./model";
 import { groupsByPart, partsOf } from "./parts";
-import type { Part } from "./parts";
+import type { HistoryPartition } from "./parts";
 import { isRegister } from "./register";
-import { Window, placesOf } from "./window";
+import { Window, eventIndicesOf } from "./window";
 import type { TimeUnit } from "./sentences";
 import type { Wrong } from "./shrink";
 
 /** The inputs for explaining a violation. */
-export interface Case {
+export interface ViolationContext {
   readonly history: readonly Operation[];
   readonly model: AnyModel;
   /** The partition of the history that has the violation. */
-  readonly part: Part;
+  readonly part: HistoryPartition;
   /** The shrunk violation. */
   readonly wrong: Wrong;
   readonly unit: TimeUnit;
@@ -35,34 +35,34 @@ const maxEvents = 2_000;
 const maxSearchSteps = 2_000_000;
 
 /** The limit on the alternatives (results or states) that a message lists. */
-export const insteadNamed = 3;
+export const maxListedAlternatives = 3;
 
 /** The maximum number of unread values to try. If there are more, no alternatives are reported. */
 const maxUnreadValues = 8;
 
 /** A clause that lists the possible results, or an empty string. */
-export function instead(context: Case, width: number): string {
+export function describePossibleResults(context: ViolationContext, width: number): string {
   const { part, wrong, timeLimitMs } = context;
   const { problem } = part;
   const { space, kinds } = problem;
   const last = wrong.conflict.at(-1)!;
   const { operation, client } = space.kinds[kinds[last]!]!;
-  const eventIndices = placesOf(problem);
+  const eventIndices = eventIndicesOf(problem);
   if (eventIndices.returned[last]! > maxEvents) return "";
   const prefixWindow = new Window(problem, eventIndices, 0, eventIndices.returned[last]!, problem.starts);
   const strict = new Set(prefixWindow.within);
-  const effort = explaining(timeLimitMs / 4, maxSearchSteps);
+  const effort = explanationBudget(timeLimitMs / 4, maxSearchSteps);
   const candidates = candidateResultsOf(part, last);
   const possibleResults: Data[] = [];
   for (const candidate of candidates.values()) {
-    if (possibleResults.length > insteadNamed) return "";
+    if (possibleResults.length > maxListedAlternatives) return "";
     const kindOverrides = new Map([[last, space.kindId(operation, candidate, client)]]);
     const { found } = prefixWindow.search(strict, width, effort, kindOverrides);
     if (found === "gave up") return "";
     if (found === "an order") possibleResults.push(candidate);
   }
   const unreadResults = findUnreadResults(context, candidates, width, effort);
-  if (unreadResults === undefined || possibleResults.length + unreadResults.length > insteadNamed + 1) return "";
+  if (unreadResults === undefined || possibleResults.length + unreadResults.length > maxListedAlternatives + 1) return "";
   const resultTexts = [...possibleResults, ...unreadResults].map((candidate) =>
     candidate === null ? "nothing" : typeof candidate === "string" ? candidate : canonical(candidate),
   );
@@ -70,7 +70,7 @@ export function instead(context: Case, width: number): string {
 }
 
 /** The results that the operation would return in the states that the search reached, by their canonical text. */
-function candidateResultsOf({ problem: { space, kinds } }: Part, operation: number): ReadonlyMap<string, Data> {
+function candidateResultsOf({ problem: { space, kinds } }: HistoryPartition, operation: number): ReadonlyMap<string, Data> {
   const candidates = new Map<string, Data>();
   for (const state of space.states.keys()) {
     if (state >= maxStatesTried) break;
@@ -86,7 +86,7 @@ const maxStatesTried = 64;
  * offending operation's result, in the history up to its return. Undefined if a limit prevents a decision.
  */
 function findUnreadResults(
-  { history, model, part, wrong }: Case,
+  { history, model, part, wrong }: ViolationContext,
   triedResults: ReadonlyMap<string, Data>,
   width: number,
   effort: Effort,

@@ -6,7 +6,7 @@
  * three.
  */
 import { canonical } from "../../model/data";
-import { fewest } from "../fewest";
+import { minimiseFailing } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 
@@ -24,7 +24,7 @@ export function withoutOtherValues(problem: Problem, stuckAt: number, limits: Li
     return found === "no order" && exact;
   };
   const otherGroups = [...new Set(groups)].filter((group) => group >= 0 && group !== groups[last]);
-  return eventsOfGroups(fewest(otherGroups, fails, limits.effort));
+  return eventsOfGroups(minimiseFailing(otherGroups, fails, limits.effort));
 }
 
 /**

@@ -18,7 +18,7 @@ import type { DeterministicModel, ModelBase, NondeterministicModel, PreparedMode
 import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
 import { firstInFirstOut, takenBy } from "./queue-order";
-import { shown } from "./sentences";
+import { formatReportValue } from "./sentences";
 
 const queueKinds = ["enqueue", "dequeue"];
 
@@ -27,9 +27,9 @@ const sharedModelFields: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "desc
   readOnly: changesNothing,
   describe(operation, result) {
     const { kind, value } = operation as Fields;
-    if (kind === "enqueue") return `put ${shown(value)} into the queue`;
+    if (kind === "enqueue") return `put ${formatReportValue(value)} into the queue`;
     if (result === undefined) return "asked for the next item of the queue";
-    return result === null ? "found the queue empty" : `took ${shown(result)} out of the queue`;
+    return result === null ? "found the queue empty" : `took ${formatReportValue(result)} out of the queue`;
   },
   values: {
     leaves(operation) {
@@ -101,7 +101,7 @@ function prepare(operations: readonly Operation[]): PreparedModel {
     answers: (items, { item }) =>
       item === undefined ? (items.length === 0 ? [null] : possibleHeads(items).map(valueOf)) : [],
     describeState: (items) =>
-      items.length === 0 ? "been empty" : `held ${items.map((queuedItem) => shown(valueOf(queuedItem))).join(", ")}`,
+      items.length === 0 ? "been empty" : `held ${items.map((queuedItem) => formatReportValue(valueOf(queuedItem))).join(", ")}`,
   };
   const restore = (order: readonly number[]): readonly number[] => {
     const itemByDequeue = takenBy(order, (items, operation) =>

@@ -9,7 +9,7 @@ import type { Data, Operation } from "../../protocol";
 import type { DeterministicModel, HistoryModel, NondeterministicModel, PreparedModel, ValueFlow } from "./model";
 import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
-import { shown } from "./sentences";
+import { formatReportValue } from "./sentences";
 
 export const registerKinds = ["read", "get", "write", "put", "delete"];
 export const compareAndSetKinds = [...registerKinds, "append", "compareAndSet"];
@@ -36,20 +36,20 @@ function applyToRegister(name: string, kinds: readonly string[], state: Data, op
 export function describeAccess(operation: Data, result: Data | undefined): string {
   const { kind, key, value, expected } = operation as Fields;
   const preposition = kind === "read" || kind === "get" ? "from" : kind === "compareAndSet" ? "in" : "to";
-  const keyText = key === undefined ? "" : ` ${preposition} ${shown(key)}`;
+  const keyText = key === undefined ? "" : ` ${preposition} ${formatReportValue(key)}`;
   switch (kind) {
     case "read":
     case "get":
-      return result === undefined ? `started to read${keyText}` : `read ${shown(result)}${keyText}`;
+      return result === undefined ? `started to read${keyText}` : `read ${formatReportValue(result)}${keyText}`;
     case "write":
     case "put":
-      return `wrote ${shown(value)}${keyText}`;
+      return `wrote ${formatReportValue(value)}${keyText}`;
     case "delete":
-      return `deleted ${key === undefined ? "the value" : shown(key)}`;
+      return `deleted ${key === undefined ? "the value" : formatReportValue(key)}`;
     case "append":
-      return `appended ${shown(value)}${keyText}`;
+      return `appended ${formatReportValue(value)}${keyText}`;
     default:
-      return `${result === false ? "could not replace" : "replaced"} ${shown(expected)} by ${shown(value)}${keyText}`;
+      return `${result === false ? "could not replace" : "replaced"} ${formatReportValue(expected)} by ${formatReportValue(value)}${keyText}`;
   }
 }
 
@@ -146,7 +146,7 @@ function prepare(
       const { result } = applyToRegister(name, kinds, value, operation);
       return result === undefined ? [] : [result];
     },
-    describeState: ({ value }) => (value === undefined ? "held a value that no client read" : `held ${shown(value)}`),
+    describeState: ({ value }) => (value === undefined ? "held a value that no client read" : `held ${formatReportValue(value)}`),
     readOnly: changesNothing,
     overwrites,
     values: registerValues,

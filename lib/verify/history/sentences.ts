@@ -4,7 +4,7 @@ import type { Data, Operation } from "../../protocol";
 import type { AnyModel } from "./model";
 
 /** Formats a value for a report: "nothing" for null or undefined, and a simple string without quotes. */
-export function shown(value: Data | undefined): string {
+export function formatReportValue(value: Data | undefined): string {
   if (value === undefined || value === null) return "nothing";
   return typeof value === "string" && /^[\w.-]+$/.test(value) ? value : canonical(value);
 }
@@ -31,9 +31,9 @@ export function rounded(time: number): number {
 }
 
 /** Describes an operation, as the words that follow its client's name. */
-export function described(model: AnyModel, { operation, result }: Operation): string {
+export function describeWithModel(model: AnyModel, { operation, result }: Operation): string {
   if (model.describe) return model.describe(operation, result);
-  const resultText = result === undefined || result === null ? "" : ` and got ${shown(result)}`;
+  const resultText = result === undefined || result === null ? "" : ` and got ${formatReportValue(result)}`;
   return `called ${formatCall(operation)}${resultText}`;
 }
 

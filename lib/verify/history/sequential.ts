@@ -2,21 +2,21 @@
 import type { Operation } from "../../protocol";
 import { accessesOf, isAccess } from "./accesses";
 import { smallestConflict, someSourcesFit } from "./causal-search";
-import { explaining, untilTime } from "./effort";
-import { fewest } from "../fewest";
+import { explanationBudget, untilTime } from "./effort";
+import { minimiseFailing } from "../fewest";
 import { searchInterleaving, sessionsOf } from "./interleave";
 import type { InterleaveLimits, Sessions } from "./interleave";
 import { searchParts } from "./linearizable";
 import { mergeOrders } from "./merge";
 import type { AnyModel, HistoryModel } from "./model";
 import { models } from "./models";
-import { judgedOf, limitsOf, whyUnknown } from "./options";
+import { indicesToCheck, limitsOf, whyUnknown } from "./options";
 import type { HistoryLimits, HistoryOptions } from "./options";
 import { partsOf, remarkOnModel } from "./parts";
-import type { Part } from "./parts";
+import type { HistoryPartition } from "./parts";
 import { groupsOf } from "./project";
 import { isRegister } from "./register";
-import { clientByClient, described } from "./sentences";
+import { clientByClient, describeWithModel } from "./sentences";
 import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
 
@@ -39,7 +39,7 @@ export function checkSequential(
 ): SequentialVerdict {
   const startMs = performance.now();
   const limits = limitsOf(options);
-  const checkedIndices = judgedOf(history);
+  const checkedIndices = indicesToCheck(history);
   const parts = partsOf(history, checkedIndices, model);
   const deadlineMs = startMs + limits.timeLimitMs;
   const { explored, ...outcome } = decideConsistency(history, checkedIndices, parts, model, limits, deadlineMs);
@@ -51,7 +51,7 @@ export function checkSequential(
     ...(outcome.wrong ? { wrong: outcome.wrong, origins: outcome.origins ?? [] } : {}),
     remark: remarkOnModel(parts),
     history,
-    describe: (index) => described(model, history[index]!),
+    describe: (index) => describeWithModel(model, history[index]!),
     operations: checkedIndices.length,
     explored,
     ms: performance.now() - startMs,
@@ -71,7 +71,7 @@ const quickWidth = 512;
 function decideConsistency(
   history: readonly Operation[],
   checkedIndices: readonly number[],
-  parts: readonly Part[],
+  parts: readonly HistoryPartition[],
   model: AnyModel,
   { configurationsMax, timeLimitMs }: HistoryLimits,
   deadlineMs: number,
@@ -91,10 +91,10 @@ function decideConsistency(
   if (causalViolation) {
     const isPending = (index: number): boolean => history[index]!.returned === undefined;
     const pendingIndices = sessions.indices.filter(isPending);
-    const effort = explaining(timeLimitMs, maxShrinkSteps);
+    const effort = explanationBudget(timeLimitMs, maxShrinkSteps);
     const limits = { configurationsMax: minShrinkConfigurations, effort };
     const returnedIndices = causalViolation.conflict.filter((index) => !isPending(index));
-    const conflict = fewest(
+    const conflict = minimiseFailing(
       returnedIndices,
       (strict) => hasNoOrder(sessions, [...strict, ...pendingIndices], sessions.indices, limits),
       effort,
@@ -127,7 +127,7 @@ function findCausalConflict(
   if (!isRegister(model) || !checkedIndices.every((index) => isAccess(history[index]!))) return undefined;
   const accesses = accessesOf(model.name ?? "register", history, checkedIndices);
   const search = { variant: "memory", initial: model.initial, triesMax: maxCausalTries } as const;
-  if (someSourcesFit(accesses, { ...search, effort: explaining(timeLimitMs, maxCausalSteps) }).fits !== false)
+  if (someSourcesFit(accesses, { ...search, effort: explanationBudget(timeLimitMs, maxCausalSteps) }).fits !== false)
     return undefined;
   const { conflict, origins } = smallestConflict(accesses, search, timeLimitMs);
   return { conflict: conflict.map(({ index }) => index), origins: origins.map(({ index }) => index) };
@@ -219,7 +219,7 @@ function shrinkViolation(
   timeLimitMs: number,
 ): readonly number[] {
   const { history } = sessions;
-  const effort = explaining(timeLimitMs, maxShrinkSteps);
+  const effort = explanationBudget(timeLimitMs, maxShrinkSteps);
   const limits = { configurationsMax: Math.max(minShrinkConfigurations, 2 * explored), effort };
   const groups = valueGroups(sessions, indices);
   const operationsOfGroups = (subset: readonly string[]): readonly number[] => {
@@ -228,7 +228,7 @@ function shrinkViolation(
   };
   const groupKeys = [...new Set(groups.values())];
   const includedIndices = operationsOfGroups(
-    fewest(
+    minimiseFailing(
       groupKeys,
       (subset) => hasNoOrder(sessions, operationsOfGroups(subset), operationsOfGroups(subset), limits),
       effort,
@@ -236,7 +236,7 @@ function shrinkViolation(
   );
   const returnedIndices = includedIndices.filter((index) => history[index]!.returned !== undefined);
   const pendingIndices = includedIndices.filter((index) => history[index]!.returned === undefined);
-  return fewest(
+  return minimiseFailing(
     returnedIndices,
     (strict) => hasNoOrder(sessions, [...strict, ...pendingIndices], includedIndices, limits),
     effort,
@@ -277,7 +277,7 @@ function explainViolation(history: readonly Operation[], model: AnyModel, wrong:
     return `no single order explains the results of these ${wrong.length} operations`;
   const description = clientByClient(
     wrong.map((index) => history[index]!),
-    (operation) => described(model, operation),
+    (operation) => describeWithModel(model, operation),
   );
   return `no single order explains what the clients did: ${description}`;
 }

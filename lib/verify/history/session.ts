@@ -1,8 +1,8 @@
 /** Session guarantees: what a client may expect of a replicated store, whichever replicas it happens to talk to. */
 import type { Data, Operation } from "../../protocol";
-import { accessesOf, describedAccess, inSession, isEarlier, sourcesOf } from "./accesses";
+import { accessesOf, describedAccess, precedesInSession, isEarlier, sourcesOf } from "./accesses";
 import type { Access, Source } from "./accesses";
-import { judgedOf, limitsOf } from "./options";
+import { indicesToCheck, limitsOf } from "./options";
 import type { HistoryOptions } from "./options";
 import { atTime } from "./sentences";
 import type { TimeUnit } from "./sentences";
@@ -59,7 +59,7 @@ export function checkSession(
   if (!sessionGuarantees.includes(guarantee)) {
     throw new RangeError(`guarantee is ${String(guarantee)}; it must be one of ${sessionGuarantees.join(", ")}`);
   }
-  const accesses = accessesOf("checkSession", history, judgedOf(history));
+  const accesses = accessesOf("checkSession", history, indicesToCheck(history));
   const accessIndex = new AccessIndex(accesses, options.initial ?? null);
   const reads = accesses.filter(({ isWrite }) => !isWrite).toSorted((a, b) => returnTimeOf(a) - returnTimeOf(b));
   let violation: SessionViolation | undefined;
@@ -95,7 +95,7 @@ interface SessionViolation {
   /** The write that the read should have seen, unless it saw a newer one. */
   readonly expected: Access;
   /** The same client's earlier write or read, because of which the read had to see `expected`. */
-  readonly own: Access;
+  readonly earlierAccess: Access;
   /** The write that this earlier read saw, and an access that the writer had made before that write. */
   readonly other?: { readonly write: Access; readonly before: Access };
 }
@@ -122,15 +122,15 @@ class AccessIndex {
   }
 
   /** The same client's earlier accesses, the latest first. */
-  before(access: Access): readonly Access[] {
+  earlierInSession(access: Access): readonly Access[] {
     const session = this.#sessions.get(access.operation.client)!;
     return session
-      .filter((other) => inSession(other, access))
+      .filter((other) => precedesInSession(other, access))
       .toSorted((a, b) => b.operation.invoked - a.operation.invoked);
   }
 
   /** The first of `writes`, if the read saw a value older than all of them. */
-  missedBy(read: Access, writes: readonly Source[]): Access | undefined {
+  findMissedWrite(read: Access, writes: readonly Source[]): Access | undefined {
     const [first] = writes;
     if (first === undefined || first === "initial") return undefined;
     return writes.every((write) => write !== "initial" && this.isOlder(read, write)) ? first : undefined;
@@ -160,16 +160,16 @@ function findViolation(
 
 function checkReadYourWrites(accessIndex: AccessIndex, read: Access): SessionViolation | undefined {
   const earlierAccess = accessIndex
-    .before(read)
+    .earlierInSession(read)
     .find((candidate) => candidate.isWrite && candidate.key === read.key && accessIndex.isOlder(read, candidate));
-  return earlierAccess && { read, source: accessIndex.sources(read)[0]!, expected: earlierAccess, own: earlierAccess };
+  return earlierAccess && { read, source: accessIndex.sources(read)[0]!, expected: earlierAccess, earlierAccess };
 }
 
 function checkMonotonicReads(accessIndex: AccessIndex, read: Access): SessionViolation | undefined {
-  for (const earlierAccess of accessIndex.before(read)) {
+  for (const earlierAccess of accessIndex.earlierInSession(read)) {
     if (earlierAccess.isWrite || earlierAccess.key !== read.key) continue;
-    const expected = accessIndex.missedBy(read, accessIndex.sources(earlierAccess));
-    if (expected) return { read, source: accessIndex.sources(read)[0]!, expected, own: earlierAccess };
+    const expected = accessIndex.findMissedWrite(read, accessIndex.sources(earlierAccess));
+    if (expected) return { read, source: accessIndex.sources(read)[0]!, expected, earlierAccess };
   }
   return undefined;
 }
@@ -183,7 +183,7 @@ function checkWriterDependencies(
   guarantee: SessionGuarantee,
   read: Access,
 ): SessionViolation | undefined {
-  for (const earlierAccess of accessIndex.before(read)) {
+  for (const earlierAccess of accessIndex.earlierInSession(read)) {
     if (earlierAccess.isWrite) continue;
     const writes = accessIndex.sources(earlierAccess);
     const missedDependencies = writes.map((write) =>
@@ -192,7 +192,7 @@ function checkWriterDependencies(
     const [first] = missedDependencies;
     if (first === undefined || missedDependencies.includes(undefined)) continue;
     const other = { write: writes[0] as Access, before: first.before };
-    return { read, source: accessIndex.sources(read)[0]!, expected: first.expected, own: earlierAccess, other };
+    return { read, source: accessIndex.sources(read)[0]!, expected: first.expected, earlierAccess, other };
   }
   return undefined;
 }
@@ -211,16 +211,16 @@ function findMissedDependency(
   write: Access,
   read: Access,
 ): MissedDependency | undefined {
-  for (const before of accessIndex.before(write)) {
+  for (const before of accessIndex.earlierInSession(write)) {
     if (before.key !== read.key || before.isWrite !== (guarantee === "monotonic writes")) continue;
-    const expected = accessIndex.missedBy(read, before.isWrite ? [before] : accessIndex.sources(before));
+    const expected = accessIndex.findMissedWrite(read, before.isWrite ? [before] : accessIndex.sources(before));
     if (expected) return { expected, before };
   }
   return undefined;
 }
 
 function explainViolation(
-  { read, source, expected, own: earlierAccess, other }: SessionViolation,
+  { read, source, expected, earlierAccess, other }: SessionViolation,
   unit: TimeUnit,
 ): Pick<SessionVerdict, "why" | "wrong" | "origins"> {
   const describe = (access: Access): string => describedAccess(access.operation);

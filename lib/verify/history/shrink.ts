@@ -6,15 +6,15 @@
  * the shortest failing window (a range of events that ends at the violation) is found. Then every operation in it that
  * the failure does not need is relaxed.
  */
-import { share } from "./effort";
+import { subBudget } from "./effort";
 import type { Effort } from "./effort";
-import { fewest } from "../fewest";
+import { minimiseFailing } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 import { withoutOtherValues } from "./project";
 import { impossible } from "./states";
-import { Window, alone, placesOf } from "./window";
-import type { Places } from "./window";
+import { Window, subproblemOf, eventIndicesOf } from "./window";
+import type { EventIndices } from "./window";
 
 /** A violation, as operation numbers of the problem. */
 export interface Wrong {
@@ -44,8 +44,8 @@ const maxAttemptSteps = 1_200_000;
  * Shrinks the violation that a failed search found.
  * @param stuckAt the event index of the return that no order explains
  */
-export function smallestWrong(problem: Problem, stuckAt: number, limits: Limits): Wrong {
-  const eventIndices = placesOf(problem);
+export function shrinkViolation(problem: Problem, stuckAt: number, limits: Limits): Wrong {
+  const eventIndices = eventIndicesOf(problem);
   const context = { problem, places: eventIndices, stuckAt, end: windowEndOf(problem, eventIndices, stuckAt), limits };
   const windowStarts = windowLengths(stuckAt).map((length) => stuckAt + 1 - length);
   const possibleStates = recordPossibleStates(problem, windowStarts, limits);
@@ -56,14 +56,14 @@ export function smallestWrong(problem: Problem, stuckAt: number, limits: Limits)
   const last = problem.codes[stuckAt]! >>> 1;
   const sortKeyOf = (operation: number): number => (operation === last ? Infinity : eventIndices.returned[operation]!);
   const conflict = [...smallestConflict.strict].toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
-  const { window, given: priorStates } = smallestConflict;
+  const { window, priorStates } = smallestConflict;
   const origins = priorStates ? [] : originsOf(context, conflict);
   return { conflict, origins, window, ...(priorStates ? { given: priorStates } : {}) };
 }
 
 interface ShrinkContext {
   readonly problem: Problem;
-  readonly places: Places;
+  readonly eventIndices: EventIndices;
   readonly stuckAt: number;
   /** The index of the last event of every window. */
   readonly end: number;
@@ -71,7 +71,7 @@ interface ShrinkContext {
 }
 
 /** Windows end at `stuckAt`, or at the last return that an operation called by then has to wait for. */
-function windowEndOf({ codes, after }: Problem, { returned }: Places, stuckAt: number): number {
+function windowEndOf({ codes, after }: Problem, { returned }: EventIndices, stuckAt: number): number {
   let end = stuckAt;
   for (let eventIndex = 0; eventIndex <= stuckAt; eventIndex++) {
     const predecessor = after[codes[eventIndex]! >>> 1]!;
@@ -83,7 +83,7 @@ function windowEndOf({ codes, after }: Problem, { returned }: Places, stuckAt: n
 interface Conflict {
   readonly strict: ReadonlySet<number>;
   readonly window: Window;
-  readonly given?: readonly number[];
+  readonly priorStates?: readonly number[];
 }
 
 /** The window lengths to try: 2, 4, 8 and so on, while a window that ends at `stuckAt` excludes the first event. */
@@ -98,11 +98,11 @@ function windowLengths(stuckAt: number): readonly number[] {
  * not show why the object was not in that state.
  */
 function findSelfContainedConflict(
-  { problem, places: eventIndices, stuckAt, end, limits: totalLimits }: ShrinkContext,
+  { problem, eventIndices, stuckAt, end, limits: totalLimits }: ShrinkContext,
   windowStarts: readonly number[],
   possibleStates: StatesAt,
 ): Conflict | undefined {
-  const limits = { ...totalLimits, effort: share(0.5, totalLimits.effort) };
+  const limits = { ...totalLimits, effort: subBudget(0.5, totalLimits.effort) };
   const extraStates = extraInitialStates(problem, stuckAt);
   if (extraStates === undefined) return undefined;
   const last = problem.kinds[problem.codes[stuckAt]! >>> 1]!;
@@ -120,17 +120,17 @@ function findSelfContainedConflict(
 
 /** A conflict in the whole prefix of the history, if removing values and relaxing operations make it small enough. */
 function findPrefixConflict({ problem, stuckAt, end, limits }: ShrinkContext): Conflict | undefined {
-  const prefixLimits = { ...limits, effort: share(0.5, limits.effort, maxPrefixSteps) };
+  const prefixLimits = { ...limits, effort: subBudget(0.5, limits.effort, maxPrefixSteps) };
   const prefix = { ...problem, codes: problem.codes.subarray(0, end + 1) };
   const last = problem.codes[stuckAt]! >>> 1;
-  const prefixWindow = new Window(prefix, placesOf(prefix), 0, end, problem.starts);
-  if (prefixWindow.fails(new Set([last]), limits.width, share(0.5, prefixLimits.effort)))
+  const prefixWindow = new Window(prefix, eventIndicesOf(prefix), 0, end, problem.starts);
+  if (prefixWindow.fails(new Set([last]), limits.width, subBudget(0.5, prefixLimits.effort)))
     return { strict: new Set([last]), window: prefixWindow };
   const codes = withoutOtherValues(prefix, stuckAt, prefixLimits);
   if (codes.length > maxPrefixEvents) return undefined;
   const window = new Window(
     { ...problem, codes },
-    placesOf({ ...problem, codes }),
+    eventIndicesOf({ ...problem, codes }),
     0,
     codes.length - 1,
     problem.starts,
@@ -152,7 +152,7 @@ const maxConflictSize = 12;
 
 /** The shortest window that fails from the states that were actually possible before it. */
 function findConflictFromPriorStates(
-  { problem, places: eventIndices, end, limits }: ShrinkContext,
+  { problem, eventIndices, end, limits }: ShrinkContext,
   windowStarts: readonly number[],
   possibleStates: StatesAt,
 ): Conflict {
@@ -162,7 +162,7 @@ function findConflictFromPriorStates(
     const window = new Window(problem, eventIndices, from, end, priorStates);
     const strict = new Set(window.within);
     if (!window.fails(strict, limits.width, attemptBudget(limits))) continue;
-    return { strict: relaxOperations(window, strict, limits), window, given: priorStates };
+    return { strict: relaxOperations(window, strict, limits), window, priorStates };
   }
   const window = new Window(problem, eventIndices, 0, end, problem.starts);
   return { strict: relaxOperations(window, new Set(window.within), limits), window };
@@ -207,14 +207,14 @@ function extraInitialStates({ space, kinds, codes }: Problem, stuckAt: number): 
 }
 
 function attemptBudget({ effort }: Limits): Effort {
-  return share(0.1, effort, maxAttemptSteps);
+  return subBudget(0.1, effort, maxAttemptSteps);
 }
 
 /** Relaxes as many operations as possible. */
 function relaxOperations(window: Window, operations: ReadonlySet<number>, limits: Limits): ReadonlySet<number> {
   const fails = (strict: readonly number[]): boolean =>
     window.fails(new Set(strict), limits.width, attemptBudget(limits));
-  return new Set(fewest([...operations], fails, limits.effort));
+  return new Set(minimiseFailing([...operations], fails, limits.effort));
 }
 
 /**
@@ -222,11 +222,11 @@ function relaxOperations(window: Window, operations: ReadonlySet<number>, limits
  * be linearizable; if not, such an earlier write is missing.
  */
 function originsOf(
-  { problem, places: eventIndices, stuckAt, limits }: ShrinkContext,
+  { problem, eventIndices, stuckAt, limits }: ShrinkContext,
   conflict: readonly number[],
 ): readonly number[] {
   const countExplainedReturns = (operations: readonly number[]): number => {
-    const { found, returned } = searchForward(alone(problem, eventIndices, operations), limits);
+    const { found, returned } = searchForward(subproblemOf(problem, eventIndices, operations), limits);
     return found === "an order" ? Infinity : returned;
   };
   const candidates = earlierChanges(problem, conflict, stuckAt);

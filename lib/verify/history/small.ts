@@ -32,7 +32,7 @@ export function guessOrders(
   let explored = 0;
   for (const indices of groupsByPart(history, checkedIndices, model)) {
     const search = new QuickSearch(history, indices, register);
-    if (!search.goOn(0, 0, register.initial, 0)) return undefined;
+    if (!search.searchFrom(0, 0, register.initial, 0)) return undefined;
     orders.push(search.order);
     explored += search.steps;
   }
@@ -45,68 +45,68 @@ class QuickSearch {
   /** The events in order: `2 * n` is the call of operation `n`, and `2 * n + 1` its return. */
   private readonly codes: Int32Array;
   /** For each operation, its client's previous operation if that returned at exactly the time of the call, or -1. */
-  private readonly after: Int32Array;
+  private readonly predecessors: Int32Array;
   private readonly operations: readonly Operation[];
-  private readonly isQuiet: readonly boolean[];
+  private readonly isReadOnly: readonly boolean[];
   private readonly isDone: boolean[];
   /** Dead ends: hashes of the sets of applied operations, by register value. A collision can only miss an order. */
-  private readonly failed = new Map<Data, Set<number>>();
+  private readonly deadEnds = new Map<Data, Set<number>>();
 
   constructor(
     history: readonly Operation[],
     private readonly indices: readonly number[],
     private readonly register: DeterministicModel,
   ) {
-    ({ codes: this.codes, after: this.after } = eventsOf(history, indices));
+    ({ codes: this.codes, after: this.predecessors } = eventsOf(history, indices));
     this.operations = indices.map((index) => history[index]!);
-    this.isQuiet = this.operations.map(({ operation, result, returned, client }) => {
+    this.isReadOnly = this.operations.map(({ operation, result, returned, client }) => {
       checkPlain(operation, "operation");
       checkPlain(result ?? null, "result");
       // Let the model reject an invalid operation, even one that no order needs.
       if (returned === undefined) register.apply(register.initial, operation, client);
       return changesNothing(operation, result);
     });
-    this.isDone = this.operations.map(({ returned }, position) => returned === undefined && this.isQuiet[position]!);
+    this.isDone = this.operations.map(({ returned }, position) => returned === undefined && this.isReadOnly[position]!);
   }
 
   /**
    * Whether the remaining operations can be linearized from the register's `value`. All operations called before the
    * event index `callCursor`, or returned before `returnCursor`, have been applied; `hash` identifies the applied set.
    */
-  goOn(callCursor: number, returnCursor: number, value: Data, hash: number): boolean {
+  searchFrom(callCursor: number, returnCursor: number, value: Data, hash: number): boolean {
     const { codes, isDone } = this;
     let [firstPendingCall, nextReturn] = [callCursor, returnCursor];
     while (nextReturn < codes.length && ((codes[nextReturn]! & 1) === 0 || isDone[codes[nextReturn]! >>> 1]!))
       nextReturn++;
     if (nextReturn === codes.length) return true;
     while (isDone[codes[firstPendingCall]! >>> 1]!) firstPendingCall++;
-    if (this.failed.size > 0 && this.failed.get(value)?.has(hash) === true) return false;
+    if (this.deadEnds.size > 0 && this.deadEnds.get(value)?.has(hash) === true) return false;
     if (++this.steps > maxStepsPerOperation * isDone.length) return false;
     // A read-only operation that is possible now blocks nothing, so apply it at once.
     for (let eventIndex = firstPendingCall; eventIndex < nextReturn; eventIndex++) {
       const position = codes[eventIndex]! >>> 1;
-      if (this.isQuiet[position]! && this.leaves(position, value) !== undefined)
-        return this.take(position, firstPendingCall, nextReturn, value, hash);
+      if (this.isReadOnly[position]! && this.valueAfter(position, value) !== undefined)
+        return this.tryOperation(position, firstPendingCall, nextReturn, value, hash);
     }
     // The operation that returns next is tried first, and then the others that have been called, the latest first.
     for (let eventIndex = nextReturn; eventIndex >= firstPendingCall; eventIndex--) {
       const position = codes[eventIndex]! >>> 1;
       const nextValue =
-        this.isQuiet[position]! || (eventIndex < nextReturn && codes[eventIndex]! + 1 === codes[nextReturn])
+        this.isReadOnly[position]! || (eventIndex < nextReturn && codes[eventIndex]! + 1 === codes[nextReturn])
           ? undefined
-          : this.leaves(position, value);
-      if (nextValue !== undefined && this.take(position, firstPendingCall, nextReturn, nextValue, hash)) return true;
+          : this.valueAfter(position, value);
+      if (nextValue !== undefined && this.tryOperation(position, firstPendingCall, nextReturn, nextValue, hash)) return true;
     }
-    this.failed.set(value, (this.failed.get(value) ?? new Set<number>()).add(hash));
+    this.deadEnds.set(value, (this.deadEnds.get(value) ?? new Set<number>()).add(hash));
     return false;
   }
 
-  private take(position: number, callCursor: number, returnCursor: number, nextValue: Data, hash: number): boolean {
+  private tryOperation(position: number, callCursor: number, returnCursor: number, nextValue: Data, hash: number): boolean {
     this.isDone[position] = true;
     this.order.push(this.indices[position]!);
     const mixed = Math.imul(position + 1, 0x9e3779b1);
     if (
-      this.goOn(
+      this.searchFrom(
         callCursor,
         returnCursor,
         nextValue,
@@ -120,8 +120,8 @@ class QuickSearch {
   }
 
   /** The register's value if the operation takes effect now; undefined if it cannot. */
-  private leaves(position: number, value: Data): Data | undefined {
-    const predecessor = this.after[position]!;
+  private valueAfter(position: number, value: Data): Data | undefined {
+    const predecessor = this.predecessors[position]!;
     if (this.isDone[position]! || (predecessor >= 0 && !this.isDone[predecessor]!)) return undefined;
     const { operation, result, client } = this.operations[position]!;
     const outcome = this.register.apply(value, operation, client);

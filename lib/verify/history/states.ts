@@ -3,7 +3,7 @@
  * each transition is computed by the model once; after that, it is one look-up in a table.
  */
 import { canonical, frozenCopy, sameData, thawedCopy } from "../../model/data";
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { Data, NodeId } from "../../protocol";
 import type { AnyModel, DeterministicModel } from "./model";
 import { PairTable, missing } from "./pair-table";
@@ -202,7 +202,7 @@ export class StateSpace {
       const nextStates: unknown = this.model.next(this.#copyState(state), operation, result, client);
       if (Array.isArray(nextStates) && !nextStates.includes(undefined)) return nextStates as readonly Data[];
       throw new TypeError(
-        `${this.name}: next returned ${printed(nextStates)} for ${canonical(operation)}; it must return a list of states`,
+        `${this.name}: next returned ${formatForError(nextStates)} for ${canonical(operation)}; it must return a list of states`,
       );
     }
     const outcome = this.#apply(this.model, state, operation, client);
@@ -232,7 +232,7 @@ export class StateSpace {
 
   #invalidOutcomeError(outcome: unknown, operation: Data): TypeError {
     return new TypeError(
-      `${this.name}: apply returned ${printed(outcome)} for ${canonical(operation)}; it must return { state, result }`,
+      `${this.name}: apply returned ${formatForError(outcome)} for ${canonical(operation)}; it must return { state, result }`,
     );
   }
 

@@ -1,6 +1,6 @@
 /** Validates a history, and warns of records that real clients are unlikely to have produced. */
 import { canonical, sameData } from "../../model/data";
-import { printed } from "../../options/errors";
+import { formatForError } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 
@@ -12,14 +12,14 @@ export function assertHistory(history: readonly Operation[]): void {
   for (let index = 0; index < history.length; index++) {
     const { client, operation, invoked, returned } = history[index]!;
     if (typeof client !== "string")
-      throw new TypeError(`history[${index}].client is ${printed(client)}; it must be a name`);
+      throw new TypeError(`history[${index}].client is ${formatForError(client)}; it must be a name`);
     if (operation === undefined) throw new TypeError(`history[${index}].operation is missing; it must be plain data`);
     if (!Number.isFinite(invoked)) {
-      throw new RangeError(`history[${index}].invoked is ${printed(invoked)}; it must be a finite number`);
+      throw new RangeError(`history[${index}].invoked is ${formatForError(invoked)}; it must be a finite number`);
     }
     if (returned === undefined) continue;
     if (!Number.isFinite(returned)) {
-      throw new RangeError(`history[${index}].returned is ${printed(returned)}; it must be a finite number`);
+      throw new RangeError(`history[${index}].returned is ${formatForError(returned)}; it must be a finite number`);
     }
     if (returned < invoked) {
       throw new RangeError(`history[${index}].returned is ${returned}; it must not be before invoked, ${invoked}`);

@@ -2,30 +2,30 @@
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { appliedTwice } from "./applied-twice";
-import { instead, insteadNamed } from "./possible-results";
+import { describePossibleResults, maxListedAlternatives } from "./possible-results";
 import type { AnyModel } from "./model";
 import type { Fields } from "./operations";
 import { isRegister } from "./register";
-import { atTime, described, fromTo, shown } from "./sentences";
-import type { Case } from "./possible-results";
+import { atTime, describeWithModel, fromTo, formatReportValue } from "./sentences";
+import type { ViolationContext } from "./possible-results";
 
 /** Explains a violation. `width` is the beam width of the search for results that would have been valid. */
-export function whyWrong(context: Case, width: number): string {
+export function whyWrong(context: ViolationContext, width: number): string {
   const conflict = context.wrong.conflict.map((operation) => context.history[context.part.indices[operation]!]!);
   const last = conflict.at(-1)!;
-  const description = `${last.client} ${described(context.model, last)}${atTime(last.returned!, context.unit)}`;
+  const description = `${last.client} ${describeWithModel(context.model, last)}${atTime(last.returned!, context.unit)}`;
   if (context.wrong.given)
-    return `${description}, ${explainByPriorStates(context, conflict.slice(0, -1))}${instead(context, width)}`;
+    return `${description}, ${explainByPriorStates(context, conflict.slice(0, -1))}${describePossibleResults(context, width)}`;
   if (conflict.length === 1) return `${description}, ${explainUncausedResult(context, last)}`;
   if (conflict.length === 2) {
     const staleReason = explainStaleRead(context, conflict[0]!, last);
     if (staleReason !== undefined) return `${description}, ${staleReason}`;
   }
-  return `${description}, ${explainConflict(context, conflict.slice(0, -1))}${instead(context, width)}`;
+  return `${description}, ${explainConflict(context, conflict.slice(0, -1))}${describePossibleResults(context, width)}`;
 }
 
 /** Explains a read that shows a repeated append: the sentence, and the history indices of both operations. */
-export function whyTwice(context: Case): { readonly why: string; readonly operations: readonly number[] } | undefined {
+export function explainRepeatedAppend(context: ViolationContext): { readonly why: string; readonly operations: readonly number[] } | undefined {
   const { history, model, part, wrong, unit } = context;
   const last = part.indices[wrong.conflict.at(-1)!]!;
   const read = history[last]!;
@@ -33,8 +33,8 @@ export function whyTwice(context: Case): { readonly why: string; readonly operat
   const repeatedAppend = appliedTwice(model, operations, read);
   if (!repeatedAppend) return undefined;
   const append = operations[repeatedAppend.append]!;
-  const description = `${read.client} ${described(model, read)}${atTime(read.returned!, unit)}`;
-  const appendText = `${append.client} ${described(model, append)} only once${fromTo(append, unit)}`;
+  const description = `${read.client} ${describeWithModel(model, read)}${atTime(read.returned!, unit)}`;
+  const appendText = `${append.client} ${describeWithModel(model, append)} only once${fromTo(append, unit)}`;
   const why = `${description}, but ${appendText}: it was applied ${repeatedAppend.times === 2 ? "twice" : `${repeatedAppend.times} times`}`;
   return { why, operations: [part.indices[repeatedAppend.append]!, last].toSorted((a, b) => a - b) };
 }
@@ -46,7 +46,7 @@ function valueReadBy(model: AnyModel, { operation, result }: Operation): Data | 
 }
 
 /** Explains a conflict of a single operation, whose result no earlier operation can have caused. */
-function explainUncausedResult({ history, model, part, unit }: Case, last: Operation): string {
+function explainUncausedResult({ history, model, part, unit }: ViolationContext, last: Operation): string {
   const readValue = valueReadBy(model, last);
   const genericReason = "and no operation called before that explains this result";
   if (readValue === undefined || !model.values) return genericReason;
@@ -57,21 +57,21 @@ function explainUncausedResult({ history, model, part, unit }: Case, last: Opera
       return writtenValue !== undefined && sameData(writtenValue, readValue);
     });
   const [first] = matchingWrites.toSorted((a, b) => a.invoked - b.invoked);
-  if (first === undefined) return `but ${shown(readValue)} was never stored`;
+  if (first === undefined) return `but ${formatReportValue(readValue)} was never stored`;
   if (first.invoked <= last.returned!) return genericReason;
   const callTimeText = atTime(first.invoked, unit);
-  return `but ${first.client} ${described(model, first)} only later${callTimeText === "" ? "" : `, in a call${callTimeText}`}`;
+  return `but ${first.client} ${describeWithModel(model, first)} only later${callTimeText === "" ? "" : `, in a call${callTimeText}`}`;
 }
 
 /** Explains a stale read, the commonest violation. Undefined if the two operations conflict in another way. */
-function explainStaleRead({ model, unit }: Case, earlier: Operation, last: Operation): string | undefined {
+function explainStaleRead({ model, unit }: ViolationContext, earlier: Operation, last: Operation): string | undefined {
   const readValue = valueReadBy(model, last);
   if (readValue === undefined || model.readOnly?.(last.operation, last.result) !== true) return undefined;
   const writtenValue = model.values?.leaves(earlier.operation);
   const timeText = atTime(earlier.returned!, unit);
-  const notRewrittenText = readValue === null ? "" : ` and no client wrote ${shown(readValue)} again`;
+  const notRewrittenText = readValue === null ? "" : ` and no client wrote ${formatReportValue(readValue)} again`;
   if (writtenValue !== undefined && model.overwrites?.(earlier.operation) === true) {
-    const writeText = writtenValue === null ? "deletion" : `write of ${shown(writtenValue)}`;
+    const writeText = writtenValue === null ? "deletion" : `write of ${formatReportValue(writtenValue)}`;
     return `although ${possessiveOf(earlier, last)} ${writeText} had returned${timeText}${notRewrittenText}`;
   }
   const { kind, value } = earlier.operation as Fields;
@@ -81,13 +81,13 @@ function explainStaleRead({ model, unit }: Case, earlier: Operation, last: Opera
     earlier.returned! < last.invoked &&
     !String(readValue ?? "").includes(String(value))
   ) {
-    return `although ${possessiveOf(earlier, last)} append of ${shown(value)} had returned${timeText}`;
+    return `although ${possessiveOf(earlier, last)} append of ${formatReportValue(value)} had returned${timeText}`;
   }
   if (model.readOnly(earlier.operation, earlier.result) !== true) return undefined;
   const reader = earlier.client === last.client ? "it" : earlier.client;
   const read = valueReadBy(model, earlier);
   // A failed compare-and-set shows only that one value was absent, not which value was there.
-  const earlierText = read === undefined ? described(model, earlier) : `had read ${shown(read)}`;
+  const earlierText = read === undefined ? describeWithModel(model, earlier) : `had read ${formatReportValue(read)}`;
   return `although ${reader} ${earlierText}${timeText}${notRewrittenText}`;
 }
 
@@ -98,9 +98,9 @@ function possessiveOf(earlier: Operation, last: Operation): string {
 /** The maximum number of earlier operations named in the sentence. The printed verdict lists the others. */
 const maxListedOperations = 4;
 
-function explainConflict({ model, unit }: Case, earlierOperations: readonly Operation[]): string {
+function explainConflict({ model, unit }: ViolationContext, earlierOperations: readonly Operation[]): string {
   const descriptions = earlierOperations.slice(-maxListedOperations).map((operation) => {
-    return `${operation.client} ${described(model, operation)}${fromTo(operation, unit)}`;
+    return `${operation.client} ${describeWithModel(model, operation)}${fromTo(operation, unit)}`;
   });
   const omittedCount = earlierOperations.length - descriptions.length;
   const list = [...(omittedCount > 0 ? [`${omittedCount} other operations`] : []), ...descriptions];
@@ -108,7 +108,7 @@ function explainConflict({ model, unit }: Case, earlierOperations: readonly Oper
 }
 
 /** Explains a conflict that depends on the object's prior states. */
-function explainByPriorStates({ model, part, wrong }: Case, earlierOperations: readonly Operation[]): string {
+function explainByPriorStates({ model, part, wrong }: ViolationContext, earlierOperations: readonly Operation[]): string {
   const { space } = part.problem;
   const states = wrong.given!.map((state) => {
     const data = space.states[state]!;
@@ -116,7 +116,7 @@ function explainByPriorStates({ model, part, wrong }: Case, earlierOperations: r
   });
   const verb = space.model.describeState ? "" : "been ";
   const statesText =
-    states.length > insteadNamed ? `been in one of ${states.length} states` : `${verb}${states.join(" or ")}`;
-  const descriptions = earlierOperations.map((operation) => `${operation.client} ${described(model, operation)}`);
+    states.length > maxListedAlternatives ? `been in one of ${states.length} states` : `${verb}${states.join(" or ")}`;
+  const descriptions = earlierOperations.map((operation) => `${operation.client} ${describeWithModel(model, operation)}`);
   return `but before that the ${model.name ?? "object"} must have ${[statesText, ...descriptions].join(", and then ")}`;
 }

@@ -13,12 +13,12 @@ import { searchForward } from "./forward";
 import type { Outcome, Problem } from "./forward";
 
 /** For each operation, the event indices of its call and its return; Infinity if there is no such event. */
-export interface Places {
+export interface EventIndices {
   readonly called: Float64Array;
   readonly returned: Float64Array;
 }
 
-export function placesOf({ codes, kinds }: Problem): Places {
+export function eventIndicesOf({ codes, kinds }: Problem): EventIndices {
   const called = new Float64Array(kinds.length).fill(Infinity);
   const returned = new Float64Array(kinds.length).fill(Infinity);
   for (let eventIndex = 0; eventIndex < codes.length; eventIndex++) {
@@ -40,7 +40,7 @@ export class Window {
   readonly #codes: readonly number[];
 
   /** The events from index `from` to index `to`, inclusive. */
-  constructor(problem: Problem, { called, returned }: Places, from: number, to: number, starts: readonly number[]) {
+  constructor(problem: Problem, { called, returned }: EventIndices, from: number, to: number, starts: readonly number[]) {
     this.#problem = problem;
     this.starts = starts;
     const pendingAtStart: number[] = [];
@@ -74,7 +74,7 @@ export class Window {
 }
 
 /** A problem with only these operations, starting from the initial state. */
-export function alone(problem: Problem, { called, returned }: Places, operations: readonly number[]): Problem {
+export function subproblemOf(problem: Problem, { called, returned }: EventIndices, operations: readonly number[]): Problem {
   const codes: number[] = [];
   const eventIndexOf = (code: number): number => (code & 1 ? returned : called)[code >>> 1]!;
   for (const operation of operations) codes.push(2 * operation, 2 * operation + 1);

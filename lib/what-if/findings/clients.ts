@@ -8,7 +8,7 @@ import { list } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { groupsOf, isNoticeable, stoppedIn, times } from "./finding";
-import type { Fact, Finding, Side } from "./finding";
+import type { Fact, Finding, ComparedRun } from "./finding";
 import { callsIn, historyIn, operationFindings } from "./operations";
 
 /** The clients, grouped by where their results are found. */
@@ -29,7 +29,7 @@ interface TracedMessage {
   readonly event: number;
 }
 
-function messagesIn({ events }: Side, kind: "send" | "deliver"): readonly TracedMessage[] {
+function messagesIn({ events }: ComparedRun, kind: "send" | "deliver"): readonly TracedMessage[] {
   return events.flatMap((traceEvent, event) => {
     if (traceEvent.kind === "send" && kind === "send")
       return { from: traceEvent.node, to: traceEvent.to, message: traceEvent.message, event };
@@ -39,7 +39,7 @@ function messagesIn({ events }: Side, kind: "send" | "deliver"): readonly Traced
   });
 }
 
-export function clientsOf(before: Side, after: Side): Clients {
+export function clientsOf(before: ComparedRun, after: ComparedRun): Clients {
   const { trace, protocols } = before.run;
   const historyClients = new Set(
     [...before.events, ...after.events].flatMap((event) => (event.kind === "invoke" ? event.node : [])),
@@ -79,8 +79,8 @@ export function clientsOf(before: Side, after: Side): Clients {
  * client's operations in the history are still reported, after the others, since they are users' requests.
  */
 export function clientFindings(
-  before: Side,
-  after: Side,
+  before: ComparedRun,
+  after: ComparedRun,
   { withHistory, calling, sending }: Clients,
 ): readonly Finding[] {
   const stoppedNodes = stoppedIn(before, after);
@@ -99,8 +99,8 @@ export function clientFindings(
 }
 
 function callFindings(
-  before: Side,
-  after: Side,
+  before: ComparedRun,
+  after: ComparedRun,
   calling: readonly NodeId[],
   sending: readonly NodeId[],
 ): readonly Finding[] {
@@ -130,7 +130,7 @@ interface Exchange {
 }
 
 /** Groups messages by client and server. A reply from a node that was never asked joins the client's first group. */
-function exchangesOf(side: Side, clients: readonly NodeId[]): ReadonlyMap<string, Exchange> {
+function exchangesOf(side: ComparedRun, clients: readonly NodeId[]): ReadonlyMap<string, Exchange> {
   const exchanges = new Map<string, Exchange>();
   const factOf = ({ message, event }: TracedMessage): MessageFact => ({
     ...side.fact(event, valuesLabel(message)),
@@ -160,47 +160,47 @@ function firstUnmatched(messages: readonly MessageFact[], others: readonly Messa
 
 class ExchangeComparison {
   /** The first reply that only the original run has. */
-  private readonly missing: MessageFact | undefined;
+  private readonly missingReply: MessageFact | undefined;
   /** The first reply that only the changed run has. */
-  private readonly added: MessageFact | undefined;
+  private readonly addedReply: MessageFact | undefined;
 
   constructor(
-    private readonly was: Exchange,
-    private readonly is: Exchange,
-    private readonly after: Side,
+    private readonly original: Exchange,
+    private readonly changed: Exchange,
+    private readonly after: ComparedRun,
   ) {
-    this.missing = firstUnmatched(was.replies, is.replies);
-    this.added = firstUnmatched(is.replies, was.replies);
+    this.missingReply = firstUnmatched(original.replies, changed.replies);
+    this.addedReply = firstUnmatched(changed.replies, original.replies);
   }
 
   findings(): readonly Finding[] {
-    const { was: original, is: changed, missing: missingReply, added: addedReply } = this;
-    const clause = this.begun() ?? this.repeated() ?? this.unanswered() ?? this.counted() ?? this.replaced();
-    if (clause === undefined) return this.delayed();
+    const { original, changed, missingReply, addedReply } = this;
+    const clause = this.describeNewExchange() ?? this.describeDuplicateReply() ?? this.describeUnanswered() ?? this.describeReplyCount() ?? this.describeChangedReply();
+    if (clause === undefined) return this.delayFindings();
     const [oldFact, newFact] =
       missingReply || addedReply ? [missingReply, addedReply] : [original.requests.at(-1), changed.requests.at(-1)];
     return [{ subject: "answer", clause, was: oldFact, is: newFact }];
   }
 
-  private begun(): string | undefined {
-    const { client, server, requests } = this.is;
-    return this.was.requests.length === 0 ? `${client} now also sends “${requests[0]!.kind}” to ${server}` : undefined;
+  private describeNewExchange(): string | undefined {
+    const { client, server, requests } = this.changed;
+    return this.original.requests.length === 0 ? `${client} now also sends “${requests[0]!.kind}” to ${server}` : undefined;
   }
 
-  private repeated(): string | undefined {
-    const { was: original, is: changed, added: addedReply } = this;
+  private describeDuplicateReply(): string | undefined {
+    const { original, changed, addedReply } = this;
     if (!addedReply || countOf(original.replies, "text", addedReply.text) !== 1 || addedReply.text === addedReply.kind)
       return undefined;
     return `“${addedReply.text}” reaches ${changed.client} ${times(countOf(changed.replies, "text", addedReply.text))} instead of once`;
   }
 
   /** Reports unanswered requests, if most originally had a reply. Otherwise the server may reply only to refuse. */
-  private unanswered(): string | undefined {
-    const { was: original } = this;
+  private describeUnanswered(): string | undefined {
+    const { original } = this;
     // Ignore kinds of request that the original run lacks, since they may need no reply.
     const changed = {
-      ...this.is,
-      requests: this.is.requests.filter(({ kind }) => original.requests.some((request) => request.kind === kind)),
+      ...this.changed,
+      requests: this.changed.requests.filter(({ kind }) => original.requests.some((request) => request.kind === kind)),
     };
     const [oldUnanswered, newUnanswered] = [original, changed].map(
       ({ requests, replies }) => requests.length - replies.length,
@@ -221,8 +221,8 @@ class ExchangeComparison {
     return `${replyCount} ${requestsText(replyCount !== 1)} ${verb} sent and answered instead of ${original.replies.length}`;
   }
 
-  private counted(): string | undefined {
-    const { was: original, is: changed } = this;
+  private describeReplyCount(): string | undefined {
+    const { original, changed } = this;
     if (original.replies.length === changed.replies.length) return undefined;
     const kind = [...changed.replies, ...original.replies]
       .map((item) => item.kind)
@@ -232,8 +232,8 @@ class ExchangeComparison {
     return `“${kind}” reaches ${changed.client} ${times(newCount)}${oldCount === 0 ? "" : ` instead of ${times(oldCount)}`}`;
   }
 
-  private replaced(): string | undefined {
-    const { missing: missingReply, added: addedReply, is: changed } = this;
+  private describeChangedReply(): string | undefined {
+    const { missingReply, addedReply, changed } = this;
     return (
       missingReply &&
       addedReply &&
@@ -241,12 +241,12 @@ class ExchangeComparison {
     );
   }
 
-  private delayed(): readonly Finding[] {
+  private delayFindings(): readonly Finding[] {
     const { after } = this;
-    const pairs = this.was.replies.map((was, index) => ({ was, is: this.is.replies[index]! }));
+    const pairs = this.original.replies.map((was, index) => ({ was, is: this.changed.replies[index]! }));
     const { was, is } = pairs.findLast((pair) => isNoticeable(pair.was.at, pair.is.at)) ?? {};
     if (!was || !is) return [];
-    const clause = `“${is.kind}” reaches ${this.is.client} at ${after.time(is.at)} instead of ${after.time(was.at)}`;
+    const clause = `“${is.kind}” reaches ${this.changed.client} at ${after.time(is.at)} instead of ${after.time(was.at)}`;
     return [{ subject: "delay", clause, was, is }];
   }
 }

@@ -32,7 +32,7 @@ export interface Finding {
 }
 
 /** One of the two runs, up to the moment at which the comparison ends. */
-export class Side {
+export class ComparedRun {
   readonly events: readonly TraceEvent[];
   readonly changes: readonly Change[];
   /** The nodes that are down or paused in the end. */
@@ -67,7 +67,7 @@ export class Side {
 }
 
 /** The nodes that are down or paused in the end only in the changed run. */
-export const stoppedIn = (before: Side, after: Side): readonly NodeId[] =>
+export const stoppedIn = (before: ComparedRun, after: ComparedRun): readonly NodeId[] =>
   [...after.absent].filter((node) => !before.absent.has(node));
 
 /** Whether two times differ by more than 20%. A smaller difference is attributed to random latencies. */
@@ -75,7 +75,7 @@ export const isNoticeable = (originalTime: number, changedTime: number): boolean
   Math.abs(changedTime - originalTime) > 0.2 * Math.min(originalTime, changedTime);
 
 /** Lists nodes as `A, B and C`, or more than five as `A, B and 5 others`. */
-export const named = (nodes: readonly NodeId[]): string =>
+export const formatNodeList = (nodes: readonly NodeId[]): string =>
   list(nodes.length <= 5 ? nodes : [...nodes.slice(0, 2), `${nodes.length - 2} others`]);
 
 /** Formats a count as `never`, `once`, `twice` or `3 times`. */

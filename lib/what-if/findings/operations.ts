@@ -1,9 +1,9 @@
 /** Compares clients' operations in an original and a changed run: those in the history, and `sequential` calls. */
 import { canonical } from "../../model/data";
-import { count, data, list, operation as called, phrase } from "../../draw/words";
+import { count, formatCompactData, list, operation as called, formatKindAndFields } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
-import { groupsOf, isNoticeable, named } from "./finding";
-import type { Fact, Finding, Side } from "./finding";
+import { groupsOf, isNoticeable, formatNodeList } from "./finding";
+import type { Fact, Finding, ComparedRun } from "./finding";
 
 interface Operation {
   readonly client: NodeId;
@@ -16,27 +16,27 @@ interface Operation {
 
 /** Operations keyed by client, request, and the number of earlier identical requests. */
 export class Operations extends Map<string, Operation> {
-  private readonly asked = new Map<string, number>();
+  private readonly requestCounts = new Map<string, number>();
 
-  begin(run: Side, event: number, client: NodeId, request: Data, label: string): Operation {
+  begin(run: ComparedRun, event: number, client: NodeId, request: Data, label: string): Operation {
     const key = canonical([client, request]);
-    const nth = (this.asked.get(key) ?? 0) + 1;
+    const nth = (this.requestCounts.get(key) ?? 0) + 1;
     const name = `“${label}”`;
     const operation = { client, name, begun: run.fact(event, `${client} begins ${name}`) };
-    this.asked.set(key, nth);
+    this.requestCounts.set(key, nth);
     this.set(`${nth} ${key}`, operation);
     return operation;
   }
 }
 
-function recordAnswer(run: Side, event: number, operation: Operation, result: Data): void {
+function recordAnswer(run: ComparedRun, event: number, operation: Operation, result: Data): void {
   const isWrite = result === null && !/^“(?:\S+\.)?(?:get|read|load)\b/.test(operation.name);
   operation.answer ??= { ...run.fact(event, isWrite ? "is acknowledged" : `returns ${formatResult(result)}`), result };
 }
 
-const formatResult = (result: Data): string => (result === null ? "nothing" : phrase(result, 40));
+const formatResult = (result: Data): string => (result === null ? "nothing" : formatKindAndFields(result, 40));
 
-export function historyIn(run: Side, clients: readonly NodeId[]): Operations {
+export function historyIn(run: ComparedRun, clients: readonly NodeId[]): Operations {
   const operations = new Operations();
   const byNumber = new Map<number, Operation>();
   for (const [event, traceEvent] of run.events.entries()) {
@@ -53,7 +53,7 @@ export function historyIn(run: Side, clients: readonly NodeId[]): Operations {
 type Fields = { readonly [field: string]: Data };
 
 /** The calls that these `sequential` nodes make. Retries and replies are matched to a call by their `id`. */
-export function callsIn(run: Side, callers: readonly NodeId[]): Operations {
+export function callsIn(run: ComparedRun, callers: readonly NodeId[]): Operations {
   const operations = new Operations();
   const byId = new Map<string, Operation>();
   for (const [event, traceEvent] of run.events.entries()) {
@@ -65,7 +65,7 @@ export function callsIn(run: Side, callers: readonly NodeId[]): Operations {
     if (traceEvent.kind === "deliver") {
       if (existingCall) recordAnswer(run, event, existingCall, message["result"] ?? null);
     } else if (!existingCall) {
-      const label = `${traceEvent.to}.${data(message["kind"])}`;
+      const label = `${traceEvent.to}.${formatCompactData(message["kind"])}`;
       byId.set(key, operations.begin(run, event, traceEvent.node, [traceEvent.to, message], label));
     }
   }
@@ -73,10 +73,10 @@ export function callsIn(run: Side, callers: readonly NodeId[]): Operations {
 }
 
 interface OperationPair {
-  readonly was: Operation | undefined;
-  readonly is: Operation | undefined;
+  readonly original: Operation | undefined;
+  readonly changed: Operation | undefined;
   /** The operation from whichever run has it, for its client and name. */
-  readonly any: Operation;
+  readonly either: Operation;
 }
 
 const labelWithClient = ({ client, name }: Operation): string => `${client}'s ${name}`;
@@ -88,7 +88,7 @@ const factOf = (operation: Operation | undefined): Fact | undefined =>
 
 function createFinding(
   clause: string,
-  { was: original, is: changed }: OperationPair,
+  { original, changed }: OperationPair,
   subject: Finding["subject"] = "answer",
 ): Finding {
   return { subject, clause, was: factOf(original), is: factOf(changed) };
@@ -96,9 +96,9 @@ function createFinding(
 
 /** Names up to two operations, as in `Ann's “write x” and Ben's “read”`, and otherwise gives their number. */
 function describeOperations(pairs: readonly OperationPair[], noun: string): string {
-  const names = pairs.map(({ any: either }) => labelWithClient(either));
+  const names = pairs.map(({ either }) => labelWithClient(either));
   if (pairs.length <= 2 && names[0] !== names[1]) return list(names);
-  return `${count(pairs.length, noun)} of ${named([...new Set(pairs.map(({ any: either }) => either.client))])}`;
+  return `${count(pairs.length, noun)} of ${formatNodeList([...new Set(pairs.map(({ either }) => either.client))])}`;
 }
 
 /**
@@ -108,12 +108,12 @@ function describeOperations(pairs: readonly OperationPair[], noun: string): stri
 export function operationFindings(
   oldOperations: Operations,
   newOperations: Operations,
-  after: Side,
+  after: ComparedRun,
   noun: string,
 ): readonly Finding[] {
   const pairs = [...new Set([...newOperations.keys(), ...oldOperations.keys()])].map((key): OperationPair => {
     const [original, changed] = [oldOperations.get(key), newOperations.get(key)];
-    return { was: original, is: changed, any: (changed ?? original)! };
+    return { original, changed, either: (changed ?? original)! };
   });
   const report = (group: readonly OperationPair[], singular: string, plural: string): readonly Finding[] =>
     group.length === 0
@@ -121,22 +121,22 @@ export function operationFindings(
       : [createFinding(`${describeOperations(group, noun)} ${group.length === 1 ? singular : plural}`, group[0]!)];
   const deadlineText = after.until === Infinity ? "" : ` by ${after.time(after.until)}`;
   const unanswered = pairs.filter(
-    ({ was: original, is: changed }) => changed && !changed.answer && (!original || original.answer),
+    ({ original, changed }) => changed && !changed.answer && (!original || original.answer),
   );
   const newlyAnswered = pairs.filter(
-    ({ was: original, is: changed }) => changed?.answer && original && !original.answer,
+    ({ original, changed }) => changed?.answer && original && !original.answer,
   );
-  const added = pairs.filter(({ was: original, is: changed }) => changed?.answer && !original);
-  const omitted = pairs.filter(({ was: original, is: changed }) => original && !changed);
-  const answeredInBoth = pairs.filter(({ was: original, is: changed }) => original?.answer && changed?.answer);
+  const added = pairs.filter(({ original, changed }) => changed?.answer && !original);
+  const omitted = pairs.filter(({ original, changed }) => original && !changed);
+  const answeredInBoth = pairs.filter(({ original, changed }) => original?.answer && changed?.answer);
   const withChangedResult = answeredInBoth.filter(
-    ({ was: original, is: changed }) => canonical(original!.answer!.result) !== canonical(changed!.answer!.result),
+    ({ original, changed }) => canonical(original!.answer!.result) !== canonical(changed!.answer!.result),
   );
   return [
     ...report(unanswered, `gets no answer${deadlineText}`, `get no answer${deadlineText}`),
     ...report(
       newlyAnswered,
-      newlyAnswered[0]?.is!.answer!.text.replace(/^(is )?/, "$1now ") ?? "",
+      newlyAnswered[0]?.changed!.answer!.text.replace(/^(is )?/, "$1now ") ?? "",
       "are now answered",
     ).map((gain): Finding => ({ ...gain, isGain: true })),
     ...resultFindings(withChangedResult, noun),
@@ -147,26 +147,26 @@ export function operationFindings(
 }
 
 function resultFindings(pairs: readonly OperationPair[], noun: string): readonly Finding[] {
-  return groupsOf(pairs, ({ any: either }) => either.client).map(([first, ...laterPairs]) => {
-    const [original, changed] = [first!.was!, first!.is!].map(({ answer: reply }) => formatResult(reply!.result));
+  return groupsOf(pairs, ({ either }) => either.client).map(([first, ...laterPairs]) => {
+    const [original, changed] = [first!.original!, first!.changed!].map(({ answer: reply }) => formatResult(reply!.result));
     const suffix =
       laterPairs.length === 0 ? "" : ` (${count(laterPairs.length, `later ${noun}`)} also with another result)`;
-    return createFinding(`${labelWithClient(first!.any)} returns ${changed} instead of ${original}${suffix}`, first!);
+    return createFinding(`${labelWithClient(first!.either)} returns ${changed} instead of ${original}${suffix}`, first!);
   });
 }
 
 const durationOf = (operation: Operation | undefined): number => operation!.answer!.at - operation!.begun.at;
 
 /** Reports the operation whose duration has changed most. */
-function durationFindings(pairs: readonly OperationPair[], after: Side): readonly Finding[] {
-  const durationChange = ({ was: original, is: changed }: OperationPair): number =>
+function durationFindings(pairs: readonly OperationPair[], after: ComparedRun): readonly Finding[] {
+  const durationChange = ({ original, changed }: OperationPair): number =>
     Math.abs(durationOf(changed) - durationOf(original));
   return pairs
-    .filter(({ was: original, is: changed }) => isNoticeable(durationOf(original), durationOf(changed)))
+    .filter(({ original, changed }) => isNoticeable(durationOf(original), durationOf(changed)))
     .toSorted((a, b) => durationChange(b) - durationChange(a))
     .slice(0, 1)
     .map((pair) => {
-      const [original, changed] = [pair.was, pair.is].map((operation) => after.time(durationOf(operation)));
-      return createFinding(`${labelWithClient(pair.any)} takes ${changed} instead of ${original}`, pair, "delay");
+      const [original, changed] = [pair.original, pair.changed].map((operation) => after.time(durationOf(operation)));
+      return createFinding(`${labelWithClient(pair.either)} takes ${changed} instead of ${original}`, pair, "delay");
     });
 }

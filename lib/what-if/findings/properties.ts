@@ -7,12 +7,12 @@ import { simulate } from "../../sim";
 import type { Run } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { isSimulation } from "../changes";
-import type { Fact, Finding, Side } from "./finding";
+import type { Fact, Finding, ComparedRun } from "./finding";
 
 /** A failed property or handler. `text` names it, as in `the property “one leader”`, and `why` gives the reason. */
 type Failure = Fact & { readonly why: string };
 
-export function propertyFindings(before: Side, after: Side): readonly Finding[] {
+export function propertyFindings(before: ComparedRun, after: ComparedRun): readonly Finding[] {
   const [originalFailures, changedFailures] = [failuresOf(before.run), failuresOf(after.run)];
   const includesFailure = (failures: readonly Failure[], { text }: Failure): boolean =>
     failures.some((other) => other.text === text);

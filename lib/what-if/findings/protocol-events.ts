@@ -2,16 +2,16 @@
  * Compares changes of leader and the nodes' decisions in two runs. `before` and `was` refer to the original run, and
  * `after` and `is` to the changed run.
  */
-import { decisionText, withS } from "../../draw/words";
+import { decisionText, toThirdPerson } from "../../draw/words";
 import type { NodeId } from "../../protocol";
-import { groupsOf, isNoticeable, named } from "./finding";
-import type { Fact, Finding, Side } from "./finding";
+import { groupsOf, isNoticeable, formatNodeList } from "./finding";
+import type { Fact, Finding, ComparedRun } from "./finding";
 
 const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
 type Takeover = Fact & { readonly node: NodeId; readonly role: string };
 
-function takeoversIn(side: Side): readonly Takeover[] {
+function takeoversIn(side: ComparedRun): readonly Takeover[] {
   const roles = new Map<NodeId, string>();
   return side.changes.flatMap(({ event, node, view }) => {
     const [previousRole, role = ""] = [roles.get(node), view?.role];
@@ -23,19 +23,19 @@ function takeoversIn(side: Side): readonly Takeover[] {
 }
 
 /** The nodes that are running and leading at the end, each with the event in which it last became leader. */
-function leadersOf(side: Side, takeovers: readonly Takeover[]): readonly Takeover[] {
+function leadersOf(side: ComparedRun, takeovers: readonly Takeover[]): readonly Takeover[] {
   const stillLeads = ({ node, role }: Takeover): boolean =>
     !side.absent.has(node) && side.views.get(node)?.role === role;
   return [...new Map(takeovers.filter(stillLeads).map((takeover) => [takeover.node, takeover])).values()];
 }
 
-export function leaderFindings(before: Side, after: Side): readonly Finding[] {
+export function leaderFindings(before: ComparedRun, after: ComparedRun): readonly Finding[] {
   const [oldTakeovers, newTakeovers] = [takeoversIn(before), takeoversIn(after)];
   const [oldLeaders, newLeaders] = [leadersOf(before, oldTakeovers), leadersOf(after, newTakeovers)];
   const excludeNodes = (takeovers: readonly Takeover[], others: readonly Takeover[]): readonly Takeover[] =>
     takeovers.filter(({ node }) => !others.some((other) => other.node === node));
   const [[was], [is]] = [excludeNodes(oldLeaders, newLeaders), excludeNodes(newLeaders, oldLeaders)];
-  const formatNodes = (takeovers: readonly Takeover[]): string => named(takeovers.map(({ node }) => node));
+  const formatNodes = (takeovers: readonly Takeover[]): string => formatNodeList(takeovers.map(({ node }) => node));
   const report = (clause: string, subject: Finding["subject"] = "protocol"): Finding[] => [
     { subject, clause, was, is },
   ];
@@ -70,7 +70,7 @@ export function leaderFindings(before: Side, after: Side): readonly Finding[] {
 type Decision = Fact & { readonly words: string };
 
 /** Each node's last decision, even if the node has crashed since. */
-function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
+function decisionsIn(side: ComparedRun): ReadonlyMap<NodeId, Decision> {
   const decisions = new Map<NodeId, Decision>();
   const values = new Map<NodeId, unknown>();
   for (const { event, node, view } of side.changes) {
@@ -79,13 +79,13 @@ function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
     values.set(node, view.decided);
     const words = decisionText(view);
     if (words !== decisions.get(node)?.words)
-      decisions.set(node, { ...side.fact(event, `${node} ${withS(words)}`), words });
+      decisions.set(node, { ...side.fact(event, `${node} ${toThirdPerson(words)}`), words });
   }
   return decisions;
 }
 
 /** Compares decisions. Nodes with the same outcome share a finding; stopped nodes have lower priority. */
-export function decisionFindings(before: Side, after: Side, clients: readonly NodeId[]): readonly Finding[] {
+export function decisionFindings(before: ComparedRun, after: ComparedRun, clients: readonly NodeId[]): readonly Finding[] {
   const [oldDecisions, newDecisions] = [decisionsIn(before), decisionsIn(after)];
   const entries = after.run.trace.nodes.map((node) => {
     const isStopped = after.absent.has(node) && !before.absent.has(node);
@@ -99,8 +99,8 @@ export function decisionFindings(before: Side, after: Side, clients: readonly No
       !!entry.was && isNoticeable(entry.was.at, entry.is!.at);
     const reportedEntries = was?.words === is?.words ? group.filter(hasTimeChanged) : group;
     if (reportedEntries.length === 0) return [];
-    const nodeNames = named(reportedEntries.map(({ node }) => node));
-    const verb = ({ words }: Decision): string => (reportedEntries.length === 1 ? withS(words) : words);
+    const nodeNames = formatNodeList(reportedEntries.map(({ node }) => node));
+    const verb = ({ words }: Decision): string => (reportedEntries.length === 1 ? toThirdPerson(words) : words);
     if (was && is && was.words === is.words) {
       const last = reportedEntries.toSorted((entry, other) => other.is!.at - entry.is!.at)[0]!;
       const clause = `${nodeNames} ${verb(is)} at ${after.time(last.is!.at)} instead of ${after.time(last.was!.at)}`;
@@ -112,7 +112,7 @@ export function decisionFindings(before: Side, after: Side, clients: readonly No
     const unchangedText =
       unchangedEntries.length === 0 || is
         ? ""
-        : ` (${named(unchangedEntries.map(({ node }) => node))} still ${unchangedEntries.length === 1 ? "does" : "do"})`;
+        : ` (${formatNodeList(unchangedEntries.map(({ node }) => node))} still ${unchangedEntries.length === 1 ? "does" : "do"})`;
     if (!was || !is)
       return [
         { subject, clause: `${nodeNames} ${is ? "now" : "no longer"} ${verb((is ?? was)!)}${unchangedText}`, was, is },

@@ -3,11 +3,11 @@
  * `was` refer to the original run, and `after` and `is` to the changed run.
  */
 import { canonical, ownField, sameData } from "../../model/data";
-import { brief, count, data, spaced } from "../../draw/words";
+import { shortMessageLabel, count, formatCompactData, splitCamelCase } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
 import { isService } from "../../sequential/service";
-import { groupsOf, isNoticeable, named } from "./finding";
-import type { Fact, Finding, Side } from "./finding";
+import { groupsOf, isNoticeable, formatNodeList } from "./finding";
+import type { Fact, Finding, ComparedRun } from "./finding";
 import type { Clients } from "./clients";
 
 /** A field's final value, the event that set it, and the greatest length that the field had as a list. */
@@ -18,7 +18,7 @@ type FinalField = Fact & {
   readonly longest: number;
 };
 
-function finalFieldsOf(side: Side): ReadonlyMap<string, FinalField> {
+function finalFieldsOf(side: ComparedRun): ReadonlyMap<string, FinalField> {
   const fields = new Map<string, FinalField>();
   for (const { event, node, view } of side.changes) {
     for (const [field, value] of Object.entries(view?.fields ?? {})) {
@@ -44,7 +44,7 @@ const isRecord = (value: Data | undefined): value is Fields =>
 const maxValueWidth = 48;
 
 const formatValue = (value: Data | undefined): string =>
-  value === undefined || value === null || value === "" ? "none" : data(value, maxValueWidth);
+  value === undefined || value === null || value === "" ? "none" : formatCompactData(value, maxValueWidth);
 
 /**
  * Describes a changed value: `count = 8 instead of 12`. For a record or a list, only the part that differs is named, or
@@ -94,7 +94,7 @@ function describeSingleItemChange(
 }
 
 /** A node's replicas, including itself: the servers that run the same protocol and show the same field. */
-function replicasOf(node: NodeId, field: string, { run, views }: Side, clients: Clients): readonly NodeId[] {
+function replicasOf(node: NodeId, field: string, { run, views }: ComparedRun, clients: Clients): readonly NodeId[] {
   const protocol = run.protocols[node]!;
   if (isService(protocol) || clients.all.includes(node)) return [];
   return run.trace.nodes.filter(
@@ -106,15 +106,15 @@ function replicasOf(node: NodeId, field: string, { run, views }: Side, clients: 
 }
 
 /** A prefix such as `A and B no longer agree on “seat”: `; empty if the replicas' agreement has not changed. */
-function agreementPrefix(replicas: readonly NodeId[], field: string, before: Side, after: Side): string {
+function agreementPrefix(replicas: readonly NodeId[], field: string, before: ComparedRun, after: ComparedRun): string {
   const [agreed, agree] = [before, after].map(
     (side) => new Set(replicas.map((node) => canonical(side.views.get(node)?.fields?.[field] ?? null))).size === 1,
   );
-  return agreed === agree ? "" : `${named(replicas)} ${agree ? "now" : "no longer"} agree on “${spaced(field)}”: `;
+  return agreed === agree ? "" : `${formatNodeList(replicas)} ${agree ? "now" : "no longer"} agree on “${splitCamelCase(field)}”: `;
 }
 
 /** Compares final states. A service's data ranks first, and a client's last, since its results are compared apart. */
-export function stateFindings(before: Side, after: Side, clients: Clients): readonly Finding[] {
+export function stateFindings(before: ComparedRun, after: ComparedRun, clients: Clients): readonly Finding[] {
   const [oldFields, newFields] = [finalFieldsOf(before), finalFieldsOf(after)];
   const isRunning = (node: NodeId): boolean => !after.absent.has(node) && !before.absent.has(node);
   const isChanged = (key: string): boolean =>
@@ -144,15 +144,15 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
   );
   const findings = groups.map((group): Finding => {
     const { node, field, subject, was, is, hasGrown } = group[0]!;
-    const [nodeNames, isSingleNode] = [named(group.map((entry) => entry.node)), group.length === 1];
-    const values = describeChange(spaced(field), was?.value, is?.value);
+    const [nodeNames, isSingleNode] = [formatNodeList(group.map((entry) => entry.node)), group.length === 1];
+    const values = describeChange(splitCamelCase(field), was?.value, is?.value);
     const finalStateText =
       after.until === Infinity
         ? `${nodeNames} ${isSingleNode ? "ends" : "end"} with ${values}`
         : `${nodeNames} ${isSingleNode ? "has" : "have"} ${values} ${after.end}`;
     const replicas = subject === "state" ? replicasOf(node, field, after, clients).filter(isRunning) : [];
     const clause = hasGrown
-      ? `${node}'s “${spaced(field)}” grows to ${is!.longest} items instead of ${was!.longest}`
+      ? `${node}'s “${splitCamelCase(field)}” grows to ${is!.longest} items instead of ${was!.longest}`
       : agreementPrefix(replicas, field, before, after) + finalStateText;
     // If the changed run merely keeps an older value, point to the event in which the original run updates it.
     const keepsOlderValue = was && is && is.event < was.event && before.events[is.event]?.at === is.at;
@@ -166,7 +166,7 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
     .map(({ node, field, was, is }): Finding => {
       const when = `at ${after.time(is!.at)} instead of ${after.time(was!.at)}`;
       const value = formatValue(is!.value);
-      const valueText = value.endsWith("…") ? `its last “${spaced(field)}”` : `${spaced(field)} = ${value}`;
+      const valueText = value.endsWith("…") ? `its last “${splitCamelCase(field)}”` : `${splitCamelCase(field)} = ${value}`;
       return {
         subject: clients.all.length > 0 ? "detail" : "delay",
         clause: `${node} reaches ${valueText} ${when}`,
@@ -178,12 +178,12 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
 }
 
 /** For each link, the difference in the number of deliveries, or else the first message that differs. */
-export function messageFindings(before: Side, after: Side): readonly Finding[] {
-  const arrivalsByLink = (side: Side): ReadonlyMap<string, readonly Arrival[]> => {
+export function messageFindings(before: ComparedRun, after: ComparedRun): readonly Finding[] {
+  const arrivalsByLink = (side: ComparedRun): ReadonlyMap<string, readonly Arrival[]> => {
     const deliveries = side.events.flatMap((traceEvent, event): Arrival | readonly [] => {
       if (traceEvent.kind !== "deliver") return [];
       const { from, node: to, message } = traceEvent;
-      return { ...side.fact(event, `${to} receives “${brief(message)}” from ${from}`), from, to, message };
+      return { ...side.fact(event, `${to} receives “${shortMessageLabel(message)}” from ${from}`), from, to, message };
     });
     return new Map(groupsOf(deliveries, linkOf).map((group) => [linkOf(group[0]!), group]));
   };

@@ -14,8 +14,8 @@ import { minutesOf } from "../../chapters/parts";
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 const notebookOf = (chapter: string) => readNotebook(JSON.parse(read(`notebooks/${chapter}.ipynb`)));
-const links = [...eveningTour.stops, ...eveningTour.next];
-const exercises = eveningTour.stops.filter(({ until }) => until === null);
+const links = [...eveningTour.stops, ...eveningTour.furtherReading];
+const exercises = eveningTour.stops.filter(({ endHeading: until }) => until === null);
 
 test.each(links)("$title: the link leads somewhere", ({ chapter, target: place }) => {
   const notebook = notebookOf(chapter);
@@ -23,9 +23,9 @@ test.each(links)("$title: the link leads somewhere", ({ chapter, target: place }
   expect([null, ...sections, ...notebook.cells.map(({ id }) => ({ cell: id }))]).toContainEqual(place);
 });
 
-test.each(eveningTour.stops.filter(({ until }) => until !== null))(
+test.each(eveningTour.stops.filter(({ endHeading: until }) => until !== null))(
   "$title: the minutes up to its last heading follow the formula",
-  ({ chapter, target: place, until, minutes }) => {
+  ({ chapter, target: place, endHeading: until, minutes }) => {
     const notebook = notebookOf(chapter);
     const headings = outline(notebook);
     const [from, to] = [

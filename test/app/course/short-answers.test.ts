@@ -19,7 +19,7 @@ const entries = await buildSearchIndex(ofCourse, join(root, "lib/dist"));
 
 test.each(answers)("$id builds on chapters, and is the first result for each of its questions", (answer) => {
   expect(chapters.map(({ id }) => id)).toEqual(expect.arrayContaining([...answer.prerequisites]));
-  const asked = answer.places.filter(({ kind }) => kind === "question").map(({ name }) => name);
+  const asked = answer.searchEntries.filter(({ kind }) => kind === "question").map(({ name }) => name);
   expect(asked[0]).toBe(answer.title);
   expect(asked.filter((question) => search(entries, question).entries[0]?.chapter !== answer.id)).toEqual([]);
 });

@@ -65,16 +65,16 @@ describe("undo", () => {
     const history = pushSnapshot(emptyHistory, notebook.cells);
     const deleted = setSource(remove(notebook, "b"), "a", "typed since");
     const back = undo(history, deleted.cells)!;
-    const restored = restore(deleted, back.shape);
+    const restored = restore(deleted, back.snapshot);
     expect(restored.cells.map(({ source }) => source)).toEqual(["typed since", "b", "c"]);
     const forward = redo(back.history, restored.cells)!;
-    expect(ids(restore(restored, forward.shape))).toBe("a c");
+    expect(ids(restore(restored, forward.snapshot))).toBe("a c");
   });
 
   test("brings back the order and the kind", () => {
     const history = pushSnapshot(emptyHistory, notebook.cells);
     const changed = changeKind(moveBy(notebook, "a", 1), "b", "markdown");
-    const restored = restore(changed, undo(history, changed.cells)!.shape);
+    const restored = restore(changed, undo(history, changed.cells)!.snapshot);
     expect(restored).toEqual(notebook);
   });
 

@@ -53,8 +53,8 @@ test("ninety minutes have no gap, and each part but the break is a link", () => 
 test("the presenter's notes have the same ninety minutes", () => {
   const inGuide = rowsOf(planOf("Ninety minutes")).map(([minutes, what = ""]) => [minutes, linksIn(what)[0]?.address]);
   const inNotes = lesson.map((part) => [
-    `${part.from}–${endMinuteOf(part)}`,
-    part.at && `${part.at.chapter}.html?present#${formatLessonAnchor(part.at.place)}`,
+    `${part.startMinute}–${endMinuteOf(part)}`,
+    part.target && `${part.target.chapter}.html?present#${formatLessonAnchor(part.target.place)}`,
   ]);
   expect(inNotes).toEqual(inGuide);
 });

@@ -6,7 +6,7 @@ import { launch, newContext, open, poll, scrollTo, serve } from "../../browser/h
 import { isInWindow } from "../../browser/player-parts";
 
 test("on a phone, from the first screen to the last step", async () => {
-  const { stops, next } = eveningTour;
+  const { stops, furtherReading: next } = eveningTour;
   const course = copyOfTheCourse(
     "committed",
     [...stops, ...next].map(({ chapter }) => chapter),

@@ -4,7 +4,7 @@ import type { Data, Operation } from "../../../lib/protocol";
 import { createRandom } from "../../../lib/sim/random";
 import { checkCausal } from "../../../lib/verify/history/causal";
 import { Steps } from "../../../lib/verify/history/effort";
-import { fewest } from "../../../lib/verify/fewest";
+import { minimiseFailing } from "../../../lib/verify/fewest";
 import { checkLinearizable } from "../../../lib/verify/history/linearizable";
 import type { DeterministicModel } from "../../../lib/verify/history/model";
 import { models } from "../../../lib/verify/history/models";
@@ -113,6 +113,6 @@ test("steps of a part are spent of the whole too, and it ends with the whole", (
 test("with no step left nothing more is left out", () => {
   const items = [1, 2, 3, 4];
   const fails = (kept: readonly number[]): boolean => kept.includes(3);
-  expect(fewest(items, fails, new Steps(1))).toEqual([3]);
-  expect(fewest(items, fails, new Steps(0))).toEqual(items);
+  expect(minimiseFailing(items, fails, new Steps(1))).toEqual([3]);
+  expect(minimiseFailing(items, fails, new Steps(0))).toEqual(items);
 });

@@ -7,8 +7,8 @@ import { searchForward } from "../../../lib/verify/history/forward";
 import { checkLinearizable } from "../../../lib/verify/history/linearizable";
 import type { HistoryModel } from "../../../lib/verify/history/model";
 import { partsOf } from "../../../lib/verify/history/parts";
-import type { Part } from "../../../lib/verify/history/parts";
-import { smallestWrong } from "../../../lib/verify/history/shrink";
+import type { HistoryPartition } from "../../../lib/verify/history/parts";
+import { shrinkViolation } from "../../../lib/verify/history/shrink";
 import type { Wrong } from "../../../lib/verify/history/shrink";
 import { bruteForce } from "./brute-force";
 import { drawnHistory, subjectOf } from "./histories";
@@ -18,7 +18,7 @@ const limits = { width: 1e6, effort: new Steps(Infinity) };
 interface Found {
   readonly model: HistoryModel;
   readonly history: readonly Operation[];
-  readonly part: Part;
+  readonly part: HistoryPartition;
   readonly wrong: Wrong;
 }
 
@@ -29,7 +29,7 @@ function wrongParts(count: number, seed: number): readonly Found[] {
     return partsOf(history, [...history.keys()], model).flatMap((part) => {
       const { found, stuckAt } = searchForward(part.problem, limits);
       return found === "no order"
-        ? [{ model, history, part, wrong: smallestWrong(part.problem, stuckAt, limits) }]
+        ? [{ model, history, part, wrong: shrinkViolation(part.problem, stuckAt, limits) }]
         : [];
     });
   });

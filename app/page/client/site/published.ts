@@ -15,14 +15,14 @@ export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): P
     return {
       cells,
       declarationsAfter,
-      places: new Map(declarationsAfter.map((text, index) => [text, index])),
+      indexByDeclarations: new Map(declarationsAfter.map((text, index) => [text, index])),
     };
   };
   let cachedIndex: ReturnType<typeof buildIndex> | null = null;
   return {
     async find(code, declarations) {
       cachedIndex ??= buildIndex();
-      const { cells, declarationsAfter, places: indexByDeclarations } = await cachedIndex;
+      const { cells, declarationsAfter, indexByDeclarations } = await cachedIndex;
       // If an edited cell has changed the declarations, the cell must be compiled again.
       const stateIndex = indexByDeclarations.get(declarations);
       const index = cells.findIndex((candidate) => candidate.code === code);

@@ -1,6 +1,6 @@
 /** The player's space-time diagram. An overlay, the veil, hides or fades the events after the current step. */
-import { asMessages, letters, onLines } from "../../canvas";
-import { element, written } from "../../element";
+import { groupArrows, fontStyles, groupLabels } from "../../canvas";
+import { element, formatCoordinate } from "../../element";
 import type { Arrow, Layout } from "../../space/layout";
 import { headHeight } from "../../space/layout";
 import { paintParts } from "../../space/paint";
@@ -57,8 +57,8 @@ export class Diagram {
         "svg",
         {
           class: "dlp-main",
-          ...letters.label,
-          viewBox: `0 ${headHeight} ${width} ${written(bottom + bottomPadding - headHeight)}`,
+          ...fontStyles.label,
+          viewBox: `0 ${headHeight} ${width} ${formatCoordinate(bottom + bottomPadding - headHeight)}`,
           role: "img",
           "aria-label": `${this.layout.title}. ${this.layout.description}`,
         },
@@ -70,12 +70,12 @@ export class Diagram {
       plain: svgElement(parts.arrows[index]!),
       current: undefined,
     }));
-    const messages = svgElement(asMessages([]));
+    const messages = svgElement(groupArrows([]));
     messages.append(...this.arrows.map(({ plain }) => plain));
     this.main.append(
       messages,
       this.line,
-      ...[...parts.marks, onLines(parts.labels)].map((shape) => svgElement(shape)),
+      ...[...parts.marks, groupLabels(parts.labels)].map((shape) => svgElement(shape)),
       this.veil,
       this.lanes,
       this.dots,
@@ -102,14 +102,14 @@ export class Diagram {
     const { y, whole, index } = moment;
     const { bottom } = this.layout;
     // The veil starts a little lower, because the current step's labels and marks extend below the playhead.
-    this.veil.setAttribute("y", written(y + veilOffset));
-    this.veil.setAttribute("height", written(whole ? 0 : Math.max(0, bottom + bottomPadding - y - veilOffset)));
+    this.veil.setAttribute("y", formatCoordinate(y + veilOffset));
+    this.veil.setAttribute("height", formatCoordinate(whole ? 0 : Math.max(0, bottom + bottomPadding - y - veilOffset)));
     const veiledLanes = whole || this.model.whole ? [] : this.layout.lanes;
     this.lanes.setAttribute(
       "d",
       veiledLanes.map(({ x }) => `M${x} ${Math.min(bottom, y + veilOffset)}V${bottom}`).join(""),
     );
-    this.line.setAttribute("transform", `translate(0 ${written(y)})`);
+    this.line.setAttribute("transform", `translate(0 ${formatCoordinate(y)})`);
     for (const arrow of this.arrows) this.showArrow(arrow, moment);
     this.showRing(index);
     this.showDots(moment);
@@ -138,7 +138,7 @@ export class Diagram {
     this.ring.setAttribute("visibility", laneLayout && step ? "visible" : "hidden");
     if (!laneLayout || !step) return;
     this.ring.setAttribute("cx", String(laneLayout.x));
-    this.ring.setAttribute("cy", written(step.y));
+    this.ring.setAttribute("cy", formatCoordinate(step.y));
   }
 
   /** Draws a dot for each message in flight. */

@@ -1,6 +1,6 @@
 /** Helpers with which the player creates SVG and HTML elements in the DOM. */
 import type { Shape } from "../../element";
-import { written } from "../../element";
+import { formatCoordinate } from "../../element";
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 
@@ -9,7 +9,7 @@ export function svgElement(shape: Shape): SVGElement {
   const domElement = document.createElementNS(svgNamespace, shape.tag);
   for (const [name, value] of Object.entries(shape.attributes)) {
     if (value !== undefined && name !== "xmlns")
-      domElement.setAttribute(name, typeof value === "number" ? written(value) : value);
+      domElement.setAttribute(name, typeof value === "number" ? formatCoordinate(value) : value);
   }
   for (const child of shape.children) domElement.append(typeof child === "string" ? child : svgElement(child));
   return domElement;

@@ -1,6 +1,6 @@
 /** Test scripts of the store lab that check a store's costs: disk space, saves and messages. */
 import { tallyText } from "../../judge/floods";
-import { calm, deadlineMs, serving } from "../calm";
+import { healAndCheckLiveness, deadlineMs, expectRepliesUntil } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 
@@ -18,12 +18,12 @@ export function* smallDisk(director: Director): Steps {
     director.complain({ rule: "what is saved fits on the disk", sentence });
   });
   director.hasReached = true;
-  yield* serving(director, servers, 0, () => director.history.length >= 200);
+  yield* expectRepliesUntil(director, servers, 0, () => director.history.length >= 200);
   const crashedServer = random.pick(director.others(director.leader() ?? ""));
   director.crash(crashedServer);
-  yield* serving(director, director.others(crashedServer), director.nowMs, () => director.history.length >= 800);
-  yield* calm(director);
-  yield* serving(director, servers, director.nowMs, () => director.history.length >= 1000);
+  yield* expectRepliesUntil(director, director.others(crashedServer), director.nowMs, () => director.history.length >= 800);
+  yield* healAndCheckLiveness(director);
+  yield* expectRepliesUntil(director, servers, director.nowMs, () => director.history.length >= 1000);
 }
 
 /** Checks that no server saves or commits anything once the clients only read. */
@@ -33,7 +33,7 @@ export function* onlyReads(director: Director): Steps {
     const lastWrite = director.history.findLast(({ operation }) => kindOf(operation) !== "get");
     return director.nowMs - (lastWrite === undefined ? 0 : (lastWrite.returned ?? Infinity));
   };
-  yield* serving(director, servers, 0, () => director.nowMs > deadlineMs + 1000 && msSinceWrite() > 1000);
+  yield* expectRepliesUntil(director, servers, 0, () => director.nowMs > deadlineMs + 1000 && msSinceWrite() > 1000);
   director.hasReached = true;
   const { top: commitIndex } = ledger;
   let writeDescription: string | undefined;
@@ -51,7 +51,7 @@ export function* onlyReads(director: Director): Steps {
 export function* fewMessages(director: Director): Steps {
   const { servers, run } = director;
   const seconds = 3;
-  yield* serving(director, servers, 0, () => director.nowMs > deadlineMs);
+  yield* expectRepliesUntil(director, servers, 0, () => director.nowMs > deadlineMs);
   director.hasReached = true;
   const countsByKind = new Map<unknown, number>();
   run.afterStep(({ node, effects }) => {

@@ -1,6 +1,6 @@
 /** Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. */
 import type { NodeId } from "../../../protocol";
-import { calm } from "../calm";
+import { healAndCheckLiveness } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 
@@ -23,7 +23,7 @@ export function* blackout(director: Director): Steps {
     excludedServers = server !== undefined && servers.length > 1 && random.chance(0.6) ? [server] : [];
     director.connect(director.others(...excludedServers));
   }
-  yield* calm(director, excludedServers);
+  yield* healAndCheckLiveness(director, excludedServers);
 }
 
 /**
@@ -36,7 +36,7 @@ export function* lostReply(director: Director): Steps {
   const follower = random.pick(director.others(leader ?? ""));
   // A follower that is cut off now may later get the client's command only as a part of a snapshot.
   if (leader !== undefined && random.chance(0.6)) director.connect(director.others(follower));
-  if ((yield* director.acknowledgement(client)) === undefined) return yield* calm(director);
+  if ((yield* director.acknowledgement(client)) === undefined) return yield* healAndCheckLiveness(director);
   director.hasReached = true;
   director.cut(servers, client);
   director.cut(client, servers);
@@ -45,14 +45,14 @@ export function* lostReply(director: Director): Steps {
   yield* director.linger(100, 500);
   if (scene.restarts && (servers.length === 1 || random.chance(0.4))) yield* director.reboot(...servers);
   if (servers.length > 1 && random.chance(0.8)) yield* director.promote(follower);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /**
  * Until the returned function is called, crashes a server before a save, if the same step has already sent or saved
  * something. That is harmless only if nothing depended on the save.
  */
-export function tearSteps(director: Director, chance: number): () => void {
+export function crashBeforeSaves(director: Director, chance: number): () => void {
   // Limit the crashes: a server may also send and then save when it starts, and would otherwise crash for ever.
   let remainingCrashes = 10;
   director.run.beforeEffect(({ effects }, effect) => {
@@ -72,14 +72,14 @@ export function tearSteps(director: Director, chance: number): () => void {
 /**
  * Servers crash in the middle of their steps, while the leader reaches only one follower. Then the leader is cut off.
  */
-export function* tornSteps(director: Director): Steps {
+export function* midStepCrashes(director: Director): Steps {
   const { random, servers } = director;
   const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
   if (leader !== undefined) director.connect([leader, random.pick(director.others(leader))]);
   yield* director.linger(20, 400);
-  const stopCrashing = tearSteps(director, random.pick([0.3, 1]));
+  const stopCrashing = crashBeforeSaves(director, random.pick([0.3, 1]));
   yield* director.wait(20, 100);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
   stopCrashing();
-  yield* calm(director, leader === undefined ? [] : [leader]);
+  yield* healAndCheckLiveness(director, leader === undefined ? [] : [leader]);
 }

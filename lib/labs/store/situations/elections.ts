@@ -3,14 +3,14 @@
  * brought about the situation that it tests. `linger` and `paced` scale a duration to the store's timeouts.
  */
 import type { NodeId } from "../../../protocol";
-import { calm, deadlineMs } from "../calm";
+import { healAndCheckLiveness, deadlineMs } from "../calm";
 import type { Director, Steps } from "../director";
 
 /** Checks that a leader is elected by the deadline, and then stays the leader while nothing fails. */
 export function* steadyLeader(director: Director, excludedServers: readonly NodeId[] = []): Steps {
   const { ledger } = director;
   const sinceMs = director.nowMs;
-  yield* calm(director, excludedServers);
+  yield* healAndCheckLiveness(director, excludedServers);
   yield* director.wait(Math.max(0, sinceMs + deadlineMs + 10 - director.nowMs));
   director.hasReached = true;
   const connectedServers = director.others(...excludedServers);
@@ -34,20 +34,20 @@ export function* steadyLeader(director: Director, excludedServers: readonly Node
 export function* lostLeader(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const excludedServers = [leader, ...random.shuffled(director.others(leader))].slice(0, servers.length >> 1);
   if (random.chance(0.5)) director.crash(...excludedServers);
   director.hasReached = true;
   if (director.clients.length === 0 && random.chance(0.3)) yield* steadyLeader(director, excludedServers);
-  else yield* calm(director, excludedServers);
-  yield* calm(director);
+  else yield* healAndCheckLiveness(director, excludedServers);
+  yield* healAndCheckLiveness(director);
 }
 
 /** Checks that an isolated minority elects no leader, even if each of its messages arrives twice. */
 export function* loneMinority(director: Director): Steps {
   const { random, servers, ledger } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const minority = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
   director.connect(minority, director.others(...minority));
   director.alter(minority, minority, director.paced(1600), { duplication: 1 });
@@ -69,7 +69,7 @@ export function* loneMinority(director: Director): Steps {
       about: { isElection: true, servers: minority },
     });
   }
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /** Waits until the server sends a message to another server, and returns whether it did so in time. */
@@ -99,7 +99,7 @@ export function* lateVotes(director: Director): Steps {
   director.heal(voters, [candidate]);
   director.release(voters, [candidate]);
   yield* director.wait(20);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /** Two candidates ask the same voter. If the stage allows it, the voter restarts between their requests. */
@@ -128,7 +128,7 @@ export function* twoCandidates(director: Director): Steps {
   if (scene.restarts) yield* director.reboot(voter);
   director.release([rival], [voter]);
   yield* director.wait(100);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /**
@@ -138,7 +138,7 @@ export function* twoCandidates(director: Director): Steps {
 export function* lateRival(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const voter = random.pick(director.others(leader));
   const [winner, rival] = random.shuffled(director.others(voter)) as [NodeId, NodeId];
   director.crash(voter);
@@ -168,5 +168,5 @@ export function* lateRival(director: Director): Steps {
   if (director.ledger.leads(winner) === null) director.heal([winner], [rival]);
   director.release([rival], servers);
   yield* director.wait(50);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }

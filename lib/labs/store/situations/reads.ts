@@ -1,6 +1,6 @@
 /** Test scripts of the store lab that expose stale reads. */
 import type { NodeId } from "../../../protocol";
-import { calm } from "../calm";
+import { healAndCheckLiveness } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 
@@ -13,7 +13,7 @@ export function* deposedLeader(director: Director): Steps {
   // These two clients are held back, so that each has a request ready at every server.
   director.hold(["ann", "bob"], servers);
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const followers = random.shuffled(director.others(leader));
   // A follower that has not heard from the leader is ready for an election while a lease still runs.
   const hasEagerCandidate = random.chance(0.4);
@@ -35,12 +35,12 @@ export function* deposedLeader(director: Director): Steps {
   if (scene.restarts && hasEagerCandidate && random.chance(0.6)) yield* director.reboot(...followers.slice(1));
   director.release(followers, followers);
   const successor = yield* director.newLeader(followers);
-  if (successor === undefined) return yield* calm(director);
+  if (successor === undefined) return yield* healAndCheckLiveness(director);
   director.release(["bob"], [successor]);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
   yield* releaseReads(director, leader);
   if (hasLateAnswers) yield* deliverStaleReplies(director, leader);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /** Releases ann's held reads to the server, and waits briefly for a few more operations. */
@@ -74,7 +74,7 @@ function* deliverStaleReplies(director: Director, leader: NodeId, readers: reado
 export function* freshLeader(director: Director): Steps {
   const { random, servers, clients, scene } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const followers = director.others(leader);
   if (random.chance(0.7)) director.connect([leader, random.pick(followers)]);
   yield* director.wait(50, 300);
@@ -85,7 +85,7 @@ export function* freshLeader(director: Director): Steps {
   yield* director.wait(500);
   director.connect(followers);
   director.hasReached = (yield* director.newLeader(followers)) !== undefined;
-  yield* calm(director, [leader]);
+  yield* healAndCheckLiveness(director, [leader]);
 }
 
 /**
@@ -95,7 +95,7 @@ export function* freshLeader(director: Director): Steps {
 export function* retriedRead(director: Director): Steps {
   const { random, servers } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const followers = director.others(leader);
   director.hold([random.pick(followers)], [leader]);
   yield* director.wait(100);
@@ -104,8 +104,8 @@ export function* retriedRead(director: Director): Steps {
   director.cut(["ann"], servers);
   director.cut(["bob", "cy"], [leader]);
   director.connect(followers);
-  if ((yield* director.newLeader(followers)) === undefined) return yield* calm(director);
+  if ((yield* director.newLeader(followers)) === undefined) return yield* healAndCheckLiveness(director);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
   yield* deliverStaleReplies(director, leader, ["cy", "ann"]);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }

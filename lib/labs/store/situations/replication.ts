@@ -4,13 +4,13 @@
  * brought about the situation that it tests.
  */
 import type { NodeId } from "../../../protocol";
-import { calm, serving } from "../calm";
+import { healAndCheckLiveness, expectRepliesUntil } from "../calm";
 import type { Director, Steps } from "../director";
 
 export function* noFaults(director: Director): Steps {
   director.hasReached = true;
-  yield* serving(director, director.servers, 0, () => director.history.length >= 20);
-  yield* calm(director);
+  yield* expectRepliesUntil(director, director.servers, 0, () => director.history.length >= 20);
+  yield* healAndCheckLiveness(director);
 }
 
 /** Messages arrive twice, and some of them long after later ones. */
@@ -20,7 +20,7 @@ export function* lateCopies(director: Director): Steps {
   director.alter(run.nodes, run.nodes, 1200, { duplication: 0.3, ...reorderingOptions });
   director.hasReached = true;
   yield* director.wait(1200);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /**
@@ -30,24 +30,24 @@ export function* lateCopies(director: Director): Steps {
 export function* figure8(director: Director): Steps {
   const { random } = director;
   const firstLeader = yield* director.establishedLeader();
-  if (firstLeader === undefined) return yield* calm(director);
+  if (firstLeader === undefined) return yield* healAndCheckLiveness(director);
   director.connect();
   const backlogSize = yield* director.letThrough(firstLeader);
   yield* director.wait(0, random.pick([100, 800]));
   director.connect(director.others(firstLeader));
   const secondLeader = yield* director.newLeader(director.others(firstLeader));
-  if (secondLeader === undefined) return yield* calm(director);
+  if (secondLeader === undefined) return yield* healAndCheckLiveness(director);
   director.connect();
   yield* director.linger(20, 400);
   director.connect(director.others(secondLeader));
   const thirdLeader = yield* director.newLeader(director.others(secondLeader));
-  if (thirdLeader === undefined) return yield* calm(director);
+  if (thirdLeader === undefined) return yield* healAndCheckLiveness(director);
   // A leader with no new commands can commit only old ones.
   if (random.chance(0.5)) director.cut(director.clients, [thirdLeader]);
   director.hasReached = (yield* director.commitBy(thirdLeader, 600 + 20 * backlogSize)) && thirdLeader === firstLeader;
   director.connect();
   if (director.scene.restarts) yield* director.reboot(...director.others(thirdLeader));
-  if (backlogSize === 0) return yield* calm(director, [thirdLeader]);
+  if (backlogSize === 0) return yield* healAndCheckLiveness(director, [thirdLeader]);
   // Stop after the next commit, which would expose the bug. Liveness checks are too slow with so long a log.
   director.connect(director.others(thirdLeader));
   const fourthLeader = yield* director.newLeader(director.others(thirdLeader));
@@ -61,7 +61,7 @@ export function* figure8(director: Director): Steps {
 export function* lateAcknowledgements(director: Director): Steps {
   const { random, clients } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const [follower, ...otherServers] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
   director.connect([leader, follower]);
   director.hold([follower], [leader]);
@@ -74,7 +74,7 @@ export function* lateAcknowledgements(director: Director): Steps {
   // The voters reach only the old leader and not each other, so no other server can win the election.
   const voters = otherServers.filter((server) => server !== successor).slice(0, 2);
   director.connect(...voters.map((voter) => [leader, voter]));
-  if ((yield* director.newLeader([leader])) === undefined) return yield* calm(director);
+  if ((yield* director.newLeader([leader])) === undefined) return yield* healAndCheckLiveness(director);
   director.hasReached = true;
   director.connect([leader, voters[0]!]);
   director.heal([follower], [leader]);
@@ -82,7 +82,7 @@ export function* lateAcknowledgements(director: Director): Steps {
   yield* director.wait(1);
   director.heal(clients, director.servers);
   yield* director.commitBy(leader, 300);
-  yield* calm(director, [leader, voters[0]!]);
+  yield* healAndCheckLiveness(director, [leader, voters[0]!]);
 }
 
 /** A follower misses this many commands, and has to catch up. Afterwards it is made the leader, if that can be done. */
@@ -90,21 +90,21 @@ export function serverAway(commands: number): (director: Director) => Steps {
   return function* (director) {
     const { random, scene } = director;
     const leader = yield* director.establishedLeader();
-    if (leader === undefined) return yield* calm(director);
+    if (leader === undefined) return yield* healAndCheckLiveness(director);
     const laggingServer = random.pick(director.others(leader));
     if (scene.restarts && random.chance(0.5)) director.crash(laggingServer);
     director.connect(director.others(laggingServer));
     const targetCount = director.history.length + commands;
-    yield* serving(
+    yield* expectRepliesUntil(
       director,
       director.others(laggingServer),
       director.nowMs,
       () => director.history.length >= targetCount,
     );
     director.hasReached = true;
-    yield* calm(director);
+    yield* healAndCheckLiveness(director);
     yield* director.promote(laggingServer);
-    yield* calm(director);
+    yield* healAndCheckLiveness(director);
   };
 }
 
@@ -112,17 +112,17 @@ export function serverAway(commands: number): (director: Director) => Steps {
  * A server rejoins with a log that is too short, or that ends in uncommitted entries of an old epoch. It is cut off or
  * restarted just as it catches up, and is then needed for a majority.
  */
-export function* troubledReturn(director: Director): Steps {
+export function* faultsDuringCatchUp(director: Director): Steps {
   const { random, servers, scene } = director;
   const firstLeader = yield* director.establishedLeader();
-  if (firstLeader === undefined) return yield* calm(director);
+  if (firstLeader === undefined) return yield* healAndCheckLiveness(director);
   const laggingServer = random.chance(0.6) ? firstLeader : random.pick(director.others(firstLeader));
   const otherServers = director.others(laggingServer);
   director.connect(otherServers);
   yield* director.letThrough(firstLeader);
   yield* director.linger(200, 900);
   const leader = director.leader(otherServers) ?? (yield* director.newLeader(otherServers));
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   yield* director.letThrough(leader);
   if (scene.restarts && random.chance(0.5)) yield* director.reboot(laggingServer);
   if (random.chance(0.4))
@@ -139,7 +139,7 @@ export function* troubledReturn(director: Director): Steps {
   yield* director.wait(16);
   director.cut([laggingServer], [leader]);
   if (scene.restarts && random.chance(0.7)) yield* director.reboot(laggingServer);
-  yield* calm(director, random.chance(0.6) ? [leader] : []);
+  yield* healAndCheckLiveness(director, random.chance(0.6) ? [leader] : []);
 }
 
 /**
@@ -150,7 +150,7 @@ export function* troubledReturn(director: Director): Steps {
 export function* sharedBacklog(director: Director): Steps {
   const { servers, clients, random, ledger } = director;
   const firstLeader = yield* director.establishedLeader();
-  if (firstLeader === undefined) return yield* calm(director);
+  if (firstLeader === undefined) return yield* healAndCheckLiveness(director);
   const otherServers = director.others(firstLeader);
   director.cut(otherServers, [firstLeader]);
   yield* director.letThrough(firstLeader);
@@ -158,7 +158,7 @@ export function* sharedBacklog(director: Director): Steps {
   director.connect(otherServers);
   yield* director.letThrough(firstLeader);
   const secondLeader = yield* director.newLeader(otherServers);
-  if (secondLeader === undefined) return yield* calm(director);
+  if (secondLeader === undefined) return yield* healAndCheckLiveness(director);
   yield* director.commitBy(secondLeader);
   yield* director.linger(50, 200);
   // Force another election, so that the new leader searches for the conflict from the end of a longer log.
@@ -171,7 +171,7 @@ export function* sharedBacklog(director: Director): Steps {
   if (random.chance(0.5)) director.cut(clients, servers);
   director.connect(servers);
   yield* director.commitBy(firstLeader);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /**
@@ -181,7 +181,7 @@ export function* sharedBacklog(director: Director): Steps {
 export function* installedSnapshot(director: Director): Steps {
   const { random, ledger } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const laggingServer = random.pick(director.others(leader));
   const otherServers = director.others(leader, laggingServer);
   if (random.chance(0.7)) {
@@ -191,7 +191,7 @@ export function* installedSnapshot(director: Director): Steps {
     director.connect([leader, laggingServer]);
     director.hasReached = yield* director.snapshotBy([laggingServer]);
     yield* director.linger(0, 60);
-    return yield* calm(director, otherServers);
+    return yield* healAndCheckLiveness(director, otherServers);
   }
   director.crash(laggingServer);
   const { top: commitIndex } = ledger;
@@ -204,7 +204,7 @@ export function* installedSnapshot(director: Director): Steps {
   yield* director.wait(0.1);
   director.hasReached = yield* director.snapshotBy([laggingServer]);
   yield* director.reboot(laggingServer);
-  yield* calm(director, otherServers);
+  yield* healAndCheckLiveness(director, otherServers);
 }
 
 type Script = (director: Director) => Steps;
@@ -223,7 +223,7 @@ export const afterLongLog = (...scripts: readonly Script[]): Script =>
     const batchCount = Math.ceil(scene.backlog.length / 10);
     director.holdBacklog(batchCount);
     const leader = yield* director.establishedLeader();
-    if (leader === undefined) return yield* calm(director);
+    if (leader === undefined) return yield* healAndCheckLiveness(director);
     for (let batch = 0; batch < batchCount; batch++) yield* director.letThrough(leader);
     yield* director.until(() => ledger.top >= scene.backlog.length, director.paced(2000));
     yield* random.pick(scripts)(director);

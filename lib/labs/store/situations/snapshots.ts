@@ -3,7 +3,7 @@
  * however late the store compacts its log.
  */
 import type { Millis, NodeId } from "../../../protocol";
-import { calm } from "../calm";
+import { healAndCheckLiveness } from "../calm";
 import type { Director, Steps } from "../director";
 
 /**
@@ -13,7 +13,7 @@ import type { Director, Steps } from "../director";
 export function* voteAfterSnapshot(director: Director): Steps {
   const { random, ledger, servers, clients } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const laggingServer = random.pick(director.others(leader));
   const voter = random.pick(director.others(laggingServer));
   director.connect(director.others(laggingServer));
@@ -23,7 +23,7 @@ export function* voteAfterSnapshot(director: Director): Steps {
   yield* director.linger(150);
   director.connect();
   yield* director.reboot(voter);
-  yield* calm(director, director.others(voter, laggingServer));
+  yield* healAndCheckLiveness(director, director.others(voter, laggingServer));
 }
 
 /** The first leader's first messages reach a follower only when the log has been compacted, and nothing added since. */
@@ -39,7 +39,7 @@ export function* messagesBeforeSnapshot(director: Director): Steps {
   director.hasReached = yield* director.until(hasSnapshot, arrivalMs - director.nowMs);
   director.cut(clients, servers);
   yield* waitUntil(director, arrivalMs + 2 * faultDurationMs);
-  yield* calm(director);
+  yield* healAndCheckLiveness(director);
 }
 
 /**
@@ -49,7 +49,7 @@ export function* messagesBeforeSnapshot(director: Director): Steps {
 export function* answerBeforeSnapshot(director: Director): Steps {
   const { random, ledger, servers, clients } = director;
   const leader = yield* director.establishedLeader();
-  if (leader === undefined) return yield* calm(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
   const follower = random.pick(director.others(leader));
   director.cut([leader], [follower]);
   yield* director.wait(60);
@@ -69,7 +69,7 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   director.hasReached = ledger.topOf(leader) > ledger.topOf(follower);
   director.heal([leader], [follower]);
   yield* director.snapshotBy([follower], 200);
-  yield* calm(director, [leader]);
+  yield* healAndCheckLiveness(director, [leader]);
 }
 
 /** A link fault cannot be ended early, so `delayMessages` injects one short fault after another. */

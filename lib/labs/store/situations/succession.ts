@@ -3,9 +3,9 @@
  * cut off at a critical moment. It tries combinations of faults that this folder's fixed scripts do not cover.
  */
 import type { NodeId } from "../../../protocol";
-import { calm } from "../calm";
+import { healAndCheckLiveness } from "../calm";
 import type { Director, Steps } from "../director";
-import { tearSteps } from "./crashes";
+import { crashBeforeSaves } from "./crashes";
 
 /** The probability of each kind of fault in a run. All of them at once would prevent any progress. */
 interface FaultChances {
@@ -21,7 +21,7 @@ export function* succession(director: Director): Steps {
     lateMessages: random.pick([0, 0.5]),
     waitingClients: random.pick([0, 0, 0.5]),
   };
-  const stopMidStepCrashes = tearSteps(director, scene.restarts ? random.pick([0, 0, 0.2]) : 0);
+  const stopMidStepCrashes = crashBeforeSaves(director, scene.restarts ? random.pick([0, 0, 0.2]) : 0);
   if (random.chance(0.3))
     director.alter(servers, servers, 1000, { duplication: 0.3, reordering: 0.2, reorderingMs: 400 });
   const linksHealthyAtMs = director.nowMs + 1000;
@@ -32,7 +32,7 @@ export function* succession(director: Director): Steps {
   }
   stopMidStepCrashes();
   if (director.nowMs < linksHealthyAtMs) yield* director.wait(linksHealthyAtMs - director.nowMs);
-  yield* calm(director, leader !== undefined && random.chance(0.7) ? [leader] : []);
+  yield* healAndCheckLiveness(director, leader !== undefined && random.chance(0.7) ? [leader] : []);
 }
 
 function* runLeaderRound(

@@ -37,7 +37,7 @@ const computing = folders(
 /** Files that replace modules or globals (`vi.mock`, `vi.stubGlobal`). The others of `npm test` share their modules. */
 const mocking = [
   ...folders("app/page/state", "app/site/reader", "app/work"),
-  ...files("app/site/line-ends", "app/site/packed", "app/course/same-place"),
+  ...files("app/site/line-ends", "app/site/packed", "app/course/same-path"),
 ];
 
 /** What runs programs of its own, and mostly waits for them. */
@@ -71,7 +71,7 @@ const onSources: TestSet[] = [
     name: "seeds",
     include: [
       ...files("protocols/under-attack", "protocols/raft-hour"),
-      ...files("app/page/state/exercise", "app/page/state/runs", "app/page/state/tabs"),
+      ...files("app/page/state/exercises/exercise", "app/page/state/runs", "app/page/state/tabs"),
     ],
     env: { DISTLAB_SOAK: "1" },
     testTimeout: 600_000,

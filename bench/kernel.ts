@@ -2,8 +2,8 @@
  * What the course's kernel costs beside bare tslab: its start, a cell's round trip, and a loop over top-level variables.
  * Both kernels run in turns, so that whatever else the machine does disturbs both alike.
  */
-import { KernelClient } from "../app/kernel/client";
-import type { KernelKind } from "../app/kernel/client";
+import { KernelClient } from "../app/kernel/client/client";
+import type { KernelKind } from "../app/kernel/client/client";
 import { row } from "./rows";
 import type { BenchmarkRow } from "./rows";
 

@@ -81,7 +81,7 @@ describe("examples", () => {
     const chapters = filesBelow(root, "notebooks").filter((path) =>
       /\/(?:\d\d-[^/]*|famous-failures)\.ipynb$/.test(path),
     );
-    const own = ["docs/tutorial.md", "app/cli/template/protocol.test.ts", "app/cli/own/notebook.ts"];
+    const own = ["docs/tutorial.md", "app/cli/template/protocol.test.ts", "app/cli/user-file/notebook.ts"];
     const used = [...chapters.map(codeOf), ...own.map(read)].flatMap(importedIn);
     expect(new Set(used).size).toBeGreaterThan(150);
     expect(lacking(used)).toEqual([]);

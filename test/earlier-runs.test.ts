@@ -11,8 +11,8 @@ import { expect, test } from "vitest";
 import { readNotebook } from "../app/notebook/notebook";
 import { checksumOf } from "../app/page/model/link";
 import { parseLinkAddress } from "../app/page/model/link-address";
-import { resolveSharedLink } from "../app/page/model/link-course";
-import { selfContainedCells, rebuildNotebook } from "../app/page/model/sent-cells";
+import { resolveSharedLink } from "../app/page/model/resolve-link";
+import { selfContainedCells, rebuildNotebook } from "../app/page/model/shared-cells";
 import { snapshots } from "../lib/trace/replay";
 import { answerRequest } from "../lib/what-if";
 

@@ -188,6 +188,6 @@ test("no options are forgotten: each type of them is made from a table, or liste
   const types = [...all.matchAll(/^export interface (\w+Options)\b/gm)].map(([, name]) => name!);
   expect(types.length).toBeGreaterThan(40);
   const isListed = (name: string): boolean =>
-    new RegExp(`(?:TableFor|optionNames)<\\s*${name}\\b|interface ${name} extends (?:\\w+, )?OptionsOf<`).test(all);
+    new RegExp(`TableFor<\\s*${name}\\b|interface ${name} extends (?:\\w+, )?OptionsOf<`).test(all);
   expect(types.filter((name) => !isListed(name) && !listedElsewhere.split(" ").includes(name))).toEqual([]);
 });

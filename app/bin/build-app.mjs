@@ -30,7 +30,7 @@ const programs = {
   "course/prerender-thread": "course/prerender-thread",
   // Do not rename this output: after an interrupted update, a newer distlab.mjs looks for it in an older build.
   "course/unfinished-update": "work/disk/unfinished-update",
-  "kernel/compiler-thread": "kernel/compiler-thread",
+  "kernel/compiler-thread": "kernel/compiler/compiler-thread",
   "kernel/launcher": "kernel/launcher",
   "site/compile-thread": "site/compile-thread",
   "server/main": "server/main",

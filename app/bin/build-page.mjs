@@ -79,12 +79,14 @@ const importStartPlugin = {
     const startImport = `import ${JSON.stringify(join(sourceFolder, "start.ts"))};\n`;
     const lazyModules = [
       "client/(?:server|site/(?:chapters|offline|readers-work|work))",
-      "editor/(?:difference|find)",
-      "lines/(?:beside|panel|reader)",
+      "editor/(?:diff|find)",
+      "lines/(?:player-code-panel|panel|protocol-dialog)",
       "model/earlier-chapters",
-      "player/(?:page-player|picture)",
-      "state/(?:copy-link|linked)",
-      "views/(?:evening|summaries|exercise-measures|first-run|notes|questions|report|search|stage|stepped-case)",
+      "player/(?:page-player|save-image)",
+      "state/sharing/(?:copy-link|linked)",
+      "views/(?:chapter/report-dialog|home/demo|presentation/notes|shell/search-dialog)",
+      "views/exercise/(?:case-stepper|measures)",
+      "views/pages/(?:evening|questions|stage|summaries)",
       "workbench/workbench",
     ];
     onLoad(
@@ -261,7 +263,7 @@ function scriptLinks(outputs, script) {
   const serverScripts = [server, ...importedScripts(outputs, server, "import-statement")].filter(
     (name) => !scripts.has(name),
   );
-  const siteEntries = ["readers-work-", "needs-"].map((prefix) => findOutputFile(outputs, prefix, ".js"));
+  const siteEntries = ["readers-work-", "analysis-"].map((prefix) => findOutputFile(outputs, prefix, ".js"));
   const siteDependencies = siteEntries.flatMap((name) => [...importedScripts(outputs, name, "import-statement")]);
   const siteScripts = [...new Set([...siteEntries, ...siteDependencies])].filter((name) => !scripts.has(name));
   return [

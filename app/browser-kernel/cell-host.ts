@@ -1,16 +1,16 @@
 /** Runs cells one at a time in a web worker, and posts their output to the page as Jupyter messages. */
-import { CellExecution } from "../kernel/cell";
-import { CellRunner } from "../kernel/cell-runner";
-import type { Outcome } from "../kernel/cell-runner";
-import { installCellContext, currentCell, leaveCell, runInCell } from "../kernel/context";
-import { installControlHook, readControls } from "../kernel/controls";
-import type { Header } from "../kernel/messages";
+import { CellExecution } from "../kernel/runtime/cell-execution";
+import { CellRunner } from "../kernel/runtime/cell-runner";
+import type { Outcome } from "../kernel/runtime/cell-runner";
+import { installCellContext, currentCell, leaveCell, runInCell } from "../kernel/runtime/async-context";
+import { installControlHook, readControls } from "../kernel/runtime/controls";
+import type { Header } from "../kernel/protocol/messages";
 import { formatUncaughtError } from "../notebook/uncaught";
 import { redirectConsole } from "./console";
 import type { FromCellsWorker, RunMessage } from "./messages";
 import { evaluate } from "./evaluate";
 import { CellModules } from "./modules";
-import { courseRoot, workerScope } from "./scope";
+import { courseRoot, workerScope } from "./worker-scope";
 
 const maxPrintedBytes = 1_000_000;
 // The native `setTimeout`, saved before the timers are wrapped for cells.

@@ -1,17 +1,17 @@
 /** The entry point of the web worker that runs cells: sets up the library, and dispatches the page's messages. */
 import seedrandom from "seedrandom";
-import { callCommHandler } from "../kernel/asked";
+import { callCommHandler } from "../kernel/protocol/comm-requests";
 import { CellHost } from "./cell-host";
 import { evaluate } from "./evaluate";
 import { installNodeGlobals } from "./globals";
 import { addExercises, judge, writeAnswer } from "./grade";
 import { addLibraryPart, loadLibrary, registerLibrary } from "./library";
 import type { LibraryRequest, FromCellsWorker, PartMessage, PublishedExercises, ToCellsWorker } from "./messages";
-import { registerNodeModules } from "./node/provided";
+import { registerNodeModules } from "./node/builtins";
 import { registerModule } from "./node/require";
-import { handlePageReply } from "./page";
+import { handlePageReply } from "./page-requests";
 import { postgresInMemory, type PGliteModule } from "./postgres";
-import { hasWebAssembly, onPageMessage, postToPage } from "./scope";
+import { hasWebAssembly, onPageMessage, postToPage } from "./worker-scope";
 
 /** Some browsers disable WebAssembly in their high-security mode. */
 function throwNoWebAssembly(): never {

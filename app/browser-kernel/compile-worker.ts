@@ -4,12 +4,12 @@ import type { BundleOptions } from "../../lib/grade/check-answer";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
 import type { AnswerCompileResult } from "../../lib/grade/compiler/compile";
 import { findTypeErrors } from "../../lib/grade/compiler/type-service";
-import { Compiler } from "../kernel/compiler";
-import { completeReply, inspectReply } from "../kernel/language";
+import { Compiler } from "../kernel/compiler/compiler";
+import { completeReply, inspectReply } from "../kernel/compiler/editor-requests";
 import { setCompilerFiles } from "./compiler-system";
 import { installNodeGlobals } from "./globals";
 import type { FromCompiler, CompilerRequest, ToCompiler } from "./messages";
-import { courseRoot, onPageMessage, postToPage } from "./scope";
+import { courseRoot, onPageMessage, postToPage } from "./worker-scope";
 import { browserCompilerDependencies } from "./tslab";
 
 let compilerInstance: Compiler | undefined;

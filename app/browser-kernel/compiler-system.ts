@@ -1,5 +1,5 @@
 /** TypeScript's `System` interface over in-memory files, for the compiler in a browser. */
-import { fingerprintOf } from "../notebook/needs/fingerprint";
+import { fingerprintOf } from "../notebook/fingerprint";
 
 let files: ReadonlyMap<string, string> = new Map();
 let folders: ReadonlySet<string> = new Set();

@@ -10,8 +10,8 @@ import type { JudgeReport, Task } from "../../lib/grade/processes/messages";
 import { evaluate } from "./evaluate";
 import { mkdirSync, readFileSync, writeFileSync } from "./node/fs";
 import { requireFrom } from "./node/require";
-import { requestFromPage } from "./page";
-import { postToPage } from "./scope";
+import { requestFromPage } from "./page-requests";
+import { postToPage } from "./worker-scope";
 import type { FromCellsWorker, PublishedExercises } from "./messages";
 
 /** Loads grader files from the cells' copy of the library. An `import` would bundle a second copy into this worker. */

@@ -4,8 +4,8 @@ import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-
 import type { AnswerCompileResult } from "../../lib/grade/compiler/compile";
 import type { Outline } from "../../lib/grade/score";
 import type { JudgeReport, JudgeLimits, Task, JudgeMessage } from "../../lib/grade/processes/messages";
-import type { CellDraft } from "../kernel/asked";
-import type { PreparedCell } from "../kernel/prepared";
+import type { CellDraft } from "../kernel/protocol/comm-requests";
+import type { PreparedCell } from "../kernel/compiler/compiled-cell";
 
 /** A lazily loaded part of the library: all of it, the figures, or the protocols of one subject. */
 export type LibraryPart = "library" | "figures" | `protocols-${string}`;

@@ -1,6 +1,6 @@
 /** The `require` of cells in a browser: the library, tslab's display, a small part of Node, and `@module` cells. */
-import type { ModuleLoader } from "../kernel/cell-runner";
-import type { DisplayContent, SideOutput } from "../kernel/tslab";
+import type { ModuleLoader } from "../kernel/runtime/cell-runner";
+import type { DisplayContent, SideOutput } from "../kernel/compiler/tslab";
 import { evaluate } from "./evaluate";
 import { requireModule, requireCache, registerModule } from "./node/require";
 

@@ -1,6 +1,6 @@
 /** Runs PGlite (PostgreSQL in WebAssembly) in memory in a browser. A database is dumped on close, so it can reopen. */
 
-import { compileWebAssembly } from "./scope";
+import { compileWebAssembly } from "./worker-scope";
 
 interface Database {
   close(): Promise<void>;

@@ -1,9 +1,9 @@
 /** Loads tslab's converter in a browser, over in-memory files. */
-import type { CompilerDependencies, Tslab } from "../kernel/tslab";
-import { withOverrides } from "../kernel/overrides";
-import type { Overrides, TypeScript } from "../kernel/overrides";
+import type { CompilerDependencies, Tslab } from "../kernel/compiler/tslab";
+import { withOverrides } from "../kernel/compiler/patch-typescript";
+import type { Overrides, TypeScript } from "../kernel/compiler/patch-typescript";
 import { compilerSystem } from "./compiler-system";
-import { courseRoot } from "./scope";
+import { courseRoot } from "./worker-scope";
 
 export const browserCompilerDependencies: CompilerDependencies = { loadTslab, libraryFolder: `${courseRoot}/lib`, nodeTypesFolder: "/types" };
 

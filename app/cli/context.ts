@@ -1,7 +1,7 @@
 /** The dependencies of a command. Tests substitute the terminal, the folders and the kernel. */
 import { join } from "node:path";
-import { homeVariable } from "../course/places";
-import type { CourseFolders } from "../course/places";
+import { homeVariable } from "../course/folders";
+import type { CourseFolders } from "../course/folders";
 import type { SaveErrorHandler } from "../work/record";
 import type { CellRunner } from "../notebook/run";
 import type { Environment, Writer } from "./terminal";

@@ -3,7 +3,7 @@ import type { Context } from "./context";
 import { exitCodes } from "./errors";
 import { runCommandLine } from "./program";
 import { linkLibrary } from "../course/library-link";
-import { findCourseFolders, homeVariable } from "../course/places";
+import { findCourseFolders, homeVariable } from "../course/folders";
 import { Writer } from "./terminal";
 
 function onInterrupt(stop: () => void): () => void {
@@ -32,7 +32,7 @@ const context: Context = {
   onInterrupt,
   async startKernel({ kernel, root }) {
     if (kernel === "browser") return (await import("./run/browser")).startBrowserKernel(course, process.env);
-    const { KernelClient } = await import("../kernel/client");
+    const { KernelClient } = await import("../kernel/client/client");
     return KernelClient.start({ kernel, cwd: root, env: { [homeVariable]: learner } });
   },
 };

@@ -7,7 +7,7 @@ import { commands } from "./commands";
 import type { Context } from "./context";
 import { CommandError, exitCodes, UsageError } from "./errors";
 import { nearest } from "./suggest";
-import { configureCommand } from "./settle";
+import { configureCommand } from "./configure-command";
 
 const helpFooter = `
 Examples:

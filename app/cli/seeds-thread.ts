@@ -1,10 +1,10 @@
 /** A worker thread of `distlab seeds`: loads the user's file, and checks the seeds that the main thread sends. */
 import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
-import { seedOptionsWithAdversary } from "./own/attacked";
-import { loadUserFile, seedOptionsOf, messageWithLine } from "./own/file";
-import type { UserFile } from "./own/file";
-import { installPollHook } from "./own/watchdog";
+import { seedOptionsWithAdversary } from "./user-file/adversary";
+import { loadUserFile, seedOptionsOf, messageWithLine } from "./user-file/load";
+import type { UserFile } from "./user-file/load";
+import { installPollHook } from "./user-file/watchdog";
 
 /** The thread's `workerData`. */
 export interface SeedsWorkerData {

@@ -16,12 +16,12 @@ import type {
 } from "distlab";
 import { findProtocol } from "./catalogue";
 import type { ClusterProtocol } from "./catalogue";
-import type { ProcessJob, TraceLevel } from "./control";
+import type { ProcessJob, TraceLevel } from "./ipc-messages";
 import { Member } from "./member";
-import { clientNames, operationsOf, readerName, commandClientName } from "./operations";
-import type { LoadOptions } from "./operations";
-import { oneShotClient } from "./visitors";
-import type { ClientTask, Replies } from "./visitors";
+import { clientNames, operationsOf, readerName, commandClientName } from "./workload";
+import type { LoadOptions } from "./workload";
+import { oneShotClient } from "./one-shot-client";
+import type { ClientTask, Replies } from "./one-shot-client";
 
 export interface ClusterOptions {
   /** A name in the catalogue, or any other protocol. */

@@ -7,8 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { clusterFigures, createRandom, measuredPauseMs, paperTimeouts } from "distlab";
 import type { ClusterFigures, MeasuredCluster, NodeId, Trace } from "distlab";
 import { Cluster } from "./cluster";
-import { keysOf } from "./operations";
-import type { LoadOptions } from "./operations";
+import { keysOf } from "./workload";
+import type { LoadOptions } from "./workload";
 import { judgeClientHistory } from "./verdict";
 
 export interface MeasureOptions {

@@ -4,7 +4,7 @@ import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Address, HostStatus } from "distlab";
-import type { FromProcess, ProcessSpec, ToProcess } from "./control";
+import type { FromProcess, ProcessSpec, ToProcess } from "./ipc-messages";
 import { ProcessPauser } from "./pause";
 
 /** The timeout for a process to start or stop. */

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createRandom } from "distlab";
 import type { NodeId } from "distlab";
 import { Cluster } from "./cluster";
-import type { TraceLevel } from "./control";
-import { keysOf } from "./operations";
-import type { LoadOptions } from "./operations";
+import type { TraceLevel } from "./ipc-messages";
+import { keysOf } from "./workload";
+import type { LoadOptions } from "./workload";
 import { judgeClientHistory } from "./verdict";
 import type { Judgement } from "./verdict";
 

@@ -5,7 +5,7 @@
 import type { ChildProcess } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { ToProcess } from "./control";
+import type { ToProcess } from "./ipc-messages";
 
 const pollIntervalMs = 20;
 

@@ -2,11 +2,11 @@
 import { RealHost } from "distlab";
 import type { AnyProtocol, NodeId } from "distlab";
 import { findProtocol } from "./catalogue";
-import type { FromProcess, ProcessSpec, ToProcess } from "./control";
-import { clientNames, operationsOf } from "./operations";
-import { loadUserProtocol } from "./own";
+import type { FromProcess, ProcessSpec, ToProcess } from "./ipc-messages";
+import { clientNames, operationsOf } from "./workload";
+import { loadUserProtocol } from "./user-protocol";
 import { blockWhileFileExists } from "./pause";
-import { oneShotClient } from "./visitors";
+import { oneShotClient } from "./one-shot-client";
 
 let host: RealHost | undefined;
 

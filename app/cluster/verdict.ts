@@ -1,7 +1,7 @@
 /** Checks the history of a cluster's clients for linearizability and lost writes. */
 import { checkLinearizable, historyOf, models } from "distlab";
 import type { LinearizabilityVerdict, NodeId, Operation, Property, Trace, TraceJudgement } from "distlab";
-import { isReader, journalKeyOf } from "./operations";
+import { isReader, journalKeyOf } from "./workload";
 
 export interface Judgement {
   readonly verdict: LinearizabilityVerdict;

@@ -4,7 +4,7 @@
  * has two collapsed answers: what happens next, and what prevents it.
  */
 import { joinMultiline, type Cell } from "../notebook/notebook";
-import { parseFailurePageName, failurePageName, galleryId } from "./numbered";
+import { parseFailurePageName, failurePageName, galleryId } from "./notebook-ids";
 
 export interface FamousFailure {
   readonly id: string;
@@ -42,8 +42,8 @@ export function failuresIn(cells: readonly Cell[]): readonly FamousFailure[] {
         story: paragraphsOf(story?.trim()),
         cell,
         picture,
-        wrong: outcome,
-        rescue: paragraphsOf(prevention),
+        outcome: outcome,
+        prevention: paragraphsOf(prevention),
       },
     ];
   });

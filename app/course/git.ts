@@ -1,7 +1,7 @@
 // Runs git commands in a checkout, with hooks disabled and without inherited variables such as GIT_DIR.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { isSamePath } from "./same-place";
+import { isSamePath } from "./same-path";
 
 /** Thrown when git fails; the message is its stderr. */
 export class GitError extends Error {

@@ -4,9 +4,9 @@
  */
 import { existsSync, lstatSync, mkdirSync, readlinkSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { basename, join, relative } from "node:path";
-import { installedCourse, stateFolder } from "./places";
-import type { CourseFolders } from "./places";
-import { isSamePath } from "./same-place";
+import { installedCourse, stateFolder } from "./folders";
+import type { CourseFolders } from "./folders";
+import { isSamePath } from "./same-path";
 
 /**
  * Creates the link if it is missing, dangling or points to another course's library. npm removes it at each install, so

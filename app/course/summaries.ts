@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { formatNotebook, parseNotebook } from "../notebook/nbformat";
 import { exercisesAnsweredBy, summaryCellsOf } from "../notebook/summary";
 import type { ChapterSummary } from "./contract";
-import { isNumberedChapter } from "./numbered";
+import { isNumberedChapter } from "./notebook-ids";
 
 /** A notebook's text without the cells that answer exercises. Without such cells, the text is returned unchanged. */
 export function withoutAnswers(text: string): string {

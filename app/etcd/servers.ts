@@ -85,7 +85,7 @@ export class EtcdServers {
       name: `etcd${index + 1}`,
       gateway: `http://127.0.0.1:${ports[2 * index]}${apiPrefix}`,
       address: `http://127.0.0.1:${ports[2 * index]}`,
-      peer: `http://127.0.0.1:${ports[2 * index + 1]}`,
+      peerUrl: `http://127.0.0.1:${ports[2 * index + 1]}`,
       child: undefined,
     }));
     const servers = new EtcdServers(folder, members);

@@ -12,8 +12,8 @@ import { textOf } from "../../lib/grade/modules";
 import type { ExerciseResult, SandboxLevel, SubmissionResult } from "../../lib/grade/result";
 import { exerciseResult, upToStage } from "../../lib/grade/score";
 import { digest, writeAtomically } from "../work/disk/files";
-import { makeJudges } from "./entry";
-import type { Judge } from "./entry";
+import { makeJudges } from "./bundle-judge";
+import type { Judge } from "./bundle-judge";
 import { judgeAnswer, judgeAnswers } from "./judge";
 import type { AnswerFile, JudgeJob, JudgeSettings, Verdict } from "./judge";
 import { readMutants } from "./mutants/read";
@@ -24,7 +24,7 @@ import type { Submission } from "./submissions/answers";
 import { foldedName } from "./submissions/names";
 import { readSubmissions } from "./submissions/read";
 import type { Course } from "./submissions/read";
-import { SharedLock } from "./turns";
+import { SharedLock } from "./shared-lock";
 
 export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** The course's folder. */

@@ -8,12 +8,12 @@ import type { CheckResult, ExerciseResult } from "../../lib/grade/result";
 import { exerciseResult, unjudgedBy } from "../../lib/grade/score";
 import { startedFrom } from "../../lib/grade/stages";
 import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
-import type { Judge } from "./entry";
+import type { Judge } from "./bundle-judge";
 import type { CompiledAnswer, ReportLine, JudgeTask } from "./inside";
 import { runJudge } from "./process";
 import type { JudgeExit, JudgeOutput } from "./process";
 import type { Limits, Sandbox } from "./sandbox";
-import { SharedLock } from "./turns";
+import { SharedLock } from "./shared-lock";
 
 /** An answer that was handed in. */
 export interface AnswerFile {

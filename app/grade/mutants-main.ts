@@ -6,8 +6,8 @@ import { grading } from "distlab";
 import pLimit from "p-limit";
 import { examine, isKilled } from "./mutants/examine";
 import type { Examination, JudgedAnswer } from "./mutants/examine";
-import { updateDerivedFiles } from "./mutants/follow";
-import { typeCheckMutants } from "./mutants/types";
+import { updateDerivedFiles } from "./mutants/derived-files";
+import { typeCheckMutants } from "./mutants/type-check";
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]
 

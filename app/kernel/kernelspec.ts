@@ -12,10 +12,10 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { findCourseFolders, installedCourse } from "../course/places";
-import { isSamePath } from "../course/same-place";
+import { findCourseFolders, installedCourse } from "../course/folders";
+import { isSamePath } from "../course/same-path";
 import { courseRoot, launcherPath } from "../course/paths";
-import { kernelNodeOptions } from "./process";
+import { kernelNodeOptions } from "./client/process";
 
 export interface KernelspecOptions {
   /** Jupyter's data folder. Default: the user's, by Jupyter's own rules. */

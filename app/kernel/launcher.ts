@@ -11,12 +11,12 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { MessageChannel, Worker, isMainThread, workerData } from "node:worker_threads";
 import type { Transferable } from "node:worker_threads";
-import { CompilerClient } from "./compiler-client";
-import { compilerThreadPath } from "./compiler-inputs";
-import { watchParent } from "./parent";
-import { notebookWorkingFolder, findCourseFolders, homeVariable, workingFolder } from "../course/places";
-import { phase, sharedBytes, slot } from "./threads";
-import type { CompilerThreadOptions, WatchOptions, SocketThreadOptions } from "./threads";
+import { CompilerClient } from "./compiler/compiler-client";
+import { compilerThreadPath } from "./compiler/compiler-inputs";
+import { watchParent } from "./watch-parent";
+import { notebookWorkingFolder, findCourseFolders, homeVariable, workingFolder } from "../course/folders";
+import { phase, sharedBytes, slot } from "./threads/thread-messages";
+import type { CompilerThreadOptions, WatchOptions, SocketThreadOptions } from "./threads/thread-messages";
 
 interface LauncherOptions {
   readonly connectionFile: string;
@@ -85,7 +85,7 @@ function startCompilerThread(options: CompilerThreadOptions): void {
 
 async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
   // Validates the output limit before the socket thread starts to answer.
-  const { readOutputLimit } = await import("./printed");
+  const { readOutputLimit } = await import("./runtime/print-buffer");
   const maxPrintedBytes = readOutputLimit(process.env);
   const { port1, port2 } = new MessageChannel();
   const shared = new SharedArrayBuffer(sharedBytes);
@@ -100,7 +100,7 @@ async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherO
     port2,
     compilerChannel.port2,
   ]);
-  const { Host } = await import("./host");
+  const { Host } = await import("./threads/host");
   const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes });
   host.start();
 }
@@ -109,7 +109,7 @@ async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptio
   // The watcher thread must not keep the process alive after tslab has shut down.
   if (parentPipe !== undefined) startThread({ kind: "watch", parentPipe }, []).unref();
   process.chdir(root);
-  const { startStockTslab } = await import("./stock");
+  const { startStockTslab } = await import("./stock-tslab");
   startStockTslab(connectionFile);
 }
 
@@ -122,6 +122,6 @@ if (isMainThread) {
   if (options.kind === "watch") watchParent(options.parentPipe);
   else {
     startCompilerThread(options.compilerThread);
-    await (await import("./wire-thread")).runSocketThread(options);
+    await (await import("./threads/socket-thread")).runSocketThread(options);
   }
 }

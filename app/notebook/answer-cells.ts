@@ -2,7 +2,7 @@
  * Extracts the source of an exercise's answer from a notebook's cells, for grading. Cells may use each other, redeclare
  * names and contain unrelated code, so only the last declaration of each required name is taken, with its dependencies.
  */
-import { statementsOf } from "./needs/cell";
+import { statementsOf } from "./dependencies/parse-cell";
 
 /** A cell with code. */
 export interface AnswerCell {

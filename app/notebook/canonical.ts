@@ -11,7 +11,7 @@
  * Making a canonical notebook canonical changes nothing.
  */
 import type { Cell, Notebook } from "./nbformat";
-import { foldCode, withoutFoldFlags } from "./folded";
+import { foldCode, withoutFoldFlags } from "./folding";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 

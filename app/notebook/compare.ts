@@ -8,7 +8,7 @@
 import { canonicalOutputs, multilineText } from "./canonical";
 import { normaliseText } from "./normalise";
 import type { PathCleaner } from "./normalise";
-import { outputText } from "./shown";
+import { outputText } from "./output-text";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 

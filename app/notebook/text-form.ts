@@ -22,8 +22,8 @@
  */
 import type { Cell, Notebook } from "./nbformat";
 import { canonicalNotebook, multilineText, trimBlankLines } from "./canonical";
-import { withoutFoldFlags } from "./folded";
-import { cellOutputText } from "./shown";
+import { withoutFoldFlags } from "./folding";
+import { cellOutputText } from "./output-text";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 

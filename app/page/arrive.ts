@@ -2,9 +2,9 @@
  * Runs before a prerendered chapter is first painted. Applies the reader's display settings, and scrolls to the URL's
  * target or the last reading position.
  */
-import { pageChapterId, parseRoute } from "./state/address";
-import { layOutTo } from "./state/far";
-import { findCellElement, loadReadingPosition, scrollBelowToolbar, findSectionHeading } from "./state/place";
+import { pageChapterId, parseRoute } from "./state/navigation/address";
+import { layOutTo } from "./state/hydration/deferred-layout";
+import { findCellElement, loadReadingPosition, scrollBelowToolbar, findSectionHeading } from "./state/navigation/reading-position";
 
 const root = document.documentElement;
 

@@ -2,13 +2,13 @@
  * Runs before the first paint: redirects to the right page, applies the theme, and records clicks and key presses until
  * the main script has loaded.
  */
-import { watchLoadErrors } from "./missing-part";
-import { redirectUrlFor } from "./state/address";
-import { codeSelector, replayedEvents } from "./state/anew";
-import { replayableSelector, earlyEvents, typesCharacter, isTextFieldFocused, unhandledInputs } from "./state/early-events";
-import { internalLinkTargetOf, markLinkFollowed } from "./state/followed";
-import { installStorageFallback } from "./state/no-storage";
-import { loadThemeChoice, setDocumentTheme, darkSchemeQuery } from "./state/kept-theme";
+import { watchLoadErrors } from "./load-error-banner";
+import { redirectUrlFor } from "./state/navigation/address";
+import { codeSelector, replayedEvents } from "./state/hydration/restore-focus";
+import { replayableSelector, earlyEvents, typesCharacter, isTextFieldFocused, unhandledInputs } from "./state/hydration/early-events";
+import { internalLinkTargetOf, markLinkFollowed } from "./state/navigation/internal-links";
+import { installStorageFallback } from "./state/storage/memory-fallback";
+import { loadThemeChoice, setDocumentTheme, darkSchemeQuery } from "./state/settings/stored-theme";
 
 installStorageFallback();
 

@@ -4,14 +4,14 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { toFailurePage } from "../course/failures";
-import { parseFailurePageName, pageIdPatternSource } from "../course/numbered";
+import { parseFailurePageName, pageIdPatternSource } from "../course/notebook-ids";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import type { Answers } from "../work/answers";
 import type { Contents } from "./contents";
 import type { ContentsModel } from "./contents-model";
 import type { CourseMap, Grader, ChapterHydrationData } from "../course/contract";
 import { HttpError } from "./errors";
-import { SerialisedJson } from "./large";
+import { SerialisedJson } from "./large-notebooks";
 import { routeParameter } from "./requests";
 
 export interface ChapterPageServices {

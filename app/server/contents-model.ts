@@ -7,7 +7,7 @@ import { checkNotebook, formatNotebook, parseNotebook } from "../notebook/nbform
 import type { Notebook } from "../notebook/nbformat";
 import { badRequest, HttpError, notFound } from "./errors";
 import { digest, errorCode } from "../work/disk/files";
-import { largeFileBytes, SerialisedJson, readLargeNotebook } from "./large";
+import { largeFileBytes, SerialisedJson, readLargeNotebook } from "./large-notebooks";
 import { isAccessAllowed } from "./paths";
 import type { CoursePath } from "./paths";
 
@@ -140,7 +140,7 @@ async function folderModel(location: CoursePath, stats: Stats, query: ModelQuery
     const apiPath = location.apiPath === "" ? name : `${location.apiPath}/${name}`;
     if (!isAccessAllowed(apiPath, "read")) continue;
     const folder = names.includes(name) ? location.absolute : location.fallbackPath!;
-    const child = { api: apiPath, absolute: join(folder, name), exists: true };
+    const child = { apiPath: apiPath, absolute: join(folder, name), exists: true };
     const childStats = await stat(child.absolute).catch(() => null);
     if (childStats === null || !(childStats.isFile() || childStats.isDirectory())) continue;
     const childBase = await baseModel(child, childStats);

@@ -2,12 +2,12 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { JsonFields } from "../work/fields";
+import type { JsonFields } from "../work/json-fields";
 import type { Contents, SaveRequest } from "./contents";
 import type { ContentsModel, EntryType } from "./contents-model";
 import { mimeTypeOf } from "./contents-model";
 import { badRequest, notFound } from "./errors";
-import { SerialisedJson } from "./large";
+import { SerialisedJson } from "./large-notebooks";
 import type { CoursePaths } from "./paths";
 import { requestBody, queryChoice, routeParameter, queryField } from "./requests";
 
@@ -136,7 +136,7 @@ const remove: Handler = async ({ contents, notify }, request, reply) => {
 };
 
 export function contentsRoutes(app: FastifyInstance, contents: Contents, notify: FileChangeNotifier): void {
-  const service = { contents, tell: notify };
+  const service = { contents, notify };
   app.get("/api/contents", (request, reply) => get(service, request, reply));
   app.post("/api/contents", (request, reply) => post(service, request, reply));
   app.get("/api/contents/*", (request, reply) => get(service, request, reply));

@@ -1,9 +1,9 @@
 // Records the output of each cell execution, for a page that is reloaded during a long run or opened a second time. In
 // Jupyter, a reload loses that output.
 import type { Execution } from "../course/contract";
-import type { ChannelMessage } from "./wire";
-import { toJson } from "./wire";
-import type { Message } from "../kernel/messages";
+import type { ChannelMessage } from "./websocket-frames";
+import { toJson } from "./websocket-frames";
+import type { Message } from "../kernel/protocol/messages";
 
 /** Limits on recorded output, per run and in total, in approximate bytes. */
 const maxRunBytes = 8 * 1024 * 1024;

@@ -1,6 +1,6 @@
 // Stubs for the remaining Jupyter routes that clients request at start-up.
 import type { FastifyInstance } from "fastify";
-import type { JsonFields } from "../work/fields";
+import type { JsonFields } from "../work/json-fields";
 import { HttpError, notFound } from "./errors";
 import type { Kernels } from "./kernels";
 import { requestBody, routeParameter } from "./requests";

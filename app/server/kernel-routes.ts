@@ -7,7 +7,7 @@ import type { Kernels } from "./kernels";
 import { requestBody, routeParameter, queryField } from "./requests";
 import { requireKernelName } from "./sessions";
 import type { SessionRequest, Sessions } from "./sessions";
-import { BadFrame, decodeFrame, encodeFrame } from "./wire";
+import { BadFrame, decodeFrame, encodeFrame } from "./websocket-frames";
 
 /** A page with more unsent data than this is disconnected, to bound the server's memory. It may reconnect. */
 const maxUnsentBytes = 128 * 1024 * 1024;

@@ -1,15 +1,15 @@
 // The server's proxy for one kernel: relays messages between the kernel's process and any number of connected pages.
 // The kernel's id stays the same when its process dies or is restarted.
 import pLimit from "p-limit";
-import { createMessage } from "../kernel/messages";
-import type { Channel, Message } from "../kernel/messages";
-import type { KernelExit } from "../kernel/process";
+import { createMessage } from "../kernel/protocol/messages";
+import type { Channel, Message } from "../kernel/protocol/messages";
+import type { KernelExit } from "../kernel/client/process";
 import type { Execution } from "../course/contract";
 import { ExecutionLog } from "./execution-log";
-import { describeKernelExit } from "../kernel/ending";
+import { describeKernelExit } from "../kernel/client/describe-exit";
 import { Subscriber } from "./subscriber";
 import type { PageSocket } from "./subscriber";
-import type { ChannelMessage } from "./wire";
+import type { ChannelMessage } from "./websocket-frames";
 
 export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";
 

@@ -5,7 +5,7 @@ import { notFound } from "./errors";
 import { Kernel } from "./kernel";
 import type { KernelModel, KernelProcessHandle } from "./kernel";
 import type { PageSocket } from "./subscriber";
-import type { ChannelMessage } from "./wire";
+import type { ChannelMessage } from "./websocket-frames";
 
 /** The name of the only kernelspec that this server offers. */
 export const kernelName = "tslab";

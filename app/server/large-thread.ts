@@ -4,7 +4,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import { parseNotebook } from "../notebook/nbformat";
 import { encodeContent } from "./contents-model";
 import { HttpError } from "./errors";
-import type { LargeFileResponse, LargeFileRequest } from "./large";
+import type { LargeFileResponse, LargeFileRequest } from "./large-notebooks";
 
 function handleRequest(request: LargeFileRequest): LargeFileResponse {
   if (request.kind === "read") {

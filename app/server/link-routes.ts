@@ -2,10 +2,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { CourseReader } from "../course/map";
+import type { CourseReader } from "../course/course-reader";
 import { parseNotebook } from "../notebook/nbformat";
-import { readOriginalText } from "../work/disk/original";
-import type { CourseFolders } from "../course/places";
+import { readOriginalText } from "../work/disk/original-chapter";
+import type { CourseFolders } from "../course/folders";
 import { courseRoot } from "../course/paths";
 import { badRequest, notFound } from "./errors";
 import { workerFrame, workerFramePolicy } from "../site/frame";
@@ -38,7 +38,7 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
     if (typeof opens !== "string") throw badRequest("opens must be a string.");
     if (notebook !== undefined && typeof notebook !== "string") throw badRequest("notebook must be a notebook's text.");
     await waitForBuild();
-    const { buildSingleFile } = await import("../site/make-one-file");
+    const { buildSingleFile } = await import("../site/build-single-file");
     const text = await buildSingleFile(courseRoot(), { chapter, opens, notebook });
     // Sent as plain text, so that its scripts cannot run in this origin.
     return reply.type("text/plain; charset=utf-8").send(text);

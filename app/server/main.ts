@@ -3,10 +3,10 @@ import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { errorCode, removeTemporaryFiles } from "../work/disk/files";
-import { workingFolder, copiesFolder } from "../course/places";
+import { workingFolder, copiesFolder } from "../course/folders";
 import { createApp } from "./app";
-import { openInBrowser } from "./browser";
-import { listenOnPreviousPorts } from "./former-ports";
+import { openInBrowser } from "./open-browser";
+import { listenOnPreviousPorts } from "./previous-ports";
 import { Kernels } from "./kernels";
 import type { PooledKernelProcess } from "./kernels";
 import { checkOptions, defaultPort, StartError } from "./options";
@@ -115,7 +115,7 @@ function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
   let kill = (): void => {};
   return {
     start: async () => {
-      const { killAllKernels, RunningKernel } = await import("../kernel/running-kernel");
+      const { killAllKernels, RunningKernel } = await import("../kernel/client/running-kernel");
       kill = killAllKernels;
       return RunningKernel.start({ kernel: "course", root, encrypted });
     },

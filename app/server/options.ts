@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { errorCode } from "../work/disk/files";
-import { homeVariable } from "../course/places";
+import { homeVariable } from "../course/folders";
 import type { Grader } from "../course/contract";
 import { newToken } from "./security";
 

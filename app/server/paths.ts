@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { ChapterCopies } from "../work/disk/chapter-copies";
 import { errorCode, makeFolder } from "../work/disk/files";
-import type { CourseFolders } from "../course/places";
+import type { CourseFolders } from "../course/folders";
 import { forbidden, fileErrorToHttp, notFound } from "./errors";
 
 /** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */

@@ -1,7 +1,7 @@
 // Reads a request's parameters, query and body, all of which are untrusted.
 import type { FastifyRequest } from "fastify";
-import { isJsonFields } from "../work/fields";
-import type { JsonFields } from "../work/fields";
+import { isJsonFields } from "../work/json-fields";
+import type { JsonFields } from "../work/json-fields";
 import { badRequest } from "./errors";
 
 /** A parameter of the route; "*" is what a wildcard matched. */

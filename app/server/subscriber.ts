@@ -1,7 +1,7 @@
 // One page's subscription to a kernel. Messages are buffered while the page is disconnected, and replayed in order when
 // the same session reconnects.
 import { estimateMessageBytes } from "./execution-log";
-import type { ChannelMessage } from "./wire";
+import type { ChannelMessage } from "./websocket-frames";
 
 /** The buffer limit for a disconnected page. Further outputs are replaced by a notice. */
 const maxBacklogBytes = 32 * 1024 * 1024;

@@ -6,10 +6,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, runInContext } from "node:vm";
 import type { FromCompiler, ToCompiler } from "../browser-kernel/messages";
-import { cacheFolder, CellCache, hashOf } from "../kernel/cell-cache";
-import type { PreparedCell } from "../kernel/prepared";
-import { textDiffOf } from "./contents";
-import type { CompiledChapter, RecordedOutput } from "./contents";
+import { cacheFolder, CellCache, hashOf } from "../kernel/compiler/cell-cache";
+import type { PreparedCell } from "../kernel/compiler/compiled-cell";
+import { textDiffOf } from "./formats";
+import type { CompiledChapter, RecordedOutput } from "./formats";
 
 /** Compiles a cell's code, given the type declarations of the cells before it. */
 export type Compile = (code: string, declarations: string) => PreparedCell;

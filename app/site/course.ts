@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { grading } from "distlab";
-import { buildSearchIndex } from "../course/find";
-import { CourseReader } from "../course/map";
-import type { ChapterInfo } from "../course/map";
+import { buildSearchIndex } from "../course/search-index";
+import { CourseReader } from "../course/course-reader";
+import type { ChapterInfo } from "../course/course-reader";
 import { homepageOf } from "../course/homepage";
 import { isReleased, type Releases } from "../course/releases";
 import { taskOf } from "../course/task";
 import type { Chapter } from "../course/contract";
-import type { SiteCourse, SiteExercise, SiteExercises, SiteSearchIndex } from "./contents";
+import type { SiteCourse, SiteExercise, SiteExercises, SiteSearchIndex } from "./formats";
 
 /** Normalizes line endings, so that a site built on Windows is identical. */
 const readText = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");

@@ -5,7 +5,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { failuresIn, toFailurePage, type FamousFailure } from "../course/failures";
-import { failurePageName, galleryId } from "../course/numbered";
+import { failurePageName, galleryId } from "../course/notebook-ids";
 import { escapeXml } from "../course/xml";
 import { readNotebook } from "../notebook/notebook";
 import { createPngRenderer, previewSvg, withLinkPreview } from "./link-preview";

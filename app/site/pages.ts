@@ -2,12 +2,12 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
-import { fingerprintOf } from "../notebook/needs/fingerprint";
+import { fingerprintOf } from "../notebook/fingerprint";
 import type { ChapterHydrationData } from "../course/contract";
-import { eveningTour, hasEveningTour, describeStopEnd, type TourLink } from "../course/evening";
+import { eveningTour, hasEveningTour, describeStopEnd, type TourLink } from "../course/evening-tour";
 import { readPublished } from "../course/summaries";
 import { escapeXml } from "../course/xml";
-import type { SiteExercise, SiteManifest } from "./contents";
+import type { SiteExercise, SiteManifest } from "./formats";
 import type { CourseData } from "./course";
 import { coursePreviewImage, withLinkPreview } from "./link-preview";
 

@@ -4,7 +4,7 @@
  */
 import { taskOf } from "../course/task";
 import type { ExerciseFile, ExerciseReset, AnswerBackup } from "../course/contract";
-import { backUpFile, backUpText, listBackupPaths, readBackups } from "./kept";
+import { backUpFile, backUpText, listBackupPaths, readBackups } from "./backups";
 import { NotFoundError, type Store } from "./store";
 
 export type ExerciseSaveResult =

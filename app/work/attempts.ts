@@ -5,10 +5,10 @@
 import type { StageCheckOptions } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
-import { fingerprintOf } from "../notebook/needs/fingerprint";
+import { fingerprintOf } from "../notebook/fingerprint";
 import type { CheckedVersion, ExerciseResult, ExerciseState, LastCheck, ReferenceSolution } from "../course/contract";
 import type { Answers } from "./answers";
-import { backUpText } from "./kept";
+import { backUpText } from "./backups";
 import { parseJsonFields, WorkRecord, type SaveErrorHandler } from "./record";
 import { errorCode, NotFoundError, type Store } from "./store";
 

@@ -2,7 +2,7 @@
 import { answerStatusOf, type ChapterQuestion } from "../course/questions";
 import type { Chapter, CourseMap, Exercise } from "../course/contract";
 import type { Answers } from "./answers";
-import type { ProgressRecords } from "./records";
+import type { ProgressRecords } from "./progress-records";
 
 /** A chapter's metadata, without the reader's progress. Only static sites provide `hasFile`. */
 export interface ChapterMetadata extends Omit<Chapter, "exercises" | "predictions" | "progress"> {

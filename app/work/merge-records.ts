@@ -1,15 +1,15 @@
 // Merges a learner's progress, predictions and points from two copies of the course, when work is imported. "Mine" is
 // the target copy, and "theirs" the imported one. Sets are united and best scores take the maximum. Of two answers to
 // one question, the newer wins.
-import { fingerprintOf } from "../notebook/needs/fingerprint";
+import { fingerprintOf } from "../notebook/fingerprint";
 import type { ChapterProgress, Prediction, Progress } from "../course/contract";
 import { exercisePath } from "./answers";
 import { attemptsPath, type AttemptRecord } from "./attempts";
-import { isJsonFields, type JsonFields } from "./fields";
-import { backUpText } from "./kept";
+import { isJsonFields, type JsonFields } from "./json-fields";
+import { backUpText } from "./backups";
 import { isPrediction, parseProgress } from "./progress";
 import { parseJsonFields, WorkRecord } from "./record";
-import { predictionsPath, progressPath } from "./records";
+import { predictionsPath, progressPath } from "./progress-records";
 import type { Store } from "./store";
 
 const newerOf = <Item>(left: Item, right: Item, timeOf: (item: Item) => string): Item =>

@@ -1,8 +1,8 @@
 /** Parses and updates a learner's stored progress: plain data, the same on disk and in a browser. */
-import { isShortAnswer } from "../course/numbered";
+import { isShortAnswer } from "../course/notebook-ids";
 import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../course/contract";
-import { isJsonFields } from "./fields";
-import type { JsonFields } from "./fields";
+import { isJsonFields } from "./json-fields";
+import type { JsonFields } from "./json-fields";
 
 const stringsIn = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item): item is string => typeof item === "string") : [];

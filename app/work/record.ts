@@ -2,7 +2,7 @@
  * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, a callback is notified
  * and the value stays in memory, so that the reader can go on working.
  */
-import { isJsonFields, type JsonFields } from "./fields";
+import { isJsonFields, type JsonFields } from "./json-fields";
 import { errorCode, type Store } from "./store";
 
 /** Called when a record could not be saved, with its path and the system's error code. */

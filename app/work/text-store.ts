@@ -1,5 +1,5 @@
 /** The base class of the browser and in-memory stores of the reader's files. A file's version is a hash of its text. */
-import { fingerprintOf } from "../notebook/needs/fingerprint";
+import { fingerprintOf } from "../notebook/fingerprint";
 import type { Store, StoredFile } from "./store";
 
 export type TextFile = Pick<StoredFile, "text" | "at">;

@@ -2,7 +2,7 @@
  * The work file: an export of a reader's work in a browser, with the same paths as in a learner's folder. A static
  * site's page writes and reads it, and `distlab import` reads it.
  */
-import { isJsonFields } from "./fields";
+import { isJsonFields } from "./json-fields";
 
 export interface WorkFile {
   /** The format's version. Later releases must still read it. */

@@ -7,7 +7,7 @@ import { courseRoot, loadExercise } from "./loader";
 import type { ExerciseResult } from "./result";
 import { unjudgedNotice } from "./score";
 
-/** Returns an answer's source from the notebook's cells. Provided by the kernel (app/kernel/answer-source.ts). */
+/** Returns an answer's source from the notebook's cells. Provided by the kernel (app/kernel/runtime/answer-source.ts). */
 type AnswerSource = (id: string, exports: readonly string[]) => Promise<string>;
 
 /**

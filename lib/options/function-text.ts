@@ -44,7 +44,7 @@ export function readFunction(code: (...args: never[]) => unknown): FunctionAnaly
   const bucket = analysisCache.get(text.length) ?? [];
   for (const entry of bucket) if (entry.text === text) return entry.analysis;
   const analysis = analyseSource(text);
-  analysisCache.set(text.length, [{ text, reading: analysis }, ...bucket].slice(0, maxEntriesPerLength));
+  analysisCache.set(text.length, [{ text, analysis }, ...bucket].slice(0, maxEntriesPerLength));
   return analysis;
 }
 

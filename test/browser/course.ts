@@ -16,7 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { isShortAnswer } from "../../app/course/numbered";
+import { isShortAnswer } from "../../app/course/notebook-ids";
 import { inReadingOrder } from "../../app/course/reading-order";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");

@@ -15,7 +15,7 @@ import {
   type Page,
 } from "playwright-core";
 import { expect } from "vitest";
-import { hasPage } from "../../app/course/numbered";
+import { hasPage } from "../../app/course/notebook-ids";
 import type { CourseFolder } from "./course";
 import { hasServer, keepsWork, place, type CourseServer } from "./place";
 

@@ -178,7 +178,7 @@ test("the protocol opens from the chapter and from the search", async () => {
 test("the code is loaded ahead for a reader who has run a cell, and for nobody else", async () => {
   const context = await newContext(browser, server);
   let isLoaded = false;
-  context.on("request", (request) => void (isLoaded ||= request.url().includes("/beside-")));
+  context.on("request", (request) => void (isLoaded ||= request.url().includes("/player-code-panel-")));
   const { page: other } = await open(context, server, election);
   const player = cellOf(other, "player");
   await scrollTo(player.locator(".outputs"));

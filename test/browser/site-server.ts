@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } fro
 import { join } from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { Writer } from "../../app/cli/terminal";
-import { courseId } from "../../app/site/contents";
+import { courseId } from "../../app/site/formats";
 import { writeSite } from "../../app/cli/site/write";
 import type { CourseFolder } from "./course";
 import type { CourseServer } from "./place";

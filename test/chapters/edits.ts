@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
-import { KernelClient } from "../../app/kernel/client";
+import { KernelClient } from "../../app/kernel/client/client";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { emptyKernelValues, planOf } from "../../app/notebook/needs/needs";
+import { emptyKernelValues, planOf } from "../../app/notebook/dependencies/analysis";
 
 export interface Edit {
   /** The id of the Markdown cell that invites it. */

@@ -1,8 +1,8 @@
 /** Rules for what makes a chapter easy to see and to revise from: figures, a summary, outcomes and links. Each returns the faults. */
-import { cellAfterStop, eveningTour } from "../../app/course/evening";
+import { cellAfterStop, eveningTour } from "../../app/course/evening-tour";
 import { controlMime, figureMime, playerMime, predictMime, runMime } from "../../app/notebook/display";
 import { exerciseOf } from "../../app/notebook/exercise";
-import { statementsOf } from "../../app/notebook/needs/cell";
+import { statementsOf } from "../../app/notebook/dependencies/parse-cell";
 import type { Cell, Notebook } from "../../app/notebook/notebook";
 import { outline } from "../../app/notebook/outline";
 import { exercisesAnsweredBy, summaryCellsOf } from "../../app/notebook/summary";

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { isNumberedChapter } from "../../app/course/numbered";
+import { isNumberedChapter } from "../../app/course/notebook-ids";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import { fromText } from "../../app/notebook/text-form";
 import { multilineText as textOf } from "../../app/notebook/canonical";

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import type { Cell, Notebook } from "../../app/notebook/nbformat";
-import { isNumberedChapter } from "../../app/course/numbered";
+import { isNumberedChapter } from "../../app/course/notebook-ids";
 import { partTitleOf as partOfCourse } from "../../app/course/reading-order";
 import { multilineText } from "../../app/notebook/canonical";
 import { exerciseOf } from "../../app/notebook/exercise";

@@ -1,8 +1,8 @@
 /** Finds predictions whose result changes when the reader has moved a slider or a choice further up. */
-import { statementsOf } from "../../app/notebook/needs/cell";
+import { statementsOf } from "../../app/notebook/dependencies/parse-cell";
 import type { Cell, Notebook } from "../../app/notebook/notebook";
 import { questionOf } from "../../app/notebook/prediction";
-import { findHiddenCells } from "../../app/page/model/outcomes";
+import { findHiddenCells } from "../../app/page/model/hidden-cells";
 
 /**
  * Follows the controls of the first cell through declarations, assignments and changes to objects. Unlike the page, it

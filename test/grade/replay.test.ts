@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { KernelClient } from "../../app/kernel/client";
+import { KernelClient } from "../../app/kernel/client/client";
 import { readMutant } from "../../app/grade/mutants/read";
 import { replayText } from "../../lib/grade/feedback/replay-text";
 

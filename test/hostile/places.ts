@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gradeBatch } from "../../app/grade/batch";
 import { defaultLimits } from "../../app/grade/sandbox";
-import { KernelClient } from "../../app/kernel/client";
+import { KernelClient } from "../../app/kernel/client/client";
 import type { ExerciseResult } from "../../lib/grade/result";
 import { inTab, openTab } from "../browser/both-places";
 import { copyOfTheCourse } from "../browser/course";

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll } from "vitest";
 import { installKernelspec } from "../../app/kernel/kernelspec";
-import type { NotebookOutput } from "../../app/kernel/outputs";
+import type { NotebookOutput } from "../../app/kernel/protocol/outputs";
 import { launcherPath } from "../../app/course/paths";
 
 const run = promisify(execFile);

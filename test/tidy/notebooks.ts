@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { formatNotebook, parseNotebook } from "../../app/notebook/nbformat";
 import type { Cell, Notebook } from "../../app/notebook/nbformat";
-import { galleryId, isShortAnswer } from "../../app/course/numbered";
+import { galleryId, isShortAnswer } from "../../app/course/notebook-ids";
 import { subjects } from "../../app/course/reading-order";
 import { canonicalNotebook, multilineText } from "../../app/notebook/canonical";
 import { tagsOf } from "../../app/notebook/run";

@@ -90,7 +90,7 @@ describe("layers above the library", () => {
     ["app/page/main.ts", "../../lib/sim/simulate"],
     ["app/page/main.ts", "node:fs"],
     ["app/server/main.ts", "../../test/fakes"],
-    ["app/course/map.ts", "../work/store"],
+    ["app/course/course-reader.ts", "../work/store"],
     ["app/server/main.ts", "../page/model/link"],
     ["app/unknown/main.ts", "../course/map"],
   ])("%s may not import %s", (path, specifier) => {

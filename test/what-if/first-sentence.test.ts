@@ -14,7 +14,7 @@ import { explore } from "../../lib/verify/explore";
 import { answerRequest, differencesBetween, offeredChanges } from "../../lib/what-if";
 import type { ChangedRun, RunChange } from "../../lib/what-if";
 import { judgeRescue } from "../../lib/what-if/rescue";
-import { describeFirstDifference } from "../../app/page/player/future-words";
+import { describeFirstDifference } from "../../app/page/player/changed-run-text";
 
 const nameOf = (run: Traced, options?: PlayerOptions) =>
   /data-distlab-player="(\w+)"/.exec(player(run, options).toMimeBundle()["text/html"] as string)![1]!;

@@ -7,13 +7,13 @@ import type { Traced } from "distlab";
 import { Cluster } from "../../cluster/cluster";
 import type { ClusterProtocol } from "../../cluster/catalogue";
 import { removeRunFolder, runFolder } from "../../cluster/folders";
-import { isWritable } from "../../course/places";
+import { isWritable } from "../../course/folders";
 import { judgeClientHistory, judgementText, propertiesText } from "../../cluster/verdict";
 import type { Context } from "../context";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { parseScript, Session } from "./session";
-import { runInteractively } from "./typed";
-import { withMutedConsole } from "./unheard";
+import { runInteractively } from "./interactive";
+import { withMutedConsole } from "./mute-console";
 
 export interface ClusterFlags {
   readonly nodes?: number;

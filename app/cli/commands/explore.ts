@@ -1,7 +1,7 @@
 /** `distlab explore`: model-checks the protocol in a user's file, within the bounds that the file sets. */
 import type { Command } from "commander";
 import type { Context } from "../context";
-import type { ExploreFlags } from "../own/run";
+import type { ExploreFlags } from "../user-file/run";
 
 const helpFooter = `
 The file exports what explore takes, as its default (distlab new makes one):
@@ -27,7 +27,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--open", "open the file in the page instead")
     .addHelpText("after", helpFooter)
     .action(async (file: string, flags: ExploreFlags) => {
-      if (flags.open === true) await (await import("../own/notebook")).openInPage(file, context);
-      else finish(await (await import("../own/run")).exploreFile(file, flags, context));
+      if (flags.open === true) await (await import("../user-file/notebook")).openInPage(file, context);
+      else finish(await (await import("../user-file/run")).exploreFile(file, flags, context));
     });
 }

@@ -8,12 +8,12 @@ import type { Batch } from "../../grade/batch";
 import { pointsText, problemsOf, withoutPictures } from "../../grade/reports/formats";
 import { allRemarks, remarkLines } from "../../grade/reports/remarks";
 import type { Context } from "../context";
-import type { TeacherInputs } from "../../grade/roster/class";
+import type { TeacherInputs } from "../../grade/roster/teacher-inputs";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { formatCount, formatDuration } from "../terminal";
 import { resolveExerciseIds, stageOption } from "./exercise-ids";
-import { readTeacherInputs } from "./teachers-files";
-import type { TeachersFlags } from "./teachers-files";
+import { readTeacherInputs } from "./teacher-inputs";
+import type { TeachersFlags } from "./teacher-inputs";
 
 interface Flags extends TeachersFlags {
   readonly exercise?: readonly string[];
@@ -107,8 +107,8 @@ async function gradeAndWriteReports(
   context: Context,
 ): Promise<Batch> {
   const { gradeBatch } = await import("../../grade/batch");
-  const { reloadMarks } = await import("../../grade/roster/by-hand");
-  const { applyTeacherInputs } = await import("../../grade/roster/class");
+  const { reloadMarks } = await import("../../grade/roster/manual-marks");
+  const { applyTeacherInputs } = await import("../../grade/roster/teacher-inputs");
   const { appendUnclearItems, correctionsFile, unclearItemsOf } = await import("../../grade/roster/corrections");
   const { createOwnerFinder } = await import("../../grade/roster/owners");
   const { writeForUpload } = await import("../../grade/roster/upload");

@@ -2,8 +2,8 @@
 import { realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
-import { isSamePath } from "../../course/same-place";
-import type { ImportReport } from "../../work/disk/take-over";
+import { isSamePath } from "../../course/same-path";
+import type { ImportReport } from "../../work/disk/import-work";
 import { courseFoldersOf, displayPath } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
@@ -26,7 +26,7 @@ export function define(command: Command, context: Context): void {
     .addHelpText("after", helpFooter)
     .action(async (arg: string) => {
       const sourcePath = resolve(context.cwd, arg);
-      const { importLearnerWork } = await import("../../work/disk/take-over");
+      const { importLearnerWork } = await import("../../work/disk/import-work");
       if (statSync(sourcePath, { throwIfNoEntry: false })?.isFile() === true && /\.json(?:\.txt)?$/.test(sourcePath)) {
         const { unpackWork } = await import("../../work/disk/unpack-work");
         await unpackWork(sourcePath, async (folder) =>

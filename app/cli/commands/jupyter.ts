@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { KernelspecOptions, KernelspecResult } from "../../kernel/kernelspec";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { configureCommand } from "../settle";
+import { configureCommand } from "../configure-command";
 
 interface Flags {
   readonly dir?: string;

@@ -1,14 +1,14 @@
 /** `distlab list`: the chapters, their exercises, and the learner's progress. */
 import type { Command } from "commander";
-import { CourseReader } from "../../course/map";
-import type { ChapterInfo } from "../../course/map";
+import { CourseReader } from "../../course/course-reader";
+import type { ChapterInfo } from "../../course/course-reader";
 import { answerStatusOf } from "../../course/questions";
 import { formatChapterDuration } from "../../course/reading-order";
-import { ProgressRecords } from "../../work/records";
+import { ProgressRecords } from "../../work/progress-records";
 import { readAttempts, type AttemptRecords } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
-import { formatCompletion, chapterCompletionOf } from "../../course/standing";
-import type { ChapterCompletion } from "../../course/standing";
+import { formatCompletion, chapterCompletionOf } from "../../course/completion";
+import type { ChapterCompletion } from "../../course/completion";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { alignColumns, formatCount } from "../terminal";

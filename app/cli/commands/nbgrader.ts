@@ -48,7 +48,7 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
 
 /** Sorts exercise ids in the order in which the chapters list them. Unlisted exercises come last. */
 async function inChapterOrder(ids: readonly string[], root: string): Promise<readonly string[]> {
-  const { CourseReader } = await import("../../course/map");
+  const { CourseReader } = await import("../../course/course-reader");
   const chapters = await new CourseReader({ course: root, learner: root }).chapters();
   const listedIds = chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   return [...new Set([...listedIds.filter((id) => ids.includes(id)), ...ids])];
@@ -63,7 +63,7 @@ function groupByChapter(ids: readonly string[]): Map<string, string[]> {
 }
 
 async function loadExercises(ids: readonly string[], solutions: boolean, root: string): Promise<readonly AssignmentExercise[]> {
-  const { makeJudge } = await import("../../grade/entry");
+  const { makeJudge } = await import("../../grade/bundle-judge");
   const { exerciseFiles } = await import("../../grade/nbgrader");
   const tempFolder = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));
   try {

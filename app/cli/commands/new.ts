@@ -5,8 +5,8 @@ import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Command } from "commander";
 import { linkLibrary } from "../../course/library-link";
-import { installedCourse } from "../../course/places";
-import { isSamePath } from "../../course/same-place";
+import { installedCourse } from "../../course/folders";
+import { isSamePath } from "../../course/same-path";
 import { nodeTypesFolder } from "../../course/paths";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
@@ -48,7 +48,7 @@ async function createProject(folderArg: string, context: Context): Promise<void>
   }
   const files = { ...configFiles(folder, isPnpm, context), ".gitignore": "node_modules/\n" };
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
-  const { writeNotebook } = await import("../own/notebook");
+  const { writeNotebook } = await import("../user-file/notebook");
   await writeNotebook(join(folder, "protocol.ts"), { canExplore: true, canSimulate: true, runExport: undefined });
   // On a disk without symlinks, such as a USB stick, the user has to run the package manager.
   const isLinked = await linkPackages(folder, context).then(

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { grading } from "distlab";
 import { prepareAnswers } from "../../work/disk/answers";
-import { CourseReader } from "../../course/map";
+import { CourseReader } from "../../course/course-reader";
 import { inReadingOrder } from "../../course/reading-order";
 import { readAttempts } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";

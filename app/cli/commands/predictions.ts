@@ -4,10 +4,10 @@
  */
 import type { Command } from "commander";
 import { describeCalibration, calibrationOf } from "../../course/calibration";
-import { CourseReader } from "../../course/map";
+import { CourseReader } from "../../course/course-reader";
 import { settledPredictions } from "../../course/questions";
 import { DiskStore } from "../../work/disk/disk-store";
-import { ProgressRecords } from "../../work/records";
+import { ProgressRecords } from "../../work/progress-records";
 import type { SettledPrediction } from "../../course/contract";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";

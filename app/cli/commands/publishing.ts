@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { grading } from "distlab";
-import { findChapterLeftovers } from "../../course/rehearsal";
+import { findChapterLeftovers } from "../../course/leftovers";
 import type { Releases } from "../../course/releases";
 import type { Context } from "../context";
 import { UsageError } from "../errors";

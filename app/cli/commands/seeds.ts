@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";
-import type { SeedsFlags } from "../own/seeds";
+import type { SeedsFlags } from "../user-file/seeds";
 
 const helpFooter = `
 The file is the one that distlab run and distlab explore take (distlab new makes
@@ -49,7 +49,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--open", "open the file in the page instead")
     .addHelpText("after", helpFooter)
     .action(async (file: string, flags: SeedsFlags) => {
-      if (flags.open === true) await (await import("../own/notebook")).openInPage(file, context);
-      else finish(await (await import("../own/seeds")).runSeeds(file, flags, context));
+      if (flags.open === true) await (await import("../user-file/notebook")).openInPage(file, context);
+      else finish(await (await import("../user-file/seeds")).runSeeds(file, flags, context));
     });
 }

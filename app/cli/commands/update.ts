@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import { Checkout } from "../../course/git";
-import { isInstalled } from "../../course/places";
+import { isInstalled } from "../../course/folders";
 import type { CourseUpdateResult } from "../../work/disk/update";
 import type { Context } from "../context";
 import { CommandError } from "../errors";

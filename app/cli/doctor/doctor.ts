@@ -1,6 +1,6 @@
 /** `distlab doctor`: runs all checks of the machine, and prints a table. */
 import { defaultPort } from "../../server/options";
-import { workingFolder } from "../../course/places";
+import { workingFolder } from "../../course/folders";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
@@ -9,7 +9,7 @@ import type { Writer } from "../terminal";
 import type { Finding, FindingStatus } from "./findings";
 import { localMachine } from "./machine";
 import type { Machine } from "./machine";
-import { checkBuild, checkFolders, checkKernel, checkNode, checkPackages, checkPort } from "./needed";
+import { checkBuild, checkFolders, checkKernel, checkNode, checkPackages, checkPort } from "./required";
 import { checkDependencies, checkLearnersFolder, reinstallAdvice, isCheckout } from "./package";
 import { checkChromium, checkEtcd, checkJupyter, checkKernelspec, checkNbclient, checkSandbox } from "./optional";
 

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { multilineText } from "../../notebook/canonical";
 import { describeDifference } from "../../notebook/compare";
-import { cellOutputText } from "../../notebook/shown";
+import { cellOutputText } from "../../notebook/output-text";
 import type { CellReport, NotebookReport } from "../../notebook/run";
 import { formatCount, formatDuration } from "../terminal";
 import type { Writer } from "../terminal";

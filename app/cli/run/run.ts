@@ -2,10 +2,10 @@
 import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { ChapterCopies } from "../../work/disk/chapter-copies";
-import { notebookWorkingFolder, workingFolder } from "../../course/places";
+import { notebookWorkingFolder, workingFolder } from "../../course/folders";
 import { pathCleaner } from "../../notebook/normalise";
 import { reuseUnchangedOutputs, runNotebook } from "../../notebook/run";
-import { takeNotebookNotice } from "../../notebook/news";
+import { takeNotebookNotice } from "../../notebook/notice";
 import { readNotebook as readPage } from "../../notebook/notebook";
 import type { NotebookReport } from "../../notebook/run";
 import { courseFoldersOf } from "../context";

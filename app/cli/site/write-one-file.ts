@@ -4,7 +4,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { buildSingleFile } from "../../site/make-one-file";
+import { buildSingleFile } from "../../site/build-single-file";
 
 export interface OneFileOptions {
   /** The absolute path of the chapter's notebook. */

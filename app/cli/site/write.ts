@@ -5,15 +5,15 @@ import { basename, extname, join, resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { formatCount } from "../terminal";
-import { failurePageName, galleryId, isNumberedChapter, isShortAnswer } from "../../course/numbered";
+import { failurePageName, galleryId, isNumberedChapter, isShortAnswer } from "../../course/notebook-ids";
 import type { Releases } from "../../course/releases";
-import { courseId, type SiteManifest } from "../../site/contents";
+import { courseId, type SiteManifest } from "../../site/formats";
 import { readFailures, writeFailurePages } from "../../site/failure-pages";
 import { workerScript } from "../../site/frame";
 import { coursePreviewImage, coursePreviewSvg, createPngRenderer } from "../../site/link-preview";
 import { serviceWorker } from "../../site/offline";
 import { withChapterList, writePages } from "../../site/pages";
-import { addSiteAssets, siteFrame, type AssetSink } from "../../site/parts";
+import { addSiteAssets, siteFrame, type AssetSink } from "../../site/assets";
 
 /** The folder for the site's assets. Their names have a content hash, so they can be cached for ever. */
 const assetsFolder = "parts";

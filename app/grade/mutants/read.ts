@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFiles } from "../../../lib/grade/loader";
-import { applyDiff } from "./change";
+import { applyDiff } from "./apply-diff";
 
 /** A plausible wrong answer. */
 export interface Mutant {

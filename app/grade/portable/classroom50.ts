@@ -6,7 +6,7 @@
 import { transformSync } from "esbuild";
 import type { ZipInputFile } from "../zip";
 import { zipOf } from "../zip";
-import { graderFiles } from "./course";
+import { graderFiles } from "./grader-files";
 
 const maxBytes = 10_000_000;
 

@@ -4,7 +4,7 @@
  * Source: Gradescope, "Autograder Specifications".
  */
 import type { ZipInputFile } from "../zip";
-import { graderFiles, nodeBinary } from "./course";
+import { graderFiles, nodeBinary } from "./grader-files";
 
 export interface GradescopeOptions {
   /** A secret text from which the seeds are derived. Default: the seeds of the learners' own checks. */

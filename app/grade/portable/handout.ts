@@ -7,7 +7,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
-import { isReadersNotebook } from "../../course/map";
+import { isReadersNotebook } from "../../course/course-reader";
 import { isReleasedFile, type Releases } from "../../course/releases";
 import { readPublished } from "../../course/summaries";
 import { parseNotebook } from "../../notebook/nbformat";

@@ -3,8 +3,8 @@ import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { checkText, pointsText } from "./formats";
 import { escapeXml } from "../../course/xml";
-import { totalOf } from "../roster/class";
-import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./frame";
+import { totalOf } from "../roster/teacher-inputs";
+import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";
 
 /** The learner's name from the roster, or else the submission's name. */
 const displayNameOf = ({ name = "", learner }: SubmissionResult): string => name || learner;

@@ -5,7 +5,7 @@
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { formulaSafeCsv, spreadsheetFile } from "./csv";
 import type { Cell } from "./csv";
-import { totalOf } from "../roster/class";
+import { totalOf } from "../roster/teacher-inputs";
 import { formatLocalTime } from "../roster/times";
 import { awaitsGrade, isUnjudged, notGradedMessage, problemsOf } from "./formats";
 

@@ -5,7 +5,7 @@
 import { digest } from "../../work/disk/files";
 import type { AnswerFile } from "../judge";
 import { escapeXml } from "../../course/xml";
-import { htmlPage } from "./frame";
+import { htmlPage } from "./markup";
 
 interface ComparedAnswer {
   readonly learner: string;

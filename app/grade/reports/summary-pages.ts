@@ -1,8 +1,8 @@
 /** Renders the teacher's summary of a graded class as Markdown and as HTML. */
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
 import { escapeXml } from "../../course/xml";
-import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./frame";
-import type { FrequentMistake } from "./frequent";
+import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";
+import type { FrequentMistake } from "./frequent-mistakes";
 import { remarkLines } from "./remarks";
 import type { ClassSummary } from "./summary";
 

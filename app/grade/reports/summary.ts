@@ -2,8 +2,8 @@
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { failingChecks, failingMessages } from "../batch";
 import type { KnownMistake, MistakesByExercise } from "../batch";
-import { frequentMistakes } from "./frequent";
-import type { FrequentMistake } from "./frequent";
+import { frequentMistakes } from "./frequent-mistakes";
+import type { FrequentMistake } from "./frequent-mistakes";
 import { allRemarks } from "./remarks";
 import type { Remark } from "./remarks";
 

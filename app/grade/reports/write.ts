@@ -5,7 +5,7 @@ import type { SubmissionResult } from "../../../lib/grade/result";
 import { writeAtomically } from "../../work/disk/files";
 import { fileNames } from "../batch";
 import type { Batch } from "../batch";
-import { addLearners } from "../roster/by-hand";
+import { addLearners } from "../roster/manual-marks";
 import { foldedName } from "../submissions/names";
 import { feedbackHtml, feedbackMarkdown } from "./feedback";
 import { classroom50Report, classroomRun, gradescopeReport, junitReport, withoutPictures } from "./formats";

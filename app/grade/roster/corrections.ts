@@ -6,7 +6,7 @@ import { readIfPresent } from "../../work/disk/files";
 import { foldedName } from "../submissions/names";
 import { nameOrIdOf } from "./matching";
 import type { MatchedBatch } from "./matching";
-import { addRows } from "./own-table";
+import { addRows } from "./append-rows";
 import { createPersonFinder } from "./people";
 import type { Person } from "./people";
 import { readTable } from "./table";

@@ -65,7 +65,7 @@ function assignOwners(results: readonly SubmissionResult[], ownersOf: ClassList[
       kind,
     })),
     unassignedResults: others.map(({ result }) => result),
-    unassigned: others.map(({ result: { learner }, people }) => ({ learner, possible: people })),
+    unassigned: others.map(({ result: { learner }, people }) => ({ learner, candidates: people })),
     ignored: matches.flatMap(({ result, kind }) => (kind === "nobody" ? [result.learner] : [])),
   };
 }

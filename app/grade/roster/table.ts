@@ -64,7 +64,7 @@ const parseRows = (text: string, separator: string): string[][] =>
 function findHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
-): Pick<Table<Column>, "cells" | "header" | "places"> & { readonly matchCount: number; readonly maxRowLength: number } {
+): Pick<Table<Column>, "cells" | "header" | "columnIndexes"> & { readonly matchCount: number; readonly maxRowLength: number } {
   const indexesByRow = cells.slice(0, maxHeaderSearchRows).map((row) => findColumns(row, columns));
   const matchCounts = indexesByRow.map(
     (columnIndexes) => Object.values(columnIndexes).filter((index) => index !== -1).length,

@@ -4,15 +4,15 @@ import { parseNotebook } from "../../notebook/nbformat";
 import type { Cell } from "../../notebook/nbformat";
 import { extractAnswerSource } from "../../notebook/answer-cells";
 import { archiveSource } from "./archive";
-import { matchByExports } from "./functions";
-import type { ExportsByExercise } from "./functions";
+import { matchByExports } from "./match-by-exports";
+import type { ExportsByExercise } from "./match-by-exports";
 import type { AnswerFile } from "../judge";
 import type { Candidate } from "./choose";
 import type { NameHints, Learner } from "./learners";
 import { isChapterCopy, joinPath, limits, listRecursively, describeReadError, Unreadable, withoutJunk } from "./listing";
 import type { SubmittedFile, SkippedEntry } from "./listing";
 import { exerciseOf, fileKind } from "./names";
-import { codeCellsIn, textFromHtml } from "./saved-text";
+import { codeCellsIn, textFromHtml } from "./extract-code";
 import { withTimestamps } from "./timestamps";
 
 export interface GatheredFiles extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {

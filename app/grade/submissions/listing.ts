@@ -3,7 +3,7 @@ import type { Dirent } from "node:fs";
 import { lstat, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { errorCode } from "../../work/disk/files";
-import { stateFolder, copiesFolder } from "../../course/places";
+import { stateFolder, copiesFolder } from "../../course/folders";
 import { fileKind } from "./names";
 
 /** Limits per learner: generous for a real submission, and harmless for the machine. */

@@ -9,7 +9,7 @@ import type { Submission } from "./answers";
 import { archiveSource } from "./archive";
 import { isLearnersWork } from "./choose";
 import type { Candidate, ProgramCache } from "./choose";
-import { readRequiredExports } from "./functions";
+import { readRequiredExports } from "./match-by-exports";
 import { gatherFiles } from "./gather";
 import type { GatheredFiles, GatherContext } from "./gather";
 import { guessLayout, learnersIn, learnersOfFiles } from "./learners";

@@ -1,5 +1,5 @@
 /** A Jupyter widget with a cell's sliders and choices, and below them all output that follows the first control. */
-import type { CurrentControl } from "../held-values";
+import type { CurrentControl } from "../runtime/control-values";
 import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
 /** A control as `slider` and `choice` display it. */

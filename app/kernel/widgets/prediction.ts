@@ -4,10 +4,10 @@
  */
 import { confidencePercentsFor } from "../../course/calibration";
 import type { Prediction } from "../../course/contract";
-import { findCourseFolders } from "../../course/places";
+import { findCourseFolders } from "../../course/folders";
 import type { Question } from "../../notebook/prediction";
 import { DiskStore } from "../../work/disk/disk-store";
-import { ProgressRecords } from "../../work/records";
+import { ProgressRecords } from "../../work/progress-records";
 import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
 const markdown = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });

@@ -5,12 +5,12 @@
 import { controlMime, predictMime } from "../../notebook/display";
 import { isObject } from "../../notebook/json";
 import { readPrediction } from "../../notebook/prediction";
-import { createMessage, type Header, type Message } from "../messages";
-import { setImmediate } from "../timers";
+import { createMessage, type Header, type Message } from "../protocol/messages";
+import { setImmediate } from "../runtime/native-timers";
 import { ControlPanel, type Control } from "./control-panel";
 import { WidgetModels, viewOf, widgetTarget, type Fields } from "./models";
 import { predictionWidget } from "./prediction";
-import { savedWidgets } from "./saved";
+import { savedWidgets } from "./saved-widgets";
 
 /** A widget manager opens this comm when it connects, to ask for all models. */
 const managerTarget = "jupyter.widget.control";

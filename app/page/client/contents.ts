@@ -6,7 +6,7 @@
 import type { Notebook } from "../../notebook/notebook";
 import { readNotebook, writeNotebook } from "../../notebook/notebook";
 import type { NotebookModel } from "../../work/readers-work";
-import { readersWork } from "./settings";
+import { readersWork } from "./backend";
 import { isObject } from "../../notebook/json";
 
 /** The version of a file, on which an edit is based. */

@@ -1,7 +1,7 @@
 /** The API for the course and the reader's work, which is stored on the server or, on a static site, in the browser. */
 import type { Execution } from "../../course/contract";
 import type { ReadersWork } from "../../work/readers-work";
-import { readersWork, request } from "./settings";
+import { readersWork, request } from "./backend";
 
 export { titleFromId } from "./title";
 

@@ -11,7 +11,7 @@ import {
   type CheckProgressOptions,
 } from "../../../lib/grade/processes/messages";
 import type { FromCellsWorker, PublishedExercises, ToCellsWorker } from "../../browser-kernel/messages";
-import { courseRoot as root } from "../../browser-kernel/scope";
+import { courseRoot as root } from "../../browser-kernel/worker-scope";
 import type { ExerciseResult } from "../../course/contract";
 import type { TabCompiler } from "./compiler";
 import { outOfMemoryReason, startWorker, type KernelFiles, type StartWorker } from "./worker";

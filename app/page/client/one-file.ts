@@ -1,6 +1,6 @@
 /** Exports a chapter as one standalone HTML file, built by the server or, on a static site, by the page. */
-import { assembleSingleFile, type SingleFileOptions } from "../../site/one-file";
-import { request } from "./settings";
+import { assembleSingleFile, type SingleFileOptions } from "../../site/single-file";
+import { request } from "./backend";
 import { isSite, siteFiles } from "./site/site";
 import { escapePath } from "./address";
 

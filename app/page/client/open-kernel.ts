@@ -1,11 +1,11 @@
 /** Opens a chapter's kernel: on the server or in this tab. */
 import { frameWorkerStarter } from "./frame-worker";
 import type { ChapterKernel } from "./kernel";
-import { getServerModule } from "./settings";
+import { getServerModule } from "./backend";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
-import { whenIdleAfterRun } from "../near";
-import { earlyEvents } from "../state/early-events";
+import { whenIdleAfterRun } from "../lazy-render";
+import { earlyEvents } from "../state/hydration/early-events";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
 import { serverBaseUrl } from "./address";

@@ -10,7 +10,7 @@ import type {
   ExerciseFile,
   ExerciseResult,
 } from "../../course/contract";
-import { hasPage } from "../../course/numbered";
+import { hasPage } from "../../course/notebook-ids";
 import { inReadingOrder } from "../../course/reading-order";
 import type { NotebookModel, ReadersWork } from "../../work/readers-work";
 import { RequestError } from "./request-error";

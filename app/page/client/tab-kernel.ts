@@ -6,10 +6,10 @@
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/processes/messages";
 import type { FromCellsWorker, PageReply, PageRequest, PartName, RunMessage, ToCellsWorker } from "../../browser-kernel/messages";
-import { courseRoot } from "../../browser-kernel/scope";
-import { namesToForget, diagnosticsTarget, type CellDraft } from "../../kernel/asked";
-import type { PreparedCell } from "../../kernel/prepared";
-import type { PrecompiledCells, RecordedOutput } from "../../site/contents";
+import { courseRoot } from "../../browser-kernel/worker-scope";
+import { namesToForget, diagnosticsTarget, type CellDraft } from "../../kernel/protocol/comm-requests";
+import type { PreparedCell } from "../../kernel/compiler/compiled-cell";
+import type { PrecompiledCells, RecordedOutput } from "../../site/formats";
 import { TabCompiler } from "./compiler";
 import type { ChapterKernel, Completions, RunInputs, KernelState, Message, RunOutcome, BroadcastMessage } from "./kernel";
 import { createGraderSteps } from "./grader";

@@ -7,7 +7,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
 import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
 import { linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
-import { CodeLine, hasRun, formatRunCount, moveLineFocus, outcomesOf, renderTokens, type CodeViewProperties } from "./code";
+import { CodeLine, hasRun, formatRunCount, moveLineFocus, outcomesOf, renderTokens, type CodeViewProperties } from "./code-lines";
 
 /** The line that the reader has selected, to see when it ran. */
 export interface SelectedLine {
@@ -198,7 +198,7 @@ function StepValues({ printed = [], locals = [] }: StepLines): JSX.Element | nul
   );
 }
 
-interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
+interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGoToEvent"> {
   readonly selectedLine: SelectedLine;
   readonly executions: readonly StepLines[];
   readonly event: number;
@@ -292,7 +292,7 @@ function NodePicker({
   simultaneousSteps,
   step,
   onGoToEvent,
-}: Required<Pick<LinesProperties, "together" | "step" | "onGo">>): JSX.Element {
+}: Required<Pick<LinesProperties, "simultaneousSteps" | "step" | "onGoToEvent">>): JSX.Element {
   return (
     <div class="code-together" role="group" aria-label="Whose code is shown">
       {simultaneousSteps.map((otherStep) => (

@@ -1,5 +1,5 @@
 /** Converts a notebook's cells to the input of the dependency analysis. */
-import type { CellCode } from "../../notebook/needs/needs";
+import type { CellCode } from "../../notebook/dependencies/analysis";
 import { type Cell, type Notebook, type Output } from "../../notebook/notebook";
 import { controlsIn } from "./control";
 import { isObject } from "../../notebook/json";

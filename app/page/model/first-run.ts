@@ -47,7 +47,7 @@ export function simulateDemo(faults: readonly Fault[], untilMs: number): DemoRun
         .map(({ node, to, at }) => ({
           from: serverIndexOf(node),
           to: serverIndexOf(to),
-          share: (atMs - at) / latencyMs,
+          progress: (atMs - at) / latencyMs,
         })),
   };
 }

@@ -5,7 +5,7 @@
  */
 import type { RunChange } from "../../../lib/what-if/intervention";
 import type { ChangedRun } from "../../../lib/what-if/messages";
-import { fingerprintOf } from "../../notebook/needs/fingerprint";
+import { fingerprintOf } from "../../notebook/fingerprint";
 import { formatLinkAddress, type LinkAddress } from "./link-address";
 import { isObject, type JsonObject } from "../../notebook/json";
 

@@ -1,6 +1,6 @@
 /** Groups the questions that the course answers by subject, from the search entries. */
 import type { SearchIndexEntry } from "../../course/contract";
-import { isNumberedChapter } from "../../course/numbered";
+import { isNumberedChapter } from "../../course/notebook-ids";
 import { subjects } from "../../course/reading-order";
 import { slug } from "../../notebook/outline";
 

@@ -228,7 +228,7 @@ export function snippetOf(paragraph: string, searchWords: SearchOutcome["words"]
     new Set(matchedStems.slice(start, start + snippetWords.all).flat()).size;
   const [from = 0] = starts.toSorted((first, second) => matchCountAt(second) - matchCountAt(first));
   const to = from + snippetWords.all;
-  const pieces = texts.map((text, position) => ({ text, isFound: matchedStems[position]!.length > 0 }));
-  const ellipsis = { text: "…", isFound: false };
+  const pieces = texts.map((text, position) => ({ text, isMatch: matchedStems[position]!.length > 0 }));
+  const ellipsis = { text: "…", isMatch: false };
   return [...(from > 0 ? [ellipsis] : []), ...pieces.slice(from, to), ...(to < texts.length ? [ellipsis] : [])];
 }

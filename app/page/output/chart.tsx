@@ -1,11 +1,11 @@
 /** A Vega or Vega-Lite chart. Vega is loaded on demand; until then the output's image or text is shown. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { isModuleLoadError } from "../client/connected";
-import { presenting } from "../state/presenting";
+import { isModuleLoadError } from "../client/connectivity";
+import { presenting } from "../state/navigation/presenting";
 import { theme } from "../theme";
 import { loadCharts } from "./load-vega";
-import { useNearViewport } from "./use-near";
+import { useNearViewport } from "./use-near-viewport";
 import type { ChartSpace } from "./vega";
 import type { JsonObject } from "../../notebook/json";
 

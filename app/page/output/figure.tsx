@@ -1,9 +1,9 @@
 /** A figure with its caption. It has a wide and a narrow layout, and style/figure.css shows the one that fits. */
 import type { ComponentChildren, JSX } from "preact";
 import { isObject } from "../../notebook/json";
-import { pageEnvironment } from "../surroundings";
+import { pageEnvironment } from "../environment";
 import { ShadowContent, svgSizeOf } from "./shadow";
-import { InlineMarkdown } from "./words";
+import { InlineMarkdown } from "./inline-markdown";
 
 function FigureLayout({ svg, variant }: { svg: string; variant: "wide" | "narrow" | undefined }): JSX.Element {
   return (

@@ -5,8 +5,8 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { pageEnvironment } from "../surroundings";
-import { currentCourse } from "../state/course";
+import { pageEnvironment } from "../environment";
+import { currentCourse } from "../state/course/course";
 import { theme } from "../theme";
 import { ShadowContent } from "./shadow";
 

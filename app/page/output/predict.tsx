@@ -9,11 +9,11 @@ import { announce } from "../announcer";
 import * as course from "../client/course";
 import { readPrediction, currentChoiceText } from "../../notebook/prediction";
 import type { Question, PredictionSolution } from "../../notebook/prediction";
-import { recordPrediction, predictionsMade } from "../state/predictions";
-import { presenting } from "../state/presenting";
+import { recordPrediction, predictionsMade } from "../state/course/predictions";
+import { presenting } from "../state/navigation/presenting";
 import { ConfidencePicker } from "./confidence";
-import { ShowOfHands } from "./hands";
-import { InlineMarkdown } from "./words";
+import { ShowOfHands } from "./show-of-hands";
+import { InlineMarkdown } from "./inline-markdown";
 import type { Json } from "../../notebook/json";
 
 interface ReaderAnswer {

@@ -4,7 +4,7 @@
  */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { useNearViewport } from "./use-near";
+import { useNearViewport } from "./use-near-viewport";
 
 const shadowCss = `
   :host { display: block; }

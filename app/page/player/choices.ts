@@ -15,7 +15,7 @@ import {
 } from "../../../lib/what-if/choices";
 import type { Intervention } from "../../../lib/what-if/intervention";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
-import { kindOfArrow, type ClickTarget, type TargetHit } from "./things";
+import { kindOfArrow, type ClickTarget, type TargetHit } from "./hit-testing";
 
 /** The title of the clicked item's menu. */
 export function menuTitleOf({ layout: { lanes } }: PlayerModel, target: ClickTarget): string {

@@ -6,7 +6,7 @@ import { textWidth } from "../../../lib/draw/measure";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { placeLabels } from "../../../lib/draw/space/labels";
 import { headHeight, type Arrow, type Label, type Layout } from "../../../lib/draw/space/layout";
-import { arrowOfLabel, labelBoxOf, kindOfArrow } from "./things";
+import { arrowOfLabel, labelBoxOf, kindOfArrow } from "./hit-testing";
 
 /** The minimum gap between lanes. Below it, the whole drawing is scaled down instead. */
 const minLaneGap = 30;

@@ -18,8 +18,8 @@ import { pointBetweenBoxes, layOutMachines, type MachinesLayout, type Spot } fro
 import { html, svgElement } from "../../../lib/draw/player/view/dom";
 import type { Arrow } from "../../../lib/draw/space/layout";
 import { machinesStyle } from "./machines-style";
-import { ScaleSliders, type OnScale } from "./sliders";
-import type { ClickTarget, TargetHit } from "./things";
+import { ScaleSliders, type OnScale } from "./scale-sliders";
+import type { ClickTarget, TargetHit } from "./hit-testing";
 
 /** The view's callbacks to its player. The optional ones change the run, and are absent without a kernel. */
 export interface MachinesActions {

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { NextStep, Outlook } from "../../../lib/what-if/messages";
-import type { WhatIf } from "../state/what-if";
+import type { WhatIf } from "../state/running/what-if";
 
 const statusSymbols = { holds: "✓", broken: "✗", "not yet": "…", "not known here": "?" } as const;
 

@@ -6,7 +6,7 @@ import type { StepMatches } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
 import { html } from "../../../lib/draw/player/view/dom";
-import { kindOfArrow } from "./things";
+import { kindOfArrow } from "./hit-testing";
 
 export interface PageActions extends Actions {
   /** The range of trace events in the player's current step. */

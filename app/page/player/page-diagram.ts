@@ -9,7 +9,7 @@ import { svgElement } from "../../../lib/draw/player/view/dom";
 import { headHeight } from "../../../lib/draw/space/layout";
 import { filled, stroked } from "../../../lib/draw/theme";
 import { nodeNameFontSize } from "./fit";
-import { arrowOfLabel, labelBoxOf } from "./things";
+import { arrowOfLabel, labelBoxOf } from "./hit-testing";
 
 /** The y coordinates at which two runs diverge and differ. */
 export interface Comparison {

@@ -10,20 +10,20 @@ import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
 import { notesOf, Player } from "../../../lib/draw/player/view/mount";
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { SeekTarget, SavedPlayerState, ScaleChange, RunSide } from "../state/what-if";
+import type { SeekTarget, SavedPlayerState, ScaleChange, RunSide } from "../state/running/what-if";
 import type { Band } from "./folding";
 import { PageControls } from "./page-controls";
 import type { PageDiagram } from "./page-diagram";
 import { Panes } from "./panes";
 import { PartLoader, type StepRequest } from "./part-loader";
-import { ViewSwitch } from "./picture-switch";
+import { ViewSwitch } from "./view-switch";
 import { oppositeSide, stepIndexOfEvent, type LongRunSource, type PlayerHooks, type PlayerRuns } from "./runs";
 import { PlayerShell } from "./shell";
-import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-places";
+import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-positions";
 import { StepFigure } from "./step-figure";
-import { hitTest, type TargetHit } from "./things";
+import { hitTest, type TargetHit } from "./hit-testing";
 
-export { loadMachinesView } from "./picture-switch";
+export { loadMachinesView } from "./view-switch";
 
 export class PagePlayer extends Player {
   declare protected diagram: PageDiagram;

@@ -6,7 +6,7 @@ import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { html } from "../../../lib/draw/player/view/dom";
-import type { RunSide } from "../state/what-if";
+import type { RunSide } from "../state/running/what-if";
 import { applyFilters, fitModelToWidth } from "./fit";
 import { foldRepetitions, type Band, type FoldedRun } from "./folding";
 import type { MachinesView } from "./machines";

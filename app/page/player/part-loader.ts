@@ -3,7 +3,7 @@
  * time. A new request replaces any pending one.
  */
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { RunSide } from "../state/what-if";
+import type { RunSide } from "../state/running/what-if";
 import type { LongRunSource } from "./runs";
 
 /** A request to show an event's step (`offset` 0), or the step before (-1) or after (1) it. */

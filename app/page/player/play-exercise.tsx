@@ -5,11 +5,11 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { ChangedRun, WhatIfAnswer } from "../../../lib/what-if/messages";
-import type { OpenChapter } from "../state/chapter";
-import type { OpenExercise } from "../state/exercise";
-import { WhatIf } from "../state/what-if";
+import type { OpenChapter } from "../state/chapter/chapter";
+import type { OpenExercise } from "../state/exercises/exercise";
+import { WhatIf } from "../state/running/what-if";
 import { reasonOf } from "../model/errors";
-import { EagerRenderContext } from "../output/use-near";
+import { EagerRenderContext } from "../output/use-near-viewport";
 import { parseAnswerMoves, withMoves, type Move } from "./answer-moves";
 import { PlayerOutput } from "./output";
 

@@ -5,8 +5,8 @@
 import type { StepMatches } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { ScaleChange, RunSide } from "../state/what-if";
-import type { TargetHit } from "./things";
+import type { ScaleChange, RunSide } from "../state/running/what-if";
+import type { TargetHit } from "./hit-testing";
 
 /** The page's additions to the player: a button and callbacks. */
 export interface PlayerHooks {

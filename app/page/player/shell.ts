@@ -36,7 +36,7 @@ export class PlayerShell {
     private readonly actions: ShellActions,
   ) {
     const save = async (type: "svg" | "png"): Promise<void> =>
-      (await import("./picture")).saveDiagramImage(actions.unfoldedModel().layout, type);
+      (await import("./save-image")).saveDiagramImage(actions.unfoldedModel().layout, type);
     this.legend = new Legend(
       () => actions.drawnModel().layout,
       (type) => void save(type),

@@ -1,7 +1,7 @@
 /** Shows the custom figure that a cell provides for each step of a run, in the player's side panel. */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import { pageEnvironment } from "../surroundings";
+import { pageEnvironment } from "../environment";
 import { stepIndexOfEvent } from "./runs";
 
 export class StepFigure {

@@ -1,8 +1,8 @@
 /** A cell's table of verdicts (✓ or ✗: whether a property held). Clicking a verdict plays its run below the table. */
 import type { JSX } from "preact";
 import { isObject, type Json } from "../../notebook/json";
-import { EagerRenderContext } from "../output/use-near";
-import type { WhatIf } from "../state/what-if";
+import { EagerRenderContext } from "../output/use-near-viewport";
+import type { WhatIf } from "../state/running/what-if";
 import { PlayerOutput, WhatIfStatus } from "./output";
 
 /** The table cell of a verdict that can be played, and the name of its run in the kernel. */

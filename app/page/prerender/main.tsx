@@ -14,14 +14,14 @@ import type { ChapterHydrationData } from "../../course/contract";
 import { readNotebook } from "../../notebook/notebook";
 import type { ChapterKernel } from "../client/kernel";
 import { loadMath } from "../prose/math";
-import { OpenChapter, preloaded } from "../state/chapter";
-import { applyHydrationData } from "../state/known";
-import { route } from "../state/route";
-import { deferLayout } from "../state/far";
-import { setPageEnvironment } from "../surroundings";
-import { App } from "../views/app";
-import { setSidebarSections, sectionsOf } from "../views/sections";
-import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./safe";
+import { OpenChapter, preloaded } from "../state/chapter/chapter";
+import { applyHydrationData } from "../state/hydration/hydration-data";
+import { route } from "../state/navigation/route";
+import { deferLayout } from "../state/hydration/deferred-layout";
+import { setPageEnvironment } from "../environment";
+import { App } from "../views/shell/app";
+import { setSidebarSections, sectionsOf } from "../views/chapter/sections";
+import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./sanitize";
 
 /** A stub kernel with only the fields that the components read. */
 const openKernel = (): ChapterKernel =>

@@ -3,13 +3,13 @@ import { highlightCode } from "@lezer/highlight";
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import Markdown, { type MarkdownIt } from "markdown-it";
 import footnote from "markdown-it-footnote";
-import { hasPage } from "../../course/numbered";
+import { hasPage } from "../../course/notebook-ids";
 import { codeHighlightStyle } from "../editor/theme";
 import { joinMultiline } from "../../notebook/notebook";
 import { slug } from "../../notebook/outline";
-import { addressOf } from "../state/address";
+import { addressOf } from "../state/navigation/address";
 import { mathRules, renderMath } from "./math";
-import { pageEnvironment } from "../surroundings";
+import { pageEnvironment } from "../environment";
 import { isObject, type JsonObject } from "../../notebook/json";
 
 function createParser(): MarkdownIt {

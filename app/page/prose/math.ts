@@ -3,7 +3,7 @@
  * is loaded with the first formula, because most chapters that have none should not pay for it.
  */
 import type { MarkdownIt, StateBlock, StateInline } from "markdown-it";
-import { isPrerendering } from "../state/address";
+import { isPrerendering } from "../state/navigation/address";
 
 /** A dollar opens when no blank follows it, and closes when no blank precedes and no digit follows ("5 $ and 6 $"). */
 function parseInlineMath(state: StateInline, silent: boolean): boolean {

@@ -5,12 +5,12 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { fingerprintOf } from "../../notebook/needs/fingerprint";
+import { fingerprintOf } from "../../notebook/fingerprint";
 import { isMac } from "../mac";
 import { milestoneOf } from "../model/checked-versions";
-import type { ExerciseSession } from "../state/exercise-session";
-import { FileBar } from "../views/exercise-file";
-import { useAnswerEditor } from "../views/use-answer-editor";
+import type { ExerciseSession } from "../state/exercises/exercise-session";
+import { FileBar } from "../views/exercise/file-bar";
+import { useAnswerEditor } from "../views/exercise/use-answer-editor";
 import { highlightStep, workbenchExtensions } from "./editor-extensions";
 import type { HighlightedStep } from "./step";
 

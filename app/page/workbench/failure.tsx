@@ -7,10 +7,10 @@ import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../lib/draw/player/model";
 import type { StoryFrame } from "../../../lib/labs/evidence";
-import { InlineMarkdown } from "../output/words";
+import { InlineMarkdown } from "../output/inline-markdown";
 import { PlayerOutput } from "../player/output";
-import type { ExerciseSession } from "../state/exercise-session";
-import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise-outcome";
+import type { ExerciseSession } from "../state/exercises/exercise-session";
+import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise/outcome";
 import { errorHighlightAt, highlightedStepOf, type HighlightedStep } from "./step";
 import { StoryboardTable } from "./storyboard";
 
@@ -21,7 +21,7 @@ export interface PaneProperties {
 }
 
 /** A message in which references such as `store.ts:12` and `line 12` are buttons that jump to that line. */
-export function MessageWithLineLinks({ text, selectedStep }: Pick<PaneProperties, "shown"> & { text: string }): JSX.Element {
+export function MessageWithLineLinks({ text, selectedStep }: Pick<PaneProperties, "selectedStep"> & { text: string }): JSX.Element {
   const parts = text.split(/([\w-]+\.ts:\d+|\bline \d+)/).map((part, index) => {
     if (index % 2 === 0) return <InlineMarkdown key={index} text={part} />;
     const goToLine = (): void => {

@@ -10,12 +10,12 @@ import type { ExerciseResult } from "../client/course";
 import { hasJustPassed } from "../model/checked-versions";
 import { formatDateTime } from "../model/dates";
 import { specificationCells, stageSpecification } from "../model/specification";
-import { InlineMarkdown } from "../output/words";
-import type { ExerciseSession } from "../state/exercise-session";
-import { NextLink } from "../views/exercise-check";
-import { Measures } from "../views/exercise-measures";
-import { CheckRow, TitledTextBlock } from "../views/exercise-outcome";
-import { Prose } from "../views/prose";
+import { InlineMarkdown } from "../output/inline-markdown";
+import type { ExerciseSession } from "../state/exercises/exercise-session";
+import { NextLink } from "../views/exercise/check-bar";
+import { Measures } from "../views/exercise/measures";
+import { CheckRow, TitledTextBlock } from "../views/exercise/outcome";
+import { Prose } from "../views/common/prose";
 import { MessageWithLineLinks, StageFailure, type PaneProperties } from "./failure";
 
 /** The result of a check, with the answer's text at that time if it is known. */

@@ -36,7 +36,7 @@ function marksOf({ actions }: StoryFrame): readonly LineMark[] {
       action.kind === "error" || actions.some(({ line }) => line === action.calledFrom) ? undefined : action.calledFrom;
     return [action.line ?? [], callerLine ?? []]
       .flat()
-      .map((line) => ({ line, label: action.text, isBad: isFailureAction(action) }));
+      .map((line) => ({ line, label: action.text, isFailure: isFailureAction(action) }));
   });
 }
 
@@ -61,7 +61,7 @@ export function highlightedStepOf({ stepped: recording }: CheckResult, event: nu
     marks:
       actionMarks.length > 0
         ? actionMarks
-        : effectLines.map(({ line }) => ({ line: line.number, label: "", isBad: false })),
+        : effectLines.map(({ line }) => ({ line: line.number, label: "", isFailure: false })),
     values: step,
   };
 }

@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { digest, errorCode, withPathLock, makeFolder, readIfPresent, writeAtomically } from "./files";
-import type { CourseFolders } from "../../course/places";
+import type { CourseFolders } from "../../course/folders";
 import { DiskStore } from "./disk-store";
 import { WorkRecord, type SaveErrorHandler } from "../record";
 

@@ -3,11 +3,11 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-base";
-import type { ChapterDigests } from "../chapter-marks";
+import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-file";
+import type { ChapterDigests } from "../chapter-digests";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
-import { copiesFolder, type CourseFolders } from "../../course/places";
-import { updateChapterCopy, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../renew-copy";
+import { copiesFolder, type CourseFolders } from "../../course/folders";
+import { updateChapterCopy, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../update-copy";
 import { isObject } from "../../notebook/json";
 
 export class ChapterCopies implements ChapterCopyStorage {

@@ -6,7 +6,7 @@ import { realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { digest, withPathLock, listFilesBelow, makeFolder, readIfPresent } from "./files";
 import { withLineEndingsOf, writeAtomically } from "./files";
-import type { CourseFolders } from "../../course/places";
+import type { CourseFolders } from "../../course/folders";
 import type { Store, StoredFile } from "../store";
 
 export class DiskStore implements Store {

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { mkdir, open, readdir, readFile, stat, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { renameWithRetries } from "../../../lib/real/storage/rename";
-import { isBackupOf, backupPathOf } from "../kept";
+import { isBackupOf, backupPathOf } from "../backups";
 import { errorCode } from "../store";
 
 export { errorCode };

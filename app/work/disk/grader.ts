@@ -8,10 +8,10 @@ import { Answers } from "../answers";
 import { Attempts, type ExerciseChecker } from "../attempts";
 import { DiskStore } from "./disk-store";
 import type { SaveErrorHandler } from "../record";
-import { ProgressRecords } from "../records";
+import { ProgressRecords } from "../progress-records";
 import { answerOrStubPath, answerPath, createStubReader } from "./answers";
 import { readIfPresent } from "./files";
-import type { CourseFolders } from "../../course/places";
+import type { CourseFolders } from "../../course/folders";
 
 export type DiskCheckOptions = Pick<
   grading.CheckFileOptions,

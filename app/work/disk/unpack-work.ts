@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { DiskStore } from "./disk-store";
-import { migrateLegacyBackups } from "../kept-answers";
+import { migrateLegacyBackups } from "../legacy-backups";
 import { parseWorkFile } from "../work-file";
 
 /**

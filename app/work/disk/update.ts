@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { chapterDigestsOf, isChapter } from "./chapter-base";
+import { chapterDigestsOf, isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { digest, backUpContent } from "./files";
 import { Checkout } from "../../course/git";

@@ -144,7 +144,7 @@ function sendLines({ nodes }: Plan, messages: readonly Message[]): readonly Text
   return [...batches.values()].map((batch) => {
     const { from, sentAt, event, kind } = batch[0]!;
     const description = `${from} sends ${kind} to ${list([...new Set(batch.map(({ to }) => to))])}`;
-    return { at: sentAt, event, words: description, sign: { lane: nodes.indexOf(from), sign: "•" } };
+    return { at: sentAt, event, description, sign: { lane: nodes.indexOf(from), sign: "•" } };
   });
 }
 
@@ -201,7 +201,7 @@ function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, 
   const callLine = {
     at: bar.from,
     event: bar.event,
-    words: `${bar.client} calls ${called(bar.operation, 50)}`,
+    description: `${bar.client} calls ${called(bar.operation, 50)}`,
     sign: { lane, sign: "┌" },
   };
   if (bar.to === undefined) return [callLine];

@@ -20,7 +20,7 @@ vi.mock(import("../../../app/grade/batch"), async (original) => ({
         command: () => ({ file: "", args: [], inherited: [] }),
       },
       results: [{ ...common, learner: "lovelaceada_7" } as const],
-      resemblance: new Map(),
+      knownMistakes: new Map(),
       remarks: [],
       missing: 0,
       ungraded: [],

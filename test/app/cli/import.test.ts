@@ -20,7 +20,7 @@ import { Writer } from "../../../app/cli/terminal";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { digest } from "../../../app/work/disk/files";
 import { DiskStore } from "../../../app/work/disk/disk-store";
-import { readBackups } from "../../../app/work/kept";
+import { readBackups } from "../../../app/work/backups";
 import { TextSink } from "./fakes";
 
 const repository = join(import.meta.dirname, "../../..");

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { createProgressLogger } from "../../../app/cli/own/run";
+import { createProgressLogger } from "../../../app/cli/user-file/run";
 import { Writer } from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 

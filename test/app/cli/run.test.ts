@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { describeResult } from "../../../app/cli/run/report";
 import { Writer } from "../../../app/cli/terminal";
-import { chapterDigestsOf } from "../../../app/work/disk/chapter-base";
+import { chapterDigestsOf } from "../../../app/work/disk/chapter-file";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import { fromText } from "../../../app/notebook/text-form";

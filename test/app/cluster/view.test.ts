@@ -1,8 +1,8 @@
 /** How a cluster looks: roles, fields, rates since the last look, and what cannot be known left empty. */
 import type { HostStatus } from "distlab";
 import { expect, test } from "vitest";
-import { statusRows } from "../../../app/cluster/view";
-import type { ClusterSnapshot, ProcessSnapshot } from "../../../app/cluster/view";
+import { statusRows } from "../../../app/cluster/status-table";
+import type { ClusterSnapshot, ProcessSnapshot } from "../../../app/cluster/status-table";
 
 const counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0, saves: 0, syncs: 0, refused: 0 };
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { answerOrStubPath, prepareAnswers } from "../../../app/work/disk/answers";
-import type { CourseFolders } from "../../../app/course/places";
+import type { CourseFolders } from "../../../app/course/folders";
 
 const ids = ["05-x/edited", "05-x/untouched"];
 let places: CourseFolders;

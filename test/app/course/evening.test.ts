@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { eveningTour, hasEveningTour } from "../../../app/course/evening";
+import { eveningTour, hasEveningTour } from "../../../app/course/evening-tour";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { readNotebook } from "../../../app/notebook/notebook";

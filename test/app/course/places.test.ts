@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 import { beforeEach, expect, test } from "vitest";
-import { findCourseFolders } from "../../../app/course/places";
+import { findCourseFolders } from "../../../app/course/folders";
 
 let base: string;
 beforeEach(() => {
@@ -63,7 +63,7 @@ test("for a course that lies in no project of the person: an empty folder, else 
 /** What somebody who is not root finds: root may write everywhere. */
 function findAsNobody(course: string, cwd: string): string {
   const program = join(folder("program"), "find.mjs");
-  const source = join(import.meta.dirname, "../../../app/course/places.ts");
+  const source = join(import.meta.dirname, "../../../app/course/folders.ts");
   const where = JSON.stringify({ course, cwd, environment: {}, home: join(base, "home") });
   buildSync({
     stdin: {

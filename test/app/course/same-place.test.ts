@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isSamePath } from "../../../app/course/same-place";
+import { isSamePath } from "../../../app/course/same-path";
 
 /**
  * A system that takes `course` for `Course`, as Windows does. Its own function tells how the folder is written; Node's keeps

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { buildSearchIndex } from "../../../app/course/find";
-import { CourseReader } from "../../../app/course/map";
-import { isNumberedChapter, isShortAnswer } from "../../../app/course/numbered";
+import { buildSearchIndex } from "../../../app/course/search-index";
+import { CourseReader } from "../../../app/course/course-reader";
+import { isNumberedChapter, isShortAnswer } from "../../../app/course/notebook-ids";
 import { questionsBySubject } from "../../../app/page/model/questions";
 import { search } from "../../../app/page/model/search";
 import { applyProgressChange } from "../../../app/work/progress";

@@ -1,6 +1,6 @@
 /** When a chapter is done, and in which words the page and the command line say it. */
 import { expect, test } from "vitest";
-import { formatCompletion, chapterCompletionOf } from "../../../app/course/standing";
+import { formatCompletion, chapterCompletionOf } from "../../../app/course/completion";
 
 const exercise = (best: number, points: number | null = 10) => ({ best, points });
 const answered = { answered: true };

@@ -1,6 +1,6 @@
 /** An answer that a notebook's cell hands over is judged in the kernel, and leaves it as it was. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { KernelClient } from "../../../app/kernel/client";
+import { KernelClient } from "../../../app/kernel/client/client";
 
 const id = "05-two-generals/find-disagreement";
 let kernel: KernelClient;

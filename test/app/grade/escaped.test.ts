@@ -17,7 +17,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { makeJudge } from "../../../app/grade/entry";
+import { makeJudge } from "../../../app/grade/bundle-judge";
 import { judgeAnswer } from "../../../app/grade/judge";
 import { runJudge } from "../../../app/grade/process";
 import type { JudgeOutput } from "../../../app/grade/process";

@@ -1,7 +1,7 @@
 /** The mistakes to talk about in the next lesson. */
 import { expect, test } from "vitest";
 import { grading } from "distlab";
-import { frequentMistakes } from "../../../app/grade/reports/frequent";
+import { frequentMistakes } from "../../../app/grade/reports/frequent-mistakes";
 import { unchangedStubMessage } from "../../../app/grade/submissions/answers";
 import greeter from "../../hostile/greeter.checks";
 

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { applyDiff } from "../../../app/grade/mutants/change";
+import { applyDiff } from "../../../app/grade/mutants/apply-diff";
 import { isCaughtBy } from "../../../app/grade/mutants/examine";
-import { updateDerivedFiles } from "../../../app/grade/mutants/follow";
+import { updateDerivedFiles } from "../../../app/grade/mutants/derived-files";
 import { readMutants } from "../../../app/grade/mutants/read";
-import { typeCheckMutants } from "../../../app/grade/mutants/types";
+import { typeCheckMutants } from "../../../app/grade/mutants/type-check";
 import { main } from "../../../app/grade/mutants-main";
 
 const solution = `export function add(left: number, right: number): number {

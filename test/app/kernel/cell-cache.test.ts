@@ -18,9 +18,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import typescript from "@tslab/typescript-for-tslab";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { cacheFolder, CellCache } from "../../../app/kernel/cell-cache";
-import { importsOtherFiles } from "../../../app/kernel/compiler-inputs";
-import type { PreparedCell } from "../../../app/kernel/prepared";
+import { cacheFolder, CellCache } from "../../../app/kernel/compiler/cell-cache";
+import { importsOtherFiles } from "../../../app/kernel/compiler/compiler-inputs";
+import type { PreparedCell } from "../../../app/kernel/compiler/compiled-cell";
 
 const root = join(import.meta.dirname, "../../..");
 const scratch = mkdtempSync(join(tmpdir(), "distlab-cache-"));

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { Compiler, CompilerCrash } from "../../../app/kernel/compiler";
-import type { CompilerOverrides } from "../../../app/kernel/compiler-options";
+import { Compiler, CompilerCrash } from "../../../app/kernel/compiler/compiler";
+import type { CompilerOverrides } from "../../../app/kernel/compiler/compiler-overrides";
 import { errorOf, useKernel, valueText } from "./support";
 
 describe("a converter that breaks", () => {

@@ -3,9 +3,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { curveKeyPair } from "zeromq";
 import { expect, onTestFinished, test } from "vitest";
-import { KernelChannels } from "../../../app/kernel/channels";
-import { createConnection, writeConnectionFile } from "../../../app/kernel/connection";
-import type { Message } from "../../../app/kernel/messages";
+import { KernelChannels } from "../../../app/kernel/client/channels";
+import { createConnection, writeConnectionFile } from "../../../app/kernel/protocol/connection";
+import type { Message } from "../../../app/kernel/protocol/messages";
 import { launcherPath } from "../../../app/course/paths";
 
 test("a kernel that is given keys answers nobody without them", async () => {

@@ -1,6 +1,6 @@
 /** How a cell fails: name, text, and a trace-back at the cell's own line with nothing of the kernel in it. */
 import { describe, expect, test } from "vitest";
-import { excerpt } from "../../../app/kernel/errors";
+import { excerpt } from "../../../app/kernel/errors/error-reporter";
 import { errorOf, plain, printed, traceback, useKernel, valueText } from "./support";
 
 const kernel = useKernel();

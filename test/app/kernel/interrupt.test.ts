@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import type { ExecuteResult } from "../../../app/kernel/client";
+import type { ExecuteResult } from "../../../app/kernel/client/client";
 import { errorOf, printed, useKernel, valueText, whenReady } from "./support";
 
 const kernel = useKernel();

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { isAbsolute, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { installKernelspec, jupyterDataFolder, kernelJson, removeKernelspec } from "../../../app/kernel/kernelspec";
-import { kernelInfo } from "../../../app/kernel/language";
+import { kernelInfo } from "../../../app/kernel/compiler/editor-requests";
 import { kernelspec, languageInfo } from "../../../app/notebook/canonical";
 
 let dir = "";

@@ -1,6 +1,6 @@
 /** What happens after a cell has ended, or beside it, stays that cell's: prints, errors, rejections. */
 import { beforeAll, expect, test } from "vitest";
-import type { Message } from "../../../app/kernel/messages";
+import type { Message } from "../../../app/kernel/protocol/messages";
 import { errorOf, nextLate, nextMessage, plain, printed, useKernel, valueText } from "./support";
 
 const kernel = useKernel();

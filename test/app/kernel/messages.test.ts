@@ -1,8 +1,8 @@
 /** Messages on the wire, and how they are gathered into a notebook's outputs. */
 import { describe, expect, test } from "vitest";
-import { BadMessage, createMessage, decodeMessage, encodeMessage } from "../../../app/kernel/messages";
-import type { Message } from "../../../app/kernel/messages";
-import { OutputCollector } from "../../../app/kernel/outputs";
+import { BadMessage, createMessage, decodeMessage, encodeMessage } from "../../../app/kernel/protocol/messages";
+import type { Message } from "../../../app/kernel/protocol/messages";
+import { OutputCollector } from "../../../app/kernel/protocol/outputs";
 
 const key = "secret";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { Compiler } from "../../../app/kernel/compiler";
-import { nodeCompilerDependencies } from "../../../app/kernel/tslab";
+import { Compiler } from "../../../app/kernel/compiler/compiler";
+import { nodeCompilerDependencies } from "../../../app/kernel/compiler/tslab";
 
 const [before, root] = [process.cwd(), mkdtempSync(join(tmpdir(), "distlab-objections-"))];
 writeFileSync(join(root, "own.ts"), "export const three = 3;\n");

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Dealer } from "zeromq";
-import { endpoint } from "../../../app/kernel/connection";
-import type { ExecuteResult } from "../../../app/kernel/client";
-import type { Channel, Message } from "../../../app/kernel/messages";
-import { createMessage, decodeMessage, encodeMessage } from "../../../app/kernel/messages";
+import { endpoint } from "../../../app/kernel/protocol/connection";
+import type { ExecuteResult } from "../../../app/kernel/client/client";
+import type { Channel, Message } from "../../../app/kernel/protocol/messages";
+import { createMessage, decodeMessage, encodeMessage } from "../../../app/kernel/protocol/messages";
 import { nextMessage, useKernel, valueText, whenReady } from "./support";
 
 const kernel = useKernel();

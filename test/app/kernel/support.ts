@@ -1,9 +1,9 @@
 /** Real kernels for tests: one per file, started before its tests and ended after them. */
 import { afterAll, beforeAll, expect } from "vitest";
-import { KernelClient } from "../../../app/kernel/client";
-import type { ExecuteResult, StartOptions } from "../../../app/kernel/client";
-import type { Channel, Message } from "../../../app/kernel/messages";
-import type { ErrorOutput, NotebookOutput, StreamOutput } from "../../../app/kernel/outputs";
+import { KernelClient } from "../../../app/kernel/client/client";
+import type { ExecuteResult, StartOptions } from "../../../app/kernel/client/client";
+import type { Channel, Message } from "../../../app/kernel/protocol/messages";
+import type { ErrorOutput, NotebookOutput, StreamOutput } from "../../../app/kernel/protocol/outputs";
 
 /** Starts a kernel for a file's tests. */
 export function useKernel(options: StartOptions = {}): () => KernelClient {

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { formatNotebook, parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { fromText } from "../../../app/notebook/text-form";
-import { computeCellDigests } from "../../../app/work/chapter-marks";
+import { computeCellDigests } from "../../../app/work/chapter-digests";
 
 const question = (id: string): string => `%% ts ${id} {"distlab":{"prediction":{"right":"One","why":"No other."}}}
 predict({ id: "05-two-generals/${id}", question: "How many?", choices: ["One", "Two"] });

@@ -12,8 +12,8 @@ import {
   simulateFailedCell,
   fingerprintsOf,
   snapshots,
-} from "../../../app/notebook/needs/needs";
-import type { CellCode, MutableKernelValues } from "../../../app/notebook/needs/needs";
+} from "../../../app/notebook/dependencies/analysis";
+import type { CellCode, MutableKernelValues } from "../../../app/notebook/dependencies/analysis";
 
 /** Cells A, B, C … in page order. */
 const notebook = (...sources: string[]): CellCode[] =>

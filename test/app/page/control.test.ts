@@ -4,8 +4,8 @@ import { controlAt, controlsIn, mergeRerunOutputs, mergeControlChanges, withCont
 import { controlMime } from "../../../app/notebook/display";
 import { merge } from "../../../app/notebook/merge";
 import type { Cell, Output } from "../../../app/notebook/notebook";
-import { ChapterDocument } from "../../../app/page/state/document";
-import { RedrawScheduler } from "../../../app/page/state/redraw";
+import { ChapterDocument } from "../../../app/page/state/chapter/document";
+import { RedrawScheduler } from "../../../app/page/state/running/redraw";
 import type { Json } from "../../../app/notebook/json";
 
 const slider = (value: number, more: Record<string, Json> = {}): Output => ({

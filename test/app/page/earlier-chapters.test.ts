@@ -6,7 +6,7 @@ import { readNotebook } from "../../../app/notebook/notebook";
 import { resolveLegacyAnchor, legacyCodeOf } from "../../../app/page/model/earlier-chapters";
 import { encodeLink } from "../../../app/page/model/link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
-import { resolveSharedLink } from "../../../app/page/model/link-course";
+import { resolveSharedLink } from "../../../app/page/model/resolve-link";
 
 const at = (path: string) => new URL(`../../../${path}`, import.meta.url);
 const today = (chapter: string) => readNotebook(JSON.parse(readFileSync(at(`notebooks/${chapter}.ipynb`), "utf8")));

@@ -1,6 +1,6 @@
 /** Which prerequisites the course map draws. */
 import { expect, test } from "vitest";
-import { allPrerequisites, nearestPrerequisites } from "../../../app/page/model/needs";
+import { allPrerequisites, nearestPrerequisites } from "../../../app/page/model/prerequisites";
 
 const chapter = (id: string, ...prerequisites: string[]) => ({ id, prerequisites });
 const course = [

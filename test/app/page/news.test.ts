@@ -1,6 +1,6 @@
 /** News that a notebook brings are told once and leave nothing behind. */
 import { expect, test } from "vitest";
-import { takeNotebookNotice, withNotebookNotice } from "../../../app/notebook/news";
+import { takeNotebookNotice, withNotebookNotice } from "../../../app/notebook/notice";
 
 const notebook = { cells: [], metadata: { distlab: { id: "05-x" }, kernelspec: {} }, formatMinor: 5 };
 

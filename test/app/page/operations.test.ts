@@ -1,6 +1,6 @@
 /** What one does to cells, and the way back. */
 import { describe, expect, test } from "vitest";
-import { emptyHistory, redo, pushSnapshot, undo } from "../../../app/page/model/history";
+import { emptyHistory, redo, pushSnapshot, undo } from "../../../app/page/model/undo-history";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import {
   updateCell,

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/steps";
+import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
 import { exerciseIds } from "../../../lib/grade/loader";
 import { linksIn, planOf, rowsOf } from "./plans";
 

@@ -1,11 +1,11 @@
 /** The page's part of the player, without a browser: what was clicked, what folds, and a future as a cell. */
 import { describe, expect, test } from "vitest";
-import { generateChangedCell } from "../../../app/page/player/as-cell";
+import { generateChangedCell } from "../../../app/page/player/generate-cell";
 import { interventionFor, menuTitleOf, menuLabelsOf } from "../../../app/page/player/choices";
 import { foldRepetitions } from "../../../app/page/player/folding";
 import { fitModelToWidth } from "../../../app/page/player/fit";
 import { parseAnswerMoves } from "../../../app/page/player/answer-moves";
-import { labelBoxOf, hitTest } from "../../../app/page/player/things";
+import { labelBoxOf, hitTest } from "../../../app/page/player/hit-testing";
 import { overlaps } from "../../../lib/draw/space/labels";
 import { playerModel } from "../../../lib/draw/player";
 import { raft } from "../../../lib/protocols/raft/complete";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type * as distlab from "distlab";
 import { expect, test } from "vitest";
 import { taskOf } from "../../../app/course/task";
-import { parsePredictionAnswer, taskForButtons, withPredictionField } from "../../../app/page/model/predicted";
+import { parsePredictionAnswer, taskForButtons, withPredictionField } from "../../../app/page/model/prediction-answer";
 
 const root = join(import.meta.dirname, "../../..");
 /** The built library, which the checks load too. */

@@ -1,8 +1,8 @@
 /** What the search finds, and what it puts first. */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { buildSearchIndex, searchEntriesIn } from "../../../app/course/find";
-import { CourseReader } from "../../../app/course/map";
+import { buildSearchIndex, searchEntriesIn } from "../../../app/course/search-index";
+import { CourseReader } from "../../../app/course/course-reader";
 import type { Cell } from "../../../app/notebook/notebook";
 import { formatSearchNote, search, snippetOf } from "../../../app/page/model/search";
 import type { SearchIndexEntry } from "../../../app/course/contract";

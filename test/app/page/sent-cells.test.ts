@@ -4,8 +4,8 @@ import type { Notebook } from "../../../app/notebook/notebook";
 import { encodeLink, decodeLink } from "../../../app/page/model/link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
 import { codeCellsOf } from "../../../app/page/model/cell-code";
-import { buildLinkPayload, unshareableDependencies, rebuildNotebook, sourceVersionsOf } from "../../../app/page/model/sent-cells";
-import { emptyKernelValues, planOf } from "../../../app/notebook/needs/needs";
+import { buildLinkPayload, unshareableDependencies, rebuildNotebook, sourceVersionsOf } from "../../../app/page/model/shared-cells";
+import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/analysis";
 
 const notebookOf = (code: Record<string, string>): Notebook => ({
   cells: Object.entries(code).map(([id, source]) => {

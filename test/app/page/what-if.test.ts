@@ -1,6 +1,6 @@
 /** The future of a change is worked out while the reader points at it. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { WhatIf } from "../../../app/page/state/what-if";
+import { WhatIf } from "../../../app/page/state/running/what-if";
 import { player } from "../../../lib/draw/player";
 import { recentRun } from "../../../lib/draw/player/recent";
 import { raftElection } from "../../../lib/protocols";

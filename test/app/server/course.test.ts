@@ -1,7 +1,7 @@
 // The course's own routes: the map, progress, predictions and exercise files.
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { CourseReader } from "../../../app/course/map";
+import { CourseReader } from "../../../app/course/course-reader";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import type {
   CourseMap,

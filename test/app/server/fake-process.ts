@@ -1,7 +1,7 @@
 // A kernel's process that does exactly what the test says.
-import { createMessage } from "../../../app/kernel/messages";
-import type { Channel, Message } from "../../../app/kernel/messages";
-import type { KernelExit } from "../../../app/kernel/process";
+import { createMessage } from "../../../app/kernel/protocol/messages";
+import type { Channel, Message } from "../../../app/kernel/protocol/messages";
+import type { KernelExit } from "../../../app/kernel/client/process";
 import type { PooledKernelProcess } from "../../../app/server/kernels";
 
 /** Lets everything that waits for a settled promise go on. */

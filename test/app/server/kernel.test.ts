@@ -1,9 +1,9 @@
 // What happens between pages and a kernel's process, with a process that does exactly what the test says.
 import { describe, expect, it } from "vitest";
-import { createMessage } from "../../../app/kernel/messages";
-import type { Message } from "../../../app/kernel/messages";
+import { createMessage } from "../../../app/kernel/protocol/messages";
+import type { Message } from "../../../app/kernel/protocol/messages";
 import { Kernel } from "../../../app/server/kernel";
-import type { ChannelMessage } from "../../../app/server/wire";
+import type { ChannelMessage } from "../../../app/server/websocket-frames";
 import { FakeProcess, settle } from "./fake-process";
 
 class Page {

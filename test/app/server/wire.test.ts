@@ -2,9 +2,9 @@
 import { deserialize, serialize } from "@jupyterlab/services/lib/kernel/serialize.js";
 import { assert, boolean, property, uint8Array } from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createMessage } from "../../../app/kernel/messages";
-import type { Message } from "../../../app/kernel/messages";
-import { BadFrame, decodeFrame, encodeFrame, v1Protocol } from "../../../app/server/wire";
+import { createMessage } from "../../../app/kernel/protocol/messages";
+import type { Message } from "../../../app/kernel/protocol/messages";
+import { BadFrame, decodeFrame, encodeFrame, v1Protocol } from "../../../app/server/websocket-frames";
 
 type JupyterMessage = Parameters<typeof serialize>[0];
 

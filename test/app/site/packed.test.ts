@@ -1,7 +1,7 @@
 /** What one file carries is the same on every system. */
 import { gunzipSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
-import { embedFile } from "../../../app/site/one-file";
+import { embedFile } from "../../../app/site/single-file";
 
 afterEach(() => void vi.unstubAllGlobals());
 

@@ -1,7 +1,7 @@
 /** Unedited cells run as they were compiled for the site; an edited one needs the compiler, and so may those after it. */
 import { expect, test } from "vitest";
-import { createPrecompiledLookup } from "../../../app/page/client/site/published";
-import { textDiffOf } from "../../../app/site/contents";
+import { createPrecompiledLookup } from "../../../app/page/client/site/precompiled-cells";
+import { textDiffOf } from "../../../app/site/formats";
 import { compileChapter, type Compile } from "../../../app/site/compile";
 
 /** Declares what each cell's code says. */

@@ -8,7 +8,7 @@ import { Answers } from "../../../app/work/answers";
 import { Attempts } from "../../../app/work/attempts";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import type { SaveErrorHandler } from "../../../app/work/record";
-import { ProgressRecords } from "../../../app/work/records";
+import { ProgressRecords } from "../../../app/work/progress-records";
 import type { Store } from "../../../app/work/store";
 import { keepFiles } from "../site/reader/databases";
 

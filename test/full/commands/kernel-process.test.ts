@@ -7,10 +7,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { KernelClient } from "../../../app/kernel/client";
-import { createConnection, readConnectionFile, writeConnectionFile } from "../../../app/kernel/connection";
+import { KernelClient } from "../../../app/kernel/client/client";
+import { createConnection, readConnectionFile, writeConnectionFile } from "../../../app/kernel/protocol/connection";
 import { courseRoot } from "../../../app/course/paths";
-import { KernelProcess } from "../../../app/kernel/process";
+import { KernelProcess } from "../../../app/kernel/client/process";
 import { gone } from "../../app/processes";
 import { errorOf, useKernel, valueText, whenReady } from "../../app/kernel/support";
 
@@ -107,7 +107,7 @@ describe("a kernel whose parent dies by SIGKILL", () => {
   const folder = join(courseRoot(), "app/dist", `test-parent-${process.pid}`);
   const bundle = join(folder, "client.mjs");
   beforeAll(async () => {
-    const entryPoints = [join(courseRoot(), "app/kernel/client.ts")];
+    const entryPoints = [join(courseRoot(), "app/kernel/client/client.ts")];
     await build({ entryPoints, outfile: bundle, bundle: true, platform: "node", format: "esm", packages: "external" });
   });
   afterAll(() => rmSync(folder, { recursive: true }));

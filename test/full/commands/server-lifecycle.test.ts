@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { browserCommand } from "../../../app/server/browser";
+import { browserCommand } from "../../../app/server/open-browser";
 import { startServer } from "../../../app/server/main";
 import type { CourseServer } from "../../../app/server/main";
 import { defaultPort, requireNode } from "../../../app/server/options";

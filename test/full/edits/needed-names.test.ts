@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { parseNotebook } from "../../../app/notebook/nbformat";
-import { Compiler } from "../../../app/kernel/compiler";
-import { nodeCompilerDependencies } from "../../../app/kernel/tslab";
-import { emptyKernelValues, planOf } from "../../../app/notebook/needs/needs";
+import { Compiler } from "../../../app/kernel/compiler/compiler";
+import { nodeCompilerDependencies } from "../../../app/kernel/compiler/tslab";
+import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/analysis";
 import { chaptersOfTheCourse } from "../../browser/course";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { assignmentNotebook } from "../../../app/grade/nbgrader";
 import { readMutant } from "../../../app/grade/mutants/read";
-import { KernelClient } from "../../../app/kernel/client";
+import { KernelClient } from "../../../app/kernel/client/client";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { exerciseIds } from "../../../lib/grade/loader";
 import type { Cell } from "../../../app/notebook/nbformat";

@@ -16,7 +16,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Request } from "zeromq";
-import { clientEncryption, endpoint, freePorts, readConnectionFile } from "../../../app/kernel/connection";
+import { clientEncryption, endpoint, freePorts, readConnectionFile } from "../../../app/kernel/protocol/connection";
 import { cellOf, editorOf, launch, outputOf, scrollTo } from "../../browser/harness";
 import { offline, patience, repository, startJupyter } from "./servers";
 import { hasTools, toolsBin } from "./tools";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../app/kernel/connection";
+import { freePorts } from "../../../app/kernel/protocol/connection";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
 import { canonicalNotebook } from "../../../app/notebook/canonical";
 import { fromText } from "../../../app/notebook/text-form";

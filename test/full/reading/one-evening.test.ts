@@ -1,6 +1,6 @@
 /** The route "One evening" leads through its steps in one tab, and remembers how far the reader is. */
 import { expect, onTestFinished, test } from "vitest";
-import { eveningTour } from "../../../app/course/evening";
+import { eveningTour } from "../../../app/course/evening-tour";
 import { copyOfTheCourse } from "../../browser/course";
 import { launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
 import { isInWindow } from "../../browser/player-parts";

@@ -43,8 +43,8 @@ function makeNewerCourse(): void {
   }
   symlinkSync(join(repository, "node_modules"), join(newerCourse, "node_modules"));
   rewrite("notebooks/05-two-generals.ipynb", "## One row", "## One row, told anew");
-  rewrite("app/page/views/toolbar.tsx", 'idle: "Ready"', 'idle: "Newer kernel"');
-  rewrite("app/kernel/cell-runner.ts", "a browser cannot run shell commands", "no browser runs shell commands");
+  rewrite("app/page/views/chapter/toolbar.tsx", 'idle: "Ready"', 'idle: "Newer kernel"');
+  rewrite("app/kernel/runtime/cell-runner.ts", "a browser cannot run shell commands", "no browser runs shell commands");
 }
 
 let browser: Browser;

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { KernelClient } from "../../../app/kernel/client";
+import { KernelClient } from "../../../app/kernel/client/client";
 import { errorOf, nextMessage, printed, useKernel } from "../../app/kernel/support";
 
 const kernel = useKernel({ kernel: "stock" });

@@ -2,11 +2,11 @@
  * Stores the reader's copies of chapters on a static site. Each copy has a merge base: fingerprints of the chapter that
  * it was made from, with which later changes to the course are merged into the copy.
  */
-import type { JsonFields } from "../../../work/fields";
-import { updateChapterCopy, parseMergeSide, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../../../work/renew-copy";
+import type { JsonFields } from "../../../work/json-fields";
+import { updateChapterCopy, parseMergeSide, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../../../work/update-copy";
 import type { TextFile } from "../../../work/text-store";
-import { fingerprintOf } from "../../../notebook/needs/fingerprint";
-import { mergeBasesPath, backUpNotebook } from "./kept-notebooks";
+import { fingerprintOf } from "../../../notebook/fingerprint";
+import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
 import { readersStore, readFields, siteFileList, siteText, writeFields } from "./site";
 
 const copyPathOf = (name: string): string => `.distlab/notebooks/${name}`;

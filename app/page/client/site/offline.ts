@@ -1,5 +1,5 @@
 /** Makes the site work without a connection from the next visit on, where the browser allows it. */
-import type { SiteManifest } from "../../../site/contents";
+import type { SiteManifest } from "../../../site/formats";
 import { fileListAddress, siteCourse, siteFileList } from "./site";
 
 /** Large files that only a few cells, or only a page on a server, need. They are cached on first use. */

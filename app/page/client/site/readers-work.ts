@@ -1,18 +1,18 @@
 /** A static site's backend: implements the API for progress, answers and notebooks over browser storage. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
 import type { CheckRequest, CourseMap, ExerciseResult, ChapterHydrationData, AnswerTypeError } from "../../../course/contract";
-import type { SiteCourse, SiteExercise } from "../../../site/contents";
+import type { SiteCourse, SiteExercise } from "../../../site/formats";
 import { Answers, exercisePath } from "../../../work/answers";
 import { Attempts, type ExerciseChecker } from "../../../work/attempts";
 import { courseMapWithProgress } from "../../../work/course-map";
 import type { NotebookModel, ReadersWork } from "../../../work/readers-work";
-import { backUpText } from "../../../work/kept";
-import { ProgressRecords } from "../../../work/records";
+import { backUpText } from "../../../work/backups";
+import { ProgressRecords } from "../../../work/progress-records";
 import { NotFoundError, type StoredFile } from "../../../work/store";
-import { hasUnsavedRecords } from "../../state/unsaved-records";
+import { hasUnsavedRecords } from "../../state/saving/unsaved-records";
 import { checkInTab } from "../grader";
 import { chapterCompiler } from "./compiler";
-import { backUpNotebook, tryParseNotebook, ownNotebooks, titleOf } from "./kept-notebooks";
+import { backUpNotebook, tryParseNotebook, ownNotebooks, titleOf } from "./notebook-backups";
 import { requestPersistentStorage, once, readersStore, siteCourse, siteExercise, siteFiles, loadSiteSearchEntries, siteText } from "./site";
 
 async function requireExercise(id: string): Promise<SiteExercise> {

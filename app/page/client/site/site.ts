@@ -8,16 +8,16 @@ import {
   type SiteExercises,
   type SiteSearchIndex,
   type SiteManifest,
-} from "../../../site/contents";
+} from "../../../site/formats";
 import { startIsolatedWorker } from "../frame-worker";
 import type { KernelFiles } from "../worker";
-import type { JsonFields } from "../../../work/fields";
-import { migrateLegacyBackups } from "../../../work/kept-answers";
+import type { JsonFields } from "../../../work/json-fields";
+import { migrateLegacyBackups } from "../../../work/legacy-backups";
 import { parseJsonFields } from "../../../work/record";
 import type { TextStore } from "../../../work/text-store";
-import { isConnected } from "../connected";
+import { isConnected } from "../connectivity";
 import { isPersistentStore, openStore } from "./browser-store";
-import { createPrecompiledLookup } from "./published";
+import { createPrecompiledLookup } from "./precompiled-cells";
 
 /** The URL of the site's file list; null if the page comes from a server. */
 export const fileListAddress = document.querySelector<HTMLMetaElement>('meta[name="distlab-site"]')?.content ?? null;

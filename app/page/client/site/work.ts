@@ -1,18 +1,18 @@
 /** Exports and imports the reader's work as one file: a backup, or a transfer to another browser or installation. */
-import type { JsonFields } from "../../../work/fields";
-import { backUpText, originalPathOf, backupPathOf } from "../../../work/kept";
-import { migrateLegacyBackups } from "../../../work/kept-answers";
+import type { JsonFields } from "../../../work/json-fields";
+import { backUpText, originalPathOf, backupPathOf } from "../../../work/backups";
+import { migrateLegacyBackups } from "../../../work/legacy-backups";
 import { mergeRecords } from "../../../work/merge-records";
 import { parseJsonFields } from "../../../work/record";
-import { progressPath } from "../../../work/records";
+import { progressPath } from "../../../work/progress-records";
 import type { Store } from "../../../work/store";
 import { MemoryStore, type TextFile } from "../../../work/text-store";
 import { parseWorkFile, type WorkFile } from "../../../work/work-file";
-import { allDrafts } from "../../state/drafts";
+import { allDrafts } from "../../state/saving/drafts";
 import { readDraft } from "../../model/answer-draft";
 import { isPersistentStore } from "./browser-store";
 import { writeCopies } from "./chapters";
-import { mergeBasesPath, backUpNotebook } from "./kept-notebooks";
+import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
 import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
 
 /** The file that records when the reader last exported their work. */

@@ -18,15 +18,15 @@ const machine = mkdtempSync(join(tmpdir(), "distlab-gradescope-"));
 afterAll(() => rmSync(machine, { recursive: true, force: true }));
 const at = (...path: string[]): string => join(machine, ...path);
 
-const node = { name: "node/bin/node", bytes: readFileSync(process.execPath), isProgram: true };
+const node = { name: "node/bin/node", bytes: readFileSync(process.execPath), isExecutable: true };
 const receiver = "05-two-generals/idempotent-receiver";
 const store = "24-build-a-store/store";
 const files = gradescopeFiles(root, [id, store], node, 1);
 
 beforeAll(() => {
-  for (const { name, bytes, isExecutable: isProgram } of files) {
+  for (const { name, bytes, isExecutable: isExecutable } of files) {
     mkdirSync(dirname(at("source", name)), { recursive: true });
-    writeFileSync(at("source", name), bytes, { mode: isProgram ? 0o755 : 0o644 });
+    writeFileSync(at("source", name), bytes, { mode: isExecutable ? 0o755 : 0o644 });
   }
   cpSync(at("source/run_autograder"), at("run_autograder"));
   expect(spawnSync("bash", [at("source/setup.sh")]).status).toBe(0);

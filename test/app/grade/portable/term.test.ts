@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { findChapterLeftovers } from "../../../../app/course/rehearsal";
+import { findChapterLeftovers } from "../../../../app/course/leftovers";
 import { writeHandout } from "../../../../app/grade/portable/handout";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { predictMime } from "../../../../app/notebook/display";

@@ -6,9 +6,9 @@ import { grading } from "distlab";
 import { expect, onTestFinished, test } from "vitest";
 import type { Batch } from "../../../../app/grade/batch";
 import { writeReports } from "../../../../app/grade/reports/write";
-import { addLearners, allMarks } from "../../../../app/grade/roster/by-hand";
-import { applyTeacherInputs } from "../../../../app/grade/roster/class";
-import type { TeacherInputs } from "../../../../app/grade/roster/class";
+import { addLearners, allMarks } from "../../../../app/grade/roster/manual-marks";
+import { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
+import type { TeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
 import { appendUnclearItems, readCorrections, unclearItemsOf } from "../../../../app/grade/roster/corrections";
 import { readRoster, withGroups } from "../../../../app/grade/roster/people";
 import { writeForUpload } from "../../../../app/grade/roster/upload";
@@ -216,7 +216,7 @@ test("learners of one name are offered by their ids, which can be written as the
 test("after a late answer or a correction, each learner has one page; the teacher's own files stay", async () => {
   const out = folder();
   const write = (scores: Readonly<Record<string, number>>): Promise<void> => {
-    const batch = { ...batchOf(scores), resemblance: new Map(), stubOf: () => "" };
+    const batch = { ...batchOf(scores), knownMistakes: new Map(), stubOf: () => "" };
     return writeReports(out, applyTeacherInputs(batch, { roster: office, marks: [] }), {}, new Date(0));
   };
   await write({ "Ina Roth": 5, xyz: 7 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { gradeBatch } from "../../../../app/grade/batch";
-import { makeJudge } from "../../../../app/grade/entry";
+import { makeJudge } from "../../../../app/grade/bundle-judge";
 import { writeReports } from "../../../../app/grade/reports/write";
 import { findSandbox } from "../../../../app/grade/sandbox";
 import { digest } from "../../../../app/work/disk/files";

@@ -6,7 +6,7 @@ import { grading } from "distlab";
 import { withSubmissionDetails } from "../../../../app/grade/batch";
 import type { Batch } from "../../../../app/grade/batch";
 import { oncePerGroup } from "../../../../app/grade/reports/similar";
-import { applyTeacherInputs } from "../../../../app/grade/roster/class";
+import { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
 import { readRoster } from "../../../../app/grade/roster/people";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { handedIn, half, id, right, root, zipOf } from "./class";
@@ -38,7 +38,7 @@ async function batchOf(paths: readonly string[], scoreOf: (source: string) => nu
     return withSubmissionDetails({ ...common, sandbox: "none" }, submission);
   });
   const answers = new Map(submissions.map((one) => [one.learner, one.answers]));
-  const rest = { resemblance: new Map(), missing: 0, ungraded: [], stubOf: () => "", milliseconds: 1 };
+  const rest = { knownMistakes: new Map(), missing: 0, ungraded: [], stubOf: () => "", milliseconds: 1 };
   return { ...rest, sandbox: { level: "none" } as Batch["sandbox"], results, remarks, answers };
 }
 

@@ -1,7 +1,7 @@
 /** An exercise's editor against a server whose replies come in any order: saved text never goes back. */
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { OpenExercise } from "../../../../app/page/state/exercise";
+import { OpenExercise } from "../../../../app/page/state/exercises/exercise";
 import { seeds } from "./seeds";
 
 const server = vi.hoisted(() => ({
@@ -31,8 +31,8 @@ vi.mock("../../../../app/page/client/course", () => {
     keepText: (_id: string, text: string) => served(() => (server.kept.push(text), server.kept)),
   };
 });
-vi.mock("../../../../app/page/state/own-key", () => ({ ownKey: (key: string) => key }));
-vi.mock("../../../../app/page/state/drafts", () => ({
+vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ ownKey: (key: string) => key }));
+vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {
     write = (draft: object) => Boolean((server.draft = draft));
     left = async () => (server.draft === null ? [] : [{ draft: server.draft, taken() {} }]);

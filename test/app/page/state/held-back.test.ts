@@ -2,15 +2,15 @@
 import { signal } from "@preact/signals";
 import { expect, test, vi } from "vitest";
 import { predictMime } from "../../../../app/notebook/display";
-import { loadCourse, currentCourse } from "../../../../app/page/state/course";
-import { ChapterDocument } from "../../../../app/page/state/document";
-import { HiddenCells } from "../../../../app/page/state/held-back";
-import { loadPredictions, recordPrediction, predictionsMade } from "../../../../app/page/state/predictions";
+import { loadCourse, currentCourse } from "../../../../app/page/state/course/course";
+import { ChapterDocument } from "../../../../app/page/state/chapter/document";
+import { HiddenCells } from "../../../../app/page/state/chapter/hidden-cells";
+import { loadPredictions, recordPrediction, predictionsMade } from "../../../../app/page/state/course/predictions";
 
 vi.hoisted(() => vi.stubGlobal("localStorage", { getItem: () => null }));
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
-vi.mock("../../../../app/page/state/address", () => ({ ownIds: new Set() }));
-vi.mock("../../../../app/page/state/presenting", () => ({ presenting: signal(false) }));
+vi.mock("../../../../app/page/state/navigation/address", () => ({ ownIds: new Set() }));
+vi.mock("../../../../app/page/state/navigation/presenting", () => ({ presenting: signal(false) }));
 vi.mock("../../../../app/page/client/course", () => ({
   predictions: async () => [],
   loadMap: async () => ({ map: { chapters: [{ id: "05", predictions: [{ id: "05/early", answered: false }] }] } }),

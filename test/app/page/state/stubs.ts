@@ -7,8 +7,8 @@ import { afterAll, beforeAll, vi } from "vitest";
 import { controlMime } from "../../../../app/notebook/display";
 import { writeNotebook, type Cell } from "../../../../app/notebook/notebook";
 import type { ChapterKernel, RunInputs, Message, RunOutcome } from "../../../../app/page/client/kernel";
-import { OpenChapter } from "../../../../app/page/state/chapter";
-import { setPageEnvironment, type PageEnvironment } from "../../../../app/page/surroundings";
+import { OpenChapter } from "../../../../app/page/state/chapter/chapter";
+import { setPageEnvironment, type PageEnvironment } from "../../../../app/page/environment";
 
 const { server, sleep } = vi.hoisted(() => ({
   server: {
@@ -21,7 +21,7 @@ const { server, sleep } = vi.hoisted(() => ({
     milliseconds === 0 ? Promise.resolve() : new Promise((resolve) => setTimeout(resolve, milliseconds)),
 }));
 
-vi.mock("../../../../app/page/client/settings", () => {
+vi.mock("../../../../app/page/client/backend", () => {
   const served = async <Reply>(act: () => Reply): Promise<Reply> => {
     await sleep(server.takes());
     const reply = act();
@@ -38,17 +38,17 @@ vi.mock("../../../../app/page/client/settings", () => {
   return { readersWork: async () => work };
 });
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
-vi.mock("../../../../app/page/near", () => ({ comesFirst() {} }));
+vi.mock("../../../../app/page/lazy-render", () => ({ comesFirst() {} }));
 vi.mock("../../../../app/page/client/site/site", () => ({ isSite: false }));
-vi.mock("../../../../app/page/state/own-key", () => ({ ownKey: (key: string) => key }));
-vi.mock("../../../../app/page/state/leave", () => ({ beforeLeaving: () => () => {} }));
-vi.mock("../../../../app/page/state/rerun", () => ({ rerunsByItself: { peek: () => false } }));
-vi.mock("../../../../app/page/state/ended-tab", () => ({}));
-vi.mock("../../../../app/page/state/predictions", () => ({}));
-vi.mock("../../../../app/page/state/recover", () => ({}));
-vi.mock("../../../../app/page/state/restore", () => ({}));
-vi.mock("../../../../app/page/state/route", () => ({}));
-vi.mock("../../../../app/page/state/drafts", () => ({
+vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ ownKey: (key: string) => key }));
+vi.mock("../../../../app/page/state/navigation/leave", () => ({ beforeLeaving: () => () => {} }));
+vi.mock("../../../../app/page/state/settings/auto-rerun", () => ({ rerunsByItself: { peek: () => false } }));
+vi.mock("../../../../app/page/state/running/tab-crash", () => ({}));
+vi.mock("../../../../app/page/state/course/predictions", () => ({}));
+vi.mock("../../../../app/page/state/running/recover", () => ({}));
+vi.mock("../../../../app/page/state/chapter/restore", () => ({}));
+vi.mock("../../../../app/page/state/navigation/route", () => ({}));
+vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {
     write = () => true;
     left = async () => [];
@@ -56,7 +56,7 @@ vi.mock("../../../../app/page/state/drafts", () => ({
     release() {}
   },
 }));
-vi.mock("../../../../app/page/state/progress", () => ({
+vi.mock("../../../../app/page/state/course/progress", () => ({
   Progress: class {
     begin() {}
     place() {}
@@ -96,7 +96,7 @@ function store(key: string, value: string): void {
 }
 
 beforeAll(async () => {
-  await import("../../../../app/notebook/needs/needs");
+  await import("../../../../app/notebook/dependencies/analysis");
   vi.useFakeTimers();
   const deaf = { addEventListener() {}, removeEventListener() {} };
   const localStorage = {

@@ -142,7 +142,7 @@ test("a result that a tab has only listened to, without the run's number, holds 
 });
 
 test("a run's note comes back when another tab has written what it assumed at the same moment", async () => {
-  const { ProvenanceStore } = await import("../../../../app/page/state/origins");
+  const { ProvenanceStore } = await import("../../../../app/page/state/running/provenance");
   const { tabs } = await played({
     steps: [{ after: 0, tab: 0, act: "edit" }],
     isShared: true,

@@ -1,6 +1,6 @@
 /** Copying a link in a browser that, like Safari, allows writing only within the click. */
 import { afterEach, expect, test, vi } from "vitest";
-import { withClipboard } from "../../../../app/page/state/clipboard";
+import { withClipboard } from "../../../../app/page/state/sharing/clipboard";
 
 afterEach(() => vi.unstubAllGlobals());
 

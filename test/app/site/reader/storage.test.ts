@@ -79,7 +79,7 @@ test("an answer for which there is no space is not called saved, and the reason 
   const id = "05-two-generals/find-disagreement";
   publish({ "notebooks/05-two-generals.exercises.json": { [id]: { stub: "stub", hints: ["Look."] } } });
   const { loadExercise, openHint, saveExercise } = await newReader();
-  const { hasUnsavedRecords } = await import("../../../../app/page/state/unsaved-records");
+  const { hasUnsavedRecords } = await import("../../../../app/page/state/saving/unsaved-records");
   const { version } = await loadExercise(id);
   isFull = true;
   await expect(saveExercise(id, "mine", version)).rejects.toThrow("this browser has no space left");
@@ -110,7 +110,7 @@ test("what the page keeps beside the files is a named site's own, and stays wher
   const keyWith = async (dataset: object) => {
     vi.resetModules();
     vi.stubGlobal("document", { querySelector: () => ({ dataset }) });
-    return (await import("../../../../app/page/state/own-key")).namespacedKey("draft:");
+    return (await import("../../../../app/page/state/storage/namespaced-key")).namespacedKey("draft:");
   };
   expect([await keyWith({}), await keyWith({ name: "spring" })]).toEqual(["distlab:draft:", "distlab-spring:draft:"]);
 });

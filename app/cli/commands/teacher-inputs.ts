@@ -1,0 +1,76 @@
+/** Reads the teacher's inputs to `distlab grade`: roster, groups, deadline, manual marks and corrections. */
+import { readFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import type { Extension, TeacherInputs } from "../../grade/roster/teacher-inputs";
+import type { Roster } from "../../grade/roster/people";
+import type { Context } from "../context";
+import { UsageError } from "../errors";
+
+export interface TeachersFlags {
+  readonly out: string;
+  readonly roster?: string;
+  readonly groups?: string;
+  readonly deadline?: string;
+  readonly extension?: readonly string[];
+}
+
+/** Reads all inputs before grading starts, so that a mistake in one is reported at once. */
+export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Context): Promise<TeacherInputs> {
+  const { deadline, out } = flags;
+  const { allMarks } = await import("../../grade/roster/manual-marks");
+  const { parseDeadline } = await import("../../grade/roster/teacher-inputs");
+  const { correctionsFile, readCorrections } = await import("../../grade/roster/corrections");
+  const { grading: library } = await import("distlab");
+  const deadlineTime = deadline === undefined ? undefined : parseDeadline(deadline);
+  if (deadline !== undefined && deadlineTime === undefined) {
+    throw new UsageError(`--deadline is ${deadline}; write a day, 2026-03-01, or a time, 2026-03-01T18:00`);
+  }
+  const extensions = (flags.extension ?? []).map((arg): Extension => {
+    const [, learner = "", until = ""] = /^(.+)=(.+)$/.exec(arg) ?? [];
+    const extendedDeadline = parseDeadline(until);
+    if (extendedDeadline === undefined)
+      throw new UsageError(`--extension is ${arg}; write a learner and a day or time: "Ada Lovelace=2026-03-08"`);
+    return { learner: learner.trim(), deadline: extendedDeadline };
+  });
+  const roster = await loadRoster(flags, cwd);
+  const folder = resolve(cwd, out);
+  try {
+    const marks = await allMarks(folder);
+    const ids = library.exerciseIds(root);
+    const corrections = await readCorrections(join(folder, correctionsFile), ids, roster?.people);
+    return {
+      marks,
+      corrections,
+      extensions,
+      ...(roster && { roster }),
+      ...(deadlineTime === undefined ? {} : { deadline: deadlineTime }),
+    };
+  } catch (error) {
+    throw new UsageError(messageOf(error));
+  }
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Reads the roster. Groups come from `--groups` if given, otherwise from the roster. */
+async function loadRoster({ roster, groups }: TeachersFlags, cwd: string): Promise<Roster | undefined> {
+  const { readRoster, withGroups } = await import("../../grade/roster/people");
+  const read = async (flag: string, file: string): Promise<Roster> => {
+    try {
+      return readRoster(await readFile(resolve(cwd, file)));
+    } catch (error) {
+      throw new UsageError(`${flag} ${file}: ${messageOf(error)}`);
+    }
+  };
+  const classRoster = roster === undefined ? undefined : await read("--roster", roster);
+  if (groups === undefined) return classRoster;
+  const groupRoster = await read("--groups", groups);
+  if (groupRoster.people.every(({ group }) => group === undefined))
+    throw new UsageError(`--groups ${groups}: it has no column group`);
+  try {
+    const base = classRoster ?? groupRoster;
+    return { ...base, people: withGroups(base.people, groupRoster.people) };
+  } catch (error) {
+    throw new UsageError(`--groups ${groups}: ${messageOf(error)}`);
+  }
+}

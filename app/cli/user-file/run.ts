@@ -1,0 +1,135 @@
+/** Runs `distlab run` and `distlab explore` on a user's file. */
+import { resolve } from "node:path";
+import { explore, safetyOf, simulate, spaceTime } from "distlab";
+import type { Counterexample, Exploration, HandlerError, Progress } from "distlab";
+import type { Context } from "../context";
+import { exitCodes, UsageError } from "../errors";
+import { withBundledFile } from "./bundle";
+import { withFileInErrors, loadUserFile, formatWarnings, exploreOptionsOf, seedOptionsOf, messageWithLine } from "./load";
+import { watchMainThread } from "./watchdog";
+import type { RunFlags } from "../run/run";
+
+export interface ExploreFlags {
+  readonly json?: true;
+  readonly open?: true;
+}
+
+/**
+ * Simulates the file's protocol once, and draws the run. An ordinary script is only executed. @returns the exit code
+ */
+export async function runFile(
+  [file, ...scriptArgs]: readonly [string, ...string[]],
+  { seed = 1, open }: RunFlags,
+  context: Context,
+): Promise<number> {
+  if (open === true) return (await import("./notebook")).openInPage(file, context).then(() => exitCodes.done);
+  process.argv = [process.execPath, resolve(context.cwd, file), ...scriptArgs];
+  watchMainThread(file, context);
+  return withFileInErrors(file, async () => {
+    const userFile = await withBundledFile(file, context, loadUserFile);
+    if (!userFile.exportsSystem) return exitCodes.done;
+    if (scriptArgs.length > 0)
+      throw new UsageError(`${file} runs alone: name only one file`, "Only a program takes arguments.");
+    const { run: optionsOf, properties, check } = seedOptionsOf(userFile);
+    const options = optionsOf(seed);
+    const explicitProperties = [...(options.properties ?? []), ...(properties ?? [])];
+    const hasExplicitChecks = options.properties !== undefined || properties !== undefined || check !== undefined;
+    const run = simulate({
+      seed,
+      ...options,
+      properties: hasExplicitChecks ? explicitProperties : safetyOf(options),
+      trace: true,
+      onFailure: "report",
+    });
+    const hasFailed = run.violation !== undefined || run.failure !== undefined || run.timeStopped !== undefined;
+    const drawing =
+      run.timeStopped === undefined ? `${spaceTime(run, { part: hasFailed ? "end" : "beginning" })}\n\n` : "";
+    // Faults that come from upper limits, not from an explicit list, need not happen. Hide the notes that such a fault
+    // never began.
+    const hiddenNotes = Array.isArray(options.faults)
+      ? []
+      : run.notes.filter((note) => note.includes(" never began: "));
+    const lines = String(run)
+      .split("\n")
+      .filter((line) => !hiddenNotes.includes(line));
+    const summary = addErrorLine(lines.join("\n"), run.failure).replaceAll(
+      /^to (?:replay it|see the run): .*\n?/gm,
+      "",
+    );
+    context.out.line(`${drawing}${summary.trimEnd()}`);
+    const isChecked = check !== undefined || (run.options.properties ?? []).length > 0;
+    for (const line of formatWarnings([...(isChecked ? [] : [noPropertyWarning]), ...userFile.remarks]))
+      context.out.line(line);
+    const verdict = hasFailed ? true : (check?.(run) ?? true);
+    if (verdict !== true) context.out.line(`✗ check: ${verdict}`);
+    return hasFailed || verdict !== true ? exitCodes.failed : exitCodes.done;
+  });
+}
+
+const noPropertyWarning = "No property was checked. Write export default { protocol, properties: [always(…)] }.";
+
+const unknownVerdictHelp = `
+"?" means that some runs were cut short by firings or within, so the checker cannot
+tell how they go on. For an answer, remove that bound and let the runs end by
+themselves: with network: "persistent" (and no drops or duplicates, which it includes),
+sending a message again adds no state. Or count the retries in the node's state.`;
+
+/** @returns the exit code */
+export function exploreFile(file: string, { json }: ExploreFlags, context: Context): Promise<number> {
+  watchMainThread(file, context);
+  return withFileInErrors(file, async () => {
+    const userFile = await withBundledFile(file, context, loadUserFile);
+    const progress = process.stderr.isTTY ? {} : { onProgress: createProgressLogger(context) };
+    const exploration = explore({ ...progress, ...exploreOptionsOf(userFile), onFailure: "report" });
+    if (json === true) context.out.line(JSON.stringify(toJsonReport(exploration, userFile.remarks), null, 2));
+    else {
+      context.out.line(
+        [addErrorLine(String(exploration), exploration.failure?.error), ...formatWarnings(userFile.remarks)].join("\n"),
+      );
+      if (exploration.complete && exploration.verdicts.some(({ outcome }) => outcome === "unknown"))
+        context.out.line(unknownVerdictHelp);
+      const run = runToDisplay(exploration);
+      if (run) context.out.line(`\n${spaceTime(run)}`);
+    }
+    return exploration.holds ? exitCodes.done : exitCodes.failed;
+  });
+}
+
+const firstProgressMs = 5000;
+const progressIntervalMs = 15_000;
+
+/** Reports progress as occasional lines, for output that is not a terminal. */
+export function createProgressLogger({ error }: Pick<Context, "error">): (progress: Progress) => void {
+  let nextMs = firstProgressMs;
+  return ({ distinct, waiting, depth, milliseconds }) => {
+    if (milliseconds < nextMs) return;
+    const [states, waitingStates] = [distinct, waiting].map((count) => count.toLocaleString("en"));
+    error.line(`exploring: ${states} states, ${waitingStates} waiting, depth ${depth}`);
+    if (nextMs === firstProgressMs) {
+      error.line("If timers or retries go on for ever, so does this: bound it with firings: 3, or with within.");
+    }
+    nextMs = milliseconds + progressIntervalMs;
+  };
+}
+
+const runToDisplay = ({ counterexample, verdicts }: Exploration): Counterexample | undefined =>
+  counterexample ?? verdicts.find(({ instead }) => instead)?.instead;
+
+/** Adds the failed handler's line number to its error message in `text`. */
+function addErrorLine(text: string, failure: HandlerError | undefined): string {
+  return failure === undefined ? text : text.replace(failure.message, () => messageWithLine(failure));
+}
+
+function toJsonReport(exploration: Exploration, fileWarnings: readonly string[]): object {
+  const { holds, complete, distinct, verdicts, failure } = exploration;
+  const remarks = [...exploration.remarks, ...fileWarnings];
+  return {
+    holds,
+    complete,
+    distinct,
+    verdicts: verdicts.map(({ property, kind, outcome, text }) => ({ property, kind, outcome, text })),
+    counterexample: runToDisplay(exploration) ? exploration.replay.split("\n") : null,
+    failure: failure ? messageWithLine(failure.error) : null,
+    ...(remarks.length === 0 ? {} : { remarks }),
+  };
+}

@@ -1,0 +1,53 @@
+/** IPC messages between the controlling process and the cluster's processes. */
+import type { Address, Directory, HostStatus, NodeId } from "distlab";
+import type { ClusterProtocol } from "./catalogue";
+import type { LoadOptions } from "./workload";
+import type { ClientTask } from "./one-shot-client";
+
+/** A process's job: one server, the clients of a load, or a one-shot client (`visitor`) with its task (`errand`). */
+export type ProcessJob =
+  | { readonly kind: "server"; readonly node: NodeId }
+  | { readonly kind: "load"; readonly load: LoadOptions }
+  | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: ClientTask };
+
+/** Which events are traced: see `RealHostOptions`. */
+export type TraceLevel = "all" | "history" | "none";
+
+/** The configuration that a process receives when it starts. */
+export interface ProcessSpec {
+  readonly protocol: string;
+  readonly module: ClusterProtocol["module"];
+  /** The number of servers in the cluster. */
+  readonly servers: number;
+  /** The nodes that this process runs. */
+  readonly part: ProcessJob;
+  /** The process's name. */
+  readonly process: string;
+  /** The cluster's unique id. */
+  readonly cluster: string;
+  readonly folder: string;
+  /** The incarnation number: 1 at the first start, and one more after each restart. */
+  readonly life: number;
+  /** The clock reading at which the cluster started. Times in traces are relative to it. */
+  readonly epochMs: number;
+  readonly trace: TraceLevel;
+  readonly groupCommit: boolean;
+}
+
+export type ToProcess =
+  | { readonly kind: "open"; readonly spec: ProcessSpec }
+  | { readonly kind: "route"; readonly directory: Directory }
+  | { readonly kind: "start" }
+  | { readonly kind: "cut"; readonly links: readonly (readonly [NodeId, NodeId])[] }
+  | { readonly kind: "slow"; readonly node: NodeId; readonly delayMs: number }
+  | { readonly kind: "status" }
+  /** Blocks the process while a file exists. Replaces SIGSTOP on Windows. */
+  | { readonly kind: "stand still"; readonly while: string }
+  | { readonly kind: "stop" };
+
+export type FromProcess =
+  | { readonly kind: "listens"; readonly address: Address }
+  | { readonly kind: "status"; readonly status: HostStatus }
+  | { readonly kind: "refused"; readonly why: string }
+  | { readonly kind: "stopped" }
+  | { readonly kind: "failed"; readonly message: string };

@@ -1,0 +1,173 @@
+/** Applies the teacher's inputs to a class's grading results: the roster, the deadline and manual marks. */
+import type { SubmissionResult } from "../../../lib/grade/result";
+import type { Batch } from "../batch";
+import { abbreviateList } from "../submissions/answers";
+import type { Mark } from "./manual-marks";
+import type { Corrections } from "./corrections";
+import { matchToRoster } from "./matching";
+import type { MatchedBatch } from "./matching";
+import { createOwnerFinder } from "./owners";
+import type { Owners } from "./owners";
+import { createPersonFinder, stripLeadingZeros } from "./people";
+import type { Person, Roster } from "./people";
+import { formatZonedTime } from "./times";
+
+export interface TeacherInputs {
+  /** The class list, if one was given. */
+  readonly roster?: Roster;
+  /** The teacher's manual assignments of submissions and files. */
+  readonly corrections?: Corrections;
+  /** The class's deadline, in milliseconds since 1970. */
+  readonly deadline?: number;
+  readonly extensions?: readonly Extension[];
+  readonly marks: readonly Mark[];
+}
+
+/** An extended deadline for one learner or group. */
+export interface Extension {
+  readonly learner: string;
+  readonly deadline: number;
+}
+
+export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): MatchedBatch {
+  const { roster, corrections } = inputs;
+  const people = roster?.people ?? corrections?.people ?? [];
+  const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
+  const ownersOf = createOwnerFinder(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
+  const isComplete = roster !== undefined;
+  const matchedBatch: MatchedBatch =
+    people.length === 0 && !isComplete
+      ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
+      : matchToRoster(batch, { people, isComplete, ownersOf });
+  const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
+  const { entryOf: markOf, unused } = matchEntries(marks, matchedBatch, people, ownersOf);
+  const extensions = matchEntries(inputs.extensions ?? [], matchedBatch, people, ownersOf);
+  const results = matchedBatch.results.map((result) => {
+    const { points = 0, comment = "" } = markOf.get(result) ?? {};
+    return {
+      ...withLateness(result, inputs.deadline, extensions.entryOf.get(result)),
+      ...(points === 0 && comment === "" ? {} : { byHand: { points, comment } }),
+    };
+  });
+  const resultsWithoutTime = results.filter(
+    ({ handedIn, late, exercises }) =>
+      handedIn === undefined && late === undefined && exercises.some(({ missing }) => !missing),
+  );
+  const remarks = [
+    ...extensions.unused.map(
+      ({ learner }) => `--extension was not used for ${learner}. Name each learner once, as in scores.csv`,
+    ),
+    ...(roster?.table.isEncodingGuessed === true
+      ? ["The class list is not UTF-8. If letters in its names are wrong, save it as CSV UTF-8"]
+      : []),
+    ...(inputs.deadline === undefined
+      ? []
+      : [
+          `The deadline is ${formatZonedTime(inputs.deadline)}. ` +
+            "For another time zone, add it after the time, as in 2026-03-01T18:00+01:00",
+        ]),
+    ...(unused.length === 0
+      ? []
+      : [
+          `Not used from by-hand.csv: ${unused.map(({ learner }) => learner).join(", ")}. ` +
+            "Each row must name a learner as in scores.csv, and each learner can have only one row",
+        ]),
+    ...(inputs.deadline === undefined || resultsWithoutTime.length === 0
+      ? []
+      : [
+          `The deadline was not applied to ${abbreviateList(resultsWithoutTime.map(({ learner }) => learner))}: the files do not say when ` +
+            "they were handed in. If you set a due date in Canvas, it marks late files; for Moodle, use its " +
+            "grading worksheet as --roster",
+        ]),
+  ];
+  return { ...matchedBatch, results, remarks: [...remarks, ...matchedBatch.remarks] };
+}
+
+interface EntryMatches<Entry> {
+  readonly entryOf: ReadonlyMap<SubmissionResult, Entry>;
+  /** Entries that match no learner, or a learner who already has one. */
+  readonly unused: readonly Entry[];
+}
+
+/**
+ * Matches marks or extensions to results, even if a later attempt has another name or a spreadsheet has turned 00123
+ * into 123. A group's entry applies to each member.
+ */
+function matchEntries<Entry extends { readonly learner: string }>(
+  entries: readonly Entry[],
+  { results, ungraded, personOf, groupWork }: MatchedBatch,
+  people: readonly Person[],
+  ownersOf: (learner: string) => Owners,
+): EntryMatches<Entry> {
+  const { find } = createPersonFinder(people);
+  const groups = new Set(groupWork.values());
+  const peopleOf = (learner: string): readonly Person[] => {
+    // Do not look up a group's submission as a person: its name may contain a single learner's name or id.
+    const matches = groups.has(learner) ? [] : find(learner);
+    return matches.length > 0 ? matches.slice(0, matches.length === 1 ? 1 : 0) : ownersOf(learner).people;
+  };
+  const byName = new Map(results.map((result) => [result.learner, result]));
+  const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
+    const owners = new Set<Person | undefined>(peopleOf(learner));
+    if (owners.size > 0) return results.filter((result) => owners.has(personOf.get(result.learner)));
+    const hasSameNumber = (result: SubmissionResult): boolean => stripLeadingZeros(result.learner) === stripLeadingZeros(learner);
+    const numberMatches = /^\d+$/.test(learner) ? results.filter(hasSameNumber) : [];
+    return numberMatches.length === 1 ? numberMatches : [];
+  };
+  const entryOf = new Map<SubmissionResult, Entry>();
+  for (const entry of entries) if (byName.has(entry.learner)) entryOf.set(byName.get(entry.learner)!, entry);
+  const others = entries.filter(({ learner }) => !byName.has(learner));
+  const ungradedLearners = new Set(ungraded.flatMap((learner) => [learner, ...find(learner)]));
+  const unused = others.filter((entry) => {
+    const entryResults = resultsOf(entry);
+    if (entryResults.length === 0)
+      return ![entry.learner, ...find(entry.learner)].some((nameOrPerson) => ungradedLearners.has(nameOrPerson));
+    const resultsWithoutEntry = entryResults.filter((result) => !entryOf.has(result));
+    for (const result of resultsWithoutEntry) entryOf.set(result, entry);
+    return resultsWithoutEntry.length === 0;
+  });
+  return { entryOf, unused };
+}
+
+function withLateness(result: SubmissionResult, deadline?: number, extension?: Extension): SubmissionResult {
+  const { late: _late, ...withoutLateFlag } = result;
+  // The platform's late flag refers to the class's deadline. An extension drops it, if the submission time is known.
+  const late = formatLateness(
+    extension && result.handedIn !== undefined ? withoutLateFlag : result,
+    extension?.deadline ?? deadline,
+  );
+  const remarks = extension && [
+    ...(result.remarks ?? []),
+    `The deadline was extended to ${formatZonedTime(extension.deadline)}`,
+  ];
+  return { ...withoutLateFlag, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
+}
+
+const [minuteMs, dayMs] = [60_000, 86_400_000];
+
+/** How late a submission is. The platform's late flag overrides an early time, which may be only the last edit. */
+function formatLateness(
+  { handedIn, late: lateFlag }: SubmissionResult,
+  deadline: number | undefined,
+): string | undefined {
+  const lateMs = deadline === undefined || handedIn === undefined ? 0 : handedIn - deadline;
+  if (lateMs <= 0) return lateFlag;
+  if (lateMs >= 2 * dayMs) return `${Math.round(lateMs / dayMs)} days`;
+  const minutes = Math.ceil(lateMs / minuteMs);
+  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
+  return [...(hours > 0 ? [`${hours} h`] : []), ...(rest > 0 ? [`${rest} min`] : [])].join(" ");
+}
+
+/**
+ * Parses a deadline: a date, which means the end of that day, or a date and a time. The default time zone is this
+ * machine's.
+ */
+export function parseDeadline(text: string): number | undefined {
+  const [, date = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];
+  const parsed = Date.parse(`${date}T${time.replaceAll(" ", "")}`);
+  return date === "" || Number.isNaN(parsed) ? undefined : parsed;
+}
+
+/** The grade: the score plus manual points, at least 0. */
+export const totalOf = ({ score, byHand }: Pick<SubmissionResult, "score" | "byHand">): number =>
+  Math.max(0, score + (byHand?.points ?? 0));

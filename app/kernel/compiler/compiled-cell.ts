@@ -1,0 +1,47 @@
+/** The result of compiling a cell. It is plain data, so that it can be cached, or run in another worker. */
+import type { Diagnostic, SideOutput } from "tslab/dist/converter";
+import type { CodeFile } from "../../../lib/lines/model";
+
+/** The source maps and exports of emitted JavaScript. The maps stay unparsed JSON, since few are ever needed. */
+export interface EmitInfo {
+  /** The source map from the CommonJS that runs to the ES module that the compiler emitted. */
+  readonly toModule: string;
+  /** The source map from the ES module to the TypeScript, in base64; undefined if the compiler produced none. */
+  readonly toSource: string | undefined;
+  /** The exported names. A cell exports every name that it declares. */
+  readonly exported: readonly string[];
+}
+
+/** A cell that has compiled without errors. */
+export interface CompiledCell {
+  readonly kind: "code";
+  /** The CommonJS code. Undefined if there is nothing to run, as for a cell that only declares types. */
+  readonly output: string | undefined;
+  /** The cell's source and the positions of its line counters, if `output` records which lines run. */
+  readonly written?: CodeFile;
+  /** The output's source maps and exports. */
+  readonly emitted: EmitInfo | undefined;
+  /** The notebook's declarations after this cell, as a .d.ts file. */
+  readonly declarations: string;
+  /** True when the code has to run in an async function. */
+  readonly isAsync: boolean;
+  /** The property of `exports` that holds the cell's last value, if its last statement is an expression. */
+  readonly resultName: string | undefined;
+  /** The names of the values that the cell declares. */
+  readonly declared: readonly string[];
+  /** The compiled code of the local TypeScript and JavaScript files that the cell imports. */
+  readonly sideOutputs: readonly SideOutput[];
+}
+
+/** A cell that has compile errors. */
+export interface RejectedCell {
+  readonly kind: "diagnostics";
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The result of compiling a cell: code to run, diagnostics, shell commands, or nothing. */
+export type PreparedCell =
+  | CompiledCell
+  | RejectedCell
+  | { readonly kind: "commands"; readonly commands: readonly string[] }
+  | { readonly kind: "nothing" };

@@ -1,0 +1,215 @@
+/**
+ * Customises the TypeScript compiler that tslab uses: strict checks, source maps, timers and file watchers.
+ *
+ * tslab has no options for these; it builds its compiler in one call of `createWatchCompilerHost` and its CommonJS in
+ * one call of `transpileModule`, and sees files through `sys`. These three are replaced.
+ */
+import { join, sep } from "node:path";
+import type ts from "@tslab/typescript-for-tslab";
+import { chaptersFolderIn, PolledFiles } from "./polled-files";
+import type { EmitInfo } from "./compiled-cell";
+import { leanProgramFactory } from "./lean-programs";
+import { expandShorthands } from "./shorthand";
+import type { CompilerDependencies, Overrides, TypeScript } from "./tslab";
+
+const inlineMapPattern = /\n?\/\/# sourceMappingURL=data:application\/json;(?:charset=utf-8;)?base64,([\w+/=]+)\s*$/i;
+
+/**
+ * Rewrites `Object.defineProperty(exports, "name", { get: function () { return value; } })`, which TypeScript emits for
+ * a re-exported import, to `exports.name = value`. Returns undefined for other statements. This lets `exports` be a
+ * plain object, whereas tslab wraps it in a proxy that every use of a cell's variable must go through.
+ */
+function reexportToAssignment(typescript: TypeScript, statement: ts.Statement): ts.Statement | undefined {
+  if (!typescript.isExpressionStatement(statement)) return undefined;
+  const call = statement.expression;
+  if (!typescript.isCallExpression(call) || call.arguments.length !== 3) return undefined;
+  const callee = call.expression;
+  if (!typescript.isPropertyAccessExpression(callee) || callee.name.text !== "defineProperty") return undefined;
+  const [target, name, descriptor] = call.arguments;
+  if (!typescript.isIdentifier(target!) || target.text !== "exports") return undefined;
+  if (!typescript.isStringLiteral(name!) || !typescript.isObjectLiteralExpression(descriptor!)) return undefined;
+  if (name.text === "__esModule") return typescript.factory.createEmptyStatement();
+  const getter = descriptor.properties.find(
+    (property) => property.name !== undefined && isGetProperty(typescript, property),
+  );
+  const value = getter === undefined ? undefined : returnedExpressionOf(typescript, getter);
+  if (value === undefined) return undefined;
+  const { factory } = typescript;
+  const left = factory.createPropertyAccessExpression(factory.createIdentifier("exports"), name.text);
+  return factory.createExpressionStatement(factory.createAssignment(left, value));
+}
+
+function isGetProperty(
+  typescript: TypeScript,
+  property: ts.ObjectLiteralElementLike,
+): property is ts.PropertyAssignment {
+  if (!typescript.isPropertyAssignment(property)) return false;
+  return typescript.isIdentifier(property.name) && property.name.text === "get";
+}
+
+function returnedExpressionOf(typescript: TypeScript, getter: ts.ObjectLiteralElementLike): ts.Expression | undefined {
+  if (!typescript.isPropertyAssignment(getter) || !typescript.isFunctionExpression(getter.initializer))
+    return undefined;
+  const statement = getter.initializer.body.statements[0];
+  return statement !== undefined && typescript.isReturnStatement(statement) ? statement.expression : undefined;
+}
+
+/** The names in a module's `export { … }`. */
+function exportedNames(typescript: TypeScript, file: ts.SourceFile): string[] {
+  const names: string[] = [];
+  for (const statement of file.statements) {
+    if (!typescript.isExportDeclaration(statement) || statement.exportClause === undefined) continue;
+    if (!typescript.isNamedExports(statement.exportClause)) continue;
+    for (const element of statement.exportClause.elements) names.push(element.name.text);
+  }
+  return names;
+}
+
+/** A timer of the compiler that is hidden from tslab, and fired by `refresh` instead. */
+interface Timer {
+  readonly callback: () => void;
+}
+
+/** Overrides the two compiler functions and `sys`, and records the source maps and exports of each transpilation. */
+export class CompilerOverrides implements Overrides {
+  readonly #emitInfos = new Map<string, EmitInfo>();
+  readonly #files = new PolledFiles();
+  readonly #queuedTimers = new Set<Timer>();
+  #rebuildError: Error | undefined;
+
+  constructor(private readonly dependencies: CompilerDependencies) {}
+
+  /** The source maps and exported names of emitted JavaScript. */
+  emitInfoOf(output: string): EmitInfo | undefined {
+    return this.#emitInfos.get(output);
+  }
+
+  /** Clears the recorded source maps and exports. Call it before each cell. */
+  clearEmitInfo(): void {
+    this.#emitInfos.clear();
+  }
+
+  /** Returns and clears the error of the last failed rebuild. */
+  takeRebuildError(): Error | undefined {
+    const failure = this.#rebuildError;
+    this.#rebuildError = undefined;
+    return failure;
+  }
+
+  transpileModule(typescript: TypeScript, input: string, options: ts.TranspileOptions): ts.TranspileOutput {
+    const mapMatch = inlineMapPattern.exec(input);
+    const code = mapMatch === null ? input : input.slice(0, mapMatch.index + 1);
+    const rewriteReexports: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
+      const statements = file.statements.map((statement) => reexportToAssignment(typescript, statement) ?? statement);
+      return typescript.factory.updateSourceFile(file, statements);
+    };
+    let exported: readonly string[] = [];
+    const recordExports: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
+      exported = exportedNames(typescript, file);
+      return file;
+    };
+    const compilerOptions = { ...options.compilerOptions, sourceMap: true };
+    const transformers = { before: [recordExports], after: [rewriteReexports] };
+    const result = typescript.transpileModule(code, { ...options, compilerOptions, transformers });
+    const outputText = result.outputText.replace(/\/\/# sourceMappingURL=\S+\s*$/, "");
+    this.#emitInfos.set(outputText, {
+      toModule: result.sourceMapText!,
+      toSource: mapMatch?.[1],
+      exported,
+    });
+    return { ...result, outputText };
+  }
+
+  createWatchCompilerHost(typescript: TypeScript, args: unknown[]): unknown {
+    const [rootFiles, options, system, , ...rest] = args as [string[], ts.CompilerOptions, ts.System, ...never[]];
+    this.#patchTimers(system);
+    // Cells are strict as the exercises are. `alwaysStrict` stays off, because it contradicts tslab's
+    // `noImplicitUseStrict`; the kernel itself runs cells in strict mode.
+    const strict = { ...options, strict: true, alwaysStrict: false, inlineSourceMap: true };
+    // Relative imports also resolve from `notebooks/`, where the chapters are.
+    const root = system.getCurrentDirectory().replaceAll("\\", "/");
+    const folders = { rootDirs: [root, chaptersFolderIn(root).replaceAll("\\", "/")] };
+    // Only Node's types are global, since loading every other package in @types would waste time.
+    const types = { types: ["node"], typeRoots: [this.dependencies.nodeTypesFolder] };
+    const compilerOptions = { ...strict, ...folders, ...types };
+    const host = typescript.createWatchCompilerHost(
+      rootFiles,
+      compilerOptions,
+      system,
+      leanProgramFactory(typescript),
+      ...rest,
+    );
+    expandShorthands(typescript, host);
+    return host;
+  }
+
+  /**
+   * Prevents tslab's error "Unexpected pending rebuildTimer", after which every cell fails. tslab allows only one
+   * pending timer, and never clears a timer whose callback throws. So timers other than the rebuild timer (such as for
+   * a changed package.json) are queued here, and a rebuild's error is stored instead of thrown.
+   */
+  #patchTimers(system: ts.System): void {
+    const { setTimeout: tslabSetTimeout, clearTimeout: tslabClearTimeout } = system;
+    system.setTimeout = (callback: () => void, milliseconds: number) => {
+      if (callback.name === "updateProgramWithWatchStatus")
+        return tslabSetTimeout!(() => this.#rebuild(callback), milliseconds);
+      const timer = { callback };
+      this.#queuedTimers.add(timer);
+      return timer;
+    };
+    system.clearTimeout = (timer: Timer) => {
+      if (!this.#queuedTimers.delete(timer)) tslabClearTimeout!(timer);
+    };
+  }
+
+  /** Creates the `ts.System` for tslab. It uses no file watchers: `refresh` polls for changes. */
+  sys(typescript: TypeScript): ts.System {
+    // tslab sets this flag itself (tslab issue 82), but on our copy of `sys`, which the compiler does not read.
+    typescript.sys.useCaseSensitiveFileNames = true;
+    const watchDirectory = () => ({ close: () => undefined });
+    const watchFile: ts.System["watchFile"] = (path, callback) => this.#files.watch(path, callback);
+    const system = Object.assign(Object.create(typescript.sys) as ts.System, { watchFile, watchDirectory });
+    mountLibrary(system, this.dependencies.libraryFolder);
+    return system;
+  }
+
+  /** Notifies the compiler of changed files. Call it before each compiler request. */
+  refresh(): void {
+    this.#files.poll();
+    const timers = [...this.#queuedTimers];
+    this.#queuedTimers.clear();
+    for (const { callback } of timers) this.#rebuild(callback);
+  }
+
+  #rebuild(callback: () => void): void {
+    try {
+      callback();
+    } catch (error) {
+      this.#rebuildError = error instanceof Error ? error : new Error(String(error));
+    }
+  }
+}
+
+/** The methods of `ts.System` that take a path. */
+const pathMethods = ["fileExists", "directoryExists", "readFile", "readDirectory", "getDirectories"] as const;
+
+/**
+ * Makes the library appear to the compiler at `node_modules/distlab` in the notebook's folder, which may have no
+ * packages. Its real path would not reveal the package's name, for example under pnpm. tslab does the same for its own
+ * types.
+ * @param system the compiler's file system, which is patched in place
+ */
+function mountLibrary(system: ts.System, libraryFolder: string): void {
+  const toForwardSlashes = (path: string): string => path.replaceAll(sep, "/");
+  const mountPoint = toForwardSlashes(join(system.getCurrentDirectory(), "node_modules/distlab"));
+  const realFolder = toForwardSlashes(libraryFolder);
+  const isMounted = (path: string): boolean => path === mountPoint || path.startsWith(`${mountPoint}/`);
+  for (const name of pathMethods) {
+    const read = system[name] as (path: string, ...rest: unknown[]) => unknown;
+    const forward = (path: string, ...rest: unknown[]): unknown =>
+      read(isMounted(path) ? realFolder + path.slice(mountPoint.length) : path, ...rest);
+    Reflect.set(system, name, forward);
+  }
+  const { realpath } = system;
+  system.realpath = (path) => (isMounted(path) ? path : (realpath?.(path) ?? path));
+}

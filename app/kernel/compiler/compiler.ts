@@ -1,0 +1,187 @@
+/**
+ * Compiles cells to JavaScript with tslab's converter, adding strict checks and source maps. The converter, which also
+ * serves completion and inspection, is recreated after a crash.
+ */
+import type { CellDraft, CellDiagnostic } from "../protocol/comm-requests";
+import { parseShellCommands } from "../runtime/shell-commands";
+import { CompilerOverrides } from "./compiler-overrides";
+import type { CompiledCell, PreparedCell, RejectedCell } from "./compiled-cell";
+import { withLineCounters } from "./line-counters";
+import { withoutExports } from "./strip-exports";
+import { MissingImports } from "./polled-files";
+import type { CodeMetadata, CompilerDependencies, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
+
+/** A cell marked `@module`, which other cells import like a file. */
+interface ModuleCell {
+  readonly code: string;
+  readonly meta: CodeMetadata;
+}
+
+/** The compiler itself failed, twice, on the same cell. */
+export class CompilerCrash extends Error {
+  override readonly name = "CompilerCrash";
+  constructor(cause: Error) {
+    super(
+      `tslab's TypeScript compiler failed on this cell (${cause.message}). The kernel has started a new compiler and your ` +
+        "variables are kept: other cells run. If it fails again, write the cell differently or restart the kernel.",
+      { cause },
+    );
+  }
+}
+
+const maxRerunCacheSize = 100;
+/** TypeScript's diagnostic codes below this number are syntax errors. */
+const firstTypeErrorCode = 2000;
+
+export class Compiler {
+  readonly tslab: Tslab;
+  readonly #overrides: CompilerOverrides;
+  #converter: Converter;
+  /** An LRU cache of the compiled cells that are rerun when a slider or a choice changes. */
+  readonly #rerunCache = new Map<string, CompiledCell>();
+  /** Module cells, saved so that they can be added to a new converter. */
+  readonly #modules = new Map<string, ModuleCell>();
+  readonly #missingImports: MissingImports;
+
+  /** Loads the compiler and the types of everything that cells see; takes about a second. */
+  constructor(root: string, dependencies: CompilerDependencies) {
+    this.#overrides = new CompilerOverrides(dependencies);
+    this.tslab = dependencies.loadTslab(this.#overrides);
+    this.#missingImports = new MissingImports(root);
+    this.#converter = this.#createConverter();
+  }
+
+  /**
+   * Classifies and compiles a cell: code to run, a module, shell commands, or nothing.
+   * @param declarations what the cells before it have declared
+   * @param isRerun true when the same code ran before: it need not be compiled again
+   * @throws CompilerCrash
+   */
+  prepare(code: string, declarations: string, isRerun = false): PreparedCell {
+    const meta = this.tslab.getCodeMetadata(code);
+    // A cell that begins with `/** @module name *\/` is a file of that name, not code to run.
+    if (meta.module !== undefined) {
+      const diagnostics = this.#addModule(meta.module, { code, meta });
+      return diagnostics.length === 0 ? { kind: "nothing" } : { kind: "diagnostics", diagnostics };
+    }
+    // Like tslab, ignore cells that are marked for its browser mode.
+    if (meta.mode === "browser") return { kind: "nothing" };
+    const compiled = isRerun ? this.#compileCached(code, declarations) : this.compile(code, declarations);
+    if (compiled.kind === "code") return compiled;
+    // `!ready` is valid TypeScript, so only code that does not compile is treated as shell commands.
+    const commands = parseShellCommands(code);
+    return commands === undefined ? compiled : { kind: "commands", commands };
+  }
+
+  /** Removes names from the declarations by redeclaring each as a value and a type: the compiler drops the old ones. */
+  removeDeclarations(names: readonly string[], declarations: string): string {
+    const dummyDeclarations = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
+    const compiled = this.compile(dummyDeclarations.join("\n"), declarations);
+    if (compiled.kind !== "code") return declarations;
+    // The dummy declarations come first, one per line.
+    return compiled.declarations.split("\n").slice(dummyDeclarations.length).join("\n");
+  }
+
+  /** The diagnostics for a draft of a cell. Nothing is emitted, because tslab emits each imported file only once. */
+  diagnose({ code, imports }: CellDraft, declarations: string): readonly CellDiagnostic[] {
+    const { module, mode } = this.tslab.getCodeMetadata(code);
+    if (module !== undefined || mode === "browser" || parseShellCommands(code) !== undefined) return [];
+    // The deliberate error in the first line prevents the emit.
+    const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
+    return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
+      .filter(({ fileName, start }) => fileName === undefined && start.line > 0)
+      .map(({ start, messageText, code: errorCode }) => ({
+        line: start.line,
+        column: start.character + 1,
+        message: messageText,
+        isSyntax: errorCode < firstTypeErrorCode,
+      }));
+  }
+
+  /** Compiles with a cache, since dragging a slider reruns the same few cells after the same declarations. */
+  #compileCached(code: string, declarations: string): CompiledCell | RejectedCell {
+    const key = `${code}\0${declarations}`;
+    const cell = this.#rerunCache.get(key) ?? this.compile(code, declarations);
+    this.#rerunCache.delete(key);
+    // A cell that imports local files is not cached, because those files may change.
+    if (cell.kind === "code" && cell.sideOutputs.length === 0) this.#rerunCache.set(key, cell);
+    if (this.#rerunCache.size > maxRerunCacheSize) this.#rerunCache.delete(this.#rerunCache.keys().next().value!);
+    return cell;
+  }
+
+  #createConverter(): Converter {
+    const converter = this.tslab.createConverter({ isJS: false, isBrowser: false });
+    for (const [name, { code, meta }] of this.#modules) converter.addModule(name, code, meta);
+    return converter;
+  }
+
+  #recreateConverter(): void {
+    this.#converter.close();
+    this.#converter = this.#createConverter();
+  }
+
+  /** Calls the converter, and retries once with a new one if it crashes. @throws CompilerCrash if both crash */
+  #withConverter<Result>(operation: (converter: Converter) => Result): Result {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        this.#overrides.refresh();
+        const result = operation(this.#converter);
+        const rebuildError = this.#overrides.takeRebuildError();
+        if (rebuildError === undefined) return result;
+        throw rebuildError;
+      } catch (error) {
+        this.#recreateConverter();
+        if (attempt === 2) throw new CompilerCrash(error instanceof Error ? error : new Error(String(error)));
+      }
+    }
+  }
+
+  /** Compiles a cell after the declarations of those before it. @throws CompilerCrash */
+  compile(code: string, declarations: string): CompiledCell | RejectedCell {
+    this.#overrides.clearEmitInfo();
+    if (this.#missingImports.hasAppeared(this.#modules.keys())) this.#recreateConverter();
+    const cell = withoutExports(this.tslab.typescript, code);
+    const converted = this.#withConverter((converter) => converter.convert(declarations, cell));
+    if (converted.diagnostics.length === 0)
+      return withLineCounters(this.tslab.typescript, code, this.#toCompiledCell(converted));
+    this.#missingImports.record(converted.diagnostics);
+    return { kind: "diagnostics", diagnostics: converted.diagnostics };
+  }
+
+  #toCompiledCell(converted: ConvertResult): CompiledCell {
+    const output = converted.output === "" ? undefined : converted.output;
+    const emitted = output === undefined ? undefined : this.#overrides.emitInfoOf(output);
+    return {
+      kind: "code",
+      output,
+      emitted,
+      declarations: converted.declOutput ?? "",
+      // tslab does not notice a top-level `for await`, which needs an async function as well.
+      isAsync: converted.hasToplevelAwait === true || /\bfor\s+await\b/.test(output ?? ""),
+      resultName: converted.lastExpressionVar,
+      declared: emitted?.exported ?? [],
+      sideOutputs: converted.sideOutputs ?? [],
+    };
+  }
+
+  /** Registers the code as the module `./name`. @throws CompilerCrash */
+  #addModule(name: string, module: ModuleCell): readonly Diagnostic[] {
+    const diagnostics = this.#withConverter((converter) => converter.addModule(name, module.code, module.meta));
+    this.#modules.set(name, module);
+    return diagnostics;
+  }
+
+  complete(code: string, declarations: string, cursor: number): ReturnType<Converter["complete"]> {
+    const cell = withoutExports(this.tslab.typescript, code);
+    return this.#withConverter((converter) => converter.complete(declarations, cell, cursor));
+  }
+
+  inspect(code: string, declarations: string, cursor: number): ReturnType<Converter["inspect"]> | undefined {
+    const cell = withoutExports(this.tslab.typescript, code);
+    return this.#withConverter((converter) => converter.inspect(declarations, cell, cursor));
+  }
+
+  close(): void {
+    this.#converter.close();
+  }
+}

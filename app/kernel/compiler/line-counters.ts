@@ -1,0 +1,19 @@
+/**
+ * Adds line counters to cells that may define protocol handlers. They count only when a reader asks which lines ran.
+ */
+import { withCounters } from "../../../lib/lines/counters";
+import { CellSourceMap } from "../errors/source-map";
+import type { CompiledCell } from "./compiled-cell";
+import type { TypeScript } from "./tslab";
+
+/** Matches code that looks like a protocol's handlers or rules. Only such cells are instrumented. */
+const handlerCodePattern = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*\{|\(state\b/;
+
+/** Returns the cell with counters in its JavaScript, or unchanged if it needs none. @param text the cell's source */
+export function withLineCounters(typescript: TypeScript, text: string, cell: CompiledCell): CompiledCell {
+  if (cell.output === undefined || !handlerCodePattern.test(text)) return cell;
+  const map = new CellSourceMap(cell.emitted);
+  const compiled = { code: cell.output, source: map.source.bind(map) };
+  const { file, code } = withCounters(typescript, { name: "a cell", text }, "__code", compiled);
+  return file.sites.length === 0 ? cell : { ...cell, output: code, written: file };
+}

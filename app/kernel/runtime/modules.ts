@@ -1,0 +1,147 @@
+/** The `require` of cells: the library, tslab, packages resolved from the root, and TypeScript files below the root. */
+import { readFileSync } from "node:fs";
+import Module, { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { courseRoot, libraryFolder } from "../../course/paths";
+import { chaptersFolderIn } from "../compiler/polled-files";
+import type { SideOutput } from "../compiler/tslab";
+
+/** A compiled file that has been loaded, or is being loaded. */
+interface LoadedModule {
+  readonly exports: unknown;
+  readonly loaded: boolean;
+}
+
+export class CellModules {
+  readonly require: NodeJS.Require;
+  readonly #tslab: unknown;
+  readonly #sources = new Map<string, string>();
+  readonly #moduleCache = new Map<string, LoadedModule>();
+  #library: unknown;
+
+  constructor(root: string, tslab: unknown) {
+    this.#tslab = tslab;
+    const chaptersFolder = chaptersFolderIn(root);
+    const chaptersRequire = this.#wrapRequire(createRequire(join(chaptersFolder, "cell.js")), chaptersFolder);
+    const rootRequire = this.#wrapRequire(createRequire(join(root, "cell.js")), root);
+    this.require = new Proxy(rootRequire, {
+      apply: (target, self, args: [string]) => {
+        const isOnlyInChapters =
+          args[0].startsWith(".") && !this.#canResolve(args[0], root) && this.#canResolve(args[0], chaptersFolder);
+        return Reflect.apply(isOnlyInChapters ? chaptersRequire : target, self, args);
+      },
+    });
+  }
+
+  /** Whether a relative import resolves from a folder. */
+  #canResolve(id: string, folder: string): boolean {
+    if (this.#resolveCompiledFile(id, folder) !== undefined) return true;
+    try {
+      createRequire(join(folder, "cell.js")).resolve(id);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /** Registers newly compiled files, which are reloaded at their next import. */
+  update(outputs: readonly SideOutput[]): void {
+    for (const { path, data } of outputs) {
+      this.#moduleCache.delete(path);
+      this.#sources.set(path, data);
+    }
+  }
+
+  /**
+   * An interrupt runs no `finally`, so a file that was being loaded would stay cached with half of its exports. It is
+   * reloaded the next time, and so are the files that have imported it meanwhile.
+   */
+  evictPartiallyLoaded(): void {
+    for (const [path] of fromFirstUnfinished([...this.#moduleCache])) this.#moduleCache.delete(path);
+    const { cache } = this.require;
+    const candidates = fromFirstUnfinished(Object.entries(cache) as [string, NodeJS.Module][]);
+    const staleModules = new Set(candidates.map(([, module]) => module).filter(({ loaded }) => !loaded));
+    // Add the importers transitively: iterating over a Set also visits the elements that are added meanwhile.
+    for (const staleModule of staleModules)
+      for (const [, module] of candidates) if (module.children.includes(staleModule)) staleModules.add(module);
+    for (const [path, module] of candidates) if (staleModules.has(module)) delete cache[path];
+  }
+
+  #wrapRequire(nodeRequire: NodeJS.Require, folder: string): NodeJS.Require {
+    return new Proxy(nodeRequire, {
+      apply: (target, self, args: [string]) => {
+        const [id] = args;
+        if (id === "tslab") return this.#tslab;
+        // `distlab/core` and `distlab/protocols` load the whole library too. Only their types are narrower.
+        if (/^distlab(?:\/core|\/protocols)?$/.test(id))
+          return (this.#library ??= withInstrumentedProtocols(() => target(libraryFolder())));
+        const localModule = this.#load(id, folder);
+        return localModule === undefined ? Reflect.apply(target, self, args) : localModule.exports;
+      },
+    });
+  }
+
+  /** The path of the compiled file that an import refers to, if there is one. */
+  #resolveCompiledFile(id: string, folder: string): string | undefined {
+    if (!id.startsWith(".") && !id.startsWith("/")) return undefined;
+    const basePath = join(folder, id).replaceAll("\\", "/");
+    return [basePath, `${basePath}.js`, basePath.replace(/\.[jt]sx?$/, ".js")].find((path) => this.#sources.has(path));
+  }
+
+  #load(id: string, folder: string): LoadedModule | undefined {
+    const path = this.#resolveCompiledFile(id, folder);
+    if (path === undefined) return undefined;
+    const cached = this.#moduleCache.get(path);
+    if (cached !== undefined) return cached;
+    const module = new Module(path);
+    module.filename = path;
+    module.paths = nodeModulesAbove(path);
+    module.require = this.#wrapRequire(createRequire(path), dirname(path));
+    // Cached before it has loaded, to allow circular imports.
+    this.#moduleCache.set(path, module);
+    try {
+      // Node's own compile step of a CommonJS module has no public name.
+      Reflect.apply(Reflect.get(module, "_compile") as () => void, module, [this.#sources.get(path)!, path]);
+    } catch (error) {
+      this.#moduleCache.delete(path);
+      throw error;
+    }
+    module.loaded = true;
+    // Our compiler strips the `__esModule` flag. Without it, a default import would be the whole module.
+    if (Object.hasOwn(Object(module.exports), "default"))
+      Reflect.defineProperty(module.exports, "__esModule", { value: true });
+    return module;
+  }
+}
+
+/** The first file that has not finished loading, and all that started after it. */
+function fromFirstUnfinished<File extends LoadedModule>(files: readonly [string, File][]): readonly [string, File][] {
+  const first = files.findIndex(([, { loaded }]) => !loaded);
+  return first < 0 ? [] : files.slice(first);
+}
+
+/** Loads the library with protocols that count the lines that run (built by app/bin/count-protocols.mjs). */
+function withInstrumentedProtocols(load: () => unknown): unknown {
+  const codeByName = JSON.parse(readFileSync(join(courseRoot(), "app/dist/counted-protocols.json"), "utf8")) as object;
+  const folder = join(libraryFolder(), "dist/protocols");
+  const codeByPath = new Map(
+    Object.entries(codeByName).map(([name, code]) => [join(folder, `${name}.js`), code as string]),
+  );
+  const originalCompile = Reflect.get(Module.prototype, "_compile") as (code: string, path: string) => unknown;
+  Reflect.set(Module.prototype, "_compile", function (this: Module, code: string, path: string, ...rest: unknown[]) {
+    return Reflect.apply(originalCompile, this, [codeByPath.get(path) ?? code, path, ...rest]) as unknown;
+  });
+  try {
+    return load();
+  } finally {
+    Reflect.set(Module.prototype, "_compile", originalCompile);
+  }
+}
+
+function nodeModulesAbove(path: string): string[] {
+  const folders: string[] = [];
+  for (let folder = dirname(path); ; folder = dirname(folder)) {
+    folders.push(join(folder, "node_modules"));
+    if (folder === dirname(folder)) return folders;
+  }
+}

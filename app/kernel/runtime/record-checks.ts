@@ -1,0 +1,24 @@
+/** Makes `check(id)` in a cell count as progress, as a check in the page or the terminal does. */
+import { resolve } from "node:path";
+import type { ExerciseResult } from "../../course/contract";
+
+const warnUnsaved = (path: string, code: string): void =>
+  console.warn(`Your points could not be saved in ${path} (${code}).`);
+
+/** Checks the answer at `path` to the exercise `id` if the learner has edited it, and saves the points. */
+async function checkAndRecord(
+  course: string,
+  id: string,
+  path: string,
+  isQuick: boolean,
+): Promise<ExerciseResult | null> {
+  const { openLearnersWork } = await import("../../work/disk/grader");
+  // The answer is LEARNER/exercises/CHAPTER/NAME.ts.
+  const { attempts } = openLearnersWork({ course, learner: resolve(path, "../../..") }, warnUnsaved);
+  return attempts.checkIfEdited(id, { isQuick });
+}
+
+/** Registers the global hook that lib/grade/check.ts looks for. */
+export function installCheckRecorder(): void {
+  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), checkAndRecord);
+}

@@ -1,0 +1,80 @@
+/** Parses a cell into analysed statements, in execution order, for the analysis of dependencies between cells. */
+import { parser } from "@lezer/javascript";
+import { fingerprintOf } from "../fingerprint";
+import { StatementAnalyser } from "./statement-analyser";
+import { readOnlyUse, type LocatedStatement } from "./statement";
+import { childrenOf } from "./syntax-tree";
+
+const typescriptParser = parser.configure({ dialect: "ts" });
+
+/** A cache of parsed cells by source, since typing changes only one cell at a time. */
+const cache = new Map<string, readonly LocatedStatement[]>();
+const maxCacheSize = 2000;
+
+export function statementsOf(code: string): readonly LocatedStatement[] {
+  let statements = cache.get(code);
+  if (statements === undefined) {
+    statements = parseCell(code);
+    if (cache.size >= maxCacheSize) cache.clear();
+    cache.set(code, statements);
+  }
+  return statements;
+}
+
+function parseCell(code: string): readonly LocatedStatement[] {
+  // A cell marked `@module` is a file for other cells to import, and counts as one statement.
+  const module = /^\s*\/\*\*[^]*?@module\s+([^\s*]+)[^]*?\*\//.exec(code)?.[1];
+  if (module !== undefined) return [moduleStatement(module, code)];
+  const tree = typescriptParser.parse(code);
+  const comments: [from: number, to: number][] = [];
+  tree.iterate({
+    enter: ({ name, from, to }) => {
+      if (name === "LineComment" || name === "BlockComment") comments.push([from, to]);
+    },
+  });
+  const nodes = childrenOf(tree.topNode).filter(({ name }) => !name.endsWith("Comment"));
+  const isFunction = nodes.map(({ name }) => name === "FunctionDeclaration");
+  // Function declarations are hoisted.
+  const orderedNodes = [
+    ...nodes.filter((_, index) => isFunction[index]),
+    ...nodes.filter((_, index) => !isFunction[index]),
+  ];
+  return orderedNodes.map((node) => {
+    const { from, to } = node;
+    return {
+      ...new StatementAnalyser(code).analyse(node, fingerprintOf(stripComments(code, from, to, comments))),
+      from,
+      to,
+    };
+  });
+}
+
+/** The code without its comments. */
+function stripComments(code: string, from: number, to: number, comments: readonly [number, number][]): string {
+  let result = "";
+  let offset = from;
+  for (const [start, end] of comments) {
+    if (start < from || end > to) continue;
+    result += code.slice(offset, start);
+    offset = end;
+  }
+  result += code.slice(offset, to);
+  // Whitespace is significant in a template literal.
+  return result.includes("`") ? result : result.replaceAll(/\s*\n\s*/g, "\n");
+}
+
+function moduleStatement(name: string, code: string): LocatedStatement {
+  const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;
+  return {
+    code: fingerprintOf(code),
+    declares: new Map([[path, { importOf: null, isPlain: true }]]),
+    now: new Map([...new Set(code.match(/["']\.\/[^"']+["']/g))].map((text) => [text.slice(1, -1), readOnlyUse])),
+    later: new Map(),
+    holds: new Map(),
+    changesArguments: false,
+    passesTo: new Set(),
+    waits: false,
+    from: 0,
+    to: code.length,
+  };
+}

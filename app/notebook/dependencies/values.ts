@@ -1,0 +1,239 @@
+/**
+ * Abstract execution of cells: instead of a value, each name has a fingerprint (hash) of all the code that produced it.
+ * A cell's result is up to date if its run read the same fingerprints as a run of the whole notebook would.
+ */
+import { statementsOf } from "./parse-cell";
+import { fingerprintOf } from "../fingerprint";
+import { mergeUses, readOnlyUse, type Depth, type Statement, type Use, type Uses } from "./statement";
+
+/** The parts of a code cell that the analysis needs. */
+export interface CellCode {
+  readonly id: string;
+  readonly source: string;
+  /** Ids of cells that must have run before, though the code does not show it: `{"distlab": {"needs": […]}}`. */
+  readonly needs?: readonly string[];
+  /** The values of the cell's controls (`slider`, `choice`), in any form that changes when they do. */
+  readonly given?: string;
+}
+
+/** A variable that a cell reads from an earlier cell. */
+export interface Input {
+  readonly fingerprint: string;
+  /** The id of the cell that last declared or changed the variable. */
+  readonly cell: string;
+  /** The id of the declaring cell. Another cell may have mutated the value since, through an alias. */
+  readonly declaredIn?: string;
+  /** For an import that gives the same value in every cell, the import statement. Otherwise null. */
+  readonly importOf: string | null;
+}
+
+interface AbstractValue extends Input {
+  /** The object's identity, which a mutation does not change. */
+  readonly object: string;
+  /** The other objects that the value may alias (depth 1) or contain (depth 2). */
+  readonly holds: ReadonlyMap<string, Depth>;
+  readonly isPlain: boolean;
+  /** If the value is or contains a function, the names that the function uses when it is called. */
+  readonly later: Uses;
+  readonly changesArguments: boolean;
+  /** The functions to which such a function forwards its arguments. */
+  readonly passesTo: ReadonlySet<string>;
+}
+
+/** The abstract values of a kernel's variables, by name. */
+export type KernelValues = ReadonlyMap<string, AbstractValue>;
+/** Mutable `KernelValues`, which `simulateCell` updates. */
+export type MutableKernelValues = Map<string, AbstractValue>;
+
+/** The code and inputs of a cell's run, as fingerprints. */
+export interface Snapshot {
+  /** Two runs with the same fingerprint have the same output. */
+  readonly fingerprint: string;
+  /** A fingerprint of the cell's own code and the values of its controls. */
+  readonly code: string;
+  /** A fingerprint of the code alone. */
+  readonly text: string;
+  /** The names that the cell reads from earlier cells. */
+  readonly inputs: ReadonlyMap<string, Input>;
+  /** The names that the cell's functions use when called. They must already exist, or the cell does not compile. */
+  readonly names: ReadonlyMap<string, Input>;
+}
+
+/** The statement that is changing values, and the names that its cell has written so far. */
+interface WriteContext {
+  readonly fingerprint: string;
+  readonly cell: string;
+  readonly written: Set<string>;
+}
+
+const controlImportPattern = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
+const cellKey = (id: string): string => `cell ${id}`;
+
+/** Simulates a run of a cell: updates the fingerprints in `values`, and returns the run's snapshot. */
+export function simulateCell(values: MutableKernelValues, cell: CellCode): Snapshot {
+  const inputs = new Map<string, Input>();
+  const written = new Set<string>();
+  const statements = statementsOf(cell.source);
+  const needs = (cell.needs ?? []).map((id): [string, Use] => [cellKey(id), readOnlyUse]);
+  const statementFingerprints: string[] = [];
+  const names = deferredInputsOf(values, statements);
+  for (const statement of needs.length === 0 ? statements : [syntheticStatement(new Map(needs)), ...statements]) {
+    const usedNames = transitiveUses(values, statement.now);
+    const inputFingerprints: string[] = [];
+    let isControl = false;
+    for (const name of usedNames.keys()) {
+      const value = values.get(name)!;
+      if (!written.has(name)) inputs.set(name, value);
+      isControl ||= controlImportPattern.test(value.importOf ?? "");
+      inputFingerprints.push(`${name}=${value.fingerprint}`);
+    }
+    const fingerprint = fingerprintOf(
+      [statement.code, isControl ? cell.given : "", ...inputFingerprints.toSorted()].join("\n"),
+    );
+    statementFingerprints.push(fingerprint);
+    applyStatement(values, statement, usedNames, { fingerprint, cell: cell.id, written });
+  }
+  const fingerprint = fingerprintOf(statementFingerprints.join(" "));
+  values.set(cellKey(cell.id), { ...emptyDefaults, fingerprint, cell: cell.id, object: fingerprint });
+  const codeFingerprints = statements.map((statement) => statement.code);
+  const code = fingerprintOf([cell.given, ...codeFingerprints].join(" "));
+  return { fingerprint, code, text: fingerprintOf(codeFingerprints.join(" ")), inputs, names };
+}
+
+function deferredInputsOf(values: KernelValues, statements: readonly Statement[]): ReadonlyMap<string, Input> {
+  const declaredNames = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
+  const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !declaredNames.has(name));
+  return new Map(names.flatMap((name) => (values.has(name) ? [[name, values.get(name)!]] : [])));
+}
+
+/**
+ * Simulates a run that failed or was interrupted. The kernel restores the names that the cell declares. Any other
+ * variable that the cell may have changed gets a fingerprint that matches no complete run.
+ */
+export function simulateFailedCell(values: MutableKernelValues, cell: CellCode): Snapshot {
+  const after: MutableKernelValues = new Map(values);
+  const snapshot = simulateCell(after, cell);
+  const declared = new Set(statementsOf(cell.source).flatMap(({ declares }) => [...declares.keys()]));
+  for (const [name, old] of values) {
+    const isSame = declared.has(name) || after.get(name)!.fingerprint === old.fingerprint;
+    if (!isSame) values.set(name, { ...old, fingerprint: "unfinished" });
+  }
+  return snapshot;
+}
+
+const emptyDefaults = {
+  holds: new Map(),
+  isPlain: true,
+  importOf: null,
+  later: new Map(),
+  changesArguments: false,
+  passesTo: new Set<string>(),
+  waits: false,
+};
+
+const syntheticStatement = (now: Uses): Statement => ({ ...emptyDefaults, code: "", declares: new Map(), now });
+
+/** The names that code uses, directly or through functions. Built-in names are omitted. */
+function transitiveUses(values: KernelValues, uses: Uses): ReadonlyMap<string, Use> {
+  const allUses = new Map<string, Use>();
+  const visit = (directUses: Uses): void => {
+    for (const [name, use] of directUses) {
+      const value = values.get(name);
+      if (value === undefined) continue;
+      const previousUse = allUses.get(name);
+      allUses.set(name, mergeUses(previousUse, use));
+      if (previousUse === undefined) visit(value.later);
+    }
+  };
+  visit(uses);
+  return allUses;
+}
+
+/** Whether a value is built in, or imported from Node or the course's library. These do not mutate their arguments. */
+function isLibrary(value: AbstractValue | undefined): boolean {
+  return value === undefined || (value.importOf !== null && /from ["'](?:distlab["']|node:)/.test(value.importOf));
+}
+
+/** Whether a function may mutate its arguments. */
+function mayMutateArguments(values: KernelValues, name: string, seen: ReadonlySet<string> = new Set()): boolean {
+  const value = values.get(name);
+  if (value === undefined || isLibrary(value) || seen.has(name)) return false;
+  // A function from another module is assumed to mutate its arguments.
+  if (value.changesArguments || value.importOf !== null) return true;
+  return [...value.passesTo].some((next) => mayMutateArguments(values, next, new Set([...seen, name])));
+}
+
+function mayBeMutated(values: KernelValues, name: string, use: Use): boolean {
+  if (values.get(name)!.isPlain) return false;
+  if (use.changed !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
+  return [...use.givenToMethodsOf].some((owner) => !isLibrary(values.get(owner)));
+}
+
+/** Applies a statement's declarations, assignments and mutations to `values`. */
+function applyStatement(
+  values: MutableKernelValues,
+  statement: Statement,
+  usedNames: ReadonlyMap<string, Use>,
+  context: WriteContext,
+): void {
+  const { later, changesArguments, passesTo } = statement;
+  const { fingerprint, cell, written } = context;
+  const set = (name: string, value: AbstractValue): void => {
+    values.set(name, value);
+    written.add(name);
+  };
+  const aliasesOf = (name: string): ReadonlyMap<string, Depth> =>
+    new Map(
+      [...(statement.holds.get(name) ?? [])].flatMap(([alias, depth]) => reachableObjects(values.get(alias), depth)),
+    );
+  for (const [name, use] of usedNames) if (mayBeMutated(values, name, use)) recordMutation(values, name, use, context);
+  for (const [name, use] of usedNames) {
+    if (!use.assigned && !statement.holds.has(name)) continue;
+    const old = values.get(name)!;
+    const merged = {
+      ...old,
+      later: new Map([...old.later, ...later]),
+      passesTo: new Set([...old.passesTo, ...passesTo]),
+    };
+    const object = `${fingerprint} ${name}`;
+    if (use.assigned) set(name, { ...merged, fingerprint, cell, object, holds: aliasesOf(name) });
+    else values.set(name, { ...merged, holds: new Map([...old.holds, ...aliasesOf(name)]) });
+  }
+  for (const [name, { importOf, isPlain }] of statement.declares) {
+    // The same import in two cells gives the same value, unless it imports a cell marked `@module`.
+    const isStableImport = importOf !== null && usedNames.size === 0;
+    set(name, {
+      fingerprint: isStableImport ? importOf : fingerprint,
+      cell,
+      declaredIn: cell,
+      object: isStableImport ? importOf : `${fingerprint} ${name}`,
+      holds: aliasesOf(name),
+      isPlain,
+      importOf: isStableImport ? importOf : null,
+      later,
+      changesArguments,
+      passesTo,
+    });
+  }
+}
+
+function reachableObjects(value: AbstractValue | undefined, depth: Depth): [string, Depth][] {
+  if (value === undefined || value.isPlain) return [];
+  const aliases = [...value.holds].map(([object, inner]): [string, Depth] => [object, Math.max(depth, inner) as Depth]);
+  return [[value.object, depth], ...aliases];
+}
+
+/** Records a mutation for every name that aliases the object, contains it or is contained in it. */
+function recordMutation(values: MutableKernelValues, name: string, use: Use, { fingerprint, cell, written }: WriteContext): void {
+  const { object, holds } = values.get(name)!;
+  const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
+  const mutatedObjects = new Set([object]);
+  for (const [alias, depth] of holds) if (!isShallow || depth === 1) mutatedObjects.add(alias);
+  for (const [other, value] of values) {
+    if (value.isPlain || isLibrary(value)) continue;
+    if (!mutatedObjects.has(value.object) && ![...value.holds.keys()].some((alias) => mutatedObjects.has(alias)))
+      continue;
+    values.set(other, { ...value, fingerprint, cell });
+    written.add(other);
+  }
+}

@@ -1,0 +1,187 @@
+/** A cell's outputs, each rendered in its richest supported MIME type. */
+import type { JSX } from "preact";
+import {
+  controlMime,
+  figureMime,
+  playerMime,
+  predictMime,
+  preferredMime,
+  runMime,
+  runNamesIn,
+  tableMime,
+  textOf,
+  vegaLiteMime,
+  vegaMime,
+} from "../../notebook/display";
+import type { ErrorMark } from "../model/errors";
+import { joinMultiline, type MimeBundle, type Output } from "../../notebook/notebook";
+import type { PredictionSolution } from "../../notebook/prediction";
+import { pageEnvironment } from "../environment";
+import type { WhatIf } from "../state/running/what-if";
+import { Prose } from "../views/common/prose";
+import { Chart } from "./chart";
+import { ErrorOutput } from "./error";
+import { ControlOutput, type ControlChangeHandler } from "./control";
+import { FigureOutput } from "./figure";
+import { HtmlOutput } from "./html";
+import { PlayerOutput } from "../player/output";
+import { StaticRun } from "../player/static-run";
+import { VerdictTable } from "../player/verdicts";
+import { PredictOutput } from "./predict";
+import { ShadowContent, svgSizeOf } from "./shadow";
+import { TextOutput } from "./text";
+import { isObject, type Json } from "../../notebook/json";
+
+export interface OutputContext {
+  readonly cellId: string;
+  readonly folder: string;
+  readonly executionCount: number | null;
+  /** The correct answer to the cell's prediction question, from its metadata. */
+  readonly settlement: PredictionSolution | null;
+  /** Puts the caret at an error's line. */
+  readonly onGoToError: (mark: ErrorMark) => void;
+  /** Called when the slider or choice in an output changes. Without this callback, controls are shown as text. */
+  readonly onMove?: (outputIndex: number, ...change: Parameters<ControlChangeHandler>) => void;
+  /**
+   * Returns the "What if?" state, with which the reader changes an output's run. If absent, runs can only be played.
+   */
+  readonly whatIf?: (outputIndex: number) => WhatIf;
+}
+
+/** The bundle without these MIME types, as a fallback. */
+function omitMimeTypes(bundle: MimeBundle, ...mimes: string[]): MimeBundle {
+  return Object.fromEntries(Object.entries(bundle).filter(([mime]) => !mimes.includes(mime)));
+}
+
+/**
+ * Identifies the run in an output, so that the reader can change it: the kernel's name for the run, which is taken from
+ * the output, and its "What if?" state.
+ */
+function editableRunOf(
+  data: MimeBundle,
+  { whatIf }: OutputContext,
+  outputIndex: number,
+): { readonly player: string; readonly whatIf: WhatIf } | undefined {
+  const [player] = runNamesIn({ data });
+  return player === undefined || whatIf === undefined ? undefined : { player, whatIf: whatIf(outputIndex) };
+}
+
+function Svg({ source, label }: { source: string; label: string }): JSX.Element {
+  return <ShadowContent content={source} render={pageEnvironment.sanitizeSvg} label={label} size={svgSizeOf(source)} />;
+}
+
+function Picture({ mime, data, label }: { mime: string; data: Json; label: string }): JSX.Element {
+  return <img class="picture" src={`data:${mime};base64,${joinMultiline(data).replace(/\s/g, "")}`} alt={label} />;
+}
+
+function UnsupportedOutput({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
+  return kinds.length === 0 ? null : <p class="soft">An output that this page cannot show ({kinds.join(", ")})</p>;
+}
+
+interface BundleProperties {
+  readonly data: MimeBundle;
+  readonly context: OutputContext;
+  /** The index among the cell's outputs. */
+  readonly outputIndex?: number;
+}
+
+export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundleProperties): JSX.Element | null {
+  const mime = preferredMime(data);
+  if (mime === null) return <UnsupportedOutput kinds={Object.keys(data)} />;
+  const value = data[mime] ?? null;
+  const label = (textOf(data) ?? "").split("\n", 1)[0]!.slice(0, 200);
+  const renderWithout = (...mimes: string[]): JSX.Element => (
+    <MimeBundleOutput data={omitMimeTypes(data, ...mimes)} context={context} outputIndex={outputIndex} />
+  );
+  switch (mime) {
+    case playerMime:
+      return (
+        <PlayerOutput value={value} run={editableRunOf(data, context, outputIndex)}>
+          {renderWithout(playerMime, "text/html")}
+        </PlayerOutput>
+      );
+    case figureMime:
+      return <FigureOutput value={value}>{renderWithout(figureMime)}</FigureOutput>;
+    case tableMime:
+      return <VerdictTable value={value} whatIf={context.whatIf?.(outputIndex)} fallback={renderWithout(tableMime)} />;
+    case predictMime:
+      return (
+        <PredictOutput value={value} settlement={context.settlement}>
+          {renderWithout(predictMime)}
+        </PredictOutput>
+      );
+    case controlMime: {
+      const { onMove } = context;
+      if (onMove === undefined) return renderWithout(controlMime);
+      return (
+        <ControlOutput value={value} onMove={(...change) => onMove(outputIndex, ...change)}>
+          {renderWithout(controlMime)}
+        </ControlOutput>
+      );
+    }
+    case vegaLiteMime:
+    case vegaMime:
+      if (!isObject(value)) return <TextOutput text={JSON.stringify(value)} />;
+      return (
+        <Chart spec={value} mode={mime === vegaMime ? "vega" : "vega-lite"} description={label}>
+          {renderWithout(vegaLiteMime, vegaMime)}
+        </Chart>
+      );
+    case "text/html":
+      return <HtmlOutput html={joinMultiline(value)} />;
+    case "text/markdown":
+    case "text/latex":
+      return <Prose source={joinMultiline(value)} cellId={context.cellId} folder={context.folder} />;
+    case "image/svg+xml": {
+      const [source, name] = [joinMultiline(value), label || "Drawing"];
+      if (data[runMime] === undefined) return <Svg source={source} label={name} />;
+      return (
+        <StaticRun source={source} label={name} size={svgSizeOf(source)} run={editableRunOf(data, context, outputIndex)} />
+      );
+    }
+    case "application/json":
+      return <TextOutput text={JSON.stringify(value, null, 2)} />;
+    case "text/plain":
+      return <TextOutput text={joinMultiline(value)} />;
+    default:
+      return <Picture mime={mime} data={value} label={label === "" ? "Picture" : label} />;
+  }
+}
+
+function OutputItem({
+  output,
+  context,
+  at: outputIndex,
+}: {
+  output: Output;
+  context: OutputContext;
+  at: number;
+}): JSX.Element {
+  switch (output.kind) {
+    case "stream":
+      return <TextOutput text={output.text} tone={output.name === "stderr" ? "warning" : "plain"} />;
+    case "error":
+      return <ErrorOutput error={output} executionCount={context.executionCount} onGoToError={context.onGoToError} />;
+    default:
+      return <>{MimeBundleOutput({ data: output.data, context, outputIndex })}</>;
+  }
+}
+
+export function OutputArea({
+  outputs,
+  context,
+}: {
+  outputs: readonly Output[];
+  context: OutputContext;
+}): JSX.Element | null {
+  if (outputs.length === 0) return null;
+  return (
+    <div class="outputs" role="group" aria-label="Output">
+      {outputs.map((output, outputIndex) => (
+        <div class={`output output-${output.kind}`} key={outputIndex}>
+          <OutputItem output={output} context={context} at={outputIndex} />
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,219 @@
+/**
+ * The "What if …" panel beside a player's drawing. It lists the changes that the reader can make at the current moment:
+ * faults of nodes, messages and links or, in a run that is played step by step, the next moves.
+ */
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { choicesOfMessage, choicesOfNode, cutOf, othersThan, type Choice } from "../../../lib/what-if/choices";
+import type { Intervention } from "../../../lib/what-if/intervention";
+import type { Possibilities } from "../../../lib/what-if/messages";
+import type { OfferedChoices, WhatIf } from "../state/running/what-if";
+import { NextSteps } from "./next-steps";
+
+type InterventionHandler = (change: Intervention) => void;
+
+interface RowProperties {
+  readonly name: string;
+  readonly choices: readonly Choice[];
+  readonly choose: InterventionHandler;
+  /** Called on hover or focus, so that the changed run can be computed before the click. */
+  readonly prepare: InterventionHandler;
+}
+
+function ChoiceRow({ name, choices, choose, prepare }: RowProperties): JSX.Element {
+  return (
+    <li>
+      <span class="what-if-name">{name}</span>
+      {choices.map(({ verb, change }) => (
+        <button
+          type="button"
+          class="small"
+          key={change.kind}
+          aria-label={`${name} ${verb}`}
+          onPointerEnter={() => prepare(change)}
+          onFocus={() => prepare(change)}
+          onClick={() => choose(change)}
+        >
+          {verb}
+        </button>
+      ))}
+    </li>
+  );
+}
+
+interface ChoicesProperties {
+  readonly possibilities: Possibilities;
+  readonly link: OfferedChoices["link"];
+  readonly choose: InterventionHandler;
+}
+
+/** A form that cuts one link, or all links across the gap between two lanes, in one or both directions. */
+function CutLinkForm({
+  possibilities,
+  link,
+  forMs,
+  choose,
+}: ChoicesProperties & { readonly forMs: number | undefined }): JSX.Element {
+  const names = possibilities.nodes.map(({ name }) => name);
+  const singleNodes = names.map((name) => [name]);
+  const endOptions = [
+    [...singleNodes, ...names.slice(2).map((_, index) => names.slice(0, index + 2))],
+    [...singleNodes, ...names.slice(2).map((_, index) => names.slice(index + 1))],
+  ] as const;
+  const [[fromIndex, toIndex], setEnds] = useState(link ?? [0, 1]);
+  const [direction, setDirection] = useState("both");
+  const from = endOptions[0][fromIndex]!;
+  const to = endOptions[1][toIndex]!.filter((name) => !from.includes(name));
+  const renderEndSelect = (side: 0 | 1): JSX.Element => (
+    <select
+      aria-label={side === 0 ? "One end of the link" : "Other end of the link"}
+      value={side === 0 ? fromIndex : toIndex}
+      data-first={link && side === 0 ? "" : undefined}
+      onChange={({ currentTarget: { value } }) =>
+        setEnds(side === 0 ? [Number(value), toIndex] : [fromIndex, Number(value)])
+      }
+    >
+      {endOptions[side].map((group, index) => (
+        <option key={index} value={index}>
+          {group.join(" ")}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <div class="what-if-line" role="group" aria-label="Cut a link">
+      {renderEndSelect(0)}
+      <select aria-label="Direction" value={direction} onChange={({ currentTarget: { value } }) => setDirection(value)}>
+        <option value="both">↔ both ways</option>
+        <option value="there">→ one way</option>
+        <option value="back">← one way back</option>
+      </select>
+      {renderEndSelect(1)}
+      <button
+        type="button"
+        class="small"
+        aria-label="The link is cut"
+        disabled={to.length === 0}
+        onClick={() =>
+          choose(direction === "back" ? cutOf(to, from, false, forMs) : cutOf(from, to, direction === "both", forMs))
+        }
+      >
+        is cut
+      </button>
+    </div>
+  );
+}
+
+function Choices(
+  properties: ChoicesProperties & { readonly refuse: (reason: string) => void; readonly prepare: InterventionHandler },
+): JSX.Element {
+  const { possibilities, link, prepare } = properties;
+  const { nodes, messages, cuts } = possibilities;
+  const [duration, setDuration] = useState("");
+  const forMs = duration.trim() === "" ? undefined : Number(duration);
+  const isInvalid = forMs !== undefined && !(forMs > 0 && forMs < Infinity);
+  const choose: InterventionHandler = (change) =>
+    isInvalid
+      ? properties.refuse(`The duration is “${duration}”; it must be a number above 0, or empty.`)
+      : properties.choose(change);
+  const durationMs = isInvalid ? undefined : forMs;
+  return (
+    <>
+      <label class="what-if-line">
+        For how long?
+        <input
+          type="text"
+          inputMode="decimal"
+          placeholder="to the end"
+          value={duration}
+          aria-invalid={isInvalid}
+          onInput={({ currentTarget: { value } }) => setDuration(value)}
+        />
+        ms
+      </label>
+      {nodes.length > 1 ? <CutLinkForm key={link?.join()} {...properties} forMs={durationMs} choose={choose} /> : null}
+      <ul class="what-if-choices">
+        {cuts.map(({ id, text }) => (
+          <ChoiceRow
+            key={`cut ${id}`}
+            name={text}
+            choices={[{ verb: "is repaired", change: { kind: "heal", cut: id } }]}
+            prepare={prepare}
+            choose={choose}
+          />
+        ))}
+        {nodes.map(({ name, condition }) => (
+          <ChoiceRow
+            key={name}
+            name={name}
+            choices={choicesOfNode(name, condition, othersThan(name, possibilities), durationMs)}
+            prepare={prepare}
+            choose={choose}
+          />
+        ))}
+        {messages.map(({ id, text }) => (
+          <ChoiceRow
+            key={id}
+            name={text}
+            choices={choicesOfMessage(id, durationMs)}
+            prepare={prepare}
+            choose={choose}
+          />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+interface Properties {
+  readonly offer: OfferedChoices;
+  readonly whatIf: WhatIf;
+  readonly onClose: () => void;
+}
+
+export function WhatIfPanel({
+  offer: { possible: possibilities, link, outlook },
+  whatIf,
+  onClose,
+}: Properties): JSX.Element {
+  const close = (): void => {
+    onClose();
+    whatIf.close();
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const section = event.currentTarget as HTMLElement;
+    const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.key === "Escape") close();
+    else if (offset !== undefined && event.target instanceof HTMLButtonElement) {
+      const rows = [...section.querySelectorAll("li:has(button:enabled)")];
+      rows[rows.indexOf(event.target.closest("li")!) + offset]?.querySelector("button")?.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <section class="what-if" aria-label="What if" tabIndex={-1} onKeyDown={onKeyDown}>
+      <div class="what-if-head">
+        <strong>
+          {possibilities.kind === "possible"
+            ? `What if, at ${possibilities.atMs} ms …`
+            : `What happens after step ${possibilities.step}?`}
+        </strong>
+        <button type="button" class="small" onClick={close}>
+          Close
+        </button>
+      </div>
+      {possibilities.kind === "possible" ? (
+        <Choices
+          possibilities={possibilities}
+          link={link}
+          choose={(change) => void whatIf.change(change)}
+          prepare={(change) => whatIf.prefetch(change)}
+          refuse={(reason) => whatIf.showProblem(reason)}
+        />
+      ) : (
+        <NextSteps next={possibilities} outlook={outlook} whatIf={whatIf} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,27 @@
+/** The part of `OpenChapter` that chapter commands (restore, copy a link, …) depend on. */
+import type { ChapterDocument } from "./document";
+import type { Freshness } from "../running/freshness";
+import type { Runner } from "../running/runner";
+import type { Saver } from "../saving/saver";
+
+/** A message to the reader, shown as a toast. */
+export interface Notice {
+  readonly id: number;
+  readonly text: string;
+  /** An optional action button. */
+  readonly action?: { readonly label: string; readonly act: () => void };
+}
+
+export interface ChapterContext {
+  readonly id: string;
+  /** Whether the backend has the course's API. False on a plain Jupyter server. */
+  readonly isCourse: boolean;
+  readonly document: ChapterDocument;
+  readonly runner: Runner;
+  readonly saver: Saver;
+  /** Tracks which outputs are out of date. */
+  readonly freshness: Freshness;
+  /** Shows a notice, which is dismissed after `durationMs` if that is given. */
+  notify(text: string, action?: Notice["action"], durationMs?: number): void;
+  run(id: string): void;
+}

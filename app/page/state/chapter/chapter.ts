@@ -1,0 +1,401 @@
+/**
+ * An open chapter with all that belongs to it: document, kernel, runs, saving, and the commands of keys and buttons.
+ */
+import { effect, signal } from "@preact/signals";
+import { announce } from "../../announcer";
+import type { ChapterKernel } from "../../client/kernel";
+import { pageEnvironment } from "../../environment";
+import { isSite } from "../../client/site/site";
+import type { Command } from "../../keys";
+import type { WhatIfAnswer, WhatIfRequest } from "../../../../lib/what-if/messages";
+import { controlsIn } from "../../model/control";
+import { runNamesIn, outputAnnouncement } from "../../../notebook/display";
+import * as operations from "../../model/operations";
+import { suspendIdleWorkDuring } from "../../lazy-render";
+import { ChapterDocument } from "./document";
+import { watchForTabCrash } from "../running/tab-crash";
+import { RedrawScheduler } from "../running/redraw";
+import { recoverRuns } from "../running/recover";
+import { Freshness } from "../running/freshness";
+import { HiddenCells } from "./hidden-cells";
+import { isAutoRerunOn } from "../settings/auto-rerun";
+import { undoNoticeFor } from "./undo-notice";
+import { offerUndo } from "./restore";
+import { pushAnchor } from "../navigation/route";
+import { Runner, type FinishedRun } from "../running/runner";
+import { beforeLeaving } from "../navigation/leave";
+import { Saver } from "../saving/saver";
+import { Progress } from "../course/progress";
+import { RunTimes } from "../running/run-times";
+import { WhatIfRegistry, type WhatIf } from "../running/what-if";
+import type { Notice } from "./chapter-context";
+import { withClipboard } from "../sharing/clipboard";
+
+/** The subject of a problem report: a cell, or the exercise below it. */
+export interface ReportSubject {
+  readonly cell: string;
+  readonly answer?: { readonly id: string; readonly text: string };
+}
+
+let noticeCount = 0;
+/** More notices at once would cover the chapter's text. */
+const maxNotices = 3;
+
+/** "41 ms", "1.2 s", "3 min 5 s". */
+export function formatRunDuration(milliseconds: number): string {
+  if (milliseconds < 999.5) return `${Math.max(1, Math.round(milliseconds))} ms`;
+  if (milliseconds < 59_950) return `${(milliseconds / 1000).toFixed(1)} s`;
+  const seconds = Math.round(milliseconds / 1000);
+  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
+
+/** During hydration and prerendering, holds the chapter that is already loaded, for its view to pick up. */
+export const preloaded: { chapter: OpenChapter | null } = { chapter: null };
+
+export class OpenChapter {
+  readonly document = new ChapterDocument();
+  readonly kernel: ChapterKernel;
+  readonly runner: Runner;
+  /** Reruns dependent cells when a control changes. */
+  readonly redraw: RedrawScheduler;
+  readonly saver: Saver;
+  readonly progress: Progress;
+  /** Tracks which outputs are out of date. */
+  readonly freshness: Freshness;
+  /** The cells that are hidden until the reader has made a prediction. */
+  readonly hiddenCells: HiddenCells;
+  readonly runTimes: RunTimes;
+  /** The reader's what-if changes to the simulated runs that cells show. */
+  readonly whatIfs = new WhatIfRegistry(
+    (...args) => this.#requestWhatIf(...args),
+    (cell) => ({
+      source: () => this.document.cell(cell)?.source ?? "",
+      addCell: (source) => this.document.insertCode(cell, source, controlsIn(this.document.cell(cell)?.outputs ?? [])),
+      copyLink: (whatIf) => void this.copyLink(cell, whatIf),
+    }),
+  );
+  readonly notices = signal<readonly Notice[]>([]);
+  readonly loading = signal<"loading" | "ready" | { readonly failed: string }>("loading");
+  readonly isShortcutHelpOpen = signal(false);
+  readonly reportSubject = signal<ReportSubject | null>(null);
+  readonly #cleanups: (() => void)[] = [];
+  #loadPromise: Promise<void> | null = null;
+
+  constructor(
+    readonly id: string,
+    readonly path: string,
+    /** Whether the backend has the course's API. False on a plain Jupyter server. */
+    readonly isCourse: boolean,
+  ) {
+    this.kernel = pageEnvironment.openKernel(path);
+    this.freshness = new Freshness(path, this.document, this.kernel);
+    this.hiddenCells = new HiddenCells(this.document, isCourse);
+    this.runTimes = new RunTimes(path);
+    this.runner = new Runner(
+      this.document,
+      this.kernel,
+      (finishedRun) => this.#onRunEnded(finishedRun),
+      this.freshness,
+    );
+    this.redraw = new RedrawScheduler(this.document, {
+      run: (cells) => this.#redraw(cells),
+      onSettled: () => void this.freshness.endRedraw(),
+      abortDependent: (changedIds) => this.runner.supersede(this.freshness.withDependents(changedIds)),
+    });
+    this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
+    this.progress = new Progress(id, isCourse);
+  }
+
+  /** Loads the notebook. */
+  load(): Promise<void> {
+    this.#loadPromise ??= this.#load();
+    return this.#loadPromise;
+  }
+
+  async #load(): Promise<void> {
+    try {
+      await this.saver.open();
+      this.loading.value = "ready";
+    } catch (error) {
+      this.loading.value = { failed: error instanceof Error ? error.message : String(error) };
+    }
+  }
+
+  /** Loads the notebook; its kernel starts meanwhile, so that the first cell need not wait for it. */
+  async open(): Promise<void> {
+    const kernelStart = this.kernel.start();
+    this.progress.markOpened();
+    await this.load();
+    if (this.loading.peek() !== "ready") return;
+    // An address that names a cell has selected it by now.
+    this.document.selected.value ??= this.progress.readingPosition()?.cell ?? this.document.cells[0]?.id ?? null;
+    this.freshness.open();
+    this.#cleanups.push(
+      this.hiddenCells.followSelection(),
+      beforeLeaving(() => this.#saveBeforeLeaving()),
+    );
+    if (isSite) this.#cleanups.push(watchForTabCrash(this));
+    this.#watchKernel();
+    await kernelStart;
+    if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.lastModifiedAtOpen, this.document);
+  }
+
+  /** Saves the notebook and progress before the reader leaves. */
+  async #saveBeforeLeaving(): Promise<void> {
+    await Promise.all([this.saver.saveNow(), this.progress.send()]);
+  }
+
+  /** Notifies the reader when the kernel restarts, dies or becomes unreachable. */
+  #watchKernel(): void {
+    let lastGeneration = this.kernel.generation.peek();
+    this.#cleanups.push(
+      effect(() => {
+        const generation = this.kernel.generation.value;
+        if (generation > lastGeneration && lastGeneration > 0) {
+          this.runner.cancelQueued();
+          this.notify("Restarted; variables were cleared.", {
+            label: "Run all above",
+            act: () => void this.runAbove(),
+          });
+        }
+        lastGeneration = generation;
+      }),
+      effect(() => {
+        const { kind } = this.kernel.state.value;
+        if (kind === "dead") announce("The code stopped unexpectedly.", "assertive");
+        if (kind === "unreachable") announce("The server does not answer.", "assertive");
+        else if (this.saver.state.peek().kind === "failed") void this.saver.saveNow();
+      }),
+    );
+  }
+
+  /** @param durationMs dismisses the notice automatically after this time */
+  notify(text: string, action?: Notice["action"], durationMs?: number): void {
+    noticeCount += 1;
+    const id = noticeCount;
+    const notice = action === undefined ? { id, text } : { id, text, action };
+    this.notices.value = [...this.notices.peek().filter((old) => old.text !== text), notice].slice(-maxNotices);
+    announce(text);
+    if (durationMs !== undefined) setTimeout(() => this.dismiss(id), durationMs);
+  }
+
+  /** Copies a link to a cell, or to its changed run. */
+  async copyLink(cell: string, whatIf?: WhatIf): Promise<void> {
+    await withClipboard(async (copy) => (await import("../sharing/copy-link")).copyLink(this, copy, cell, whatIf));
+  }
+
+  dismiss(id: number): void {
+    this.notices.value = this.notices.peek().filter((notice) => notice.id !== id);
+  }
+
+  async #onRunEnded({ id, run, isRedraw, skippedIds: notRun }: FinishedRun): Promise<void> {
+    if (isRedraw) return;
+    this.progress.recordRun(id);
+    this.#announceRun(id, run);
+    if (run.outcome === "ok") this.runTimes.record(id, run.milliseconds);
+    else if (run.outcome === "error" && notRun.length > 0) this.#reportSkippedCells(id, notRun.length);
+    if (run.outcome === "ok" && isAutoRerunOn.peek() && this.runner.pending.length === 0) {
+      void this.#runWithDependencies(await this.freshness.findOutdated(id));
+    }
+  }
+
+  #reportSkippedCells(failedId: string, count: number): void {
+    const cells = count === 1 ? "One cell was" : `${count} cells were`;
+    this.notify(`${cells} not run, because a cell before failed.`, {
+      label: "Go to the error",
+      act: () => {
+        pushAnchor(this.id, { cell: failedId });
+        this.document.select(failedId);
+      },
+    });
+  }
+
+  #announceRun(id: string, run: FinishedRun["run"]): void {
+    const { outputs = [] } = this.document.cell(id) ?? {};
+    // Use the same number as the accessible names of the cell and its editor.
+    const name = `Cell ${operations.indexOf(this.document.notebook.peek(), id) + 1}`;
+    if (run.outcome === "ok") {
+      const result = outputAnnouncement(outputs);
+      return announce(`${name} ran in ${formatRunDuration(run.milliseconds)}${result === null ? "." : `: ${result}`}`);
+    }
+    const error = outputs.find((output) => output.kind === "error");
+    const failure = error === undefined ? "was stopped" : `failed: ${error.name}: ${error.message}`;
+    announce(`${name} ${run.outcome === "lost" ? "crashed" : failure}.`, "assertive");
+  }
+
+  /** The base folder of the notebook's relative links and images. */
+  get folder(): string {
+    return this.path.split("/").slice(0, -1).join("/");
+  }
+
+  codeCells(upTo?: string): string[] {
+    const cells = this.document.cells;
+    const end = upTo === undefined ? cells.length : operations.indexOf(this.document.notebook.peek(), upTo);
+    return cells.slice(0, end).flatMap((cell) => (cell.kind === "code" ? [cell.id] : []));
+  }
+
+  /**
+   * Runs a code cell, and before it the cells above that it needs and that have not run as they are now. A text cell is
+   * shown as text again.
+   * @param skipsDependencies runs this cell only
+   */
+  run(id: string, skipsDependencies = false): void {
+    const cell = this.document.cell(id);
+    if (cell === undefined) return;
+    this.document.showSource(id, false);
+    if (cell.kind === "code") void (skipsDependencies ? this.runner.run([id]) : this.#runWithDependencies([id]));
+  }
+
+  #runWithDependencies(ids: readonly string[], isRedraw = false): Promise<void> {
+    const running = this.#planAndRun(ids, isRedraw);
+    void suspendIdleWorkDuring(running);
+    return running;
+  }
+
+  async #planAndRun(ids: readonly string[], isRedraw: boolean): Promise<void> {
+    // Planning needs the kernel's id, to look up its variables.
+    if (this.kernel.id === null) await this.kernel.start();
+    await this.freshness.load();
+    const plan = this.freshness.plan(ids, this.runner.pending);
+    await this.runner.run(plan.cells, plan, isRedraw);
+  }
+
+  /** Sends a what-if request. If the kernel does not know the run, runs its cell and retries, unless `skipsRun`. */
+  async #requestWhatIf(
+    cell: string,
+    outputIndex: number,
+    request: WhatIfRequest,
+    skipsRun = false,
+  ): Promise<WhatIfAnswer> {
+    const ask = async (player: string): Promise<WhatIfAnswer> =>
+      ((await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null) ?? {
+        kind: "unknown",
+      };
+    const runNames = (): readonly string[] => runNamesIn(this.document.cell(cell)?.outputs[outputIndex]);
+    const answer = await ask(request.player);
+    const runIndex = runNames().indexOf(request.player);
+    if (answer.kind !== "unknown" || skipsRun || runIndex < 0) return answer;
+    await this.#runWithDependencies([cell], true);
+    return ask(runNames()[runIndex] ?? request.player);
+  }
+
+  /** Reruns the cells whose sliders or choices have changed, and their dependents. */
+  async #redraw(changedIds: readonly string[]): Promise<void> {
+    const cells = await this.freshness.beginRedraw(changedIds, this.runner.pending);
+    this.runner.supersede(cells);
+    await this.#runWithDependencies(cells, true);
+  }
+
+  /** Runs the cells whose outputs are out of date, in page order. */
+  async runOutdated(): Promise<void> {
+    await this.#runWithDependencies(await this.freshness.findOutdated());
+  }
+
+  runAll(): Promise<void> {
+    return this.#runWithDependencies(this.codeCells());
+  }
+
+  runAbove(): Promise<void> {
+    return this.#runWithDependencies(this.codeCells(this.document.selected.peek() ?? undefined));
+  }
+
+  async restart(): Promise<void> {
+    await this.runner.restart();
+  }
+
+  async restartAndRunAll(): Promise<void> {
+    this.clearOutputs();
+    await this.restart();
+    await this.runAll();
+  }
+
+  clearOutputs(): void {
+    this.document.change((notebook) => operations.clearOutputs(notebook));
+    this.runner.forget(this.document.cells.map((cell) => cell.id));
+  }
+
+  clearOutput(id: string): void {
+    this.document.change((notebook) => operations.updateCell(notebook, id, { outputs: [], executionCount: null }));
+    this.runner.forget([id]);
+  }
+
+  deleteCell(id: string): void {
+    this.document.delete(id);
+    this.runner.forget([id]);
+  }
+
+  /** Performs a keyboard command. Returns false to leave the key to the browser. */
+  perform(command: Command): boolean {
+    const { document } = this;
+    const [before, cell] = [document.notebook.peek(), document.cell(document.selected.peek())];
+    const isHandled = this.#commands()[command]() !== false;
+    const undoText = cell === undefined ? null : undoNoticeFor(command, cell);
+    if (undoText !== null) offerUndo(this, undoText, before);
+    return isHandled;
+  }
+
+  #commands(): Record<Command, () => unknown> {
+    const { document } = this;
+    const selected = (): string => document.selected.peek() ?? "";
+    return {
+      edit: () => document.edit(),
+      run: () => this.run(selected()),
+      "run-alone": () => this.run(selected(), true),
+      "run-and-next": () => this.runAndNext(),
+      "run-and-insert": () => this.runAndInsert(),
+      next: () => this.hiddenCells.selectAdjacent(1),
+      previous: () => this.hiddenCells.selectAdjacent(-1),
+      "insert-above": () => document.insert("above"),
+      "insert-below": () => document.insert("below"),
+      delete: () => this.deleteCell(selected()),
+      undo: () => document.undo(),
+      redo: () => document.redo(),
+      cut: () => document.cut(),
+      copy: () => document.copy(),
+      "paste-below": () => document.paste("below"),
+      "paste-above": () => document.paste("above"),
+      "move-up": () => document.move(-1),
+      "move-down": () => document.move(1),
+      "to-text": () => document.changeKind("markdown"),
+      "to-code": () => document.changeKind("code"),
+      "merge-below": () => document.mergeBelow(),
+      interrupt: () => void this.runner.interrupt(),
+      restart: () => void this.restart(),
+      save: () => void this.saver.saveNow(),
+      "run-above": () => void this.runAbove(),
+      "clear-output": () => this.clearOutput(selected()),
+      "scroll-down": () => scrollBy({ top: innerHeight * 0.8, behavior: "smooth" }),
+      "scroll-up": () => scrollBy({ top: -innerHeight * 0.8, behavior: "smooth" }),
+      help: () => {
+        this.isShortcutHelpOpen.value = true;
+      },
+    };
+  }
+
+  runAndNext(): void {
+    const id = this.document.selected.peek();
+    if (id === null) return;
+    this.run(id);
+    if (!this.hiddenCells.selectAdjacent(1)) this.document.insert("below", "code", "edit");
+  }
+
+  runAndInsert(): void {
+    const id = this.document.selected.peek();
+    if (id === null) return;
+    this.run(id);
+    this.document.insert("below", "code", "edit");
+  }
+
+  onClose(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  async close(): Promise<void> {
+    for (const cleanup of this.#cleanups) cleanup();
+    await this.saver.close();
+    this.freshness.close();
+    this.runner.close();
+    this.kernel.close();
+    await this.progress.send();
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * The cells that are hidden until a prediction is made. Keyboard navigation skips them, but jumping to one from a link
+ * or an error reveals it, so the selected cell is never hidden.
+ */
+import { computed, effect, type ReadonlySignal } from "@preact/signals";
+import { questionOf } from "../../../notebook/prediction";
+import { announce } from "../../announcer";
+import { findHiddenCells } from "../../model/hidden-cells";
+import type { ChapterDocument, Mode } from "./document";
+import { awaitsPrediction, skipQuestion, pausesPresentation } from "../course/predictions";
+
+export class HiddenCells {
+  /** The hidden cells as JSON, so that `hiddenBy` does not change on every keystroke. */
+  readonly #hiddenJson = computed(() =>
+    JSON.stringify(this.isCourse ? [...findHiddenCells(this.document.notebook.value.cells, awaitsPrediction, pausesPresentation)] : []),
+  );
+  /** Maps each hidden cell's id to the id of the cell whose question hides it. */
+  readonly hiddenBy: ReadonlySignal<ReadonlyMap<string, string>> = computed(
+    () => new Map(JSON.parse(this.#hiddenJson.value) as [string, string][]),
+  );
+
+  constructor(
+    readonly document: ChapterDocument,
+    readonly isCourse: boolean,
+  ) {}
+
+  /** Reveals the cells that this cell's question hides. */
+  skipQuestionIn(askingId: string): void {
+    const cell = this.document.cell(askingId);
+    skipQuestion((cell === undefined ? null : questionOf(cell))?.id ?? askingId);
+  }
+
+  /** Skips all questions that hide a cell. */
+  reveal(id: string): void {
+    for (let askingId = this.hiddenBy.peek().get(id); askingId !== undefined; askingId = this.hiddenBy.peek().get(id)) {
+      this.skipQuestionIn(askingId);
+    }
+  }
+
+  /** Reveals whichever cell is selected. Returns a function that unsubscribes. */
+  followSelection(): () => void {
+    return effect(() => {
+      const id = this.document.selected.value;
+      if (id !== null && this.hiddenBy.value.has(id)) this.reveal(id);
+    });
+  }
+
+  /** Selects the next visible cell above or below. Returns false at either end of the chapter. */
+  selectAdjacent(step: -1 | 1, mode: Mode = "command"): boolean {
+    const { cells, selected } = this.document;
+    const selectedIndex = cells.findIndex(({ id }) => id === selected.peek());
+    const cellsAhead =
+      step === 1 ? cells.slice(selectedIndex + 1) : cells.slice(0, Math.max(0, selectedIndex)).toReversed();
+    const next = cellsAhead.find(({ id }) => !this.hiddenBy.peek().has(id));
+    if (next !== cellsAhead[0]) announce("A result is held back here until you have predicted it.");
+    if (next !== undefined) this.document.enter(next, mode, step === 1 ? "start" : "end");
+    return cellsAhead.length > 0;
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * The course map: the list of chapters with the reader's progress. It is loaded at the start and on each return to the
+ * home page, and updated locally in between.
+ */
+import { computed, signal, type ReadonlySignal } from "@preact/signals";
+import { galleryId, isShortAnswer } from "../../../course/notebook-ids";
+import { formatCompletion, chapterCompletionOf } from "../../../course/completion";
+import * as course from "../../client/course";
+import { ownNotebookIds } from "../navigation/address";
+import { predictionsMade } from "./predictions";
+
+export interface Course {
+  readonly map: course.CourseMap;
+  /** Whether the backend has the course's API. False on a plain Jupyter server. */
+  readonly isCourse: boolean;
+}
+
+const loadedCourse = signal<Course | null>(null);
+/** The course map, including predictions made on this page since the map was loaded. */
+export const currentCourse: ReadonlySignal<Course | null> = computed(() => {
+  const [loaded, predictions] = [loadedCourse.value, predictionsMade.value];
+  if (loaded === null) return null;
+  const chapters = loaded.map.chapters.map((chapter) => ({
+    ...chapter,
+    predictions: chapter.predictions.map((prediction) =>
+      predictions.has(prediction.id) ? { ...prediction, answered: true } : prediction,
+    ),
+  }));
+  return { ...loaded, map: { ...loaded.map, chapters } };
+});
+export const courseLoadError = signal<string | null>(null);
+
+export function setLoadedCourse(loaded: Course): void {
+  for (const { id } of ownNotebooksOf(loaded)) ownNotebookIds.add(id);
+  loadedCourse.value = loaded;
+}
+
+export async function loadCourse(): Promise<void> {
+  try {
+    setLoadedCourse(await course.loadMap());
+    courseLoadError.value = null;
+  } catch (error) {
+    courseLoadError.value = error instanceof Error ? error.message : String(error);
+  }
+}
+
+/** The course's numbered chapters. */
+export const chaptersOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ id, own }) => !own && id !== galleryId && !isShortAnswer(id)) ?? [];
+/** The notebook of famous failures. */
+export const galleryOf = (loaded: Course | null): course.Chapter | undefined =>
+  loaded?.map.chapters.find(({ id, own }) => !own && id === galleryId);
+export const shortAnswersOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ id, own }) => !own && isShortAnswer(id)) ?? [];
+export const ownNotebooksOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ own }) => own) ?? [];
+
+export function chapterOf(id: string): course.Chapter | undefined {
+  return currentCourse.value?.map.chapters.find((chapter) => chapter.id === id);
+}
+
+/** Whether a notebook is one of the course's, and so has an original to restore. */
+export const isChapterOfCourse = ({ id, isCourse }: { readonly id: string; readonly isCourse: boolean }): boolean =>
+  isCourse && chapterOf(id)?.own === false;
+
+/** How much of a chapter is done, 0 to 1. */
+export const fractionDone = (chapter: course.Chapter): number => chapterCompletionOf(chapter).fraction;
+
+/** The progress ring's accessible label: "40% done". */
+export const progressLabel = (chapter: course.Chapter): string =>
+  formatCompletion(chapterCompletionOf(chapter), chapter.progress !== null);
+
+/** The earned and the total points of a chapter's exercises. Null if there are none to earn. */
+export function pointsOf(chapter: course.Chapter): { readonly earned: number; readonly all: number } | null {
+  const all = chapter.exercises.reduce((sum, { points }) => sum + (points ?? 0), 0);
+  const earned = chapter.exercises.reduce((sum, { best }) => sum + best, 0);
+  return all === 0 ? null : { earned: Math.min(earned, all), all };
+}
+
+/** Updates a chapter's entry in the loaded map. */
+function updateChapter(id: string, change: (chapter: course.Chapter) => Partial<course.Chapter>): void {
+  const loaded = loadedCourse.peek();
+  if (loaded === null) return;
+  const chapters = loaded.map.chapters.map((chapter) =>
+    chapter.id === id ? { ...chapter, ...change(chapter) } : chapter,
+  );
+  loadedCourse.value = { ...loaded, map: { ...loaded.map, chapters } };
+}
+
+const chapterIdOfExercise = (id: string): string => id.split("/")[0] ?? "";
+
+/** Records an exercise's best score in the map. */
+export function recordBestScore(id: string, best: number): void {
+  updateChapter(chapterIdOfExercise(id), ({ exercises }) => ({
+    exercises: exercises.map((exercise) => (exercise.id === id ? { ...exercise, best } : exercise)),
+  }));
+}
+
+/** Marks a chapter as begun. Later changes of the reading position appear only when the map is reloaded. */
+export function markChapterStarted(id: string, progress: course.ChapterProgress): void {
+  if (chapterOf(id)?.progress === null) updateChapter(id, () => ({ progress }));
+}

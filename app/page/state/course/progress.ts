@@ -1,0 +1,74 @@
+/**
+ * The reader's progress in a chapter: the cells that were run, and the reading position. The course server stores it.
+ * The position is also stored in the browser, so that it works with a Jupyter server.
+ */
+import * as course from "../../client/course";
+import { chapterOf, markChapterStarted } from "./course";
+import { saveReadingPosition, loadReadingPosition, type ReadingPosition } from "../navigation/reading-position";
+
+const sendDelayMs = 1500;
+
+export class Progress {
+  #unsentRunIds = new Set<string>();
+  #topCellId: string | null = null;
+  #hasChanges = false;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(
+    readonly chapter: string,
+    /** Whether the backend has the course's API. False on a plain Jupyter server. */
+    readonly isCourse: boolean,
+  ) {}
+
+  /** Marks the chapter as opened. */
+  markOpened(): void {
+    this.#hasChanges = true;
+    this.#scheduleSend();
+  }
+
+  /** The reading position stored in this browser, or else the one on the server. */
+  readingPosition(): ReadingPosition | null {
+    return loadReadingPosition(this.chapter, chapterOf(this.chapter)?.progress?.cell ?? null);
+  }
+
+  recordRun(cell: string): void {
+    this.#unsentRunIds.add(cell);
+    this.#hasChanges = true;
+    this.#scheduleSend();
+  }
+
+  /** Records the reading position: the top cell, and its offset below the toolbar. */
+  recordPosition(cell: string, below: number): void {
+    saveReadingPosition(this.chapter, { cell, below });
+    if (this.#topCellId === cell) return;
+    this.#topCellId = cell;
+    this.#hasChanges = true;
+    this.#scheduleSend();
+  }
+
+  #scheduleSend(): void {
+    if (!this.isCourse) return;
+    this.#timer ??= setTimeout(() => void this.send(), sendDelayMs);
+  }
+
+  /** Sends pending progress at once. Resolves even if the request fails. */
+  async send(): Promise<void> {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+    if (!this.#hasChanges || !this.isCourse) return;
+    const ran = [...this.#unsentRunIds];
+    this.#unsentRunIds = new Set();
+    this.#hasChanges = false;
+    const change = {
+      ...(this.#topCellId === null ? {} : { cell: this.#topCellId }),
+      ...(ran.length > 0 ? { ran } : {}),
+    };
+    try {
+      markChapterStarted(this.chapter, await course.changeProgress(this.chapter, change));
+    } catch {
+      // Retry with the next update: progress is not worth an error message.
+      for (const cell of ran) this.#unsentRunIds.add(cell);
+      this.#hasChanges = true;
+    }
+  }
+}

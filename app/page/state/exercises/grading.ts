@@ -1,0 +1,122 @@
+/** The grading state of an open exercise: points, result, hints, solution and type errors. */
+import { signal, type Signal } from "@preact/signals";
+import { predictionVerdict } from "../../../../lib/grade/feedback/explain";
+import { scoreSummary } from "../../../../lib/grade/stages";
+import { announce } from "../../announcer";
+import * as course from "../../client/course";
+import { reasonOf, type ErrorMark } from "../../model/errors";
+import { recordBestScore } from "../course/course";
+
+export type GradingPhase =
+  | { readonly kind: "idle" }
+  /** `stopper` cancels the check. Only a lab's check takes long enough to have one. */
+  | { readonly kind: "checking"; readonly stopper?: AbortController }
+  /** `isRequested`: whether the reader started the check, and so is waiting for the result. */
+  | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly isRequested: boolean }
+  | { readonly kind: "failed"; readonly reason: string };
+
+/** The sentence that a screen reader announces when a check has ended. */
+export function describeVerdict(result: course.ExerciseResult): string {
+  const { passed, checks, problems } = result;
+  if (passed) return `Passed: ${scoreSummary(result)}. ${predictionVerdict(result) ?? ""}`.trim();
+  const failedCheck = checks.find((check) => !check.passed);
+  const reason = problems[0] ?? (failedCheck === undefined ? "" : `${failedCheck.name}: ${failedCheck.message}`);
+  return `${scoreSummary(result)}. ${reason}`;
+}
+
+/** Converts a type error's offset to an editor mark, with line and column counted from 1. */
+function markOf(text: string, { from, message }: course.AnswerTypeError): ErrorMark {
+  const linesBefore = text.slice(0, from).split("\n");
+  return { line: linesBefore.length, column: linesBefore.at(-1)!.length + 1, message };
+}
+
+/** The exercises whose result is shown with their answer, so that their check cell's output can be hidden. */
+export const gradedExercises = signal<ReadonlySet<string>>(new Set());
+
+/** Exercise states from the hydration data, by id. */
+export const preloadedExerciseStates = new Map<string, course.ExerciseState>();
+
+export class ExerciseGrading {
+  readonly phase = signal<GradingPhase>({ kind: "idle" });
+  /** The progress of the running check. */
+  readonly progress = signal<course.CheckProgress | null>(null);
+  /** The exercise's points, opened hints and stage. Null if the server has no grader. */
+  readonly state: Signal<course.ExerciseState | null>;
+  readonly solution = signal<course.ReferenceSolution | null>(null);
+  /** The type errors, and the text that was checked. */
+  readonly typeErrors = signal<{ readonly text: string; readonly marks: readonly ErrorMark[] }>({ text: "", marks: [] });
+  /** The error message if a hint or the solution failed to load. */
+  readonly errorMessage = signal<string | null>(null);
+
+  constructor(readonly id: string) {
+    this.state = signal(preloadedExerciseStates.get(id) ?? null);
+  }
+
+  async load(): Promise<void> {
+    this.#setState(await course.exerciseState(this.id).catch(() => null));
+  }
+
+  /** @returns null when there is no result, or when a check is under way already */
+  async check(isRequested = true, isThorough = false): Promise<course.ExerciseResult | "no grader" | null> {
+    if (this.phase.peek().kind === "checking") return null;
+    const abortController = this.state.peek()?.stage === undefined ? undefined : new AbortController();
+    this.progress.value = null;
+    this.phase.value = { kind: "checking", ...(abortController && { stopper: abortController }) };
+    announce("Checking.");
+    try {
+      const result = await course.checkExercise(this.id, {
+        isThorough,
+        ...(abortController && { signal: abortController.signal }),
+        onProgress: (progress) => void (this.progress.value = progress),
+      });
+      if (result === null) {
+        this.phase.value = { kind: "idle" };
+        return "no grader";
+      }
+      await this.load();
+      this.phase.value = { kind: "checked", result, isRequested };
+      announce(describeVerdict(result), "assertive");
+      return result;
+    } catch (error) {
+      this.phase.value = { kind: "failed", reason: reasonOf(error) };
+      announce(`The check failed: ${reasonOf(error)}`, "assertive");
+      return null;
+    }
+  }
+
+  async openHint(): Promise<void> {
+    await this.#runReportingErrors(async () => {
+      this.#setState(await course.openHint(this.id));
+      const hints = this.state.peek()?.hints ?? [];
+      announce(`Hint ${hints.length}: ${hints.at(-1) ?? ""}`);
+    });
+  }
+
+  async showSolution(): Promise<void> {
+    await this.#runReportingErrors(async () => {
+      this.solution.value = await course.showSolution(this.id);
+      await this.load();
+    });
+  }
+
+  async checkTypes(text: string): Promise<void> {
+    const errors = await course.findAnswerTypeErrors(this.id, text).catch(() => null);
+    if (errors !== null) this.typeErrors.value = { text, marks: errors.map((error) => markOf(text, error)) };
+  }
+
+  async #runReportingErrors(task: () => Promise<void>): Promise<void> {
+    try {
+      await task();
+      this.errorMessage.value = null;
+    } catch (error) {
+      this.errorMessage.value = reasonOf(error);
+    }
+  }
+
+  #setState(state: course.ExerciseState | null): void {
+    if (state === null) return;
+    this.state.value = state;
+    if (!gradedExercises.peek().has(this.id)) gradedExercises.value = new Set([...gradedExercises.peek(), this.id]);
+    recordBestScore(this.id, state.best);
+  }
+}

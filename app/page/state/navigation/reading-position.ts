@@ -1,0 +1,86 @@
+/** Saves and restores the reading position in a chapter. It is used before the main script has loaded. */
+import { namespacedKey } from "../storage/namespaced-key";
+
+export interface ReadingPosition {
+  readonly cell: string;
+  /** The cell's offset below the toolbar in pixels, negative if it starts above. Omitted if unknown. */
+  readonly below?: number;
+}
+
+const storageKey = (chapter: string): string => namespacedKey(`place:${chapter}`);
+/** At least this many pixels of a partly scrolled cell are visible when the position is restored. */
+export const minVisiblePixels = 80;
+
+export function saveReadingPosition(chapter: string, { cell, below = 0 }: ReadingPosition): void {
+  localStorage.setItem(storageKey(chapter), `${cell}@${below}`);
+}
+
+/**
+ * The reading position stored in this browser, or else the one on the server.
+ * @param serverCellId the cell id that the server has
+ */
+export function loadReadingPosition(chapter: string, serverCellId: string | null): ReadingPosition | null {
+  const stored = localStorage.getItem(storageKey(chapter)) ?? serverCellId;
+  if (stored === null) return null;
+  const [, cell = stored, below] = /^(.*)@(-?\d+)$/.exec(stored) ?? [];
+  return below === undefined ? { cell } : { cell, below: Number(below) };
+}
+
+/** The bottom edge of the sticky toolbar. */
+export function toolbarBottom(): number {
+  return document.querySelector(".toolbar")?.getBoundingClientRect().bottom ?? 0;
+}
+
+export const findCellElement = (cell: string): HTMLElement | null =>
+  document.querySelector<HTMLElement>(`main [data-cell="${CSS.escape(cell)}"]`);
+
+export const findSectionHeading = (slug: string): HTMLElement | null =>
+  document.querySelector<HTMLElement>(`main [id="section-${CSS.escape(slug)}"]`);
+
+/** The cell at the top of the window, and its offset below the toolbar. */
+export function currentReadingPosition(): Required<ReadingPosition> | null {
+  const toolbarEdge = toolbarBottom();
+  for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
+    const { top, bottom } = element.getBoundingClientRect();
+    if (bottom >= toolbarEdge + minVisiblePixels)
+      return { cell: element.dataset["cell"]!, below: Math.round(top - toolbarEdge) };
+  }
+  return null;
+}
+
+/** Scrolls an element's top to `below` pixels below the toolbar. */
+export function scrollBelowToolbar(element: HTMLElement, gap = 12): void {
+  const { top, height } = element.getBoundingClientRect();
+  const offset = Math.max(gap, minVisiblePixels - height);
+  const distance = top - toolbarBottom() - offset;
+  if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });
+}
+
+/** A `history.state`. `left` is the reading position that the reader left by following a link. */
+interface HistoryState {
+  readonly left?: ReadingPosition | null;
+}
+
+/** Saves the reading position in the current history entry, before an in-page jump. */
+export const savePositionInHistory = (): void => history.replaceState({ left: currentReadingPosition() } satisfies HistoryState, "");
+
+/** Reads and clears the reading position of the current history entry. */
+export function takePositionFromHistory(): ReadingPosition | null {
+  const { left: position = null } = (history.state as HistoryState | null) ?? {};
+  if (position !== null) history.replaceState(null, "");
+  return position;
+}
+
+/**
+ * Call this before an element changes height. If the reader has scrolled past it, the text below then stays put.
+ * Browsers do that by themselves only for an element that is wholly out of view, and Safari never does.
+ * @returns a function to call after the change
+ */
+export function anchorScrollBelow(element: HTMLElement): () => void {
+  const { top, bottom } = element.getBoundingClientRect();
+  const isScrolledPast = top < toolbarBottom() && bottom <= innerHeight - minVisiblePixels;
+  return () => {
+    const distance = isScrolledPast ? element.getBoundingClientRect().bottom - bottom : 0;
+    if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });
+  };
+}

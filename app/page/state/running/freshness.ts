@@ -1,0 +1,337 @@
+/**
+ * Tracks which outputs are out of date, and which cells must run before a cell. Both follow from snapshots (see
+ * `app/notebook/needs`) of each run's inputs and of the kernel's variables. They are stored in localStorage, so they
+ * survive a reload and two tabs agree.
+ */
+import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals";
+import type { CellCode, MutableKernelValues, Plan, OutdatedReason, RunFingerprints, Snapshot } from "../../../notebook/dependencies/analysis";
+import type { ChapterKernel, RunOutcome } from "../../client/kernel";
+import { codeCellsOf, controlValuesOf } from "../../model/cell-code";
+import type { Cell, Notebook, Output } from "../../../notebook/notebook";
+import type { ChapterDocument } from "../chapter/document";
+import { StoredValue } from "../storage/stored-value";
+import { ProvenanceStore } from "./provenance";
+import { namespacedKey } from "../storage/namespaced-key";
+
+type Analysis = typeof import("../../../notebook/dependencies/analysis");
+
+/** The kernel's variables, as recorded by this browser. */
+interface KernelRecord {
+  readonly kernel: string | null;
+  readonly values: MutableKernelValues;
+  /** The runs that no tab has recorded as ended, in order, with the code that they started with. */
+  readonly running: readonly CellCode[];
+}
+
+/** The delay before the out-of-date marks are updated, after a keystroke or a result. */
+const debounceMs = 200;
+
+/** A string that identifies the cells' code and control values. */
+const codeKeyOf = (cells: readonly CellCode[]): string =>
+  cells.map(({ id, source, given }) => `${id}\n${source}\n${given}`).join("\n");
+
+export class Freshness {
+  /** The reason why each out-of-date cell is marked as such, by cell id. */
+  readonly marks: ReadonlySignal<ReadonlyMap<string, OutdatedReason>> = computed(() => this.#computeMarks());
+  /** The inputs of the runs that produced the current outputs, by cell. */
+  readonly #recordedInputs = signal<ReadonlyMap<string, RunFingerprints>>(new Map());
+  /** The inputs that each cell would have if it ran now. */
+  readonly #currentInputs = signal<ReadonlyMap<string, Snapshot>>(new Map());
+  /** The stored provenance of outputs: the inputs of the run that produced each. */
+  readonly #provenance: ProvenanceStore;
+  readonly #storedRecord: StoredValue<KernelRecord>;
+  /** This tab's last record. On a static site, each tab has its own kernel and overwrites the others' records. */
+  #ownRecord: KernelRecord | null = null;
+  /** The run that this tab waits for. On a server's kernel, another tab may have queued one after it. */
+  #startedRun: CellCode | null = null;
+  /** Cells that are rerunning for a changed control. Their marks are suppressed to avoid flicker. */
+  readonly #rerunningIds = signal<ReadonlySet<string>>(new Set());
+  readonly #cleanups: (() => void)[] = [];
+  #analysis: Analysis | null = null;
+  /** The notebook as it was loaded, until the analysis has read it. */
+  #loadedNotebook: Notebook | null = null;
+  #snapshotCache: { readonly code: string; readonly snapshots: ReadonlyMap<string, Snapshot> } | null = null;
+  #codeKey = "";
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    path: string,
+    readonly document: ChapterDocument,
+    readonly kernel: ChapterKernel,
+  ) {
+    this.#provenance = new ProvenanceStore(path);
+    this.#storedRecord = new StoredValue(namespacedKey(`values:${path}`));
+  }
+
+  get #cells(): readonly CellCode[] {
+    return codeCellsOf(this.document.notebook.peek());
+  }
+
+  get #kernelRecord(): KernelRecord {
+    const { id: kernel } = this.kernel;
+    const matchingRecord = [this.#storedRecord.value, this.#ownRecord].find((record) => record?.kernel === kernel);
+    // Legacy records hold a single run or null instead of a list.
+    return { kernel, values: matchingRecord?.values ?? new Map(), running: [matchingRecord?.running ?? []].flat() };
+  }
+
+  #storeKernelRecord(values: MutableKernelValues, running: readonly CellCode[]): void {
+    this.#ownRecord = { kernel: this.kernel.id, values, running };
+    this.#storedRecord.write(this.#ownRecord);
+  }
+
+  /** Starts watching the freshly loaded notebook. Outputs without a provenance record are assumed to be current. */
+  open(): void {
+    const loaded = this.document.notebook.peek();
+    this.#loadedNotebook = loaded;
+    this.#codeKey = codeKeyOf(this.#cells);
+    // Defer the analysis until the page is shown.
+    if (this.#provenance.open(this.#codeKey)) this.#updateSoon();
+    const updateProvenance = (): void => this.#updateProvenance();
+    addEventListener("pagehide", updateProvenance);
+    this.#cleanups.push(
+      effect(() => {
+        if (this.document.notebook.value !== loaded) this.#onNotebookChange();
+      }),
+      effect(() => {
+        const { kind } = this.kernel.state.value;
+        if (kind === "dead" || kind === "restarting") this.#storeKernelRecord(new Map(), []);
+      }),
+      this.#provenance.onOtherTabWrite(() => this.#updateSoon()),
+      () => removeEventListener("pagehide", updateProvenance),
+    );
+  }
+
+  close(): void {
+    this.#updateProvenance();
+    for (const cleanup of this.#cleanups) cleanup();
+    clearTimeout(this.#timer);
+  }
+
+  #onNotebookChange(): void {
+    const codeKey = codeKeyOf(this.#cells);
+    if (codeKey !== this.#codeKey) {
+      this.#codeKey = codeKey;
+      this.#provenance.recordCodeChange(codeKey);
+      // Record provenance before the new code is saved, or the old outputs would be attributed to it.
+      if (this.#loadedNotebook !== null) void this.load().then(() => this.#updateProvenance());
+      clearTimeout(this.#timer);
+      this.#timer = undefined;
+    }
+    this.#updateSoon();
+  }
+
+  #updateSoon(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      void this.#update();
+    }, debounceMs);
+  }
+
+  /** Loads the dependency analysis on demand, since reading alone does not need it. */
+  async load(): Promise<Analysis> {
+    this.#analysis ??= await import("../../../notebook/dependencies/analysis");
+    return this.#analysis;
+  }
+
+  /**
+   * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
+   * gained a line, or a control has changed), or else is assumed to come from the current code.
+   */
+  #provenanceOf(notebook: Notebook, before: ReadonlyMap<string, RunFingerprints>): ReadonlyMap<string, RunFingerprints> {
+    const { fingerprintsOf } = this.#analysis!;
+    const recordedInputs = new Map(before);
+    const unrecorded: [Cell, RunFingerprints][] = [];
+    let currentInputs: ReadonlyMap<string, Snapshot> | undefined;
+    for (const cell of notebook.cells.filter(({ kind }) => kind === "code")) {
+      const storedOrigin = this.#provenance.get(cell);
+      const origin =
+        storedOrigin ??
+        before.get(cell.id) ??
+        fingerprintsOf((currentInputs ??= this.#snapshotsOf(codeCellsOf(notebook))).get(cell.id)!);
+      if (storedOrigin === undefined) unrecorded.push([cell, origin]);
+      recordedInputs.set(cell.id, origin);
+    }
+    this.#provenance.assume(unrecorded);
+    return recordedInputs;
+  }
+
+  /** Updates the provenance of the current outputs. This reads all cells, so the first run must not wait for it. */
+  #updateProvenance(): void {
+    if (this.#analysis === null) return;
+    const loaded = this.#loadedNotebook === null ? [] : this.#provenanceOf(this.#loadedNotebook, new Map());
+    this.#loadedNotebook = null;
+    this.#recordedInputs.value = this.#provenanceOf(
+      this.document.notebook.peek(),
+      new Map([...loaded, ...this.#recordedInputs.peek()]),
+    );
+  }
+
+  async #update(): Promise<void> {
+    await this.load();
+    batch(() => {
+      this.#updateProvenance();
+      this.#currentInputs.value = this.#snapshotsOf(this.#cells);
+    });
+  }
+
+  /** The cells' snapshots, memoized because outputs change much more often than code. */
+  #snapshotsOf(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
+    const code = JSON.stringify(cells);
+    if (this.#snapshotCache?.code !== code) this.#snapshotCache = { code, snapshots: this.#analysis!.snapshots(cells) };
+    return this.#snapshotCache.snapshots;
+  }
+
+  #recordResults(results: readonly (readonly [Cell, RunFingerprints])[]): void {
+    this.#provenance.record(results);
+    this.#recordedInputs.value = new Map([
+      ...this.#recordedInputs.peek(),
+      ...results.map(([{ id }, recordedInputs]) => [id, recordedInputs] as const),
+    ]);
+    this.#updateSoon();
+  }
+
+  #computeMarks(): ReadonlyMap<string, OutdatedReason> {
+    const marks = new Map<string, OutdatedReason>();
+    for (const [id, currentInputs] of this.#currentInputs.value) {
+      if (this.#rerunningIds.value.has(id)) continue;
+      const recordedInputs = this.#recordedInputs.value.get(id);
+      const reason =
+        recordedInputs === undefined ? null : (this.#analysis?.outdatedReasonOf(recordedInputs, currentInputs) ?? null);
+      if (reason !== null) marks.set(id, reason);
+    }
+    return marks;
+  }
+
+  /**
+   * Plans the runs that bring these cells up to date. Call `load` first.
+   * @param pendingIds the cells that are already running or queued, in order
+   */
+  plan(targetIds: readonly string[], pendingIds: readonly string[]): Plan {
+    const { planOf, simulateCell, simulateFailedCell } = this.#analysis!;
+    const cells = this.#cells;
+    const record = this.#kernelRecord;
+    const values = new Map(record.values);
+    // A run that was in progress when its page closed counts as failed.
+    for (const cell of record.running) if (!pendingIds.includes(cell.id)) simulateFailedCell(values, cell);
+    for (const id of pendingIds) {
+      const cell = cells.find((candidate) => candidate.id === id);
+      if (cell !== undefined) simulateCell(values, cell);
+    }
+    return planOf(cells, values, targetIds);
+  }
+
+  /** The cells whose results are out of date, in page order; only those that depend on `cell`, if one is given. */
+  async findOutdated(cell?: string): Promise<readonly string[]> {
+    await this.#update();
+    const { dependents } = await this.load();
+    const dependentIds = cell === undefined ? null : new Set(dependents(this.#cells, cell));
+    return [...this.marks.peek().keys()].filter((id) => this.hasResult(id) && dependentIds?.has(id) !== false);
+  }
+
+  /**
+   * Returns the cells to rerun after controls have changed: the controls' cells, and the dependents that are now out of
+   * date. Hides their out-of-date marks until `endRedraw`.
+   * @param pending the running and queued cells, whose outputs will also be out of date
+   */
+  async beginRedraw(changedIds: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
+    const { dependents, outdatedReasonOf } = await this.load();
+    this.#updateProvenance();
+    const cells = this.#cells;
+    const currentInputs = this.#snapshotsOf(cells);
+    const rerunIds = new Set(changedIds);
+    for (const id of changedIds.flatMap((changedId) => dependents(cells, changedId))) {
+      const recordedInputs = this.#recordedInputs.peek().get(id);
+      const isOutdated =
+        recordedInputs !== undefined && this.hasResult(id) && outdatedReasonOf(recordedInputs, currentInputs.get(id)!) !== null;
+      if (isOutdated || pending.includes(id)) rerunIds.add(id);
+    }
+    this.#rerunningIds.value = rerunIds;
+    return [...rerunIds];
+  }
+
+  /** The cells whose controls have moved, and all that depend on them. */
+  withDependents(changedIds: readonly string[]): readonly string[] {
+    const cells = this.#cells;
+    return [...changedIds, ...changedIds.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
+  }
+
+  /** Shows the marks again once the control has stopped changing. */
+  async endRedraw(): Promise<void> {
+    await this.#update();
+    this.#rerunningIds.value = new Set();
+  }
+
+  /**
+   * Records that these cells' outputs were produced by the code of another notebook version.
+   * @param from the notebook that the outputs come from
+   */
+  async recordRestoredOutputs(ids: readonly string[], from: Notebook): Promise<void> {
+    const cells = this.document.cells.filter(({ id }) => ids.includes(id));
+    const { fingerprintsOf, snapshots } = await this.load();
+    const sourceSnapshots = snapshots(codeCellsOf(from));
+    this.#updateProvenance();
+    this.#recordResults(
+      cells.filter(({ id }) => sourceSnapshots.has(id)).map((cell) => [cell, fingerprintsOf(sourceSnapshots.get(cell.id)!)]),
+    );
+    await this.#update();
+  }
+
+  hasResult(id: string): boolean {
+    const cell = this.document.cell(id);
+    return cell !== undefined && (cell.executionCount !== null || cell.outputs.length > 0);
+  }
+
+  /** Records that the kernel has run these imports. */
+  recordImports(imports: string): void {
+    const { values, running } = this.#kernelRecord;
+    this.#analysis?.simulateCell(values, { id: "", source: imports });
+    this.#storeKernelRecord(values, running);
+  }
+
+  /** Records that the kernel has undeclared these names. */
+  recordUndeclared(names: readonly string[]): void {
+    const { values, running } = this.#kernelRecord;
+    for (const name of names) values.delete(name);
+    this.#storeKernelRecord(values, running);
+  }
+
+  /** Records the start of a cell's run, with its current code. */
+  recordRunStart(id: string): void {
+    void this.load();
+    this.#startedRun = this.#cells.find((cell) => cell.id === id) ?? null;
+    const { values, running } = this.#kernelRecord;
+    if (this.#startedRun !== null) this.#storeKernelRecord(values, [...running, this.#startedRun]);
+  }
+
+  /**
+   * Records the end of a cell's run, unless another tab started it and has already recorded it.
+   * @param outputs the run's outputs, whose controls have the values that it ran with
+   */
+  async recordRunEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
+    const cell = this.document.cell(id);
+    const { simulateCell, simulateFailedCell, fingerprintsOf, markStopped } = await this.load();
+    const { values, running: unfinishedRuns } = this.#kernelRecord;
+    const startedRun = this.#startedRun?.id === id ? this.#startedRun : unfinishedRuns.at(-1);
+    if (startedRun === this.#startedRun) this.#startedRun = null;
+    if (startedRun?.id !== id) return;
+    const running = { ...startedRun, given: controlValuesOf(outputs) };
+    const runIndex = unfinishedRuns.findIndex((candidate) => codeKeyOf([candidate]) === codeKeyOf([startedRun]));
+    // Earlier runs from closed tabs have ended too. This run probably saw their values, but plans must not rely on it.
+    const probableValues = new Map(values);
+    for (const earlierRun of unfinishedRuns.slice(0, Math.max(0, runIndex))) simulateCell(probableValues, earlierRun);
+    for (const [name, variable] of values) {
+      if (probableValues.get(name)?.fingerprint !== variable.fingerprint)
+        values.set(name, { ...variable, fingerprint: "unfinished" });
+    }
+    const applyRun = outcome === "ok" ? simulateCell : simulateFailedCell;
+    const recordedInputs = fingerprintsOf(applyRun(probableValues, running));
+    // A cell that failed to compile has not run.
+    if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") applyRun(values, running);
+    this.#storeKernelRecord(
+      outcome === "lost" ? new Map() : values,
+      outcome === "lost" ? [] : unfinishedRuns.slice(runIndex + 1),
+    );
+    const ranToEnd = outcome === "ok" || outcome === "error";
+    if (cell !== undefined) this.#recordResults([[cell, ranToEnd ? recordedInputs : markStopped(recordedInputs)]]);
+  }
+}

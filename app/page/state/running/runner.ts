@@ -1,0 +1,395 @@
+/**
+ * Runs cells one after the other on the chapter's kernel. The queue is kept here, not in the kernel, so that an error
+ * or an interrupt stops what was to follow, and so that every output goes to the cell whose code caused it.
+ */
+import { computed, signal, type ReadonlySignal } from "@preact/signals";
+import { forgetTarget } from "../../../kernel/protocol/comm-requests";
+import type { ChapterKernel, RunInputs, Message, RunOutcome } from "../../client/kernel";
+import { controlsIn, mergeRerunOutputs } from "../../model/control";
+import { type Cell, type Output } from "../../../notebook/notebook";
+import { updateCell } from "../../model/operations";
+import { noOutputs, applyOutputMessage, updateDisplay, type OutputState } from "../../model/outputs";
+import { batchOf, emptyQueue, emptyPreamble, reduceQueue } from "../../model/queue";
+import type { Batch, Preamble, Job, QueueEvent } from "../../model/queue";
+import type { ChapterDocument } from "../chapter/document";
+import type { Freshness } from "./freshness";
+import { isObject } from "../../../notebook/json";
+
+export type CellRunStatus =
+  | { readonly kind: "queued" }
+  /** `since` is a time of performance.now(). */
+  | { readonly kind: "running"; readonly since: number }
+  | { readonly kind: "done"; readonly outcome: RunOutcome; readonly milliseconds: number };
+
+/** A cell's run that has come to its end. */
+export interface FinishedRun {
+  readonly id: string;
+  readonly run: Extract<CellRunStatus, { kind: "done" }>;
+  /** Whether the cell was rerun because a control (a slider or choice) changed. */
+  readonly isRedraw: boolean;
+  /** The queued cells that were dropped because this run failed. */
+  readonly skippedIds: readonly string[];
+}
+
+const queuedStatus: CellRunStatus = { kind: "queued" };
+
+/** Messages are batched for this long, so that a cell that prints a lot does not freeze the page. */
+const flushDelayMs = 25;
+/** A rerun for a changed control is shown as running only after this delay, to avoid flicker. */
+const runningStatusDelayMs = 300;
+
+/** One run of a cell. It is kept after its end, because a timer of the cell may print late. */
+class Execution {
+  readonly abortController = new AbortController();
+  /** True from the run's first kernel message until its end. Only then is an interrupt sure to hit this run. */
+  isRunningInKernel = false;
+  /** Whether a control has a newer value, so that this run's output is discarded. */
+  isSuperseded = false;
+  /** Buffered messages that are not shown yet. */
+  readonly bufferedMessages: Message[] = [];
+
+  /** @param initialOutputs the cell's outputs when the run began; null if another page started the run */
+  constructor(
+    public state: OutputState,
+    readonly initialOutputs: readonly Output[] | null,
+  ) {}
+
+  supersede(): void {
+    this.isSuperseded = true;
+    this.bufferedMessages.splice(0);
+    this.abortController.abort();
+  }
+}
+
+export class Runner {
+  readonly #queue = signal(emptyQueue);
+  /** Each cell's last run that has begun. */
+  readonly #executions = new Map<string, Execution>();
+  /** The status of each cell's last run. */
+  readonly #runs = signal<ReadonlyMap<string, CellRunStatus>>(new Map());
+  /** Each cell's status for display: its last run, or "queued" if the reader has requested another. */
+  readonly runs: ReadonlySignal<ReadonlyMap<string, CellRunStatus>> = computed(() => {
+    const runs = this.#runs.value;
+    const requestedJobs = this.#queue.value.waiting.filter(
+      ({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running",
+    );
+    return requestedJobs.length === 0
+      ? runs
+      : new Map([...runs, ...requestedJobs.map(({ id }) => [id, queuedStatus] as const)]);
+  });
+  /** The batch of runs that the reader has requested; null if there is none. */
+  readonly batch: ReadonlySignal<Batch | null> = computed(() => batchOf(this.#queue.value));
+  #flushTimer: ReturnType<typeof setTimeout> | null = null;
+  #queuePromise: Promise<void> | null = null;
+  /** Cells that this kernel has run for another page, or before a reload. */
+  readonly #adoptedIds = new Set<string>();
+  #closed = false;
+
+  /** @param freshness tracks the kernel's variables; omitted for code from a link, which starts afresh each time */
+  constructor(
+    readonly document: ChapterDocument,
+    readonly kernel: ChapterKernel,
+    readonly onEnd: (finishedRun: FinishedRun) => Promise<void> | void,
+    readonly freshness?: Freshness,
+  ) {}
+
+  #dispatch(event: QueueEvent): void {
+    this.#queue.value = reduceQueue(this.#queue.peek(), event);
+  }
+
+  #setRun(id: string, run: CellRunStatus | null): void {
+    const next = new Map(this.#runs.peek());
+    if (run === null) next.delete(id);
+    else next.set(id, run);
+    this.#runs.value = next;
+  }
+
+  /** The cell that runs now, or null. */
+  get current(): string | null {
+    const { running } = this.#queue.peek();
+    if (running !== null) return running.id;
+    for (const [id, run] of this.#runs.value) if (run.kind === "running") return id;
+    return null;
+  }
+
+  /** The cell that runs and those that wait, in their order. */
+  get pending(): readonly string[] {
+    const waiting = this.#queue.peek().waiting.map(({ id }) => id);
+    return this.current === null ? waiting : [this.current, ...waiting];
+  }
+
+  /**
+   * Queues code cells, and resolves when all have ended or an error has stopped them.
+   * @param preamble the preamble to send before the first cell
+   * @param isRedraw whether a changed control triggered the runs
+   */
+  async run(ids: readonly string[], preamble = emptyPreamble, isRedraw = false): Promise<void> {
+    this.#enqueue(ids, preamble, isRedraw);
+    if (this.#queue.peek().waiting.length > 0) this.#queuePromise ??= this.#processQueue();
+    await this.#queuePromise;
+  }
+
+  #enqueue(ids: readonly string[], preamble: Preamble, isRedraw: boolean): void {
+    const cells = ids.flatMap((id) => this.document.cell(id) ?? []).filter(({ kind }) => kind === "code");
+    const blankCells = cells.filter(({ source }) => source.trim() === "");
+    for (const { id } of blankCells) {
+      this.document.change((notebook) => updateCell(notebook, id, { outputs: [], executionCount: null }));
+    }
+    const runnableCells = cells.filter((cell) => !blankCells.includes(cell));
+    this.#dispatch({ kind: "add", ids: runnableCells.map(({ id }) => id), isRedraw, preamble });
+  }
+
+  /** Replans the waiting jobs, whose plan assumed that the previous run would succeed. */
+  #replan(): void {
+    const jobs = this.#queue.peek().waiting;
+    this.cancelQueued();
+    // Requested runs go before redraws. An error stops only jobs of the same kind.
+    for (const isRedraw of [false, true]) {
+      const jobsToPlan = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
+      const cells = [...new Set(jobsToPlan.map(({ id }) => id))];
+      if (cells.length === 0) continue;
+      const plan = this.freshness?.plan(cells, this.pending) ?? { ...emptyPreamble, cells };
+      this.#enqueue(plan.cells, plan, isRedraw);
+    }
+  }
+
+  async #processQueue(): Promise<void> {
+    try {
+      for (;;) {
+        this.#dispatch({ kind: "next" });
+        const { running } = this.#queue.peek();
+        if (running === null) return;
+        // eslint-disable-next-line no-await-in-loop -- one cell after the other is the point
+        await this.#runJob(running);
+      }
+    } finally {
+      this.#queuePromise = null;
+      // After an exception, too, nothing is shown as running or waiting.
+      this.#queue.value = emptyQueue;
+    }
+  }
+
+  async #runJob({ id, isRedraw, preamble }: Job): Promise<void> {
+    const cell = this.document.cell(id);
+    if (cell === undefined) {
+      this.#setRun(id, null);
+      // The cells queued after a deleted cell still need its job's imports.
+      return this.#sendPreamble(preamble);
+    }
+    const since = performance.now();
+    const previousStatus = this.#runs.peek().get(id);
+    const repeatedCount = isRedraw && previousStatus?.kind === "done" ? cell.executionCount : null;
+    const inputs = { controls: controlsIn(cell.outputs), repeats: repeatedCount };
+    // The old outputs stay until the first new one comes, so that the page does not jump.
+    const execution = new Execution(
+      isRedraw ? noOutputs : { outputs: cell.outputs, clearBeforeNext: true },
+      cell.outputs,
+    );
+    this.#executions.set(id, execution);
+    const markRunning = (): void => this.#setRun(id, { kind: "running", since });
+    const statusTimer = isRedraw ? setTimeout(markRunning, runningStatusDelayMs) : undefined;
+    if (!isRedraw) markRunning();
+    await this.#sendPreamble(preamble);
+    const { outcome, executionCount } = await this.#execute(id, execution, cell.source, inputs);
+    clearTimeout(statusTimer);
+    if (this.#closed) return;
+    this.#flush();
+    if (execution.isSuperseded) {
+      // A superseded run is not reported.
+      this.#setRun(id, previousStatus?.kind === "done" ? previousStatus : null);
+      await this.#recordEnd(id, outcome === "lost" ? outcome : "aborted");
+      return this.#replan();
+    }
+    const { waiting } = this.#queue.peek();
+    this.#dispatch({ kind: "end", outcome });
+    const skippedIds = waiting.filter((job) => !this.#queue.peek().waiting.includes(job)).map((job) => job.id);
+    // A run that ends without any output takes the old outputs away; one that never began leaves them.
+    if (execution.state.clearBeforeNext) execution.state = noOutputs;
+    if (outcome !== "aborted") this.#showOutputs(id, execution, executionCount);
+    const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
+    const currentStatus = this.#runs.peek().get(id);
+    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setRun(id, done);
+    await Promise.all([this.#recordEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, skippedIds })]);
+    if (outcome !== "ok") this.#replan();
+  }
+
+  /**
+   * Executes a cell. An interrupt is delayed until the run's first kernel message, since earlier it would be lost or
+   * hit another tab's cell. The method awaits the interrupt, so that it cannot hit the next cell either.
+   */
+  async #execute(id: string, execution: Execution, code: string, inputs: RunInputs): ReturnType<ChapterKernel["execute"]> {
+    const abortSignal = execution.abortController.signal;
+    if (abortSignal.aborted) return { outcome: "aborted", executionCount: null };
+    let interrupting: Promise<void> | undefined;
+    let hasStarted = false;
+    const interrupt = (): void => {
+      if (execution.isRunningInKernel) interrupting = this.kernel.interrupt().catch(() => undefined);
+    };
+    const onMessage = (message: Message): void => {
+      if (!execution.isSuperseded) this.#receive(id, message);
+      if (hasStarted) return;
+      hasStarted = execution.isRunningInKernel = true;
+      if (abortSignal.aborted) interrupt();
+    };
+    abortSignal.addEventListener("abort", interrupt);
+    this.freshness?.recordRunStart(id);
+    const result = await this.kernel.execute(code, id, onMessage, inputs);
+    execution.isRunningInKernel = false;
+    await interrupting;
+    return result;
+  }
+
+  /** Reports the run's own outputs to `freshness`, since the reader may have changed the cell's controls meanwhile. */
+  async #recordEnd(id: string, outcome: RunOutcome): Promise<void> {
+    await this.freshness?.recordRunEnd(id, outcome, this.#executions.get(id)?.state.outputs ?? []);
+  }
+
+  /** Records the end of a run that another page started. */
+  #recordAdoptedEnd(id: string): void {
+    const hasFailed = this.document.cell(id)?.outputs.some((output) => output.kind === "error") === true;
+    void this.#recordEnd(id, hasFailed ? "error" : "ok");
+  }
+
+  async #sendPreamble({ imports, gone: namesToUndeclare }: Preamble): Promise<void> {
+    if (namesToUndeclare.length > 0) {
+      await this.kernel.ask(forgetTarget, { names: namesToUndeclare });
+      this.freshness?.recordUndeclared(namesToUndeclare);
+    }
+    if (imports !== "" && (await this.kernel.executeSilently(imports))) this.freshness?.recordImports(imports);
+  }
+
+  /** Shows a run's outputs so far. A control keeps the value that the reader has given it meanwhile. */
+  #showOutputs(
+    id: string,
+    { state: { outputs }, initialOutputs }: Execution,
+    executionCount?: number | null,
+  ): void {
+    const mergedOutputs = mergeRerunOutputs(this.document.cell(id)?.outputs ?? [], outputs, initialOutputs ?? outputs);
+    const { running } = this.#queue.peek();
+    const dropsOldOutputs = running?.id !== id || !running.isRedraw || executionCount !== undefined;
+    const next = { outputs: dropsOldOutputs ? mergedOutputs.slice(0, outputs.length) : mergedOutputs };
+    this.document.change((notebook) =>
+      updateCell(notebook, id, executionCount === undefined ? next : { ...next, executionCount }),
+    );
+  }
+
+  #receive(id: string, message: Message): void {
+    if (message.type === "update_display_data") {
+      this.#flush();
+      const update = (cells: readonly Cell[]): readonly Cell[] =>
+        updateDisplay({ ...this.document.notebook.peek(), cells }, message).cells;
+      this.document.change((notebook) => ({ ...notebook, cells: update(notebook.cells) }));
+      for (const [cellId, execution] of this.#executions) {
+        const [cell, { state }] = [this.document.cell(cellId), execution];
+        if (cell === undefined || state.clearBeforeNext) continue;
+        execution.state = { ...state, outputs: update([{ ...cell, outputs: state.outputs }])[0]!.outputs };
+      }
+      return;
+    }
+    if (!this.#executions.has(id)) this.#executions.set(id, new Execution(noOutputs, null));
+    this.#executions.get(id)!.bufferedMessages.push(message);
+    this.#flushTimer ??= setTimeout(() => this.#flush(), flushDelayMs);
+  }
+
+  #flush(): void {
+    if (this.#flushTimer !== null) clearTimeout(this.#flushTimer);
+    this.#flushTimer = null;
+    if (this.#closed) return;
+    for (const [id, execution] of this.#executions) {
+      const before = execution.state;
+      execution.state = execution.bufferedMessages.splice(0).reduce((state, message) => applyOutputMessage(state, message), before);
+      if (execution.state.outputs !== before.outputs) this.#showOutputs(id, execution);
+    }
+  }
+
+  /**
+   * Restarts the running cell if it is one of these, since it is using a control's old value.
+   * @returns whether it was restarted
+   */
+  supersede(ids: readonly string[]): boolean {
+    const { running } = this.#queue.peek();
+    if (running === null || !ids.includes(running.id)) return false;
+    this.#dispatch({ kind: "supersede" });
+    this.#executions.get(running.id)?.supersede();
+    return true;
+  }
+
+  /** Whether a cell's execution count comes from this kernel. Saved counts could duplicate current ones. */
+  hasCurrentExecutionCount(id: string): boolean {
+    return this.#runs.peek().has(id) || this.#adoptedIds.has(id);
+  }
+
+  /** Whether this page has run a cell, or will. */
+  hasRunOrQueued(id: string): boolean {
+    return this.#runs.peek().has(id) || Boolean(this.#executions.get(id)?.initialOutputs) || this.pending.includes(id);
+  }
+
+  cancelQueued(): void {
+    this.#dispatch({ kind: "cancel" });
+  }
+
+  async interrupt(): Promise<void> {
+    this.cancelQueued();
+    const { running } = this.#queue.peek();
+    const execution = running === null ? undefined : this.#executions.get(running.id);
+    const stopsKernel = execution?.isRunningInKernel === true && !execution.abortController.signal.aborted;
+    execution?.abortController.abort();
+    // Otherwise the kernel is busy with another tab's cell, or has not heeded the first interrupt.
+    if (!stopsKernel) await this.kernel.interrupt();
+  }
+
+  /** Restarts the kernel, and clears the status of finished runs. */
+  async restart(): Promise<void> {
+    this.cancelQueued();
+    this.#adoptedIds.clear();
+    await this.kernel.restart();
+    this.#runs.value = new Map([...this.#runs.peek()].filter(([, run]) => run.kind === "running"));
+  }
+
+  /** Discards the cells' run state, so that late output of their old runs is not shown. */
+  forget(ids: readonly string[]): void {
+    for (const id of ids) {
+      const execution = this.#executions.get(id);
+      if (execution !== undefined) execution.state = noOutputs;
+      if (this.#runs.peek().get(id)?.kind === "running") continue;
+      this.kernel.release(id);
+      execution?.bufferedMessages.splice(0);
+      this.#setRun(id, null);
+    }
+  }
+
+  /** Shows a run that this page did not start itself (it was reloaded meanwhile) as running, with its output so far. */
+  adopt(id: string, messages: readonly Message[], running: boolean): void {
+    if (this.document.cell(id)?.kind !== "code") return;
+    const state = messages.reduce((before, message) => applyOutputMessage(before, message), noOutputs);
+    const execution = new Execution(state, null);
+    this.#executions.set(id, execution);
+    this.#adoptedIds.add(id);
+    this.#showOutputs(id, execution, executionCountOf(messages));
+    if (running) this.#setRun(id, { kind: "running", since: performance.now() });
+    else this.#recordAdoptedEnd(id);
+  }
+
+  /** Handles a later message of a run that was passed to `adopt`. */
+  receiveAdopted(id: string, message: Message): void {
+    if (message.type === "status") {
+      this.#flush();
+      this.#setRun(id, null);
+      this.#recordAdoptedEnd(id);
+      return;
+    }
+    this.#receive(id, message);
+  }
+
+  close(): void {
+    this.#closed = true;
+    if (this.#flushTimer !== null) clearTimeout(this.#flushTimer);
+  }
+}
+
+/** A run's execution count, from its `execute_input` message. */
+function executionCountOf(messages: readonly Message[]): number | null {
+  const inputContent = messages.find(({ type }) => type === "execute_input")?.content;
+  const count = isObject(inputContent) ? inputContent["execution_count"] : null;
+  return typeof count === "number" ? count : null;
+}

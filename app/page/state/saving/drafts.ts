@@ -1,0 +1,119 @@
+/**
+ * Stores drafts (unsaved text) in localStorage, one entry per tab and file, so that tabs do not overwrite each other's.
+ * Each tab holds a Web Lock while it is open. A draft whose lock is free is orphaned, and the next tab that opens the
+ * file adopts it.
+ */
+
+import { setDraftCookie } from "./draft-cookie";
+import { namespacedKey } from "../storage/namespaced-key";
+
+const keyPrefix = namespacedKey("draft:");
+
+/** Removes a draft. After the last one, also clears the cookie that announces drafts to pages on other ports. */
+function removeDraft(key: string): void {
+  localStorage.removeItem(key);
+  if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) setDraftCookie(null);
+}
+const lockName = (tab: string): string => `distlab:tab:${tab}`;
+/** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
+const locks: LockManager | undefined = globalThis.navigator?.locks;
+
+const randomId = (): string =>
+  [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+
+const tab = randomId();
+void locks?.request(lockName(tab), () => new Promise(() => {}));
+
+async function heldLockNames(): Promise<ReadonlySet<string>> {
+  const { held = [] } = (await locks?.query()) ?? {};
+  return new Set(held.map((lock) => lock.name ?? ""));
+}
+
+/** The drafts of all tabs, open or closed. */
+export const allDrafts = (): readonly { readonly path: string; readonly stored: string | null }[] =>
+  Object.keys(localStorage)
+    .filter((key) => key.startsWith(keyPrefix))
+    .map((key) => ({ path: key.slice(key.indexOf(":", keyPrefix.length) + 1), stored: localStorage.getItem(key) }));
+
+/** A closed tab's draft. Call `remove` once its text is saved or has become this tab's draft. */
+export interface OrphanedDraft<Draft> {
+  readonly draft: Draft;
+  remove(): void;
+}
+
+export class DraftStore<Draft> {
+  readonly #key: string;
+  readonly #watchedTabs = new Map<string, AbortController>();
+
+  /**
+   * @param path the file that the text belongs to
+   * @param parse parses a stored draft; returns null if it is damaged
+   */
+  constructor(
+    readonly path: string,
+    readonly parse: (text: string | null) => Draft | null,
+  ) {
+    this.#key = `${keyPrefix}${tab}:${path}`;
+  }
+
+  /** Stores the draft. Returns false if storage is full. */
+  write(draft: Draft): boolean {
+    try {
+      localStorage.setItem(this.#key, JSON.stringify(draft));
+      setDraftCookie(this.path);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  clear(): void {
+    removeDraft(this.#key);
+  }
+
+  /**
+   * This file's orphaned drafts.
+   * @param onTabClosed called when another tab with a draft closes, since that may orphan it
+   */
+  async findOrphans(onTabClosed: () => void): Promise<readonly OrphanedDraft<Draft>[]> {
+    const heldLocks = await heldLockNames();
+    const orphans: OrphanedDraft<Draft>[] = [];
+    for (const key of Object.keys(localStorage).toSorted()) {
+      if (key === this.#key || !key.startsWith(keyPrefix) || !key.endsWith(`:${this.path}`)) continue;
+      const ownerTab = key.slice(keyPrefix.length, -this.path.length - 1);
+      if (heldLocks.has(lockName(ownerTab))) {
+        void this.#waitForTabClose(ownerTab, onTabClosed);
+        continue;
+      }
+      const draft = this.parse(localStorage.getItem(key));
+      if (draft === null) removeDraft(key);
+      else orphans.push({ draft, remove: () => removeDraft(key) });
+    }
+    return orphans;
+  }
+
+  /** Waits for another tab's lock to be released. After a reload, the previous page may still hold its lock. */
+  async #waitForTabClose(ownerTab: string, onTabClosed: () => void): Promise<void> {
+    if (this.#watchedTabs.has(ownerTab)) return;
+    const controller = new AbortController();
+    this.#watchedTabs.set(ownerTab, controller);
+    try {
+      await locks?.request(lockName(ownerTab), { signal: controller.signal }, () => {});
+    } catch {
+      // This tab has closed the file first.
+      return;
+    }
+    this.#watchedTabs.delete(ownerTab);
+    onTabClosed();
+  }
+
+  /** Call this on closing the file. An unsaved draft is orphaned, for the next tab that opens it. */
+  release(): void {
+    for (const controller of this.#watchedTabs.values()) controller.abort();
+    this.#watchedTabs.clear();
+    const storedDraft = localStorage.getItem(this.#key);
+    if (storedDraft === null) return;
+    localStorage.setItem(`${keyPrefix}left-${randomId()}:${this.path}`, storedDraft);
+    localStorage.removeItem(this.#key);
+  }
+}

@@ -1,0 +1,40 @@
+/** Renders one cell, as prerendered HTML or as a live component. */
+import type { JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import { EagerRenderContext } from "../../output/use-near-viewport";
+import { isPrerendering } from "../../state/navigation/address";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { CodeCell } from "./code-cell";
+import { useFocusRequest } from "./use-code-editor";
+import { staticCellIds, StaticCell } from "./static-cell";
+import { TextCell } from "./text-cell";
+
+interface Properties {
+  readonly chapter: OpenChapter;
+  readonly id: string;
+  readonly position: number;
+}
+
+/**
+ * Subscribes to one cell only, so that typing re-renders just that cell. The list of cells is re-rendered only when
+ * cells are added, removed, moved or change their kind.
+ */
+export function CellView({ chapter, id, position }: Properties): JSX.Element | null {
+  const cell = useMemo(() => chapter.document.watch(id), [chapter, id]).value;
+  const initialCell = useRef(cell);
+  const hasFocusRequest = useFocusRequest(chapter, id) !== null;
+  const [, setHydrated] = useState(false);
+  const wasPrerendered = useRef(isPrerendering || staticCellIds.has(id));
+  if (cell === undefined) return null;
+  if (hasFocusRequest || cell !== initialCell.current) staticCellIds.delete(id);
+  if (staticCellIds.has(id)) return <StaticCell id={id} onHydrate={() => setHydrated(true)} />;
+  return (
+    <EagerRenderContext.Provider value={wasPrerendered.current}>
+      {cell.kind === "code" ? (
+        <CodeCell chapter={chapter} cell={cell} position={position} />
+      ) : (
+        <TextCell chapter={chapter} cell={cell} position={position} />
+      )}
+    </EagerRenderContext.Provider>
+  );
+}

@@ -1,0 +1,206 @@
+/** A code cell: its editor, run status and outputs. */
+import { useComputed } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { ErrorMark } from "../../model/errors";
+import { checkCellLabel, exerciseOf } from "../../../notebook/exercise";
+import { otherVersionOf } from "../../../notebook/merge";
+import type { Cell } from "../../../notebook/notebook";
+import { foldLabelOf, isPredictionCell, predictionSolutionOf } from "../../../notebook/prediction";
+import { showsOnlyFigures } from "../../../notebook/display";
+import { spoilerWarning } from "../../../notebook/summary";
+import { OutputArea, type OutputContext } from "../../output/output-area";
+import { formatRunDuration, type OpenChapter } from "../../state/chapter/chapter";
+import { isAllCodeShown } from "../../state/settings/folding";
+import { gradedExercises } from "../../state/exercises/grading";
+import { presenting } from "../../state/navigation/presenting";
+import type { CellRunStatus } from "../../state/running/runner";
+import { CellFrame } from "./cell-frame";
+import { moveCaretToError, useCodeEditor } from "./use-code-editor";
+import { ExerciseEditor } from "../exercise/exercise";
+import { Icon } from "../common/icons";
+import { MergeConflict } from "./merge-conflict";
+import { OutdatedNote, useOutdatedReason } from "./outdated";
+import { guardDoubleClick } from "../common/double-click-guard";
+
+function ElapsedTime({ since }: { since: number }): JSX.Element {
+  const [now, setNow] = useState(() => performance.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNow(performance.now()), 100);
+    return () => clearInterval(timer);
+  }, []);
+  return <>running · {formatRunDuration(Math.max(0, now - since))}</>;
+}
+
+function RunStatus({ run }: { run: CellRunStatus | undefined }): JSX.Element | null {
+  if (run === undefined) return null;
+  switch (run.kind) {
+    case "queued":
+      return <span class="run-note">waits</span>;
+    case "running":
+      return (
+        <span class="run-note running" aria-hidden="true">
+          <ElapsedTime since={run.since} />
+        </span>
+      );
+    case "done":
+      if (run.outcome === "ok") return <span class="run-note">ran in {formatRunDuration(run.milliseconds)}</span>;
+      if (run.outcome === "error") return <span class="run-note bad">failed after {formatRunDuration(run.milliseconds)}</span>;
+      return <span class="run-note bad">{run.outcome === "lost" ? "crashed" : "stopped"}</span>;
+  }
+}
+
+/** A button with a one-line summary of a cell's code, which folds and unfolds the code. */
+function FoldButton({
+  summary,
+  open,
+  onToggle,
+}: {
+  summary: string;
+  open: boolean;
+  onToggle: () => void;
+}): JSX.Element {
+  return (
+    <button type="button" class="fold-line" aria-expanded={open} onClick={onToggle}>
+      {summary}
+    </button>
+  );
+}
+
+/** The fold's label in presentation mode, where code is folded if it is long or has a drawing below it. */
+function presentationFoldLabel(cell: Cell): string | null {
+  const isLong = cell.source.trim().split("\n").length > 3;
+  const hasDrawing = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
+  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) ? "Code" : null;
+}
+
+interface CellBarProperties {
+  readonly chapter: OpenChapter;
+  readonly cell: Cell;
+  readonly run: CellRunStatus | undefined;
+  /** The bar's heading: the language, or the summary line of folded code. */
+  readonly children: ComponentChildren;
+}
+
+function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Element {
+  const running = run?.kind === "running";
+  const hasRunNumber = chapter.runner.hasCurrentExecutionCount(cell.id);
+  const outdatedReason = useOutdatedReason(chapter, cell.id);
+  const isOutdated = outdatedReason !== null && !running && run?.kind !== "queued";
+  return (
+    <div class="cell-bar">
+      <span class="run-number" aria-hidden="true">
+        {running ? "[∗]" : cell.executionCount === null ? "[ ]" : hasRunNumber ? `[${cell.executionCount}]` : ""}
+      </span>
+      {children}
+      <span class="grow" />
+      {isOutdated ? <OutdatedNote chapter={chapter} reason={outdatedReason} /> : <RunStatus run={run} />}
+      {running ? (
+        <button type="button" class="small" onClick={guardDoubleClick(cell.id, "stop", () => void chapter.runner.interrupt())}>
+          <Icon name="stop" /> Interrupt
+        </button>
+      ) : (
+        <button
+          type="button"
+          class="small"
+          onClick={guardDoubleClick(cell.id, "start", () => chapter.run(cell.id))}
+          title="Run, with what it needs (Ctrl-Enter)"
+        >
+          <Icon name="run" /> Run
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs. */
+function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
+  const { id } = cell;
+  const { document } = chapter;
+  const isUnfoldedByReader = useComputed(() => document.sourcesShown.value.has(id)).value;
+  const isExerciseCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
+  // Not recomputed on edits, so that a cell does not fold while the teacher types in it.
+  const presentationLabel = useMemo(() => presentationFoldLabel(cell), [presenting.value]);
+  const warning = spoilerWarning(cell);
+  const summary = isExerciseCheck ? checkCellLabel(cell) : (warning ?? foldLabelOf(cell) ?? presentationLabel);
+  // "Show all code" does not reveal spoilers.
+  const isAlwaysOpen = isAllCodeShown.value && warning === null;
+  const isCodeShown = isUnfoldedByReader || (summary !== null && isAlwaysOpen);
+  const showsOnlyQuestion = isPredictionCell(cell) && !isCodeShown;
+  const isFolded = summary !== null && !isCodeShown;
+  // A figure's code is shown below its output. The flag stays set, so that a failed edit does not move the editor.
+  const isFigure = useRef(false);
+  isFigure.current ||= showsOnlyFigures(cell);
+  const flags = {
+    "only-asks": showsOnlyQuestion,
+    "is-folded": isFolded,
+    "is-check": isExerciseCheck,
+    "is-figure": isFigure.current,
+    "is-spoiler": warning !== null,
+  };
+  return {
+    classes: Object.entries(flags)
+      .map(([name, isSet]) => (isSet ? ` ${name}` : ""))
+      .join(""),
+    hidesOutputs: isExerciseCheck && isFolded,
+    heading:
+      summary === null || isAlwaysOpen ? (
+        <span class="cell-language">{summary ?? "TypeScript"}</span>
+      ) : (
+        <FoldButton summary={summary} open={isCodeShown} onToggle={() => document.showSource(id, !isUnfoldedByReader)} />
+      ),
+  };
+}
+
+interface Properties {
+  readonly chapter: OpenChapter;
+  readonly cell: Cell;
+  readonly position: number;
+}
+
+export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
+  const { id, executionCount } = cell;
+  const editorContainer = useRef<HTMLDivElement>(null);
+  const run = useComputed(() => chapter.runner.runs.value.get(id)).value;
+  const editor = useCodeEditor(editorContainer, chapter, cell, position);
+  const context = useMemo(
+    () => ({
+      cellId: id,
+      folder: chapter.folder,
+      executionCount,
+      settlement: predictionSolutionOf(cell),
+      onGoToError: (mark: ErrorMark) => moveCaretToError(editor.open(), mark),
+      whatIf: (outputIndex: number) => chapter.whatIfs.forOutput(id, outputIndex),
+      onMove: (...change: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.setControl(id, ...change),
+    }),
+    [id, executionCount, chapter, cell.metadata],
+  );
+  const exercise = chapter.isCourse ? exerciseOf(cell) : null;
+  const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
+  const running = run?.kind === "running";
+  const hasRunNumber = executionCount !== null && chapter.runner.hasCurrentExecutionCount(id);
+  const runNumberSuffix = hasRunNumber ? `, run number ${executionCount}` : "";
+  const label = `Code cell ${position + 1}${runNumberSuffix}`;
+  return (
+    <CellFrame chapter={chapter} cell={cell} label={label}>
+      <div class={`code-cell${running ? " is-running" : ""}${classes}`}>
+        <CellBar chapter={chapter} cell={cell} run={run}>
+          {heading}
+        </CellBar>
+        <div class="cell-editor" ref={editorContainer} />
+        {otherVersionOf(cell) === null ? null : <MergeConflict chapter={chapter} cell={cell} />}
+        <div class={running && cell.outputs.length > 0 ? "cell-outputs is-stale" : "cell-outputs"}>
+          {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}
+          {cell.outputs.some(({ kind }) => kind === "error") && !running ? (
+            <p class="report-line">
+              <button type="button" class="link report-link" onClick={() => (chapter.reportSubject.value = { cell: id })}>
+                Something wrong here?
+              </button>
+            </p>
+          ) : null}
+        </div>
+      </div>
+      {exercise === null ? null : <ExerciseEditor id={exercise} chapter={chapter} cellId={id} />}
+    </CellFrame>
+  );
+}

@@ -1,0 +1,71 @@
+/**
+ * A prerendered cell that is not interactive yet. A live cell that looks the same replaces it when it nears the
+ * viewport or the browser is idle, and a click on the old one is replayed.
+ */
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { whenNearViewport } from "../../lazy-render";
+import { replayClick, findCounterpart, restoreFocusTo } from "../../state/hydration/restore-focus";
+import { findCellElement } from "../../state/navigation/reading-position";
+
+/** The ids of the cells that are still prerendered HTML. */
+export const staticCellIds = new Set<string>();
+
+/** A `dangerouslySetInnerHTML` value that makes Preact leave an element's content alone during hydration. */
+export const preservedHtml = { __html: "" };
+
+const retryDelayMs = 1000;
+const containsSelection = (element: HTMLElement): boolean => {
+  const selection = getSelection();
+  return selection !== null && !selection.isCollapsed && selection.containsNode(element, true);
+};
+
+export function StaticCell({ id, onHydrate }: { id: string; onHydrate: () => void }): JSX.Element {
+  const element = useRef<HTMLElement>(null);
+  const hydrate = (clickEvent?: MouseEvent): void => {
+    const staticElement = element.current;
+    if (staticElement === null || !staticCellIds.delete(id)) return;
+    const { activeElement } = document;
+    const hasFocus = staticElement.contains(activeElement);
+    onHydrate();
+    // Wait until Preact has rendered the live cell, which happens at the end of this task.
+    setTimeout(() => {
+      const cell = findCellElement(id);
+      if (cell === null) return;
+      if (hasFocus) restoreFocusTo(findCounterpart(activeElement!, staticElement, cell) ?? cell);
+      const target = clickEvent?.target instanceof Element ? findCounterpart(clickEvent.target, staticElement, cell) : null;
+      if (target !== null) replayClick(target, clickEvent!);
+    });
+  };
+  useLayoutEffect(() => {
+    const section = element.current!;
+    let cancel = (): void => {};
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const tryHydrate = (): void => {
+      // Replacing the cell would clear the reader's text selection.
+      if (containsSelection(section)) timer = setTimeout(scheduleHydration, retryDelayMs);
+      else hydrate();
+    };
+    const scheduleHydration = (): void => {
+      cancel = whenNearViewport(section, tryHydrate);
+    };
+    scheduleHydration();
+    return () => {
+      cancel();
+      if (timer !== null) clearTimeout(timer);
+    };
+  }, []);
+  return (
+    <section
+      ref={element}
+      dangerouslySetInnerHTML={preservedHtml}
+      onPointerEnter={({ buttons }) => buttons === 0 && hydrate()}
+      onFocusIn={() => hydrate()}
+      onClick={(event) => {
+        // The browser itself follows links and toggles `details`, so such clicks must not be replayed.
+        const isHandledNatively = event.target instanceof Element && event.target.closest("a, summary") !== null;
+        hydrate(isHandledNatively ? undefined : event);
+      }}
+    />
+  );
+}

@@ -1,0 +1,141 @@
+/** The hook for a code cell's editor, with Jupyter's shortcuts, focus handling and underlined errors. */
+import { EditorSelection } from "@codemirror/state";
+import type { EditorView, KeyBinding } from "@codemirror/view";
+import { useComputed } from "@preact/signals";
+import type { RefObject } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { diagnosticsTarget, type CellDiagnostic } from "../../../kernel/protocol/comm-requests";
+import { editorCommand, underlineErrors } from "../../editor/editor";
+import { errorMarksOf, type ErrorMark } from "../../model/errors";
+import type { Cell } from "../../../notebook/notebook";
+import { setSource } from "../../model/operations";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import type { FocusRequest } from "../../state/chapter/document";
+import { useEditor, type LazyEditor } from "../common/use-editor";
+
+/** The notebook's current focus request, if it is for this cell. */
+export function useFocusRequest(chapter: OpenChapter, id: string): FocusRequest | null {
+  const { focusRequest } = chapter.document;
+  return useComputed(() => (focusRequest.value?.id === id ? focusRequest.value : null)).value;
+}
+
+/** Whether the caret is in the first or last line, where an arrow key leaves the cell. */
+function isCaretAtEdge(view: EditorView, edge: "first" | "last"): boolean {
+  const { main } = view.state.selection;
+  const line = view.state.doc.lineAt(main.head).number;
+  return main.empty && line === (edge === "first" ? 1 : view.state.doc.lines);
+}
+
+/** The editor's shortcuts for running, saving, splitting and leaving the cell, as in Jupyter. */
+function cellKeyBindings(chapter: OpenChapter, id: string): KeyBinding[] {
+  const { document } = chapter;
+  return [
+    { key: "Shift-Enter", run: editorCommand(() => chapter.runAndNext()) },
+    { key: "Mod-Enter", run: editorCommand(() => chapter.run(id)) },
+    { key: "Ctrl-Enter", run: editorCommand(() => chapter.run(id)) },
+    { key: "Mod-Shift-Enter", run: editorCommand(() => chapter.run(id, true)) },
+    { key: "Ctrl-Shift-Enter", run: editorCommand(() => chapter.run(id, true)) },
+    { key: "Alt-Enter", run: editorCommand(() => chapter.runAndInsert()) },
+    { key: "Escape", run: editorCommand(() => document.select(id, { scroll: false })) },
+    { key: "Mod-s", run: editorCommand(() => void chapter.saver.saveNow()) },
+    {
+      key: "Ctrl-Shift--",
+      run: (view) => {
+        document.split(id, view.state.selection.main.head);
+        return true;
+      },
+    },
+    { key: "ArrowUp", run: (view) => isCaretAtEdge(view, "first") && chapter.hiddenCells.selectAdjacent(-1, "edit") },
+    { key: "ArrowDown", run: (view) => isCaretAtEdge(view, "last") && chapter.hiddenCells.selectAdjacent(1, "edit") },
+  ];
+}
+
+/** Handles focus requests for this cell's editor. */
+function useEditorFocus(chapter: OpenChapter, id: string, editor: LazyEditor): void {
+  const request = useFocusRequest(chapter, id);
+  // A layout effect, so that the focus moves before the next key press.
+  useLayoutEffect(() => {
+    const view = request?.target === "editor" ? editor.open() : null;
+    if (request === null || view === null) return;
+    const { doc } = view.state;
+    if (request.caret !== undefined) {
+      const position = request.caret === "start" ? 0 : doc.length;
+      view.dispatch({ selection: EditorSelection.cursor(position), scrollIntoView: true });
+    }
+    view.focus();
+  }, [request]);
+}
+
+/** Puts the caret where an error is. */
+export function moveCaretToError(view: EditorView | null, mark: ErrorMark): void {
+  if (view === null) return;
+  const { doc } = view.state;
+  const line = doc.line(Math.min(Math.max(1, mark.line), doc.lines));
+  const offset = Math.min(line.to, line.from + (mark.column ?? 1) - 1);
+  view.dispatch({ selection: EditorSelection.cursor(offset), scrollIntoView: true });
+  view.focus();
+}
+
+/** How long after the last keystroke the code is checked for errors. */
+const diagnosticsDelayMs = 700;
+
+/** A cell's compiler errors; null if the kernel is unavailable or busy. */
+async function fetchDiagnostics(
+  { kernel, freshness }: OpenChapter,
+  { id, source }: Cell,
+): Promise<readonly ErrorMark[] | null> {
+  await freshness.load();
+  if (!kernel.canComplete) return null;
+  const { imports, cells } = freshness.plan([id], []);
+  const reply = await kernel.ask(diagnosticsTarget, { code: source, imports });
+  const { found: diagnostics } = (reply ?? {}) as { readonly found?: readonly CellDiagnostic[] };
+  // If this cell depends on cells that have not run yet, their types are unknown, so only syntax errors are reported.
+  const areTypesKnown = cells.every((other) => other === id);
+  return diagnostics?.filter(({ isSyntax }) => areTypesKnown || isSyntax) ?? null;
+}
+
+/** Underlines errors while the reader writes, as soon as the kernel has nothing else to do. */
+function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): void {
+  const checkedSource = useRef(cell.source);
+  const isIdle = useComputed(() => chapter.kernel.state.value.kind === "idle").value;
+  const isRunning = useComputed(() => chapter.runner.runs.value.get(cell.id)?.kind === "running").value;
+  // Do not check text that is being run: the run itself reports the errors.
+  useEffect(() => void (isRunning && (checkedSource.current = cell.source)), [isRunning]);
+  useEffect(() => {
+    if (checkedSource.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;
+    const updateDiagnostics = async (): Promise<void> => {
+      checkedSource.current = cell.source;
+      const marks = await fetchDiagnostics(chapter, cell).catch(() => null);
+      if (marks !== null && editor.current?.state.doc.toString() === cell.source) underlineErrors(editor.current, marks);
+    };
+    const timer = setTimeout(() => void updateDiagnostics(), diagnosticsDelayMs);
+    return () => clearTimeout(timer);
+  }, [cell.source, isIdle]);
+}
+
+export function useCodeEditor(
+  container: RefObject<HTMLDivElement | null>,
+  chapter: OpenChapter,
+  cell: Cell,
+  position: number,
+): LazyEditor {
+  const { id } = cell;
+  const keys = useMemo(() => cellKeyBindings(chapter, id), [chapter, id]);
+  const editor = useEditor(container, cell.source, () => chapter.document.cell(id)?.source ?? "", {
+    language: "typescript",
+    label: `Code of cell ${position + 1}`,
+    placeholder: cell.source === "" ? "TypeScript" : "",
+    help: chapter.kernel,
+    keys,
+    onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),
+    onFocus: () => chapter.document.selectFocused(id, "edit"),
+  });
+  useEditorFocus(chapter, id, editor);
+  useDiagnostics(chapter, cell, editor);
+  const error = cell.outputs.find((output) => output.kind === "error");
+  useEffect(() => {
+    if (editor.current !== null)
+      underlineErrors(editor.current, error === undefined ? [] : errorMarksOf(error, cell.executionCount));
+  }, [error, cell.executionCount, editor.current]);
+  return editor;
+}

@@ -1,0 +1,228 @@
+/** The view of a chapter: its toolbar, banners and cells, and the links to the previous and next chapters. */
+import { Fragment, type JSX } from "preact";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { cellAfterStop, eveningTour } from "../../../course/evening-tour";
+import { galleryId, isNumberedChapter, isShortAnswer } from "../../../course/notebook-ids";
+import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
+import { formatKeyPress, resolveKeyPress } from "../../keys";
+import { latinKeyOf } from "../../keyboard-layout";
+import { nearestPrerequisites } from "../../model/prerequisites";
+import { OpenChapter, preloaded } from "../../state/chapter/chapter";
+import { chapterOf, chaptersOf, loadCourse, currentCourse } from "../../state/course/course";
+import { isPrerendering } from "../../state/navigation/address";
+import { isOnEveningRoute } from "../../state/course/evening";
+import { presenting } from "../../state/navigation/presenting";
+import { addressOf, homeAddress } from "../../state/navigation/route";
+import { useScrollToRoute, useSaveScrollPosition } from "./scroll-position";
+import { Banners } from "./banners";
+import { InsertCellButtons } from "../cell/cell-frame";
+import { GalleryCellFooter } from "./gallery";
+import { HiddenCellsPlaceholder } from "../cell/hidden-cells";
+import { ShortcutsDialog } from "./shortcuts-dialog";
+import { lazyComponent } from "../common/lazy-component";
+import { LabWorkbench } from "../exercise/lab";
+import { RemainingTasks } from "./remaining-tasks";
+import { LinkedCell, useLinkedCode } from "../cell/linked-code";
+import { CellView } from "../cell/cell-view";
+import { Outline } from "./outline";
+import { Presenter } from "../presentation/presenter";
+import { RelatedAnswers } from "./related-answers";
+import { Toolbar } from "./toolbar";
+
+const ReportDialog = lazyComponent(async () => (await import("./report-dialog")).ReportDialog);
+const EndOfStep = lazyComponent(async () => (await import("../pages/evening")).EndOfStep);
+
+/**
+ * For each step of the guided route "One evening", the id of the cell before which the step ends. Undefined for the
+ * steps in other chapters.
+ */
+function eveningStepEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
+  if (!isOnEveningRoute(id) || presenting.value) return [];
+  return eveningTour.stops.map((stop) => (stop.chapter === id ? cellAfterStop(stop, document.notebook.peek()) : undefined));
+}
+
+function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
+  const [linkedCode, closeLinkedCode] = useLinkedCode(chapter);
+  const cellEntries = chapter.document.structureKey.value
+    .split("\n")
+    .map((entry, position) => ({ key: entry, id: entry.replace(/:\w+$/, ""), position }));
+  // For each cell that is hidden until the reader answers a question, the id of that question's cell.
+  const blockerByCell = chapter.hiddenCells.hiddenBy.value;
+  const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.anchorCellId) ?? cellEntries.at(-1))?.id;
+  const stepEnds = eveningStepEnds(chapter);
+  const renderCell = ({ key, id, position }: (typeof cellEntries)[number]): JSX.Element => (
+    <Fragment key={key}>
+      {stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null}
+      <CellView chapter={chapter} id={id} position={position} />
+      {chapter.id === galleryId ? <GalleryCellFooter chapter={chapter} id={id} /> : null}
+      {linkedCode !== null && id === linkedCodeAnchor ? (
+        <LinkedCell chapter={chapter} code={linkedCode} onClose={closeLinkedCode} />
+      ) : null}
+      <InsertCellButtons chapter={chapter} cellAbove={id} />
+    </Fragment>
+  );
+  return (
+    <div class="cells" onKeyDown={useCommandKeys(chapter)}>
+      {cellEntries.map((entry) => {
+        const blockerId = blockerByCell.get(entry.id);
+        if (blockerId === undefined) return renderCell(entry);
+        if (blockerByCell.get(cellEntries[entry.position - 1]?.id ?? "") === blockerId) return null;
+        return (
+          <HiddenCellsPlaceholder key={entry.key} chapter={chapter} blockerId={blockerId}>
+            {isPrerendering
+              ? cellEntries.filter(({ id }) => blockerByCell.get(id) === blockerId).map(renderCell)
+              : null}
+          </HiddenCellsPlaceholder>
+        );
+      })}
+    </div>
+  );
+}
+
+/**
+ * Moves the focus through the players in a cell's output: ↓ goes from the cell to each player, and then to the next
+ * cell; ↑ goes back, and Esc returns to the cell. Returns whether the key was handled.
+ */
+function handlePlayerFocusKey(event: KeyboardEvent, target: HTMLElement, chapter: OpenChapter): boolean {
+  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  const cell = target.closest<HTMLElement>(".cell");
+  if (cell === null || altKey || ctrlKey || metaKey || shiftKey) return false;
+  if (key !== "ArrowDown" && key !== "ArrowUp" && key !== "Escape") return false;
+  const players = [...cell.querySelectorAll<HTMLElement>(".player-host, .still-run > button")]
+    .flatMap((player) =>
+      player.matches("button") ? player : (player.shadowRoot?.querySelector<HTMLElement>(".dlp") ?? []),
+    )
+    .filter((player) => player.offsetParent !== null);
+  const index = players.indexOf(event.composedPath()[0] as HTMLElement);
+  if (index < 0 && (target !== cell || key !== "ArrowDown" || players.length === 0)) return false;
+  event.preventDefault();
+  const next = key === "ArrowDown" ? players[index + 1] : (key === "ArrowUp" && players[index - 1]) || cell;
+  (next ?? cell).focus({ preventScroll: next === undefined });
+  if (next === undefined) chapter.perform("next");
+  return true;
+}
+
+/** Returns the key handler for command mode, in which a cell has the focus rather than its editor. */
+function useCommandKeys(chapter: OpenChapter): (event: KeyboardEvent) => void {
+  const pendingKey = useRef<string | null>(null);
+  return (event) => {
+    const target = event.target;
+    if (!(target instanceof HTMLElement) || handlePlayerFocusKey(event, target, chapter)) return;
+    if (!target.classList.contains("cell")) return;
+    if (["Shift", "Control", "Alt", "Meta"].includes(event.key)) return;
+    const { shiftKey: shift, altKey: alt } = event;
+    const mod = event.ctrlKey || event.metaKey;
+    const keyResult = resolveKeyPress(pendingKey.current, formatKeyPress({ key: latinKeyOf(event), shift, alt, mod }));
+    pendingKey.current = keyResult.pending;
+    if (keyResult.command !== null && chapter.perform(keyResult.command)) event.preventDefault();
+  };
+}
+
+function kindLabelOf({ id, own: isOwnNotebook }: Chapter): string {
+  if (isOwnNotebook) return "Your notebook";
+  if (isShortAnswer(id)) return "Short answer";
+  return isNumberedChapter(id) ? `Chapter ${Number(chapterNumberOf(id))}` : "Gallery";
+}
+
+/** The line above the title: the chapter's number, reading time and prerequisites. */
+function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Element | null {
+  if (chapter === undefined) return null;
+  const parts = [kindLabelOf(chapter)];
+  const prerequisites = nearestPrerequisites(chapter, currentCourse.value?.map.chapters ?? []);
+  if (chapter.minutes !== null) parts.push(`${chapter.minutes} minutes`);
+  return (
+    <p class="kicker">
+      {parts.join(" · ")}
+      {prerequisites.length === 0 || isShortAnswer(chapter.id) ? null : (
+        <>
+          {" · needs "}
+          {prerequisites.map((id, index) => (
+            <Fragment key={id}>
+              {index === 0 ? "" : ", "}
+              <a href={addressOf(id)} title={chapterOf(id)?.title ?? titleFromId(id)}>
+                {chapterNumberOf(id)}
+              </a>
+            </Fragment>
+          ))}
+        </>
+      )}
+    </p>
+  );
+}
+
+function ChapterPager({ id }: { id: string }): JSX.Element | null {
+  const chapters = chaptersOf(currentCourse.value);
+  const index = chapters.findIndex((chapter) => chapter.id === id);
+  const [previous, next] = [chapters[index - 1], chapters[index + 1]];
+  if (index < 0) return null;
+  return (
+    <nav class="next-chapter" aria-label="Next and previous chapter">
+      {previous === undefined ? (
+        <span />
+      ) : (
+        <a href={addressOf(previous.id)}>
+          <small>Previous</small>
+          {previous.title}
+        </a>
+      )}
+      {next === undefined ? null : (
+        <a class="to-next" href={addressOf(next.id)}>
+          <small>Next</small>
+          {next.title}
+        </a>
+      )}
+    </nav>
+  );
+}
+
+export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }): JSX.Element {
+  const chapterInfo = chapterOf(id);
+  const course = currentCourse.value;
+  const path = chapterInfo?.path ?? `notebooks/${id}.ipynb`;
+  const chapter = useMemo(() => {
+    const { chapter: ready } = preloaded;
+    preloaded.chapter = null;
+    return ready?.id === id ? ready : new OpenChapter(id, path, course?.isCourse ?? false);
+  }, [id, path, course?.isCourse]);
+  useEffect(() => {
+    void chapter.open();
+    return () => void chapter.close().then(() => loadCourse());
+  }, [chapter]);
+  const loading = chapter.loading.value;
+  const ready = loading === "ready";
+  const reportTarget = chapter.reportSubject.value;
+  const title = chapterInfo?.title ?? titleFromId(id);
+  useEffect(() => {
+    document.title = `${title} · distlab`;
+  }, [title]);
+  useSaveScrollPosition(chapter, ready);
+  useScrollToRoute(chapter, ready);
+  return (
+    <div class="page">
+      <Toolbar chapter={chapter} title={title} onMenu={onMenu} />
+      <main class="chapter" id="main" tabIndex={-1} aria-busy={loading === "loading"}>
+        <Banners chapter={chapter} />
+        {typeof loading === "object" ? (
+          <div class="banner banner-bad" role="alert">
+            <p>
+              <strong>This chapter cannot be opened:</strong> {loading.failed}
+            </p>
+            <a href={homeAddress}>Back to all chapters</a>
+          </div>
+        ) : null}
+        <ChapterFacts chapter={chapterInfo} />
+        {ready ? <Cells chapter={chapter} /> : null}
+        {ready && chapterInfo !== undefined && !chapterInfo.own ? (
+          <RemainingTasks chapter={chapter} chapterInfo={chapterInfo} />
+        ) : null}
+        {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
+        {ready ? <ChapterPager id={id} /> : null}
+        {chapter.isShortcutHelpOpen.value ? <ShortcutsDialog onClose={() => (chapter.isShortcutHelpOpen.value = false)} /> : null}
+        {reportTarget === null ? null : <ReportDialog chapter={chapter} target={reportTarget} />}
+      </main>
+      {ready ? <LabWorkbench chapter={chapter} /> : null}
+      <Outline chapter={chapter} />
+      {ready && presenting.value ? <Presenter chapter={chapter} /> : null}
+    </div>
+  );
+}

@@ -1,0 +1,160 @@
+/**
+ * A chapter's scroll position: on opening, scrolls to the URL's target or to where the reader left off, and afterwards
+ * saves the position as the reader scrolls.
+ */
+import { useEffect } from "preact/hooks";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { layOutTo } from "../../state/hydration/deferred-layout";
+import type { Route } from "../../state/navigation/address";
+import { findCellElement, scrollBelowToolbar, findSectionHeading, takePositionFromHistory, currentReadingPosition } from "../../state/navigation/reading-position";
+import { presenting } from "../../state/navigation/presenting";
+import { route } from "../../state/navigation/route";
+
+/** How long the scroll position is held: longer than it takes to render everything above it. */
+const holdDurationMs = 4000;
+const saveThrottleMs = 120;
+/** How long a search result stays highlighted. */
+const highlightDurationMs = 4000;
+
+let releaseHold = (): void => {};
+
+/**
+ * Holds an element's top `offset` pixels below the toolbar while content above it loads, until the reader interacts.
+ * `findElement` looks the element up each time, since its cell may be re-rendered.
+ */
+function holdInView(findElement: () => HTMLElement | null, offset?: number): void {
+  releaseHold();
+  const scrollToElement = (): void => {
+    const element = findElement();
+    if (element === null) return;
+    layOutTo(element);
+    scrollBelowToolbar(element, offset);
+  };
+  const observer = new ResizeObserver(scrollToElement);
+  const events = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
+  const timer = setTimeout(() => releaseHold(), holdDurationMs);
+  releaseHold = () => {
+    observer.disconnect();
+    clearTimeout(timer);
+    for (const event of events) removeEventListener(event, releaseHold, true);
+    releaseHold = () => {};
+  };
+  for (const event of events) addEventListener(event, releaseHold, { capture: true, passive: true });
+  scrollToElement();
+  const cells = document.querySelector(".cells");
+  if (cells !== null) observer.observe(cells);
+}
+
+/** Remembers which cell is at the top of the window, and how far it is scrolled. */
+export function useSaveScrollPosition(chapter: OpenChapter, ready: boolean): void {
+  useEffect(() => {
+    if (!ready) return;
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const savePosition = (): void => {
+      timer = null;
+      const position = currentReadingPosition();
+      if (position !== null) chapter.progress.recordPosition(position.cell, position.below);
+    };
+    const onScroll = (): void => {
+      timer ??= setTimeout(savePosition, saveThrottleMs);
+    };
+    addEventListener("scroll", onScroll, { passive: true });
+    addEventListener("pagehide", savePosition);
+    return () => {
+      removeEventListener("scroll", onScroll);
+      removeEventListener("pagehide", savePosition);
+      if (timer !== null) clearTimeout(timer);
+      releaseHold();
+    };
+  }, [chapter, ready]);
+}
+
+const alphanumericsOf = (text: string | null): string => (text ?? "").replaceAll(/[^\p{L}\p{N}]/gu, "");
+
+/**
+ * Highlights and returns the bold term that equals `text`, or else the paragraph that begins with `text`. Returns the
+ * cell if nothing matches.
+ */
+function highlightText(cell: HTMLElement, text: string | null): HTMLElement {
+  if (text === null) return cell;
+  const queryProse = (selector: string): readonly HTMLElement[] => [
+    ...cell.querySelectorAll<HTMLElement>(`.prose ${selector}`),
+  ];
+  const match =
+    queryProse("strong").find((element) => element.textContent === text) ??
+    queryProse(":is(p, li, tr, summary)").find((element) =>
+      alphanumericsOf(element.textContent).startsWith(alphanumericsOf(text)),
+    );
+  if (match === undefined) return cell;
+  if (match.tagName !== "SUMMARY") match.closest("details")?.setAttribute("open", "");
+  match.classList.add("is-found");
+  setTimeout(() => match.classList.remove("is-found"), highlightDurationMs);
+  return match;
+}
+
+function goToCell(chapter: OpenChapter, id: string, text: string | null): boolean {
+  if (chapter.document.cell(id) === undefined) return false;
+  chapter.hiddenCells.reveal(id);
+  chapter.document.select(id, { scroll: false });
+  // A cell that was hidden until a prediction is made is in the DOM by the next frame.
+  const scrollToTarget = (): void => {
+    const element = findCellElement(id);
+    if (element === null) return;
+    const target = highlightText(element, text);
+    if (target === element) holdInView(() => findCellElement(id));
+    else holdInView(() => target, 90);
+  };
+  requestAnimationFrame(scrollToTarget);
+  return true;
+}
+
+export function goToSection(slug: string): boolean {
+  const element = findSectionHeading(slug);
+  if (element === null) return false;
+  holdInView(() => findSectionHeading(slug));
+  element.tabIndex = -1;
+  element.focus({ preventScroll: true });
+  return true;
+}
+
+/** Jumps to the replacement of a cell or section that the chapter no longer has. */
+async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
+  const { resolveLegacyAnchor } = await import("../../model/earlier-chapters");
+  const anchor = section === null ? `cell-${cell}` : `section-${section}`;
+  const id = resolveLegacyAnchor(chapter.id, anchor, chapter.document.notebook.peek());
+  if (id !== null) goToCell(chapter, id, null);
+}
+
+/**
+ * Reads whether the early script, which runs before hydration, has already scrolled the chapter, and whether the reader
+ * has interacted since. Only the first call can report such a scroll.
+ */
+function consumeEarlyScroll(): { readonly hasScrolled: boolean; readonly hasInteracted: boolean } {
+  const { dataset } = document.documentElement;
+  const hasScrolled = dataset["arrived"] !== undefined;
+  delete dataset["arrived"];
+  return { hasScrolled, hasInteracted: hasScrolled && dataset["acted"] !== undefined };
+}
+
+/** Scrolls to the section or cell in the URL, or else to where the reader left off. */
+export function useScrollToRoute(chapter: OpenChapter, ready: boolean): void {
+  const currentRoute = route.value;
+  useEffect(() => {
+    if (!ready) return;
+    const { hasScrolled, hasInteracted } = consumeEarlyScroll();
+    if (hasInteracted || currentRoute.workbench !== undefined) return;
+    const { section, cell, text } = currentRoute;
+    const historyPosition = takePositionFromHistory();
+    if (historyPosition !== null && findCellElement(historyPosition.cell) !== null)
+      return holdInView(() => findCellElement(historyPosition.cell), historyPosition.below);
+    if (section !== null && goToSection(section)) return;
+    if (cell !== null && goToCell(chapter, cell, text)) return;
+    if (section !== null || cell !== null) void goToLegacyAnchor(chapter, currentRoute);
+    // A chapter is presented from its beginning, wherever the teacher has read last.
+    const shouldResume = section === null && cell === null && !presenting.peek();
+    const position = shouldResume ? chapter.progress.readingPosition() : null;
+    const element = position === null ? null : findCellElement(position.cell);
+    if (position === null || element === null) return void (hasScrolled || scrollTo(0, 0));
+    holdInView(() => findCellElement(position.cell), position.below);
+  }, [chapter, ready, currentRoute]);
+}

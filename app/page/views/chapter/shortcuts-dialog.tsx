@@ -1,0 +1,96 @@
+/** The dialog that lists the keyboard shortcuts. */
+import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { keyBindings } from "../../keys";
+import { isMac } from "../../mac";
+
+/** Splits a shortcut such as "Mod-k" or "d d" into one label for each key. */
+function keyLabelsOf(keys: string): string[] {
+  const names: Record<string, string> = { Mod: isMac ? "⌘" : "Ctrl", ArrowUp: "↑", ArrowDown: "↓", "": "Space" };
+  return keys
+    .split(keys.length > 1 ? " " : /(?!)/)
+    .flatMap((chord) =>
+      chord === " "
+        ? ["Space"]
+        : chord.split("-").map((name) => names[name] ?? (name.length === 1 ? name.toUpperCase() : name)),
+    );
+}
+
+const editorShortcuts: readonly { keys: string; description: string }[] = [
+  { keys: "Escape", description: "Leave the editor (then Tab moves on)" },
+  { keys: "Tab", description: "Complete or indent" },
+  { keys: "Mod-/", description: "Toggle comment" },
+  { keys: "Ctrl-Shift--", description: "Split the cell at the caret" },
+];
+
+function KeyCombination({ keys }: { keys: string }): JSX.Element {
+  const labels =
+    keys === "Ctrl-Shift--"
+      ? ["Ctrl", "Shift", "−"]
+      : keys.startsWith("Shift- ")
+        ? ["Shift", "Space"]
+        : keyLabelsOf(keys);
+  return (
+    <>
+      {labels.map((label, index) => (
+        <kbd key={index}>{label}</kbd>
+      ))}
+    </>
+  );
+}
+
+export function ShortcutsDialog({ onClose }: { onClose: () => void }): JSX.Element {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    const previousFocus = document.activeElement;
+    dialog.current?.showModal();
+    return () => {
+      if (previousFocus instanceof HTMLElement) previousFocus.focus({ preventScroll: true });
+    };
+  }, []);
+  return (
+    <dialog
+      ref={dialog}
+      class="key-sheet"
+      aria-labelledby="key-sheet-title"
+      onClose={onClose}
+      onClick={(event) => {
+        if (event.target === dialog.current) dialog.current?.close();
+      }}
+    >
+      <div class="key-sheet-inside">
+        <header>
+          <h2 id="key-sheet-title">Keys</h2>
+          <button type="button" class="small" onClick={() => dialog.current?.close()}>
+            Close
+          </button>
+        </header>
+        <p class="soft">
+          <kbd>/</kbd> or <KeyCombination keys="Mod-k" /> searches the course.
+        </p>
+        <p class="soft">When a cell is selected (Esc leaves its editor):</p>
+        <dl>
+          {keyBindings.map(({ keys, description }) => (
+            <div key={description}>
+              <dt>
+                <KeyCombination keys={keys[0]!} />
+              </dt>
+              <dd>{description}</dd>
+            </div>
+          ))}
+        </dl>
+        <p class="soft">In an editor:</p>
+        <dl>
+          {editorShortcuts.map(({ keys, description }) => (
+            <div key={description}>
+              <dt>
+                <KeyCombination keys={keys} />
+              </dt>
+              <dd>{description}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+    </dialog>
+  );
+}

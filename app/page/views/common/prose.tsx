@@ -1,0 +1,34 @@
+/** Renders Markdown, for text cells, outputs and exercises' tasks. */
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { pageEnvironment } from "../../environment";
+import { renderProse } from "../../prose/markdown";
+import type { JsonObject } from "../../../notebook/json";
+
+export function Prose({
+  source,
+  cellId,
+  folder,
+  attachments,
+  hideFacts = false,
+}: {
+  source: string;
+  cellId: string;
+  folder: string;
+  attachments?: JsonObject | undefined;
+  /** Hides a chapter's line "40 minutes · needs …", since the page shows the same facts above the title. */
+  hideFacts?: boolean;
+}): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const options = { cellId, folder, base: pageEnvironment.base, ...(attachments === undefined ? {} : { attachments }) };
+    const fragment = renderProse(source, options);
+    if (hideFacts) {
+      for (const paragraph of fragment.querySelectorAll<HTMLElement>("p")) {
+        paragraph.hidden = /^\d+ minutes\b.{0,120}$/.test(paragraph.textContent ?? "");
+      }
+    }
+    container.current?.replaceChildren(fragment);
+  }, [source, cellId, folder, attachments, hideFacts]);
+  return <div class="prose" ref={container} />;
+}

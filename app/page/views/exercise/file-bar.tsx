@@ -1,0 +1,181 @@
+/** The bar above an exercise's editor: the file's name, its save status, its earlier versions and any save conflict. */
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import * as course from "../../client/course";
+import { formatDateTime } from "../../model/dates";
+import { reasonOf } from "../../model/errors";
+import type { OpenExercise } from "../../state/exercises/exercise";
+import type { SaveState } from "../../state/saving/synced-file";
+import { DiffView } from "../common/diff-view";
+import { Icon } from "../common/icons";
+import { useSlowSave } from "../common/use-slow-save";
+
+function SaveStatus({ state }: { state: SaveState }): JSX.Element | null {
+  const isSlow = useSlowSave(state.kind === "saving");
+  switch (state.kind) {
+    case "saving":
+    case "unsaved":
+    case "saved":
+      return (
+        <span class="run-note" data-answer={state.kind}>
+          {isSlow ? "saving …" : "saved"}
+        </span>
+      );
+    case "failed":
+      return <span class="run-note bad">not saved: {state.reason}</span>;
+    case "newer":
+      return <span class="run-note bad">not saved: choose a version</span>;
+    default:
+      return null;
+  }
+}
+
+/** Lets the reader choose a version when the file was changed both here and elsewhere. */
+function ConflictResolver({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
+  const state = exercise.state.value;
+  if (state.kind !== "newer") return null;
+  return (
+    <div class="other-version" role="group" aria-label="This file has two versions">
+      <p>
+        This file was also changed in another place. Your text is in the editor. You can open the version that you do
+        not choose again, under “Earlier versions”.
+      </p>
+      <DiffView
+        before={{ name: "your text", text: exercise.text.value }}
+        after={{ name: "the saved file", text: state.theirs.content }}
+      />
+      <button type="button" class="small" onClick={() => void exercise.resolveConflict("mine")}>
+        Keep my text
+      </button>
+      <button type="button" class="small" onClick={() => void exercise.resolveConflict("theirs")}>
+        Use the saved file
+      </button>
+    </div>
+  );
+}
+
+/** Options with which a lab's workbench customises the list of earlier versions. */
+interface VersionHistoryOptions {
+  /** The suffix for a version's label, after its date. */
+  readonly labelOf: (content: string) => string;
+  /** A version that gets its own button. */
+  readonly shortcut?: { readonly label: string; readonly matches: (content: string) => boolean } | undefined;
+}
+
+interface VersionPickerProperties {
+  readonly exercise: OpenExercise;
+  readonly versions: readonly (course.AnswerBackup & { readonly label: string })[];
+  /** The index of the version that is shown first. */
+  readonly initialIndex: number;
+  readonly onClose: () => void;
+}
+
+/** A picker for earlier versions: those replaced by a reset or a conflict and, in a lab, those that were checked. */
+function VersionPicker({
+  exercise,
+  versions,
+  initialIndex,
+  onClose,
+}: VersionPickerProperties): JSX.Element {
+  const [selectedIndex, setSelectedIndex] = useState(initialIndex);
+  const selectedVersion = versions[selectedIndex];
+  return (
+    <div class="other-version" role="group" aria-label="Earlier versions">
+      <label>
+        Earlier version{" "}
+        <select value={selectedIndex} onChange={(event) => setSelectedIndex(Number(event.currentTarget.value))}>
+          {versions.map((version, index) => (
+            <option key={version.at} value={index}>
+              {version.label}
+            </option>
+          ))}
+        </select>
+      </label>
+      {selectedVersion === undefined ? null : (
+        <>
+          <DiffView
+            before={{ name: "the earlier version", text: selectedVersion.content }}
+            after={{ name: "your text", text: exercise.text.value }}
+          />
+          <button
+            type="button"
+            class="small"
+            onClick={() => void exercise.restoreVersion(selectedVersion.content).then((done) => done && onClose())}
+          >
+            Use this version
+          </button>
+        </>
+      )}
+      <button type="button" class="small" onClick={onClose}>
+        Close
+      </button>
+    </div>
+  );
+}
+
+interface FileBarProperties {
+  readonly exercise: OpenExercise;
+  /** Default: the file's path. */
+  readonly name?: string;
+  readonly history?: VersionHistoryOptions | undefined;
+  readonly children?: ComponentChildren;
+}
+
+export function FileBar({ exercise, name, history, children }: FileBarProperties): JSX.Element {
+  const [picker, setPicker] = useState<Pick<VersionPickerProperties, "versions" | "initialIndex"> | null>(null);
+  const { path = "", keptCount: backupCount = 0, pristine = true } = exercise.file.value ?? {};
+  const shortcut = picker === null ? history?.shortcut : undefined;
+  const openPicker = async (
+    matches = (content: string): boolean => content !== exercise.text.peek(),
+  ): Promise<void> => {
+    try {
+      const backups = await course.loadAnswerBackups(exercise.id);
+      const versions = backups.map((backup) => ({
+        ...backup,
+        label: formatDateTime(backup.at) + (history?.labelOf(backup.content) ?? ""),
+      }));
+      const matchIndex = versions.findIndex(({ content }) => matches(content));
+      setPicker({ versions, initialIndex: Math.max(0, matchIndex) });
+      exercise.errorMessage.value = null;
+    } catch (error) {
+      exercise.errorMessage.value = `The earlier versions cannot be read: ${reasonOf(error)}.`;
+    }
+  };
+  return (
+    <>
+      <div class="cell-bar exercise-bar">
+        <span class="exercise-path" title={path}>
+          {name ?? path}
+        </span>
+        <span class="grow" />
+        <SaveStatus state={exercise.state.value} />
+        {children}
+        {shortcut === undefined ? null : (
+          <button type="button" class="small" onClick={() => void openPicker(shortcut.matches)}>
+            {shortcut.label}
+          </button>
+        )}
+        {(backupCount === 0 && history === undefined) || picker !== null ? null : (
+          <button type="button" class="small" onClick={() => void openPicker()}>
+            Earlier versions
+          </button>
+        )}
+        {exercise.textBeforeReset.value === null ? null : (
+          <button type="button" class="small" onClick={() => exercise.undoReset()}>
+            <Icon name="undo" /> Undo reset
+          </button>
+        )}
+        <button type="button" class="small" disabled={pristine} onClick={() => void exercise.reset()}>
+          Reset
+        </button>
+      </div>
+      {exercise.errorMessage.value === null ? null : (
+        <p class="exercise-trouble bad" role="alert">
+          {exercise.errorMessage.value}
+        </p>
+      )}
+      <ConflictResolver exercise={exercise} />
+      {picker === null ? null : <VersionPicker exercise={exercise} {...picker} onClose={() => setPicker(null)} />}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** The hook for the editor of an exercise's file, in a chapter or a lab's workbench, with shortcuts and type errors. */
+import type { Extension } from "@codemirror/state";
+import type { EditorView } from "@codemirror/view";
+import type { RefObject } from "preact";
+import { useEffect } from "preact/hooks";
+import { editorCommand, underlineErrors } from "../../editor/editor";
+import type { ExerciseSession } from "../../state/exercises/exercise-session";
+import { useEditor, type LazyEditor } from "../common/use-editor";
+
+const typeCheckDelayMs = 400;
+
+export type AnswerEditorContext = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
+
+/** Underlines type errors, shortly after the last keystroke. */
+function useTypeDiagnostics(editor: { readonly current: EditorView | null }, { exercise, grading }: AnswerEditorContext): void {
+  const text = exercise.text.value;
+  useEffect(() => {
+    const timer = setTimeout(() => void grading.checkTypes(text), typeCheckDelayMs);
+    return () => clearTimeout(timer);
+  }, [text]);
+  const diagnostics = grading.typeErrors.value;
+  useEffect(() => {
+    // Skip diagnostics for an older text, since their positions would be wrong.
+    if (editor.current === null || editor.current.state.doc.toString() !== diagnostics.text) return;
+    underlineErrors(editor.current, diagnostics.marks);
+  }, [diagnostics, editor.current]);
+}
+
+interface Options {
+  readonly onCheck: () => void;
+  /** Moves the focus out of the editor. */
+  readonly onLeave: () => void;
+  readonly extensions?: Extension;
+}
+
+export function useAnswerEditor(
+  container: RefObject<HTMLDivElement | null>,
+  context: AnswerEditorContext,
+  { onCheck, onLeave, extensions = [] }: Options,
+): LazyEditor {
+  const { exercise, grading, chapter } = context;
+  const { path = "", task = null } = exercise.file.value ?? {};
+  const editor = useEditor(container, exercise.text.value, () => exercise.text.peek(), {
+    language: "typescript",
+    label: `File ${path}`,
+    lineNumbers: true,
+    task,
+    help: chapter.kernel,
+    extensions,
+    keys: [
+      ...["Shift-Enter", "Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: editorCommand(onCheck) })),
+      { key: "Mod-s", run: editorCommand(() => void exercise.save()) },
+      { key: "Escape", run: editorCommand(onLeave) },
+    ],
+    onChange: (text) => exercise.edit(text),
+    // Check types on focus too: a static site does not load the compiler until then.
+    onFocus: () => void grading.checkTypes(exercise.text.peek()),
+  });
+  useTypeDiagnostics(editor, context);
+  return editor;
+}

@@ -1,0 +1,272 @@
+/** The home page: a demo run, and the course map with prerequisites, progress and a link to continue. */
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
+import { isSite } from "../../client/site/site";
+import { allPrerequisites, nearestPrerequisites } from "../../model/prerequisites";
+import { eveningTour, hasEveningTour } from "../../../course/evening-tour";
+import { isNumberedChapter } from "../../../course/notebook-ids";
+import { labAdvice, partTitleOf, formatChapterDuration } from "../../../course/reading-order";
+import { chapterCompletionOf } from "../../../course/completion";
+import {
+  chapterOf,
+  chaptersOf,
+  courseLoadError,
+  galleryOf,
+  loadCourse,
+  pointsOf,
+  progressLabel,
+  fractionDone,
+  shortAnswersOf,
+  currentCourse,
+} from "../../state/course/course";
+import { addressOf, standaloneChapterId, eveningAddress, questionsAddress, summariesAddress } from "../../state/navigation/address";
+import { eveningProgress } from "../../state/course/evening";
+import { LoadErrorBanner } from "../chapter/banners";
+import { PreviousPortBanner } from "../common/previous-port-banner";
+import { Icon, ProgressRing } from "../common/icons";
+import { lazyComponent } from "../common/lazy-component";
+import { Notebooks } from "./notebooks";
+import { SaveReminder, YourWork } from "./your-work";
+
+function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
+  const lastPosition = currentCourse.value?.map.leftOff ?? null;
+  const lastChapter = lastPosition === null ? undefined : chapterOf(lastPosition.chapter);
+  const chapter = lastChapter ?? chapters[0];
+  if (chapter === undefined) return null;
+  return (
+    <a class="continue" href={addressOf(chapter.id)}>
+      {!isNumberedChapter(chapter.id) ? null : <ProgressRing fraction={fractionDone(chapter)} size={44} label={progressLabel(chapter)} />}
+      <span class="continue-words">
+        <small>{lastChapter === undefined ? "Start here" : "Continue where you left off"}</small>
+        <strong>
+          {isNumberedChapter(chapter.id) ? `${chapterNumberOf(chapter.id)} · ` : ""}
+          {chapter.title}
+        </strong>
+        {chapter.question === null ? null : <em>{chapter.question}</em>}
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+function Prerequisites({
+  chapter,
+  onHover,
+}: {
+  chapter: Chapter;
+  onHover: (id: string | null) => void;
+}): JSX.Element | null {
+  const prerequisites = nearestPrerequisites(chapter, currentCourse.value?.map.chapters ?? []);
+  if (prerequisites.length === 0) return null;
+  return (
+    <span class="needs" onMouseEnter={() => onHover(chapter.id)} onMouseLeave={() => onHover(null)}>
+      needs{" "}
+      {prerequisites.map((id) => (
+        <a key={id} href={addressOf(id)} aria-label={`needs chapter ${Number(chapterNumberOf(id))}, ${titleFromId(id)}`}>
+          {chapterNumberOf(id)}
+        </a>
+      ))}
+    </span>
+  );
+}
+
+/** A count such as "2 of 4 exercises", or just "4 exercises" while none is done. */
+function Tally({ done, total, noun }: { done: number; total: number; noun: string }): JSX.Element | null {
+  if (total === 0) return null;
+  return (
+    <span>
+      {done === 0 ? "" : `${done} of `}
+      {total} {total === 1 ? noun : `${noun}s`}
+    </span>
+  );
+}
+
+function ChapterRow({
+  chapter,
+  highlight,
+  onHover,
+}: {
+  chapter: Chapter;
+  highlight: "none" | "this" | "needed" | "other";
+  onHover: (id: string | null) => void;
+}): JSX.Element {
+  const { passed, exercises, answered, predictions } = chapterCompletionOf(chapter);
+  const points = pointsOf(chapter);
+  return (
+    <li
+      class={`map-row pointed-${highlight}`}
+      data-row={chapter.id}
+      onMouseEnter={() => onHover(chapter.id)}
+      onMouseLeave={() => onHover(null)}
+      onFocusCapture={() => onHover(chapter.id)}
+      onBlurCapture={() => onHover(null)}
+    >
+      <span class="map-number" aria-hidden="true">
+        {chapterNumberOf(chapter.id)}
+      </span>
+      <div class="map-words">
+        <h3>
+          <a class="map-link" href={addressOf(chapter.id)}>
+            {chapter.title}
+          </a>
+        </h3>
+        {chapter.question === null ? null : <p>{chapter.question}</p>}
+        {labAdvice.has(chapter.id) ? <p>{labAdvice.get(chapter.id)}</p> : null}
+      </div>
+      <div class="map-facts">
+        {chapter.minutes === null ? null : <span>{formatChapterDuration(chapter.id, chapter.minutes)}</span>}
+        <Tally done={passed} total={exercises} noun="exercise" />
+        {answered === 0 ? null : <Tally done={answered} total={predictions} noun="prediction" />}
+        {points === null || points.earned === 0 ? null : (
+          <span class={points.earned === points.all ? "earned is-full" : "earned"}>
+            {points.earned} of {points.all} points
+          </span>
+        )}
+        <Prerequisites chapter={chapter} onHover={onHover} />
+      </div>
+      <ProgressRing fraction={fractionDone(chapter)} size={22} label={progressLabel(chapter)} />
+    </li>
+  );
+}
+
+function formatTotals(chapters: readonly Chapter[]): string {
+  const minutes = chapters.reduce((sum, chapter) => sum + (chapter.minutes ?? 0), 0);
+  const exercises = chapters.reduce((sum, chapter) => sum + chapter.exercises.length, 0);
+  const phrases = [`${chapters.length} ${chapters.length === 1 ? "chapter" : "chapters"}`];
+  if (minutes > 0) phrases.push(minutes < 90 ? `${minutes} minutes` : `about ${Math.round(minutes / 60)} hours`);
+  if (exercises > 0) phrases.push(`${exercises} ${exercises === 1 ? "exercise" : "exercises"}`);
+  return phrases.join(" · ");
+}
+
+function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
+  const [hoveredId, onHover] = useState<string | null>(null);
+  const prerequisiteIds = hoveredId === null ? new Set<string>() : allPrerequisites(hoveredId, chapters);
+  const highlightOf = (id: string): "none" | "this" | "needed" | "other" => {
+    if (hoveredId === null) return "none";
+    if (id === hoveredId) return "this";
+    return prerequisiteIds.has(id) ? "needed" : "other";
+  };
+  const partTitles = [...new Set(chapters.map((chapter) => partTitleOf(chapter.id)))];
+  return (
+    <div class="map">
+      {partTitles.map((part) => (
+        <section key={part} class="map-part">
+          <h2>{part}</h2>
+          <ol>
+            {chapters
+              .filter((chapter) => partTitleOf(chapter.id) === part)
+              .map((chapter) => (
+                <ChapterRow key={chapter.id} chapter={chapter} highlight={highlightOf(chapter.id)} onHover={onHover} />
+              ))}
+          </ol>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+/** The link to the gallery of famous failures. */
+function GalleryLink(): JSX.Element | null {
+  const gallery = galleryOf(currentCourse.value);
+  if (gallery === undefined) return null;
+  return (
+    <section aria-label="Gallery">
+      <a class="to-gallery" href={addressOf(gallery.id)}>
+        <span class="continue-words">
+          <strong>{gallery.title}</strong>
+          {gallery.question === null ? null : <em>{gallery.question}</em>}
+        </span>
+        <Icon name="arrow" />
+      </a>
+    </section>
+  );
+}
+
+/** The link to the questions and answers page. */
+function QuestionsLink(): JSX.Element | null {
+  if (shortAnswersOf(currentCourse.value).length === 0) return null;
+  return (
+    <a class="to-gallery to-questions" href={questionsAddress}>
+      <span class="continue-words">
+        <strong>Questions and answers</strong>
+        <em>Why did the deployment drop requests? Why is the disk full? Five minutes each.</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+function SummariesLink(): JSX.Element | null {
+  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
+  return (
+    <a class="to-gallery to-summaries" href={summariesAddress}>
+      <span class="continue-words">
+        <strong>Summaries</strong>
+        <em>All chapters on one page, to print or to read before an interview.</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+function EveningRouteLink(): JSX.Element {
+  const { length: done } = eveningProgress.value.done;
+  return (
+    <a href={eveningAddress}>
+      <strong>{eveningTour.title}:</strong>{" "}
+      {done === 0 ? "take the guided route" : `${done} of ${eveningTour.stops.length} steps done`} →
+    </a>
+  );
+}
+
+const HomeDemo = lazyComponent(async () => (await import("./demo")).HomeDemo);
+
+export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
+  useEffect(() => {
+    document.title = "distlab · a runnable course in distributed systems";
+    scrollTo(0, 0);
+    void loadCourse();
+  }, []);
+  const chapters = chaptersOf(currentCourse.value);
+  return (
+    <main class="home" id="main" tabIndex={-1}>
+      <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
+        <Icon name="menu" />
+      </button>
+      {courseLoadError.value === null ? null : (
+        <LoadErrorBanner subject="The course" reason={courseLoadError.value} load={loadCourse} />
+      )}
+      <PreviousPortBanner />
+      {isSite ? <SaveReminder /> : null}
+      <header class="home-head">
+        <p class="kicker">
+          {currentCourse.value !== null
+            ? formatTotals(chapters)
+            : courseLoadError.value === null
+              ? "Loading the chapters …"
+              : null}
+        </p>
+        <h1>Distributed systems, run by you</h1>
+        <p class="lead">
+          distlab is a course in which you run the protocols yourself. Predict what happens, run it, break it, and see
+          the smallest run that shows why.
+        </p>
+        <p class="to-evening">{hasEveningTour(chapters) ? <EveningRouteLink /> : null}</p>
+        <section class="first-run" aria-labelledby="first-run">
+          <h2 id="first-run">Crash a server.</h2>
+          <HomeDemo />
+        </section>
+      </header>
+      <div class="ways-in">
+        <ContinueLink chapters={chapters} />
+        <GalleryLink />
+        <QuestionsLink />
+        <SummariesLink />
+      </div>
+      <CourseMap chapters={chapters} />
+      {currentCourse.value === null ? null : <Notebooks />}
+      {isSite ? <YourWork /> : null}
+    </main>
+  );
+}

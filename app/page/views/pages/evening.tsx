@@ -1,0 +1,106 @@
+/**
+ * "One evening", a short guided route through parts of several chapters: its overview page, and the progress badge and
+ * next-step card that those chapters show.
+ */
+import type { ComponentChildren, JSX } from "preact";
+import { eveningTour } from "../../../course/evening-tour";
+import { chapterNumberOf } from "../../client/course";
+import { addressOf, eveningAddress } from "../../state/navigation/address";
+import { eveningProgress, goToStep } from "../../state/course/evening";
+import { Icon, ProgressRing } from "../common/icons";
+import { PlainPage } from "./plain-page";
+
+const { stops } = eveningTour;
+
+/** The URL of a step. Past the last step, the URL of the overview page, which has the closing text. */
+const addressOfStep = (step: number): string =>
+  stops[step] ? addressOf(stops[step].chapter, stops[step].target) : eveningAddress;
+
+function StepCard({
+  step,
+  completedStep,
+  children,
+}: {
+  step: number;
+  completedStep?: number;
+  children: ComponentChildren;
+}): JSX.Element {
+  const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
+    .size;
+  const { title = "Finish the evening", description: why = "See what you have learned, and where to go on." } = stops[step] ?? {};
+  return (
+    <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
+      <ProgressRing fraction={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
+      <span class="continue-words">
+        <small>{children}</small>
+        <strong>{title}</strong>
+        <em>{why}</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+/** The card that a chapter shows at the end of a step. */
+export function EndOfStep({ step }: { step: number }): JSX.Element {
+  return (
+    <nav class="evening-end" aria-label={`${eveningTour.title}: end of step ${step + 1}`}>
+      <StepCard step={step + 1} completedStep={step}>
+        {eveningTour.title}: step {step + 1} of {stops.length} ends here
+      </StepCard>
+      <button type="button" class="link" onClick={() => goToStep(null)}>
+        Leave the route and read on
+      </button>
+    </nav>
+  );
+}
+
+/** The route's progress, in a chapter's toolbar. */
+export function EveningBadge(): JSX.Element {
+  return (
+    <a class="evening-badge" href={eveningAddress} title={eveningTour.title}>
+      <span>{eveningTour.title} · step </span>
+      {(eveningProgress.value.current ?? 0) + 1} of {stops.length}
+    </a>
+  );
+}
+
+export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
+  const { current: currentStep, done: doneSteps } = eveningProgress.value;
+  const nextStep = currentStep ?? stops.findIndex((_, step) => !doneSteps.includes(step));
+  const minutesLeft = stops.reduce((sum, stop, step) => sum + (doneSteps.includes(step) ? 0 : stop.minutes), 0);
+  return (
+    <PlainPage name="evening" title={eveningTour.title} onMenu={onMenu}>
+      <p>{nextStep < 0 ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
+      {nextStep < 0 ? null : (
+        <StepCard step={nextStep}>
+          {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go
+        </StepCard>
+      )}
+      <ol>
+        {stops.map((stop, step) => (
+          <li key={stop.title} aria-current={step === currentStep ? "step" : undefined}>
+            <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
+              {stop.title}
+            </a>
+            . {stop.description}
+            <small>
+              Chapter {chapterNumberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
+            </small>
+          </li>
+        ))}
+      </ol>
+      <p>{eveningTour.ending}</p>
+      <ul>
+        {eveningTour.furtherReading.map(({ chapter, target: place, title, description: why }) => (
+          <li key={title}>
+            <a href={addressOf(chapter, place)} onClick={() => goToStep(null)}>
+              {title}
+            </a>
+            . {why}
+          </li>
+        ))}
+      </ul>
+    </PlainPage>
+  );
+}

@@ -1,0 +1,123 @@
+/** Classroom tools of presentation mode: a slide with the course's URL and QR code, and a countdown. Loaded lazily. */
+import type { JSX } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { renderSVG } from "uqr";
+import { extraTaskIn, isLessonStart } from "../../model/lesson";
+import type { PresentationStep } from "../../model/presentation-steps";
+import { publicAddress } from "../../state/sharing/copy-link";
+import { namespacedKey } from "../../state/storage/namespaced-key";
+import { route } from "../../state/navigation/route";
+
+/** A longer URL makes the QR code too dense to scan from a seat. */
+const maxAddressLength = 200;
+
+function QrCode({ address }: { address: string }): JSX.Element {
+  const url = /^https?:\/\//i.test(address) ? address : `https://${address}`;
+  const svg = renderSVG(url, { ecc: "M", border: 4 });
+  return <img alt={`QR code for ${url}`} src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />;
+}
+
+/**
+ * The slide with the course's URL, which opens by itself at the start if the URL is known. The teacher can type another
+ * URL, which this browser remembers.
+ */
+function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
+  const storageKey = namespacedKey("room-address");
+  const [customAddress, setCustomAddress] = useState(() => localStorage.getItem(storageKey) || null);
+  const address = (customAddress ?? publicAddress() ?? "").trim();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    if (isAtStart && address !== "") dialog.current?.showModal();
+  }, []);
+  const onKey = (event: KeyboardEvent): void => {
+    event.stopPropagation();
+    const isNextKey =
+      event.key === "PageDown" || (event.key === "ArrowRight" && !(event.target instanceof HTMLInputElement));
+    if (!isNextKey) return;
+    event.preventDefault();
+    dialog.current?.close();
+  };
+  return (
+    <>
+      <button type="button" class="small" onClick={() => dialog.current?.showModal()}>
+        Address
+      </button>
+      <dialog class="address-slide" aria-label="The course's address" ref={dialog} onKeyDown={onKey}>
+        <p>{address === "" ? "Where do your learners find the course?" : address.replaceAll(/^https:\/\/|\/$/g, "")}</p>
+        {address === "" ? null : <QrCode address={address} />}
+        <div>
+          <input
+            type="text"
+            aria-label="Address of your site"
+            placeholder="example.org/course"
+            maxLength={maxAddressLength}
+            value={address}
+            onInput={({ currentTarget: { value } }) => {
+              setCustomAddress(value);
+              localStorage.setItem(storageKey, value);
+            }}
+          />{" "}
+          <button type="button" class="primary" autofocus onClick={() => dialog.current?.close()}>
+            Continue
+          </button>
+        </div>
+      </dialog>
+    </>
+  );
+}
+
+/** A countdown timer. Its end time is in session storage, so that it survives a reload or a change of chapter. */
+function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Element {
+  const storageKey = namespacedKey("countdown-ends");
+  const [endTime, setEndTime] = useState(() => Number(sessionStorage.getItem(storageKey)));
+  const [, forceRender] = useState(0);
+  useEffect(() => {
+    const timer = endTime === 0 ? undefined : setInterval(() => forceRender(Date.now()), 500);
+    return () => clearInterval(timer);
+  }, [endTime]);
+  const saveEndTime = (time: number): void => {
+    sessionStorage.setItem(storageKey, String(time));
+    setEndTime(time);
+  };
+  if (endTime === 0) {
+    return (
+      <select
+        aria-label="Countdown"
+        onChange={({ currentTarget }) => saveEndTime(Date.now() + 60_000 * Number(currentTarget.value))}
+      >
+        <option>Countdown</option>
+        {[1, 2, 3, 5, 10, 15, 20, 30, 45].map((minutes) => (
+          <option key={minutes} value={minutes}>
+            {minutes} min
+          </option>
+        ))}
+      </select>
+    );
+  }
+  const secondsLeft = Math.ceil((endTime - Date.now()) / 1000);
+  return (
+    <>
+      <p class="countdown">
+        <strong role="timer">
+          {secondsLeft <= 0
+            ? "Time is up"
+            : `${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, "0")}`}
+        </strong>
+        {extraTask === undefined ? null : <span>Finished early? {extraTask}</span>}
+      </p>
+      <button type="button" class="small" onClick={() => saveEndTime(0)}>
+        Stop countdown
+      </button>
+    </>
+  );
+}
+
+export function ClassroomTools({ chapter, step }: { chapter: string; step: PresentationStep }): JSX.Element {
+  const isAtStart = route.value.cell === null && (step.slug === "" || isLessonStart(chapter, step.slug));
+  return (
+    <>
+      <Countdown extraTask={extraTaskIn(chapter, step.cells)} />
+      <AddressSlide isAtStart={isAtStart} />
+    </>
+  );
+}

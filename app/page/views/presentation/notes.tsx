@@ -1,0 +1,150 @@
+/** The presenter's notes window: a clock, the lesson plan, the steps, and the answers to the questions on screen. */
+import type { JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { endMinuteOf, lesson, minutesLate, partAfter, partAt, type LessonPart } from "../../model/lesson";
+import { InlineMarkdown } from "../../output/inline-markdown";
+import { namespacedKey } from "../../state/storage/namespaced-key";
+import { openPresentationChannel, type PresentationState } from "../../state/navigation/presenting";
+
+/**
+ * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.
+ */
+function usePresentingTab(): readonly [PresentationState | null, (part: LessonPart) => void] {
+  const [presentation, setPresentation] = useState<PresentationState | null>(null);
+  const channel = useRef<ReturnType<typeof openPresentationChannel>>(null);
+  useEffect(() => {
+    const newChannel = openPresentationChannel((message) => {
+      if (message.kind === "shown") setPresentation(message.shown);
+      // A newer notes window replaces this one, and continues its clock.
+      if (message.kind === "notes") close();
+    });
+    channel.current = newChannel;
+    newChannel.send({ kind: "notes" });
+    return () => newChannel.close();
+  }, []);
+  const goTo = ({ target }: LessonPart): void => {
+    if (target !== undefined && presentation !== null)
+      channel.current?.send({ kind: "go", wall: presentation.wall, ...target });
+  };
+  return [presentation, goTo];
+}
+
+/** A stored start time that is older than this belongs to a previous lesson, and is ignored. */
+const maxLessonMs = 5 * 60 * 60 * 1000;
+
+/** The seconds since the lesson began, which persist when the window is reopened, and a reset function. */
+function useClock(): readonly [number, () => void] {
+  const storageKey = namespacedKey("lesson-began");
+  const [now, setNow] = useState(() => Date.now());
+  const [startTime, setStartTime] = useState(() => {
+    const storedStartTime = Number(localStorage.getItem(storageKey));
+    return now - storedStartTime < maxLessonMs ? storedStartTime : now;
+  });
+  useEffect(() => localStorage.setItem(storageKey, String(startTime)), [startTime]);
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  return [Math.max(0, Math.floor((now - startTime) / 1000)), () => setStartTime(Date.now())];
+}
+
+/** Says how far the lesson is behind its plan. A negative delay means that it is ahead. */
+function Pace({ delayMinutes }: { delayMinutes: number }): JSX.Element {
+  const minutes = `${Math.abs(delayMinutes)} minute${Math.abs(delayMinutes) === 1 ? "" : "s"}`;
+  return (
+    <strong class={delayMinutes > 0 ? "bad" : ""}>
+      {delayMinutes === 0 ? "On time" : `${minutes} ${delayMinutes > 0 ? "late" : "early"}`}
+    </strong>
+  );
+}
+
+function LessonPlan({
+  currentPart,
+  minutes,
+  onGo,
+}: {
+  currentPart: LessonPart | undefined;
+  minutes: number;
+  onGo: (part: LessonPart) => void;
+}): JSX.Element {
+  const nextPart = currentPart === undefined ? undefined : partAfter(currentPart);
+  return (
+    <details class="notes-plan" open={currentPart !== undefined}>
+      <summary>The ninety-minute plan</summary>
+      {currentPart === undefined ? null : (
+        <p class="notes-now">
+          <Pace delayMinutes={minutesLate(currentPart, minutes)} />
+          {nextPart === undefined ? null : (
+            <button type="button" class="primary" onClick={() => onGo(nextPart)}>
+              Next, at minute {nextPart.startMinute}: {nextPart.title}
+            </button>
+          )}
+        </p>
+      )}
+      <ul>
+        {lesson.map((part) => (
+          <li key={part.startMinute} class={part === currentPart ? "is-now" : ""}>
+            <span>
+              {part.startMinute}–{endMinuteOf(part)}
+            </span>
+            {part.target === undefined ? (
+              part.title
+            ) : (
+              <button type="button" class="link" onClick={() => onGo(part)}>
+                {part.title}
+              </button>
+            )}
+            {part === currentPart ? <p>{part.instructions}</p> : null}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+export function Notes(): JSX.Element {
+  const [presentation, goTo] = usePresentingTab();
+  const [seconds, reset] = useClock();
+  useEffect(() => {
+    document.title = "Notes · distlab";
+  }, []);
+  return (
+    <main class="notes" id="main">
+      <p class="notes-clock">
+        <span role="timer">
+          {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, "0")}
+        </span>{" "}
+        <button type="button" class="small" onClick={reset}>
+          Reset
+        </button>
+      </p>
+      {presentation === null ? (
+        <p>Nothing is being presented. Open a chapter, and choose Present in its menu (⋯).</p>
+      ) : (
+        <>
+          <LessonPlan currentPart={partAt(presentation.chapter, presentation.reached)} minutes={seconds / 60} onGo={goTo} />
+          {presentation.answers.map(({ question, right, why }) => (
+            <section key={question}>
+              <p>
+                <InlineMarkdown text={question} />
+              </p>
+              <p>
+                <strong>
+                  <InlineMarkdown text={right} />.
+                </strong>{" "}
+                <InlineMarkdown text={why} />
+              </p>
+            </section>
+          ))}
+          <ol>
+            {presentation.steps.map((title, index) => (
+              <li key={`${index} ${title}`} aria-current={index === presentation.step ? "step" : undefined}>
+                {title}
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+    </main>
+  );
+}

@@ -1,0 +1,227 @@
+/** The presentation toolbar: the current step, navigation by key or clicker, and a button for the notes window. */
+import { useComputed } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect, useMemo } from "preact/hooks";
+import { questionOf, predictionSolutionOf } from "../../../notebook/prediction";
+import { presentationStepsOf, type PresentationStep } from "../../model/presentation-steps";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { notesAddress } from "../../state/navigation/address";
+import { findCellElement } from "../../state/navigation/reading-position";
+import { presentationAddress, openPresentationChannel, setPresenting, type PresentationState } from "../../state/navigation/presenting";
+import { navigateTo, setSectionInUrl, route } from "../../state/navigation/route";
+import { lazyComponent } from "../common/lazy-component";
+
+const ClassroomTools = lazyComponent(async () => (await import("./classroom-tools")).ClassroomTools);
+
+/** The direction in which each navigation key moves. Presentation clickers send PageUp and PageDown. */
+const directionByKey: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
+
+/**
+ * Whether the key belongs to the focused dialog, editor, input or player rather than to the presentation. Only dialogs
+ * and editors get PageUp and PageDown.
+ */
+const isHandledByTarget = ({ target, key }: KeyboardEvent): boolean =>
+  target instanceof HTMLElement &&
+  !(key in directionByKey && target.matches(".hands input")) &&
+  target.closest(
+    key.startsWith("Page")
+      ? "dialog[open], .cm-editor"
+      : "dialog[open], input, select, textarea, .cm-editor, .player-output",
+  ) !== null;
+
+const topOf = (element: Element): number => element.getBoundingClientRect().top;
+
+const visibleHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
+
+const startedPlayers = new WeakSet<Element>();
+
+/**
+ * Starts a player that is on screen and has not been started here before, so that a clicker does not skip its run.
+ * Returns whether there was one.
+ */
+function startVisiblePlayer(): boolean {
+  for (const player of document.querySelectorAll(".cells .player-output")) {
+    const { top, bottom, height } = player.getBoundingClientRect();
+    if (
+      startedPlayers.has(player) ||
+      height === 0 ||
+      top < 0 ||
+      (bottom > visibleHeight() && top > visibleHeight() / 4)
+    )
+      continue;
+    const view = [...player.querySelectorAll("*")].find(({ shadowRoot }) => shadowRoot !== null)?.shadowRoot;
+    const playButton = view?.querySelector<HTMLButtonElement>('button[aria-label="Play"]:enabled');
+    if (!playButton) continue;
+    startedPlayers.add(player);
+    playButton.click();
+    return true;
+  }
+  return false;
+}
+
+/**
+ * Scrolls within a section that is taller than the screen: forwards to the first cell or output that is cut off.
+ * Returns false if there is nothing left to scroll.
+ */
+function scrollWithinSection(direction: number): boolean {
+  const height = visibleHeight();
+  const [maxDistance, previousScrollY] = [0.85 * height, scrollY];
+  if (direction < 0) {
+    scrollBy({ top: -maxDistance });
+    return scrollY !== previousScrollY;
+  }
+  const cells = [...document.querySelectorAll(".cells [data-cell]")];
+  const cutOffCell = cells.find((cell) => cell.getBoundingClientRect().bottom > height);
+  if (cutOffCell === undefined) return false;
+  // Skip an element that already starts at the top: it is taller than the screen.
+  const nextTop = [cutOffCell, ...cutOffCell.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
+  // Scroll no further than the end of the last cell, so that a question stays on screen with its picture.
+  const remainingDistance = Math.max(...cells.map((cell) => cell.getBoundingClientRect().bottom)) - height + 20;
+  scrollBy({ top: Math.min(maxDistance, remainingDistance, (nextTop ?? Infinity) - 20) });
+  return scrollY !== previousScrollY;
+}
+
+/**
+ * Reveals the cells that the question in cell `blockerId` hides. A prediction shows its result in place; for a question
+ * in a text cell, the page scrolls to make room for the answer.
+ */
+function revealAnswer(chapter: OpenChapter, blockerId: string): void {
+  chapter.hiddenCells.skipQuestionIn(blockerId);
+  if (chapter.document.cell(blockerId)?.kind === "markdown")
+    requestAnimationFrame(() => findCellElement(blockerId)?.scrollIntoView());
+}
+
+/** Identifies this tab in messages to and from the notes window. */
+const tabId = String(Math.random());
+
+/**
+ * The anchors (`section-…`, `cell-…`) from the chapter's start down to the middle of the screen. The notes window uses
+ * them to find the current part of the lesson plan.
+ */
+function reachedAnchors(steps: readonly PresentationStep[], stepIndex: number): readonly string[] {
+  const isReached = (id: string): boolean => {
+    const element = findCellElement(id);
+    return id === route.peek().cell || (element !== null && topOf(element) < innerHeight / 2);
+  };
+  return steps
+    .slice(0, stepIndex + 1)
+    .flatMap(({ slug, cells }, step) =>
+      [`section-${slug}`].concat(cells.filter((id) => step < stepIndex || isReached(id)).map((id) => `cell-${id}`)),
+    );
+}
+
+function presentationStateOf(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): PresentationState {
+  const cells = (steps[stepIndex]?.cells ?? []).flatMap((id) => chapter.document.cell(id) ?? []);
+  return {
+    wall: tabId,
+    chapter: chapter.id,
+    step: stepIndex,
+    steps: steps.map(({ title }) => title),
+    reached: reachedAnchors(steps, stepIndex),
+    answers: cells.flatMap((cell) => {
+      const [question, settlement] = [questionOf(cell), predictionSolutionOf(cell)];
+      return question === null || settlement === null
+        ? []
+        : [{ question: question.question, right: settlement.right, why: settlement.why }];
+    }),
+  };
+}
+
+/** Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. */
+function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): void {
+  useEffect(() => {
+    const sendState = (): void => {
+      if (!document.hidden) channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
+    };
+    const channel = openPresentationChannel((message) => {
+      if (message.kind === "notes") sendState();
+      if (message.kind === "go" && message.wall === tabId) navigateTo(presentationAddress(message.chapter, message.place));
+    });
+    const events = ["scroll", "focus", "visibilitychange"];
+    for (const event of events) addEventListener(event, sendState);
+    sendState();
+    return () => {
+      for (const event of events) removeEventListener(event, sendState);
+      channel.close();
+    };
+  }, [chapter, steps, stepIndex, route.value]);
+}
+
+/**
+ * Focuses a vote count of the show of hands, so that a typed digit goes there: the count of the focused choice, or else
+ * the first one on screen.
+ */
+function focusVoteInput({ target }: KeyboardEvent): void {
+  const isOnScreen = (row: Element): boolean => topOf(row) > 0 && topOf(row) < innerHeight;
+  const focusedRow = target instanceof Element ? target.closest(".hands li") : null;
+  const row = focusedRow ?? [...document.querySelectorAll(".hands li")].find(isOnScreen);
+  row?.querySelector("input")?.focus();
+}
+
+function usePresentationKeys(advance: (direction: number) => void): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.ctrlKey || event.metaKey || event.altKey || isHandledByTarget(event)) return;
+      if (event.key === "Escape") return setPresenting(false);
+      if (/^\d$/.test(event.key)) {
+        event.stopPropagation();
+        return focusVoteInput(event);
+      }
+      const direction = directionByKey[event.key];
+      if (direction === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      advance(direction);
+    };
+    addEventListener("keydown", onKey, true);
+    return () => removeEventListener("keydown", onKey, true);
+  });
+}
+
+export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
+  const { document: doc } = chapter;
+  // Serialised, so that typing in a cell re-renders the toolbar only if the steps change.
+  const stepsJson = useComputed(() => JSON.stringify(presentationStepsOf(doc.notebook.value))).value;
+  const steps = useMemo(() => JSON.parse(stepsJson) as readonly PresentationStep[], [stepsJson]);
+  const { section, cell } = route.value;
+  const routeStepIndex = steps.findIndex(({ slug, cells }) =>
+    cell === null ? slug === (section ?? "") : cells.includes(cell),
+  );
+  const stepIndex = Math.max(0, routeStepIndex);
+  const cells = steps[stepIndex]?.cells ?? [];
+  const blockerId = [...chapter.hiddenCells.hiddenBy.value.values()].find((id) => cells.includes(id));
+  const advance = (direction: number): void => {
+    if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;
+    if (direction > 0 && blockerId !== undefined) return revealAnswer(chapter, blockerId);
+    const step = steps[stepIndex + direction];
+    if (step === undefined) return;
+    setSectionInUrl(chapter.id, step.slug === "" ? null : step.slug);
+    route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
+    scrollTo({ top: 0 });
+  };
+  usePresentationKeys(advance);
+  useNotesChannel(chapter, steps, stepIndex);
+  const visibleCellsSelector = cells.map((id) => `[data-cell=${JSON.stringify(id)}]`).join(",");
+  return (
+    <div class="presenter" role="toolbar" aria-label="Presentation">
+      <style>{`[data-presenting] .cells > :not(:is(${visibleCellsSelector}, :has(${visibleCellsSelector}))){display:none}`}</style>
+      <button type="button" class="small" onClick={() => advance(-1)}>
+        Previous
+      </button>
+      <span class="presenter-step" role="status">
+        {stepIndex + 1} of {steps.length}
+      </span>
+      <button type="button" class="small" onClick={() => advance(1)}>
+        Next
+      </button>
+      <span class="grow" />
+      {steps[stepIndex] && <ClassroomTools chapter={chapter.id} step={steps[stepIndex]} />}
+      <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
+        Notes and clock
+      </button>
+      <button type="button" class="small" onClick={() => setPresenting(false)}>
+        End
+      </button>
+    </div>
+  );
+}

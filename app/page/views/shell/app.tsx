@@ -1,0 +1,71 @@
+/** The root component: the side bar, and the view for the current route. */
+import type { JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { takeLinkFollowedFlag } from "../../state/navigation/internal-links";
+import { route } from "../../state/navigation/route";
+import { courseLoadError, currentCourse } from "../../state/course/course";
+import { ChapterView } from "../chapter/chapter";
+import { Home } from "../home/home";
+import { lazyComponent } from "../common/lazy-component";
+import { Predictions } from "../pages/predictions";
+import { SearchDialogHost } from "./search-button";
+import { Sidebar } from "./sidebar";
+
+const Notes = lazyComponent(async () => (await import("../presentation/notes")).Notes);
+const Questions = lazyComponent(async () => (await import("../pages/questions")).Questions);
+const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);
+const Summaries = lazyComponent(async () => (await import("../pages/summaries")).Summaries);
+const StagePage = lazyComponent(async () => (await import("../pages/stage")).StagePage);
+
+const pageByView = {
+  predictions: Predictions,
+  questions: Questions,
+  evening: Evening,
+  summaries: Summaries,
+  home: Home,
+};
+
+export function App(): JSX.Element {
+  const [menuOpen, setMenuOpen] = useState(false);
+  const { view, chapter } = route.value;
+  const hasCourseSettled = currentCourse.value !== null || courseLoadError.value !== null;
+  // Until the course has loaded, a chapter's `#main` is a placeholder.
+  const isMainRendered = hasCourseSettled || chapter === null;
+  const isFirstRender = useRef(true);
+  useEffect(() => {
+    if (!isMainRendered) return;
+    // After navigation, move the focus to the main content rather than the side bar.
+    const hasNavigated = isFirstRender.current ? takeLinkFollowedFlag() && document.activeElement === document.body : true;
+    if (hasNavigated) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
+    isFirstRender.current = false;
+  }, [view, chapter, isMainRendered]);
+  if (view === "notes") return <Notes />;
+  if (view === "stage") return <StagePage />;
+  const Page = pageByView[view === "chapter" ? "home" : view];
+  const openMenu = (): void => setMenuOpen(true);
+  return (
+    <div class={view === "home" ? "app app-home" : "app"}>
+      <a
+        class="skip"
+        href="#main"
+        onClick={(event) => {
+          event.preventDefault();
+          document.querySelector<HTMLElement>("#main")?.focus();
+        }}
+      >
+        Skip to the text
+      </a>
+      <SearchDialogHost />
+      <Sidebar open={menuOpen} onClose={() => setMenuOpen(false)} />
+      {chapter === null ? (
+        <Page onMenu={openMenu} />
+      ) : hasCourseSettled ? (
+        <ChapterView key={chapter} id={chapter} onMenu={openMenu} />
+      ) : (
+        <div class="page">
+          <main class="chapter" id="main" tabIndex={-1} aria-busy="true" />
+        </div>
+      )}
+    </div>
+  );
+}

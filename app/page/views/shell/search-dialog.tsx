@@ -1,0 +1,205 @@
+/** The search dialog: arrow keys select a result, and Enter opens it. */
+import summaries from "built:protocol-summaries";
+import type { JSX } from "preact";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { isShortAnswer } from "../../../course/notebook-ids";
+import { loadSearchEntries, chapterNumberOf, type SearchIndexEntry } from "../../client/course";
+import { formatSearchNote, search, snippetOf, type SearchOutcome } from "../../model/search";
+import { chapterOf, currentCourse } from "../../state/course/course";
+import { addressOfEntry } from "../../state/navigation/address";
+import { navigateTo } from "../../state/navigation/route";
+
+const protocolPrefix = "Read the protocol: ";
+const protocolEntries = Object.entries(summaries).map(([name, detail]): SearchIndexEntry => ({
+  kind: "protocol",
+  name: protocolPrefix + name,
+  detail,
+  chapter: "",
+  cell: null,
+}));
+
+let cachedEntries: Promise<readonly SearchIndexEntry[]> | null = null;
+
+/** Loads the search entries. Falls back to the chapters' titles if the request fails. */
+function loadEntries(): Promise<readonly SearchIndexEntry[]> {
+  cachedEntries ??= loadSearchEntries().catch(() => {
+    cachedEntries = null;
+    const chapters = currentCourse.peek()?.map.chapters ?? [];
+    return chapters.map(({ id, title, question }) => ({
+      kind: "chapter" as const,
+      name: title,
+      detail: question ?? "",
+      chapter: id,
+      cell: null,
+    }));
+  });
+  return cachedEntries;
+}
+
+function Snippet({ paragraph, words }: { paragraph: string; words: SearchOutcome["words"] }): JSX.Element {
+  return (
+    <>
+      {snippetOf(paragraph, words).flatMap(({ text, isMatch: isFound }, index) => [
+        isFound ? <mark key={index}>{text}</mark> : text,
+        " ",
+      ])}
+    </>
+  );
+}
+
+function ResultItem({
+  entry,
+  words,
+  id,
+  isSelected,
+}: {
+  entry: SearchIndexEntry;
+  words: SearchOutcome["words"];
+  id: string;
+  isSelected: boolean;
+}): JSX.Element {
+  const { kind, name, detail, chapter } = entry;
+  const element = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
+  }, [isSelected]);
+  const chapterLabel = isShortAnswer(chapter) ? "short answer" : chapterNumberOf(chapter) || chapterOf(chapter)?.title;
+  const locationLabel =
+    kind === "chapter" ? chapterNumberOf(chapter) : kind === "question" ? chapterLabel : `${kind} · ${chapterLabel}`;
+  return (
+    <li ref={element} id={id} role="option" aria-selected={isSelected} data-kind={kind}>
+      <span class="found-name">{name}</span>
+      <span class="found-place">{kind === "protocol" ? "code" : locationLabel}</span>
+      {detail === "" ? null : (
+        <span class="found-detail">
+          {kind === "text" ? <Snippet paragraph={detail} words={words} /> : detail.replaceAll("`", "")}
+        </span>
+      )}
+    </li>
+  );
+}
+
+interface SearchInputProperties {
+  readonly query: string;
+  readonly results: readonly SearchIndexEntry[];
+  readonly selectedIndex: number;
+  readonly onType: (text: string) => void;
+  readonly onMove: (newIndex: number) => void;
+  readonly onChoose: (entry: SearchIndexEntry | undefined) => void;
+}
+
+function SearchInput({
+  query,
+  results,
+  selectedIndex,
+  onType,
+  onMove,
+  onChoose,
+}: SearchInputProperties): JSX.Element {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step !== undefined) onMove((selectedIndex + step + results.length) % Math.max(1, results.length));
+    else if (event.key === "Enter") onChoose(results[selectedIndex]);
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <input
+      type="text"
+      inputmode="search"
+      enterkeyhint="go"
+      role="combobox"
+      aria-label="Search the course for a word or a question"
+      aria-expanded={results.length > 0}
+      aria-controls="search-found"
+      aria-activedescendant={results.length > 0 ? `found-${selectedIndex}` : undefined}
+      placeholder="A word, a name or a question"
+      autocomplete="off"
+      spellcheck={false}
+      value={query}
+      onInput={(event) => onType(event.currentTarget.value)}
+      onKeyDown={onKeyDown}
+    />
+  );
+}
+
+function ResultList({
+  words,
+  results,
+  selectedIndex,
+  onChoose,
+}: Pick<SearchInputProperties, "results" | "selectedIndex" | "onChoose"> & Pick<SearchOutcome, "words">): JSX.Element {
+  return (
+    <ul
+      id="search-found"
+      role="listbox"
+      aria-label="Found"
+      onClick={(event) => {
+        const item = event.target instanceof Element ? event.target.closest("li") : null;
+        if (item !== null) onChoose(results[[...event.currentTarget.children].indexOf(item)]);
+      }}
+    >
+      {results.map((entry, index) => (
+        <ResultItem
+          key={`${entry.kind} ${entry.chapter} ${entry.cell} ${entry.name}`}
+          entry={entry}
+          words={words}
+          id={`found-${index}`}
+          isSelected={index === selectedIndex}
+        />
+      ))}
+    </ul>
+  );
+}
+
+export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [allEntries, setAllEntries] = useState<readonly SearchIndexEntry[] | null>(null);
+  const [query, setQuery] = useState("");
+  const [selectedIndex, setSelectedIndex] = useState(0);
+  useEffect(() => {
+    dialog.current?.showModal();
+    void loadEntries().then((results) => setAllEntries([...results, ...protocolEntries]));
+  }, []);
+  const result = useMemo(() => search(allEntries ?? [], query), [allEntries, query]);
+  const results = result.entries;
+  const choose = (entry: SearchIndexEntry | undefined): void => {
+    if (entry === undefined) return;
+    dialog.current?.close();
+    if (entry.kind !== "protocol") return navigateTo(addressOfEntry(entry));
+    void import("../../lines/protocol-dialog").then(({ openProtocolByName }) => openProtocolByName(entry.name.slice(protocolPrefix.length)));
+  };
+  const changeQuery = (text: string): void => {
+    setQuery(text);
+    setSelectedIndex(0);
+  };
+  return (
+    <dialog
+      ref={dialog}
+      class="search"
+      aria-label="Search the course"
+      onClose={onClose}
+      onClick={(event) => {
+        if (event.target === dialog.current) dialog.current?.close();
+      }}
+    >
+      <div class="search-head">
+        <SearchInput
+          query={query}
+          results={results}
+          selectedIndex={selectedIndex}
+          onType={changeQuery}
+          onMove={setSelectedIndex}
+          onChoose={choose}
+        />
+        <button type="button" class="small" onClick={() => dialog.current?.close()}>
+          Close
+        </button>
+      </div>
+      <p class="search-note" role="status">
+        {allEntries === null ? "" : formatSearchNote(result)}
+      </p>
+      <ResultList words={result.words} results={results} selectedIndex={selectedIndex} onChoose={choose} />
+    </dialog>
+  );
+}

@@ -1,0 +1,150 @@
+/** The side bar: the chapters, with the reader's progress. On a narrow screen it opens over the page. */
+import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { chapterNumberOf, type Chapter } from "../../client/course";
+import { standaloneChapterId, summariesAddress } from "../../state/navigation/address";
+import {
+  chaptersOf,
+  galleryOf,
+  ownNotebooksOf,
+  pointsOf,
+  progressLabel,
+  fractionDone,
+  shortAnswersOf,
+  currentCourse,
+} from "../../state/course/course";
+import { addressOf, homeAddress, predictionsAddress, questionsAddress, route } from "../../state/navigation/route";
+import { ProgressRing } from "../common/icons";
+import { SearchButton } from "./search-button";
+import { SectionList } from "../chapter/sections";
+import { ThemeSwitch } from "./theme-switch";
+
+export function Brand(): JSX.Element {
+  return (
+    <a class="brand" href={homeAddress}>
+      dist<span>lab</span>
+    </a>
+  );
+}
+
+/** The points earned in a chapter's exercises, such as "8/11". Hidden while there are none. */
+function EarnedPoints({ chapter }: { chapter: Chapter }): JSX.Element | null {
+  const points = pointsOf(chapter);
+  if (points === null || points.earned === 0) return null;
+  const { earned, all: total } = points;
+  return (
+    <span class={earned === total ? "earned is-full" : "earned"}>
+      <span aria-hidden="true">
+        {earned}/{total}
+      </span>
+      <span class="unseen">{`, ${earned} of ${total} points,`}</span>
+    </span>
+  );
+}
+
+/** The link to the gallery of famous failures, which has no chapter number or progress. */
+function GalleryEntry(): JSX.Element | null {
+  const gallery = galleryOf(currentCourse.value);
+  if (gallery === undefined) return null;
+  const isCurrent = gallery.id === route.value.chapter;
+  return (
+    <li>
+      <a href={addressOf(gallery.id)} aria-current={isCurrent ? "page" : undefined}>
+        <span class="chapter-number" />
+        <span class="chapter-name">{gallery.title}</span>
+      </a>
+      {isCurrent ? <SectionList /> : null}
+    </li>
+  );
+}
+
+/** A link to a course-wide page. Hidden in a single-file export. */
+function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
+  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
+  return (
+    <li>
+      <a href={href} aria-current={route.value.view === view ? "page" : undefined}>
+        <span class="chapter-number" />
+        <span class="chapter-name">{name}</span>
+      </a>
+    </li>
+  );
+}
+
+/** Links to the reader's predictions and notebooks. */
+function PersonalLinks(): JSX.Element {
+  const { view, chapter: currentChapter } = route.value;
+  return (
+    <ul class="chapter-list own-list" aria-label="Yours">
+      {currentCourse.value?.isCourse === true ? (
+        <li>
+          <a href={predictionsAddress} aria-current={view === "predictions" ? "page" : undefined}>
+            <span class="chapter-name">Your predictions</span>
+          </a>
+        </li>
+      ) : null}
+      {ownNotebooksOf(currentCourse.value).map(({ id, title }) => (
+        <li key={id}>
+          <a href={addressOf(id)} aria-current={id === currentChapter ? "page" : undefined}>
+            <span class="chapter-name">{title}</span>
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void }): JSX.Element {
+  const nav = useRef<HTMLElement>(null);
+  const currentChapter = route.value.chapter;
+  useEffect(() => {
+    if (!open) return;
+    nav.current?.querySelector<HTMLElement>("a")?.focus();
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key === "Escape") onClose();
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  }, [open]);
+  useEffect(() => {
+    nav.current?.querySelector('[aria-current="page"]')?.scrollIntoView({ block: "nearest" });
+  }, [currentChapter]);
+  return (
+    <>
+      {open ? <div class="scrim" onClick={onClose} /> : null}
+      <nav
+        ref={nav}
+        class={open ? "sidebar is-open" : "sidebar"}
+        aria-label="Chapters"
+        onClick={(event) => {
+          if (event.target instanceof Element && event.target.closest("a") !== null) onClose();
+        }}
+      >
+        <Brand />
+        <SearchButton onOpen={onClose} />
+        <div class="sidebar-lists">
+          <ol class="chapter-list">
+            {chaptersOf(currentCourse.value).map((chapter) => (
+              <li key={chapter.id}>
+                <a href={addressOf(chapter.id)} aria-current={chapter.id === currentChapter ? "page" : undefined}>
+                  <span class="chapter-number">{chapterNumberOf(chapter.id)}</span>
+                  <span class="chapter-name">{chapter.title}</span>
+                  <EarnedPoints chapter={chapter} />
+                  <ProgressRing fraction={fractionDone(chapter)} label={progressLabel(chapter)} />
+                </a>
+                {chapter.id === currentChapter ? <SectionList /> : null}
+              </li>
+            ))}
+            <GalleryEntry />
+            {shortAnswersOf(currentCourse.value).length === 0 ? null : (
+              <PageEntry view="questions" href={questionsAddress} name="Questions and answers" />
+            )}
+            <PageEntry view="summaries" href={summariesAddress} name="Summaries" />
+          </ol>
+          <PersonalLinks />
+        </div>
+        <ThemeSwitch />
+      </nav>
+    </>
+  );
+}

@@ -1,0 +1,82 @@
+/** Collects a site's files other than its pages: the browser kernel, the course data and the chapters. */
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Releases } from "../course/releases";
+import { readPublished, readSummaries } from "../course/summaries";
+import { parseNotebook } from "../notebook/nbformat";
+import { multilineText } from "../notebook/canonical";
+import { frameDocument, framePolicy } from "./frame";
+import { buildSingleFileTemplate } from "./single-file-template";
+import type { SourceCell } from "./compile";
+import { compileAll } from "./compile-all";
+import { exercisesFile, type RecordedOutput } from "./formats";
+import { collectCourseData, type CourseData } from "./course";
+import { singleFileTemplateName } from "./single-file";
+
+/** A destination for the site's files. */
+export interface AssetSink {
+  /** @param name the name under which the page requests the file */
+  add(name: string, content: string | Buffer): Promise<unknown>;
+}
+
+export interface SiteAssetOptions {
+  /** The course's folder. */
+  readonly root: string;
+  readonly solutions: boolean;
+  /** The solutions that are included even if `solutions` is false. */
+  readonly releases?: Releases | undefined;
+  /** The absolute paths of the notebooks to include. Default: all. */
+  readonly paths?: readonly string[] | undefined;
+}
+
+/**
+ * The document of the iframe for outputs with scripts. Static hosts send no Content-Security-Policy header, so the
+ * policy is in a meta tag, and the page sets the iframe's `sandbox` attribute.
+ */
+export function siteFrame(): string {
+  // These directives are ignored in a meta tag.
+  const policy = framePolicy.replace("sandbox allow-scripts; ", "").replace("; frame-ancestors 'self'", "");
+  const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
+  return frameDocument.replace('<meta charset="utf-8">', (charset) => charset + meta);
+}
+
+/** Adds the course data. Exercises are split by chapter, so that a reader loads only the open chapter's. */
+async function addCourse(assets: AssetSink, { course, searchEntries, exercises }: CourseData): Promise<void> {
+  await assets.add("course.json", JSON.stringify(course));
+  await assets.add("findables.json", JSON.stringify(searchEntries));
+  for (const { id } of course.map.chapters) {
+    const chapterExercises = Object.entries(exercises).filter(([exercise]) => exercise.startsWith(`${id}/`));
+    await assets.add(exercisesFile(id), JSON.stringify(Object.fromEntries(chapterExercises)));
+  }
+}
+
+async function addChapters(assets: AssetSink, root: string, { course, withSolutions }: CourseData): Promise<void> {
+  await assets.add("summaries.json", JSON.stringify(await readSummaries(root, course.map.chapters, withSolutions)));
+  const names = course.map.chapters.map(({ path }) => path);
+  const notebooks = await Promise.all(names.map((name) => readPublished(join(root, name), withSolutions)));
+  const compiled = await compileAll(root, notebooks.map(codeCellsOf));
+  for (const [index, name] of names.entries()) {
+    // Minify the notebook's JSON.
+    await assets.add(name, JSON.stringify(JSON.parse(notebooks[index]!)));
+    await assets.add(name.replace(/\.ipynb$/, ".cells.json"), compiled[index]!);
+  }
+}
+
+const codeCellsOf = (notebook: string): readonly SourceCell[] =>
+  parseNotebook(notebook)
+    .cells.filter(({ cell_type: type }) => type === "code")
+    .map(({ source, outputs }) => ({ code: multilineText(source), outputs: (outputs ?? []) as RecordedOutput[] }));
+
+/** @returns the site's course data */
+export async function addSiteAssets(assets: AssetSink, { root, solutions, releases, paths }: SiteAssetOptions): Promise<CourseData> {
+  const kernelFolder = join(root, "app/dist/browser-kernel");
+  for (const name of await readdir(kernelFolder)) {
+    const isWithheld = name === "solutions.json" && !solutions;
+    if (name !== "tab.js") await assets.add(name, isWithheld ? "{}" : await readFile(join(kernelFolder, name)));
+  }
+  await assets.add(singleFileTemplateName, await buildSingleFileTemplate(join(root, "app/dist/page"), siteFrame()));
+  const courseData = await collectCourseData(root, solutions, paths, releases);
+  await addCourse(assets, courseData);
+  await addChapters(assets, root, courseData);
+  return courseData;
+}

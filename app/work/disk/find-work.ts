@@ -1,0 +1,174 @@
+// Finds a learner's work in another copy of the course, for `distlab import`. That copy may be a git checkout, a copy
+// without history, or a learner's folder. The course's first edition saved edits directly into notebooks/, so the
+// chapters there are compared with their published versions.
+import { createHash } from "node:crypto";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { chapterDigestsOf, isChapter } from "./chapter-file";
+import type { ChapterDigests } from "../chapter-digests";
+import { ChapterCopies } from "./chapter-copies";
+import { copiesFolder } from "../../course/folders";
+import { digest, listFilesBelow, readIfPresent, toUnixLineEndings } from "./files";
+import firstEdition from "./first-edition.json";
+import { Checkout } from "../../course/git";
+import type { CourseFolders } from "../../course/folders";
+
+/** A file that the learner has written. */
+export interface LearnerFile {
+  /** The target path in the learner's folder: "exercises/05-two-generals/find-disagreement.ts". */
+  readonly path: string;
+  readonly content: Buffer;
+  readonly changedAt: Date;
+}
+
+/** A chapter that was edited or run, with its merge base. */
+export interface LearnerChapter extends LearnerFile {
+  readonly base: ChapterDigests;
+}
+
+export interface ImportableWork {
+  readonly chapters: readonly LearnerChapter[];
+  /** Answers, and everything else in exercises/ and notebooks/ that is not the course's. */
+  readonly files: readonly LearnerFile[];
+}
+
+const firstEditionStubs: { readonly [id: string]: string } = firstEdition.stubs;
+const firstEditionChapters: { readonly [name: string]: ChapterDigests } = firstEdition.chapters;
+
+export async function readLearnerFile(root: string, path: string, targetPath = path): Promise<LearnerFile> {
+  const absolute = join(root, path);
+  const [content, { mtime }] = await Promise.all([readFile(absolute), stat(absolute)]);
+  return { path: targetPath, content, changedAt: mtime };
+}
+
+/** Whether an answer equals an unedited stub: the first edition's, or that of a course in one of the `roots`. */
+export async function isStub(roots: readonly string[], path: string, content: Buffer): Promise<boolean> {
+  const text = toUnixLineEndings(content);
+  const id = path.replace(/^exercises\//, "").replace(/\.ts$/, "");
+  if (firstEditionStubs[id] !== undefined && digest(text).startsWith(firstEditionStubs[id])) return true;
+  const stubs = await Promise.all(roots.map((root) => readIfPresent(join(root, "test", path)).catch(() => null)));
+  return stubs.some((stub) => stub !== null && toUnixLineEndings(stub).equals(text));
+}
+
+/** A chapter version's digests, as a list of one. Empty if the file is missing or damaged. */
+function digestsIfValid(file: Buffer | null): ChapterDigests[] {
+  try {
+    return file === null ? [] : [chapterDigestsOf(toUnixLineEndings(file))];
+  } catch {
+    return [];
+  }
+}
+
+/** The git blob id of a file's content. */
+const blobIdOf = (file: Buffer): string =>
+  createHash("sha1").update(`blob ${file.length}\0`).update(file).digest("hex");
+
+/**
+ * How many of a chapter's latest versions are tried as its merge base: more than appear between a learner's updates.
+ */
+const maxVersions = 40;
+
+/**
+ * Finds the originals of another copy's chapters. That copy's history cannot distinguish the learner's commits from the
+ * course's, but this course's history has every published version.
+ */
+class MergeBaseFinder {
+  private readonly otherCheckout: Promise<Checkout | null>;
+  private readonly courseCheckout: Promise<Checkout | null>;
+
+  constructor(
+    folder: string,
+    private readonly course: string,
+  ) {
+    this.otherCheckout = checkoutAt(folder);
+    this.courseCheckout = checkoutAt(course).then(async (checkout) => {
+      const isShallow = (await checkout?.tryRun("rev-parse", "--is-shallow-repository")) === "true";
+      return isShallow ? null : checkout;
+    });
+  }
+
+  /** The blob ids of all the course's versions of a file, newest first; null without the git history. */
+  private async versions(path: string): Promise<readonly string[] | null> {
+    const log = await (await this.courseCheckout)?.tryRun("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
+    return log === null || log === undefined ? null : log.split("\n").flatMap((line) => line.split(" ")[3] ?? []);
+  }
+
+  /**
+   * The version that the copy last got from upstream. The learner's own commits are skipped, since a fork's upstream
+   * may contain them.
+   */
+  private async upstreamVersion(path: string): Promise<Buffer | null> {
+    const otherCheckout = await this.otherCheckout;
+    const upstreamCommit = (await otherCheckout?.tryRun("merge-base", "HEAD", "@{upstream}")) ?? null;
+    if (otherCheckout === null || upstreamCommit === null) return null;
+    const learnerEmail = await otherCheckout.tryRun("config", "user.email");
+    const log =
+      learnerEmail === null ? null : await otherCheckout.tryRun("log", "--format=%H %ae", upstreamCommit, "--", path);
+    const lastCourseCommit = log?.split("\n").find((line) => line !== "" && !line.endsWith(` ${learnerEmail}`));
+    return otherCheckout.fileAt(lastCourseCommit?.split(" ")[0] ?? upstreamCommit, path);
+  }
+
+  /** An edited chapter's merge base: the version that shares the most cells with it. Null if it is not edited. */
+  async find(name: string, content: Buffer): Promise<ChapterDigests | null> {
+    const path = `notebooks/${name}`;
+    const digests = chapterDigestsOf(content);
+    const firstEditionDigests = firstEditionChapters[name];
+    const currentDigests = digestsIfValid(await readIfPresent(join(this.course, path)));
+    const candidates = [...(firstEditionDigests === undefined ? [] : [firstEditionDigests]), ...currentDigests];
+    const versions = await this.versions(path);
+    if (versions === null) candidates.unshift(...digestsIfValid(await this.upstreamVersion(path)));
+    if (candidates.some(({ file }) => file === digests.file) || versions?.includes(blobIdOf(content)) === true)
+      return null;
+    const courseCheckout = await this.courseCheckout;
+    for (const blob of versions?.slice(0, maxVersions) ?? []) {
+      candidates.push(
+        ...digestsIfValid((await courseCheckout?.runForBytes("cat-file", "blob", blob).catch(() => null)) ?? null),
+      );
+    }
+    const countSharedCells = (base: ChapterDigests): number =>
+      Object.keys(base.cells).filter((id) => base.cells[id] === digests.cells[id]).length;
+    return (
+      candidates.toSorted((left, right) => countSharedCells(right) - countSharedCells(left))[0] ?? {
+        file: "",
+        cells: {},
+      }
+    );
+  }
+}
+
+async function checkoutAt(folder: string): Promise<Checkout | null> {
+  const checkout = new Checkout(folder);
+  return (await checkout.isTopLevel()) ? checkout : null;
+}
+
+/**
+ * @param folder the other copy's folder
+ * @param course this course's folder, whose chapters and stubs also count as unedited
+ */
+export async function findWork(folder: string, course: string): Promise<ImportableWork> {
+  const chapters: LearnerChapter[] = [];
+  const files: LearnerFile[] = [];
+  for (const path of await listFilesBelow(folder, "exercises")) {
+    const file = await readLearnerFile(folder, path);
+    if (!(await isStub([folder, course], path, file.content))) files.push(file);
+  }
+  const folders: CourseFolders = { course: folder, learner: folder };
+  const copies = new ChapterCopies(folders);
+  const baseFinder = new MergeBaseFinder(folder, course);
+  for (const path of await listFilesBelow(folder, copiesFolder)) {
+    const name = path.slice(copiesFolder.length + 1);
+    const base = name.endsWith(".ipynb") ? await copies.readBase(name) : null;
+    if (base !== null) chapters.push({ ...(await readLearnerFile(folder, path, `notebooks/${name}`)), base });
+  }
+  for (const path of await listFilesBelow(folder, "notebooks")) {
+    const file = await readLearnerFile(folder, path);
+    const name = path.slice("notebooks/".length);
+    if (!isChapter(name, file.content)) files.push(file);
+    else {
+      const content = toUnixLineEndings(file.content);
+      const base = await baseFinder.find(name, content);
+      if (base !== null) chapters.push({ ...file, content, base });
+    }
+  }
+  return { chapters, files };
+}

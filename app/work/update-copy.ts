@@ -1,0 +1,66 @@
+/** Updates a reader's chapter copy to the course's newer version, on disk or in a browser. */
+import { computeCellDigests, changedCellsSince, type ChapterDigests } from "./chapter-digests";
+import { parseNotebook } from "../notebook/nbformat";
+import { formatUpdateNotice, mergeChapterUpdate, serialiseNotebook, type MergeSide } from "./merge-chapter";
+import { withNotebookNotice } from "../notebook/notice";
+import { readNotebook } from "../notebook/notebook";
+
+/** A copy's merge base: the digests of the chapter version that the copy was last updated to. */
+export interface CopyBase extends ChapterDigests {
+  /** The chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
+  readonly earlier?: readonly string[];
+}
+
+/** A chapter's text and version id. */
+export interface ChapterText {
+  readonly text: string;
+  readonly version: string;
+}
+
+/** Storage for chapter copies. Chapters are named like "05-two-generals.ipynb". */
+export interface ChapterCopyStorage {
+  /** The course's chapter; null if it does not exist. */
+  readChapter(name: string): Promise<ChapterText | null>;
+  readCopy(name: string): Promise<string | null>;
+  /** The copy's merge base; null if unknown. */
+  readBase(name: string): Promise<CopyBase | null>;
+  /** Writes the copy and its base. The base must not be written first, so that an interrupted update is repeated. */
+  write(name: string, copy: string, base: CopyBase): Promise<void>;
+  /**
+   * Backs up the copy.
+   * @returns the backup's location, for the reader; null if nothing would be lost
+   */
+  backUp(name: string): Promise<string | null>;
+  /** A short digest. It must stay stable, because stored digests are compared for years. */
+  digest(text: string): string;
+}
+
+/**
+ * Parses a chapter and computes its cells' digests, as input for the merge.
+ * @throws Error if the text is not a notebook
+ */
+export function parseMergeSide({ text, version }: ChapterText, digest: (text: string) => string): MergeSide {
+  const notebookJson = parseNotebook(text);
+  return { notebook: readNotebook(notebookJson), marks: { file: version, cells: computeCellDigests(notebookJson, digest) } };
+}
+
+/** Merges the course's current chapter into the reader's copy. Does nothing if the copy is missing or up to date. */
+export async function updateChapterCopy(name: string, storage: ChapterCopyStorage): Promise<void> {
+  const [chapter, copy, storedBase] = await Promise.all([
+    storage.readChapter(name),
+    storage.readCopy(name),
+    storage.readBase(name),
+  ]);
+  const { earlier: previousVersions = [], ...base } = storedBase ?? { file: "", cells: {} };
+  if (chapter === null || copy === null || [base.file, ...previousVersions].includes(chapter.version)) return;
+  const mine = parseMergeSide({ text: copy, version: "" }, storage.digest);
+  const theirs = parseMergeSide(chapter, storage.digest);
+  const merged = mergeChapterUpdate(base, mine, theirs);
+  let text = chapter.text;
+  if (merged !== null) {
+    const isEdited = changedCellsSince(base, mine.marks).edited.length > 0;
+    const notice = formatUpdateNotice(merged.conflicts, isEdited ? await storage.backUp(name) : null);
+    text = serialiseNotebook(withNotebookNotice(merged.notebook, notice));
+  }
+  await storage.write(name, text, { ...theirs.marks, earlier: [...previousVersions, base.file] });
+}

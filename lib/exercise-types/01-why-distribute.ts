@@ -2,15 +2,15 @@
 
 /** An answer to `01-why-distribute/availability`. Availabilities are from 0 to 1, and parts fail independently. */
 export interface AvailabilityAnswer {
-  /** All parts are needed. */
+  /** The availability of a system that needs all of its parts. */
   series(parts: readonly number[]): number;
-  /** Any one part is enough. */
+  /** The availability of a system that needs any one of its parts. */
   parallel(parts: readonly number[]): number;
-  /** At least `needed` parts must work. */
+  /** The availability of a system that needs at least `needed` of its parts. */
   kOfN(needed: number, parts: readonly number[]): number;
 }
 
-/** An answer to `01-why-distribute/scalability-knee`: what the shop's measured throughput says. */
+/** An answer to `01-why-distribute/scalability-knee`: the Universal Scalability Law, fitted to measurements. */
 export interface ScalabilityKnee {
   /** The share of the work that waits for a shared resource: the law's first parameter. */
   readonly contention: number;

@@ -16,13 +16,13 @@ export interface SmallCache {
 
 /** An answer to `03-building-blocks/lru-cache`. */
 export interface LruCacheAnswer {
-  /** @param capacity how many entries it holds, from 1 */
+  /** @param capacity how many entries the cache holds, from 1 */
   createCache(capacity: number): SmallCache;
 }
 
 /** An answer to `03-building-blocks/two-choices`. */
 export interface TwoChoicesAnswer {
-  /** @param random draws from 0 up to, but not including, 1 */
+  /** @param random returns a random number from 0 up to, but not including, 1 */
   createBalancer(random: () => number): {
     /**
      * Which server gets the next request, from 0 to `servers` − 1.

@@ -26,7 +26,7 @@ export type QueueState = {
 };
 /** How the queue is set up. */
 export type QueueOptions = {
-  /** How many jobs may wait, besides the one that the worker has. */
+  /** The queue's capacity: how many jobs may wait, besides the one that the worker has. */
   places: number;
   worker: NodeId;
 };
@@ -65,9 +65,9 @@ export interface RetryOptions {
 export interface BackoffWithJitter {
   /**
    * How long to wait after this failure, or null to give up.
-   * @param failures how many there were, this one included: from 1
+   * @param failures the number of failures, this one included: from 1
    * @param retryAfterMs how long the server has asked clients to wait; 0 if it has not
-   * @param random draws from 0 up to, but not including, 1
+   * @param random returns a random number from 0 up to, but not including, 1
    */
   nextWait(failures: number, options: RetryOptions, retryAfterMs: Millis, random: () => number): Millis | null;
 }
@@ -82,6 +82,7 @@ export interface Breaker {
 
 /** An answer to `04-back-pressure/circuit-breaker`. */
 export interface CircuitBreakerAnswer {
+  /** A breaker that opens after `failuresMax` failures, and stays open for `restMs`. */
   createBreaker(options: { failuresMax: number; restMs: Millis }): Breaker;
 }
 

@@ -21,7 +21,7 @@ export interface IdempotentReceiver {
 
 /** What a general does at dawn. */
 export type Decision = "attack" | "hold";
-/** What happened on a night: the messengers that arrived, in order, and what each general did at dawn. */
+/** The result of one run: the messengers that arrived, in order, and what each general did at dawn. */
 export interface Night {
   readonly delivered: readonly number[];
   readonly A: Decision;
@@ -69,7 +69,7 @@ export type BankState = {
 /** The bank, and what is to be paid. */
 export interface PayerOptions {
   readonly bank: NodeId;
-  /** To be paid one after the other, each once. */
+  /** The amounts to pay, one after the other, each once. */
   readonly amounts: readonly number[];
   /** How long to wait for a receipt before asking again. */
   readonly timeoutMs: Millis;
@@ -87,6 +87,6 @@ export interface Predicted {
   readonly prediction: string;
   /** How sure you are in per cent, from guessing to 100. */
   readonly confidence: number;
-  /** Why, in a sentence. */
+  /** The reason for the prediction, in a sentence. */
   readonly because: string;
 }

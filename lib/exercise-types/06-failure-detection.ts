@@ -12,7 +12,7 @@ export interface HeartbeatRules {
 
 /** Options of a phi accrual detector. */
 export type SilenceOptions = {
-  /** How many intervals it remembers. */
+  /** How many intervals between heartbeats the detector remembers. */
   window: number;
   /** The standard deviation is at least this. */
   minStdDevMs: Millis;
@@ -60,7 +60,7 @@ export type ProberOut = Out<ProbeMessage, "answer">;
 export interface SwimProbe {
   /** A round begins, and `target` must be probed. */
   probe(state: ProberState, target: NodeId, out: ProberOut, config: ProberConfig): void;
-  /** The timer `answer` has fired. */
+  /** The direct ping has timed out: the timer `answer` has fired. */
   late(state: ProberState, out: ProberOut, config: ProberConfig): void;
   /** `message` has arrived from `from`. */
   receive(state: ProberState, message: ProbeMessage, from: NodeId, out: ProberOut): void;

@@ -17,7 +17,7 @@ export interface SessionGuarantees {
   createSession(): ClientSession;
 }
 
-/** One node's interest in one rumour. */
+/** One node's state in rumour mongering: whether it still spreads the rumour. */
 export interface Spreader {
   /** Another node has sent the rumour to this node. */
   hears(): void;

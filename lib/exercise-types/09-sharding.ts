@@ -12,7 +12,7 @@ export interface KeyRing {
   find(keys: readonly string[], copies: number): NodeId[][];
 }
 
-/** Which machine, from 0 to `machines` - 1, a key is on. The same arguments always give the same machine. */
+/** A deterministic placement function: returns a key's machine, from 0 to `machines` - 1. */
 export type Place = (key: string, machines: number) => number;
 
 /** An answer to `09-sharding/jump-inverted`. `place` never moves a key between two machines that stay. */

@@ -2,7 +2,7 @@
 import type { Data, NodeId } from "../protocol";
 import type { Move } from "../seeds";
 
-/** What one replica answered to a read: the value that it holds, and its version, from 0. */
+/** One replica's reply to a read: its value, and the value's version, from 0. */
 export type CopyHeard = { from: NodeId; version: number; value: Data };
 
 /** The reply to a client. `unknown`: the operation may or may not have taken effect. */
@@ -22,6 +22,7 @@ export interface ApReplica {
   read(): string | null;
   /** The message to send to the other replicas, as plain data. */
   tell(): Data;
+  /** Receives a message that another replica's `tell` returned. */
   hear(told: Data): void;
 }
 

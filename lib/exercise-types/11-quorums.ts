@@ -14,7 +14,9 @@ export type WriteStep = { kind: "wait" } | { kind: "done" } | { kind: "again"; c
 
 /** An answer to `11-quorums/quorum-read-write`. */
 export interface QuorumReadWrite {
+  /** The next step of a read, given the replies so far (`heard`). */
   read(readQuorum: number, heard: HeldBy[]): ReadStep;
+  /** The next step of writing `version`, given the replies so far (`heard`). */
   write(writeQuorum: number, version: QuorumVersion, heard: HeldBy[]): WriteStep;
 }
 
@@ -31,6 +33,7 @@ export type AbdNext = { kind: "store"; held: AbdTagged } | { kind: "return"; val
 
 /** An answer to `11-quorums/abd-register`. */
 export interface AbdRegisterRules {
+  /** An operation's first step. `lastNumber` is the highest number that this client has put into a tag. */
   begin(operation: AbdOperation, self: NodeId, lastNumber: number): AbdFirst;
   afterQuery(operation: AbdOperation, answers: AbdTagged[], self: NodeId, lastNumber: number): AbdNext;
   /** Whether a replica replaces its value, tagged `held`, with the one tagged `offered`. */

@@ -6,7 +6,7 @@ import type { Move } from "../seeds";
 /** The messages that a node of a ring sends to its successor. */
 export type RingMessage = { kind: "Candidate"; number: number } | { kind: "Elected"; number: number };
 
-/** A node of a ring. Both functions return what it sends to the next one, in order. */
+/** A node of a ring. `begin` and `receive` return what it sends to the next one, in order. */
 export interface RingNode {
   begin(): RingMessage[];
   receive(message: RingMessage): RingMessage[];
@@ -24,14 +24,16 @@ export type BullyRulesOut = Out<BullyMessage, "begin" | "answer" | "coordinator"
 
 /** An answer to `12-leader-election/bully`. */
 export interface BullyRules {
+  /** Handles a message from another node. */
   heard(state: BullyState, message: BullyMessage, from: NodeId, members: NodeId[], out: BullyRulesOut): void;
+  /** Handles a timer that has fired. */
   timedOut(state: BullyState, timer: "begin" | "answer" | "coordinator", members: NodeId[], out: BullyRulesOut): void;
 }
 
 /** The lock service's state, which it also saves. */
 export type TokenLock = { lastToken: number };
 
-/** The storage's state, which it also saves. */
+/** The storage's state, which it also saves. `highest` is the highest fencing token that it has seen. */
 export type TokenStorage = { highest: number; value: Data };
 
 /** An answer to `12-leader-election/fencing`. */

@@ -27,7 +27,7 @@ export interface AcceptorRules {
 /** One promise, as a proposer gets it. */
 export type PromiseHeard = { from: NodeId; ballot: Ballot; accepted: AcceptedValue | null };
 
-/** A proposer that has asked under `ballot` and has heard these promises so far, in this order. */
+/** A proposer in phase 1: its ballot, its own value, and the promises received so far, in order. */
 export type WaitingProposer = { ballot: Ballot; own: Data; acceptors: NodeId[]; promises: PromiseHeard[] };
 
 /** An answer to `13-paxos/proposer`. */

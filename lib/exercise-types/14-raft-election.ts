@@ -7,7 +7,7 @@ export type RequestVoteAnswer = Pick<RaftElectionHandlers, "requestVote">;
 
 /** A leader's heartbeat message. */
 export type Heartbeat = AppendEntries;
-/** A follower's reply to a heartbeat: its term, and whether it accepts the leader. */
+/** A follower's reply to a heartbeat, which carries the follower's term. */
 export type HeartbeatReply = AppendEntriesReply;
 
 /** An answer to `14-raft-election/follower-rules`. */

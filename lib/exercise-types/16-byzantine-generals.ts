@@ -26,7 +26,7 @@ export type Lie = { from: NodeId; to: NodeId; says: Order };
 /** The commander's intended order, and every false message. */
 export type Treason = { order: Order; lies: Lie[] };
 
-/** An answer to `16-byzantine-generals/three-generals`: a treason for each rule. */
+/** An answer to `16-byzantine-generals/three-generals`: for each decision rule, the lies that defeat it. */
 export interface ThreeGenerals {
   readonly treasons: { retreat: Treason; attack: Treason; commander: Treason; colleague: Treason };
 }

@@ -56,7 +56,9 @@ export type SilenceStep =
 
 /** An answer to `17-two-and-three-phase-commit/three-phase-termination`. */
 export interface ThreePhaseTermination {
+  /** A participant's next step when it times out waiting for `leader`. */
   silence(self: NodeId, phase: CommitPhase, leader: NodeId, members: NodeId[]): SilenceStep;
+  /** The termination rule: a new leader's decision, given the phases of the running nodes. */
   terminate(phases: CommitPhase[]): "commit" | "abort" | "precommit";
 }
 

@@ -18,6 +18,7 @@ export type SagaNext = {
 
 /** An answer to `18-sagas/order-saga`. */
 export interface OrderSagaAnswer {
+  /** The saga's next action. `impatient` is true when the wait for a reply has timed out. */
   next(order: OrderStanding, impatient: boolean): SagaNext;
 }
 
@@ -29,8 +30,11 @@ export type OrchestratorOut = Out<{ kind: "Do" | "Undo" }, never, OrderProgress>
 
 /** An answer to `18-sagas/resumable-orchestrator`. */
 export interface ResumableOrchestrator {
+  /** Runs when the orchestrator starts or restarts. */
   woke(progress: OrderProgress, out: OrchestratorOut): void;
+  /** Handles a service's reply. `stands` is the order's status at that service. */
   heard(progress: OrderProgress, service: SagaStep, stands: Deed, out: OrchestratorOut): void;
+  /** Handles a timeout while waiting for a reply. */
   waited(progress: OrderProgress, out: OrchestratorOut): void;
 }
 
@@ -45,9 +49,13 @@ export type OutboxRulesOut = Out<OutboxMessage, never, OutboxState>;
 
 /** An answer to `18-sagas/outbox`. */
 export interface OutboxAnswer {
+  /** Places a new order at the shop. */
   place(producer: OutboxProducer, order: string, out: OutboxRulesOut): void;
+  /** Runs periodically, to send the outbox's orders to the warehouse. */
   relay(producer: OutboxProducer, out: OutboxRulesOut): void;
+  /** Handles the warehouse's acknowledgement of an order. */
   confirmed(producer: OutboxProducer, order: string, out: OutboxRulesOut): void;
+  /** Handles an order at the warehouse, possibly a duplicate. */
   consume(consumer: OutboxConsumer, order: string, out: OutboxRulesOut): void;
 }
 

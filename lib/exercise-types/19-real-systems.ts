@@ -18,7 +18,7 @@ export type Acknowledgement = "asynchronous" | "semi-synchronous" | "synchronous
 
 /** An answer to `19-real-systems/patch-an-outage`. */
 export interface PatchAnOutage {
-  /** After how many seconds of silence the west takes over. */
+  /** After how many seconds of silence the western data centre takes over. */
   readonly promoteAfterSeconds: number;
   readonly acknowledgement: Acknowledgement;
   readonly preVote: boolean;

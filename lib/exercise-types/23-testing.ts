@@ -4,7 +4,7 @@ import type { NodeId, Out } from "../protocol";
 
 /** An answer to `23-testing/shrink`. */
 export interface Shrink {
-  /** Some of these steps, in the same order, that still fail. None of them can be left out. */
+  /** Some of these steps, in the same order, that still fail. No remaining step can be left out. */
   shrink(steps: string[], fails: (steps: string[]) => boolean): string[];
 }
 

@@ -9,21 +9,21 @@ import { readOptions } from "../options/table";
 export { Option, option, readOptions, refuse } from "../options/table";
 export type { ConfigOf, Members, OptionsOf, Range } from "../options/table";
 
-/** A function that makes a protocol. Its options may be left out if each of them may. */
-export type Maker<Options, Made> = {} extends Options ? (options?: Options) => Made : (options: Options) => Made;
+/** A protocol factory. Its argument is optional if every option is. */
+export type Maker<Options, Result> = {} extends Options ? (options?: Options) => Result : (options: Options) => Result;
 
-/** A protocol's `…With`: it takes rules that replace the protocol's own, and then the options. */
-export type With<Rules, Options, Made> = (replaced: Partial<Rules>) => Maker<Options, Made>;
+/** The type of `paxosWith` and similar functions, which take replacement rules and return a protocol factory. */
+export type With<Rules, Options, Result> = (replaced: Partial<Rules>) => Maker<Options, Result>;
 
-/** Makes a protocol's `…With`. `build` gets the checked options and the rules in force. */
-export function protocolWith<Options extends Table, Rules extends object, Made>(
+/** Creates a function such as `paxosWith`. `build` gets the checked options and the rules after replacement. */
+export function protocolWith<Options extends Table, Rules extends object, Result>(
   table: Options,
   rules: Rules,
-  build: (options: ConfigOf<Options>, rules: Rules) => Made,
-): (replaced: Partial<Rules>) => (options?: OptionsOf<Options>) => Made {
+  build: (options: ConfigOf<Options>, rules: Rules) => Result,
+): (replaced: Partial<Rules>) => (options?: OptionsOf<Options>) => Result {
   return (replaced) => {
-    const inForce = replaceRules(rules, replaced);
-    return (options) => build(readOptions(table, options ?? {}), inForce);
+    const activeRules = replaceRules(rules, replaced);
+    return (options) => build(readOptions(table, options ?? {}), activeRules);
   };
 }
 
@@ -38,25 +38,25 @@ export type Handler<State, Message, Out, Config> = (
 
 /** One rule for each kind of message, named after it: `requestVote` for a `RequestVote`. */
 export type HandlersOf<State, Message extends { readonly kind: string }, Out, Config> = {
-  readonly [One in Message as Uncapitalize<One["kind"]>]: Handler<State, One, Out, Config>;
+  readonly [Variant in Message as Uncapitalize<Variant["kind"]>]: Handler<State, Variant, Out, Config>;
 };
 
 /** An `onMessage` that gives each message to the rule named after its kind, and ignores a message without one. */
 export function byKind<State extends Data, Message extends { readonly kind: string }, Out, Config>(
-  rules: Partial<HandlersOf<Later<State>, Later<Message>, Later<Out>, Config>>,
+  rules: Partial<HandlersOf<NoInference<State>, NoInference<Message>, NoInference<Out>, Config>>,
   config: Config,
 ): (state: State, message: Message, from: NodeId, out: Out) => void {
-  const named = Object.entries(rules) as [string, Handler<State, Message, Out, Config>][];
-  const byName = new Map(named.map(([name, rule]) => [name[0]!.toUpperCase() + name.slice(1), rule]));
+  const ruleEntries = Object.entries(rules) as [string, Handler<State, Message, Out, Config>][];
+  const byName = new Map(ruleEntries.map(([name, rule]) => [name[0]!.toUpperCase() + name.slice(1), rule]));
   return (state, message, from, out) => {
     const rule = byName.get(message.kind);
-    // A rule that was replaced by nothing must not be taken for a message without a rule.
+    // A rule that was replaced by `undefined` must throw, so that its messages are not silently ignored.
     if (rule !== undefined || byName.has(message.kind)) return rule!.call(rules, state, message, from, out, config);
   };
 }
 
 /** Blocks type inference like `NoInfer`, which the TypeScript version for cells lacks. */
-type Later<Type> = [Type][Type extends unknown ? 0 : never];
+type NoInference<Type> = [Type][Type extends unknown ? 0 : never];
 
 /** The usual assumptions: no bound on time, nodes that crash and come back, links that lose, repeat and reorder. */
 export const crashRecovery: Pick<Contract, "time" | "failures" | "links"> = {

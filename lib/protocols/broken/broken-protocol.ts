@@ -17,7 +17,7 @@ export interface BrokenProtocol {
   readonly firings?: number;
 }
 
-interface Missing {
+interface DisabledEffects {
   /** Saves do nothing. */
   readonly saves?: true;
   /** These guards let everything pass. */
@@ -26,7 +26,7 @@ interface Missing {
 
 /** Wraps `out` so that its saves, or some of its guards, are disabled. */
 export function without<Message extends Data, Timer extends string, Saved extends Data>(
-  missing: Missing,
+  disabled: DisabledEffects,
   out: Out<Message, Timer, Saved>,
 ): Out<Message, Timer, Saved> {
   return {
@@ -36,9 +36,9 @@ export function without<Message extends Data, Timer extends string, Saved extend
     send: (to, message) => out.send(to, message),
     setTimer: (timer, after) => out.setTimer(timer, after),
     cancelTimer: (timer) => out.cancelTimer(timer),
-    save: (saved) => (missing.saves ? undefined : out.save(saved)),
+    save: (saved) => (disabled.saves ? undefined : out.save(saved)),
     choose: (options) => out.choose(options),
-    guard: (name, condition) => out.guard(name, condition) || missing.guards?.includes(name) === true,
+    guard: (name, condition) => out.guard(name, condition) || disabled.guards?.includes(name) === true,
     invoke: (operation) => out.invoke(operation),
     complete: (result) => out.complete(result),
   };

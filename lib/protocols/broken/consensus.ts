@@ -6,14 +6,14 @@ import type { BrokenProtocol } from "./broken-protocol";
 
 const { prepare, accept, promise, accepted } = paxosHandlers;
 
-function duel(replaced: Partial<PaxosHandlers>, tries = 1): Paxos {
+function duellingPaxos(replaced: Partial<PaxosHandlers>, tries = 1): Paxos {
   return paxosWith(replaced)({ members: 3, proposals: { A: "red", C: "blue" }, tries });
 }
 
 export const forgottenPromise: BrokenProtocol = {
   name: "forgotten promise",
   mistake: "A Paxos acceptor makes a promise without saving it.",
-  protocol: duel({
+  protocol: duellingPaxos({
     prepare: (state, message, from, out, config) =>
       prepare(state, message, from, without({ saves: true }, out), config),
   }),
@@ -25,7 +25,7 @@ export const forgottenPromise: BrokenProtocol = {
 export const forgottenAcceptance: BrokenProtocol = {
   name: "forgotten acceptance",
   mistake: "A Paxos acceptor tells the learners what it has accepted, but has not saved it.",
-  protocol: duel({
+  protocol: duellingPaxos({
     accept: (state, message, from, out, config) => accept(state, message, from, without({ saves: true }, out), config),
   }),
   property: agreement,
@@ -36,7 +36,7 @@ export const forgottenAcceptance: BrokenProtocol = {
 export const brokenPromise: BrokenProtocol = {
   name: "broken promise",
   mistake: "A Paxos acceptor accepts a proposal with a lower ballot than it has promised.",
-  protocol: duel({
+  protocol: duellingPaxos({
     accept: (state, message, from, out, config) =>
       accept(state, message, from, without({ guards: ["never accepts a lower ballot than promised"] }, out), config),
   }),
@@ -47,7 +47,7 @@ export const brokenPromise: BrokenProtocol = {
 export const boldProposer: BrokenProtocol = {
   name: "bold proposer",
   mistake: "A Paxos proposer proposes its own value, although acceptors have already accepted another.",
-  protocol: duel({
+  protocol: duellingPaxos({
     promise: (state, message, from, out, config) => promise(state, { ...message, accepted: null }, from, out, config),
   }),
   property: agreement,
@@ -57,10 +57,10 @@ export const boldProposer: BrokenProtocol = {
 export const firstPromise: BrokenProtocol = {
   name: "value of the first promise",
   mistake: "A Paxos proposer takes the value of the first promise that has one, not the value with the highest ballot.",
-  protocol: duel(
+  protocol: duellingPaxos(
     {
       promise(state, message, from, out, config) {
-        const earlier = state.proposer.promises.find((one) => one.accepted !== null);
+        const earlier = state.proposer.promises.find((reply) => reply.accepted !== null);
         promise(state, earlier ? { ...message, accepted: earlier.accepted } : message, from, out, config);
       },
     },
@@ -73,7 +73,7 @@ export const firstPromise: BrokenProtocol = {
 export const earlyLearner: BrokenProtocol = {
   name: "decided before a majority",
   mistake: "A Paxos learner treats a value as chosen as soon as one acceptor has accepted it.",
-  protocol: duel({
+  protocol: duellingPaxos({
     accepted: (state, message, from, out, config) => accepted(state, message, from, out, { ...config, majority: 1 }),
   }),
   property: agreement,

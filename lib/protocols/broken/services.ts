@@ -38,17 +38,17 @@ function twoStepServer(): Server {
     onMessage(state, message, from, out) {
       if (message.kind !== "Call") return;
       const { id, body } = message;
-      const known = state.answers.find((answer) => answer.id === id);
-      if (known) return out.send(from, { kind: "Reply", id, result: known.result });
-      const before = [...state.answers];
+      const storedAnswer = state.answers.find((answer) => answer.id === id);
+      if (storedAnswer) return out.send(from, { kind: "Reply", id, result: storedAnswer.result });
+      const previousAnswers = [...state.answers];
       state.performed.push({ id, body });
       const result = state.performed.length;
-      out.save({ performed: state.performed, answers: before });
+      out.save({ performed: state.performed, answers: previousAnswers });
       state.answers.push({ id, result });
       out.save({ performed: state.performed, answers: state.answers });
       out.send(from, { kind: "Reply", id, result });
     },
-    view: (state) => ({ role: "server", fields: { performed: state.performed.map((done) => done.body) } }),
+    view: (state) => ({ role: "server", fields: { performed: state.performed.map((call) => call.body) } }),
   };
 }
 

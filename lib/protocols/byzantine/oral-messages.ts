@@ -37,12 +37,12 @@ export type GeneralState = {
 export type OralMessages = Protocol<GeneralState, Report, "decide">;
 type ReportOut = Out<Report, "decide">;
 
-const options = {
+const optionTable = {
   /** How many generals, or their names; the first commands. Default 4. */
   members: option.nodes.or(4),
   /** Levels of recursion: how many traitors are to be tolerated. Default 1. */
   traitorsTolerated: option.count(0).or(1),
-  /** Default attack. */
+  /** The commander's order. Default attack. */
   order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. They choose, for each message, what to say. */
   traitors: option.someNodes("members").or([]),
@@ -50,21 +50,21 @@ const options = {
   decideMs: option.delay.or(1000),
 };
 
-/** How many generals and rounds. */
-export interface OralMessagesOptions extends OptionsOf<typeof options> {}
+/** The options of `oralMessages`: the generals, the traitors and the depth of the recursion. */
+export interface OralMessagesOptions extends OptionsOf<typeof optionTable> {}
 
 /** OM(m) for all generals, loyal and not. */
-export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
-  const { members, traitorsTolerated, order, traitors, decideMs } = readOptions(options, given);
+export function oralMessages(options: OralMessagesOptions = {}): OralMessages {
+  const { members, traitorsTolerated, order, traitors, decideMs } = readOptions(optionTable, options);
   const commander = members[0]!;
 
   /** Sends the order to every general who is not on the path. A traitor chooses an order for each. */
-  function tell(state: GeneralState, path: readonly NodeId[], said: Order, out: ReportOut): void {
-    const whole = [...path, state.self];
+  function sendOrder(state: GeneralState, path: readonly NodeId[], trueOrder: Order, out: ReportOut): void {
+    const extendedPath = [...path, state.self];
     for (const node of members) {
-      if (whole.includes(node)) continue;
-      const claim = state.loyal ? said : out.choose<Order>(["attack", "retreat"]);
-      out.send(node, { kind: "Report", path: whole, order: claim });
+      if (extendedPath.includes(node)) continue;
+      const claim = state.loyal ? trueOrder : out.choose<Order>(["attack", "retreat"]);
+      out.send(node, { kind: "Report", path: extendedPath, order: claim });
     }
   }
 
@@ -76,7 +76,7 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
       const ordered = self === commander ? order : null;
       const state: GeneralState = { self, loyal, commander, ordered, heard: {}, decision: null };
       if (self === commander) {
-        tell(state, [], order, out);
+        sendOrder(state, [], order, out);
         state.decision = order;
       } else out.setTimer("decide", [decideMs, decideMs]);
       return state;
@@ -87,7 +87,7 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
       // The first order counts. If another one were passed on too, the two could arrive in either order.
       if ((ownField(state.heard, report.path.join(">")) ?? report.order) !== report.order) return;
       state.heard[report.path.join(">")] = report.order;
-      if (report.path.length <= traitorsTolerated) tell(state, report.path, report.order, out);
+      if (report.path.length <= traitorsTolerated) sendOrder(state, report.path, report.order, out);
     },
     onTimer(state) {
       state.decision = decide(state, members, [commander], traitorsTolerated);
@@ -145,9 +145,9 @@ export const loyalObey: Property = always<GeneralState>("loyal lieutenants obey 
   const states = world.nodes.flatMap((node) => world.state(node) ?? []);
   const commander = states.find((state) => state.ordered !== null);
   if (!commander?.loyal) return true;
-  const wrong = states.find((state) => state.loyal && state.decision !== null && state.decision !== commander.ordered);
+  const rebel = states.find((state) => state.loyal && state.decision !== null && state.decision !== commander.ordered);
   return (
-    wrong === undefined || `${commander.self} ordered ${commander.ordered}, but ${wrong.self} will ${wrong.decision}`
+    rebel === undefined || `${commander.self} ordered ${commander.ordered}, but ${rebel.self} will ${rebel.decision}`
   );
 });
 

@@ -26,7 +26,7 @@ import type { ConfigOf, Members, OptionsOf } from "../define";
 
 /** "In this view this number is for this request"; null is a request that does nothing. */
 export type PbftPhase = { kind: "PrePrepare" | "Prepare" | "Commit"; view: number; sequence: number; request: Data };
-/** What a replica had prepared, and in which view: the certificate, whose 2f + 1 names are `by`. */
+/** A certificate that a request was prepared in a view. `by` lists the 2f + 1 replicas that voted for it. */
 export type PreparedCertificate = { view: number; sequence: number; request: Data; by: NodeId[] };
 /** "I want the primary of this view", with all that the sender had prepared before. */
 export type ViewChange = { kind: "ViewChange"; view: number; prepared: PreparedCertificate[] };
@@ -49,7 +49,7 @@ export type PbftSlot = {
   commits: Votes;
   prepared: boolean;
 };
-/** A replica while it is up. */
+/** A replica's state. `changes` has the certificates of each ViewChange received, by view and sender. */
 export type PbftState = {
   self: NodeId;
   view: number;
@@ -69,19 +69,19 @@ function slotOf(state: PbftState, view: number, sequence: number): PbftSlot {
 
 /** The slots, sorted by view and sequence number. */
 function slotsInOrder({ slots }: PbftState): PbftSlot[] {
-  return Object.values(slots).toSorted((one, other) => one.view - other.view || one.sequence - other.sequence);
+  return Object.values(slots).toSorted((slot, other) => slot.view - other.view || slot.sequence - other.sequence);
 }
 
 /** Each replica has one vote per phase. Names are kept sorted, since it does not matter which vote came first. */
 function addVote(votes: Votes, request: Data, voter: NodeId): void {
   if (votes.some(({ by }) => by.includes(voter))) return;
-  const same = votes.find((one) => sameData(one.request, request));
-  if (same === undefined) votes.push({ request, by: [voter] });
-  else same.by = [...same.by, voter].toSorted();
+  const tally = votes.find((vote) => sameData(vote.request, request));
+  if (tally === undefined) votes.push({ request, by: [voter] });
+  else tally.by = [...tally.by, voter].toSorted();
 }
 
 function votersFor(votes: Votes, request: Data): NodeId[] {
-  return votes.find((one) => sameData(one.request, request))?.by ?? [];
+  return votes.find((vote) => sameData(vote.request, request))?.by ?? [];
 }
 
 /** Only members count, and each once: a traitor forges no name, but can invent some. */
@@ -117,7 +117,7 @@ const isView = (view: number): boolean => Number.isSafeInteger(view) && view >= 
 function hasPossibleNumbers(message: PbftMessage, config: Config): boolean {
   if (message.kind !== "ViewChange" && message.kind !== "NewView") return isInRange(message, config);
   const certificates = message.kind === "ViewChange" ? message.prepared : Object.values(message.changes).flat();
-  return isView(message.view) && certificates.every((one) => one.view < message.view && isInRange(one, config));
+  return isView(message.view) && certificates.every((cert) => cert.view < message.view && isInRange(cert, config));
 }
 
 // Rules of the normal case (section 4.2). A replica ignores a view once it has reported what it prepared there.
@@ -183,14 +183,14 @@ function execute(state: PbftState, out: PbftOut, config: Config): void {
   while (decided[executed.length + 1] !== undefined) {
     const { request } = decided[executed.length + 1]!;
     // Two view changes can leave one request under two numbers. Every replica then skips the same repetition.
-    const isRepetition = timesIn(executed, request) >= Math.max(1, timesIn(config.requests, request));
+    const isRepetition = countIn(executed, request) >= Math.max(1, countIn(config.requests, request));
     executed.push(isRepetition ? null : request);
   }
-  if (config.requests.every((request) => timesIn(executed, request) > 0)) out.cancelTimer("patience");
+  if (config.requests.every((request) => countIn(executed, request) > 0)) out.cancelTimer("patience");
 }
 
-function timesIn(requests: readonly Data[], request: Data): number {
-  return requests.filter((one) => sameData(one, request)).length;
+function countIn(requests: readonly Data[], request: Data): number {
+  return requests.filter((other) => sameData(other, request)).length;
 }
 
 // Rules of the view change (sections 4.4 and 4.5.2)
@@ -231,7 +231,7 @@ function viewChange(state: PbftState, message: ViewChange, from: NodeId, out: Pb
   else waitForPrimary(state, out, config);
 }
 
-/** Each certificate has a quorum's names. */
+/** Whether each certificate is signed by a quorum. */
 function areProven(certificates: readonly PreparedCertificate[], config: Config): boolean {
   return certificates.every(({ by }) => isQuorum(by, config));
 }
@@ -242,8 +242,8 @@ function lead(state: PbftState, out: PbftOut, config: Config): void {
   sendToOthers(state, { kind: "NewView", view, changes: state.changes[view]! }, out, config);
   enterView(state, view, out, config);
   const inherited = inheritedRequests(state, view, out);
-  const open = config.requests.filter((request) => timesIn(inherited, request) === 0);
-  open.forEach((request, place) => propose(state, inherited.length + place + 1, request, out, config));
+  const pending = config.requests.filter((request) => countIn(inherited, request) === 0);
+  pending.forEach((request, index) => propose(state, inherited.length + index + 1, request, out, config));
 }
 
 /** A replica follows a new primary only with a proof. */
@@ -258,8 +258,8 @@ function newView(state: PbftState, { view, changes }: NewView, from: NodeId, out
 function enterView(state: PbftState, view: number, out: PbftOut, config: Config): void {
   state.view = view;
   state.active = true;
-  for (const [place, request] of inheritedRequests(state, view, out).entries()) {
-    const slot = slotOf(state, view, place + 1);
+  for (const [index, request] of inheritedRequests(state, view, out).entries()) {
+    const slot = slotOf(state, view, index + 1);
     // A pre-prepare may have arrived before the proof. It stays only if it matches the proof.
     const guard = "a new primary proposes prepared requests again";
     const isAsProven = slot.proposed !== null && out.guard(guard, sameData(slot.proposed.request, request));
@@ -277,11 +277,11 @@ function inheritedRequests(state: PbftState, view: number, out: PbftOut): Data[]
   const certificates = senders.flatMap((from) => changes[from]!);
   if (out.guard("a new view keeps prepared requests", certificates.length === 0)) return [];
   const highest: { [sequence: string]: PreparedCertificate } = {};
-  for (const one of certificates) {
-    if (one.view > (highest[one.sequence]?.view ?? -1)) highest[one.sequence] = one;
+  for (const cert of certificates) {
+    if (cert.view > (highest[cert.sequence]?.view ?? -1)) highest[cert.sequence] = cert;
   }
   const last = Math.max(...certificates.map(({ sequence }) => sequence));
-  return Array.from({ length: last }, (_, place) => highest[place + 1]?.request ?? null);
+  return Array.from({ length: last }, (_, index) => highest[index + 1]?.request ?? null);
 }
 
 /** The first primary proposes all requests at once. */
@@ -289,7 +289,7 @@ function start(self: NodeId, out: PbftOut, config: Config): PbftState {
   const state: PbftState = { self, view: 0, active: true, slots: {}, changes: {}, decided: {}, executed: [] };
   waitForPrimary(state, out, config);
   if (self === primaryOf(0, config)) {
-    config.requests.forEach((request, place) => propose(state, place + 1, request, out, config));
+    config.requests.forEach((request, index) => propose(state, index + 1, request, out, config));
   }
   return state;
 }
@@ -303,12 +303,12 @@ export const sameOrder: Property = always<PbftState>(
     const honest = world.nodes
       .flatMap((node) => world.state(node) ?? [])
       .filter((state) => state.executed !== undefined);
-    for (const one of honest) {
+    for (const replica of honest) {
       for (const other of honest) {
-        const place = one.executed.findIndex(
-          (request, at) => at < other.executed.length && !sameData(request, other.executed[at]),
+        const index = replica.executed.findIndex(
+          (request, position) => position < other.executed.length && !sameData(request, other.executed[position]),
         );
-        if (place >= 0) return `${one.self} and ${other.self} executed different requests as number ${place + 1}`;
+        if (index >= 0) return `${replica.self} and ${other.self} executed different requests as number ${index + 1}`;
       }
     }
     return true;
@@ -321,12 +321,12 @@ export const somethingIsExecuted: Property = sometimes<PbftState>("a request is 
 
 // The protocol
 
-const options = {
+const optionTable = {
   /** How many replicas, or their names. The primary of view v is number v modulo n. Default 4. */
   members: option.nodes.or(4),
   /** f, how many of them may lie. Default 1. */
   faulty: option.number.or(1),
-  /** What all replicas have been asked for. Default one request, `x`. */
+  /** The requests that all replicas have at boot. Default one request, `x`. */
   requests: option.of<readonly Data[]>().or(["x"]),
   /** How many equal votes are a quorum. Default n - f, which is 2f + 1 where n is 3f + 1. */
   quorum: option
@@ -337,8 +337,8 @@ const options = {
 };
 
 /** The options of `pbft`: the replicas, the requests and the view-change timeout. */
-export interface PbftOptions extends OptionsOf<typeof options> {}
-interface Config extends ConfigOf<typeof options> {}
+export interface PbftOptions extends OptionsOf<typeof optionTable> {}
+interface Config extends ConfigOf<typeof optionTable> {}
 /** The `out` of this protocol's handlers, which records their effects. */
 export type PbftOut = Out<PbftMessage, "patience">;
 /** The protocol that `pbft` returns. */
@@ -350,15 +350,15 @@ const rules = { prePrepare, prepare, commit, viewChange, newView };
  * PBFT for one list of requests.
  * @throws RangeError where an option is not allowed
  */
-export function pbft(given: PbftOptions = {}): Pbft {
-  const config = readOptions(options, given);
-  const toRule = byKind<PbftState, PbftMessage, PbftOut, Config>(rules, config);
+export function pbft(options: PbftOptions = {}): Pbft {
+  const config = readOptions(optionTable, options);
+  const dispatch = byKind<PbftState, PbftMessage, PbftOut, Config>(rules, config);
   return {
     name: "pbft",
     members: config.members,
     start: (self, _saved, out) => start(self, out, config),
     onMessage(state, message, from, out) {
-      if (hasPossibleNumbers(message, config)) toRule(state, message, from, out);
+      if (hasPossibleNumbers(message, config)) dispatch(state, message, from, out);
     },
     onTimer: (state, _timer, out) => startViewChange(state, state.view + 1, out, config),
     view: (state) => viewOf(state, config),

@@ -69,7 +69,7 @@ function verify({ order, signatures }: SignedOrder, config: SignedMessagesConfig
     (signature, index) =>
       signature.order === order &&
       signature.after.length === index &&
-      signature.after.every((signer, place) => signer === signers[place]),
+      signature.after.every((signer, position) => signer === signers[position]),
   );
 }
 
@@ -79,8 +79,8 @@ function relay(
   out: SignedMessagesOut,
   config: SignedMessagesConfig,
 ): void {
-  const signatures = withOwn(state.self, message.order, message.signatures);
-  for (const node of audience(state.self, message, config)) {
+  const signatures = addSignature(state.self, message.order, message.signatures);
+  for (const node of recipientsOf(state.self, message, config)) {
     out.send(node, { kind: "SignedOrder", order: message.order, signatures });
   }
 }
@@ -92,20 +92,20 @@ function choice(signed: SignedGeneralState["signed"]): Order {
 /** The rules of the paper. */
 export const signedMessagesRules: SignedMessagesRules = { verify, relay, choice };
 
-function withOwn(self: NodeId, order: Order, signatures: readonly Signature[]): Signature[] {
+function addSignature(self: NodeId, order: Order, signatures: readonly Signature[]): Signature[] {
   return [...signatures, { signer: self, order, after: signatures.map(({ signer }) => signer) }];
 }
 
 /** The recipients of a relayed order: generals who have not signed it, while it has fewer than m + 1 signatures. */
-function audience(self: NodeId, { signatures }: SignedOrder, config: SignedMessagesConfig): readonly NodeId[] {
+function recipientsOf(self: NodeId, { signatures }: SignedOrder, config: SignedMessagesConfig): readonly NodeId[] {
   if (signatures.length > config.traitorsTolerated) return [];
   return config.members.filter((node) => node !== self && signatures.every(({ signer }) => signer !== node));
 }
 
-/** Everything that a traitor can say: the order may be changed, and the signatures of traitors with it, no others. */
+/** A traitor sends each recipient any order, or none. He can forge only the signatures of traitors. */
 function lie(
   self: NodeId,
-  heard: SignedOrder,
+  message: SignedOrder,
   to: readonly NodeId[],
   out: SignedMessagesOut,
   config: SignedMessagesConfig,
@@ -113,10 +113,10 @@ function lie(
   for (const node of to) {
     const order = out.choose<Order | null>([null, "attack", "retreat"]);
     if (order === null) continue;
-    const before = heard.signatures.map((signature) =>
+    const priorSignatures = message.signatures.map((signature) =>
       config.traitors.includes(signature.signer) ? { ...signature, order } : signature,
     );
-    out.send(node, { kind: "SignedOrder", order, signatures: withOwn(self, order, before) });
+    out.send(node, { kind: "SignedOrder", order, signatures: addSignature(self, order, priorSignatures) });
   }
 }
 
@@ -125,7 +125,7 @@ const options = {
   members: option.nodes.or(3),
   /** How often an order is passed on: how many traitors are to be tolerated. Default 1. */
   traitorsTolerated: option.count(0).or(1),
-  /** Default attack. */
+  /** The commander's order. Default attack. */
   order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. For each message they choose silence, the truth or the opposite. */
   traitors: option.someNodes("members").or([]),
@@ -133,7 +133,7 @@ const options = {
   decideMs: option.delay.or(1000),
 };
 
-/** How many generals, how many rounds, and who lies. */
+/** The options of `signedMessages`: the generals, the traitors and the number of rounds. */
 export interface SignedMessagesOptions extends OptionsOf<typeof options> {}
 
 /** SM(m) with some of the loyal lieutenants' rules replaced: `signedMessagesWith({ verify: mine })({ members: 4 })`. */
@@ -146,23 +146,23 @@ export const signedMessagesWith: With<SignedMessagesRules, SignedMessagesOptions
 /** SM(m) for all generals, loyal and not. Throws a RangeError for a wrong option. */
 export const signedMessages = signedMessagesWith({});
 
-function build({ order, decideMs, ...given }: ConfigOf<typeof options>, rules: SignedMessagesRules): SignedMessages {
-  const { members, traitors } = given;
+function build({ order, decideMs, ...settings }: ConfigOf<typeof options>, rules: SignedMessagesRules): SignedMessages {
+  const { members, traitors } = settings;
   const commander = members[0]!;
-  const config: SignedMessagesConfig = { ...given, commander };
+  const config: SignedMessagesConfig = { ...settings, commander };
   return {
     name: "signed-messages",
     members,
     start(self, _saved, out) {
       const loyal = !traitors.includes(self);
-      const commands = self === commander;
-      const ordered = commands ? order : null;
-      if (!commands) out.setTimer("decide", [decideMs, decideMs]);
+      const isCommander = self === commander;
+      const ordered = isCommander ? order : null;
+      if (!isCommander) out.setTimer("decide", [decideMs, decideMs]);
       else command(self, loyal, order, out, config);
       return { self, loyal, ordered, signed: {}, decision: ordered };
     },
     onMessage(state, message, _from, out) {
-      if (!state.loyal) return lie(state.self, message, audience(state.self, message, config), out, config);
+      if (!state.loyal) return lie(state.self, message, recipientsOf(state.self, message, config), out, config);
       if (state.ordered !== null || state.signed[message.order]) return;
       // An invented general would make a chain so long that nobody passes the order on.
       const areGenerals = message.signatures.every(({ signer }) => members.includes(signer));
@@ -197,9 +197,9 @@ function command(
   config: SignedMessagesConfig,
 ): void {
   const lieutenants = config.members.filter((node) => node !== self);
-  const blank: SignedOrder = { kind: "SignedOrder", order, signatures: [] };
-  if (!loyal) return lie(self, blank, lieutenants, out, config);
-  for (const node of lieutenants) out.send(node, { ...blank, signatures: withOwn(self, order, []) });
+  const unsignedOrder: SignedOrder = { kind: "SignedOrder", order, signatures: [] };
+  if (!loyal) return lie(self, unsignedOrder, lieutenants, out, config);
+  for (const node of lieutenants) out.send(node, { ...unsignedOrder, signatures: addSignature(self, order, []) });
 }
 
 /** The message count of SM(m) among n loyal generals with equal latencies. Unequal latencies can lower it. */

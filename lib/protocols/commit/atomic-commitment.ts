@@ -31,10 +31,10 @@ export function canCommit(self: NodeId, out: Pick<Out<null>, "choose">, { votes 
 /** The option `participants`, which must not include the coordinator. */
 export const participantsOption = option
   .of<number | readonly NodeId[]>()
-  .to((given, _name, { coordinator }: { coordinator: NodeId }) => participantNames(given, coordinator));
+  .to((value, _name, { coordinator }: { coordinator: NodeId }) => participantNames(value, coordinator));
 
 export const commitOptions = {
-  /** Default `C`. */
+  /** The coordinator's name. Default `C`. */
   coordinator: option.name.or("C"),
   /** How many participants (`P1`, `P2`, …), or their names. Default 2. */
   participants: participantsOption.or(2),
@@ -68,9 +68,9 @@ export function commitView(role: string, phase: string): NodeView {
 }
 
 /** The part of a node's state that properties read. `forgotten`: all have acknowledged the node's decision. */
-type Committing = { phase: string };
-type Logged = { record: string };
-type CommitWorld = World<Committing, null, Logged>;
+type PhaseState = { phase: string };
+type SavedLog = { record: string };
+type CommitWorld = World<PhaseState, null, SavedLog>;
 
 /** A node's phase, or its saved log record while it is down. */
 function outcomeOf(world: CommitWorld, node: NodeId): string | undefined {
@@ -78,20 +78,20 @@ function outcomeOf(world: CommitWorld, node: NodeId): string | undefined {
 }
 
 /** AC1 and AC2: all nodes that decide reach the same outcome, including those that have crashed. */
-export const agreement: Property = always<Committing, null, Logged>("no two nodes decide differently", (world) => {
+export const agreement: Property = always<PhaseState, null, SavedLog>("no two nodes decide differently", (world) => {
   const committed = world.nodes.find((node) => outcomeOf(world, node) === "commit");
   const aborted = world.nodes.find((node) => outcomeOf(world, node) === "abort");
   return !committed || !aborted || `${committed} has committed, but ${aborted} has aborted`;
 });
 
-/** AC4, as possibility: without it, nodes that always abort would pass. */
-export const commitIsPossible: Property = sometimes<Committing>("every node commits", (world) => {
+/** AC4, weakened: some run commits. Without this property, nodes that always abort would pass. */
+export const commitIsPossible: Property = sometimes<PhaseState>("every node commits", (world) => {
   const phases = world.nodes.map((node) => world.state(node)?.phase);
   return phases.includes("commit") && phases.every((phase) => phase === "commit" || phase === "forgotten");
 });
 
-/** AC5, as possibility: from every reachable state, all running nodes can still decide. */
-export const nobodyIsBlocked: Property = canAlwaysReach<Committing>("every running node has decided", (world) =>
+/** AC5, weakened: from every reachable state, all running nodes can still decide. */
+export const nobodyIsBlocked: Property = canAlwaysReach<PhaseState>("every running node has decided", (world) =>
   world.nodes.every((node) => {
     const state = world.state(node);
     return state === null || state.phase === "forgotten" || isOutcome(state.phase);

@@ -29,13 +29,13 @@ export type VotesOf = { [manager: NodeId]: PreparedOrAborted };
 /** What an acceptor has accepted last in one instance. Ballot 0 is the resource manager's own. */
 export type AcceptedVote = { ballot: number; vote: PreparedOrAborted };
 
-/** From the resource manager that wants to commit to the leader, and from it to the others. */
+/** A manager sends BeginCommit to the leader, which sends PrepareVote to the other managers. */
 export type BeginCommit = { kind: "BeginCommit" };
 export type PrepareVote = { kind: "PrepareVote" };
 /** Phase 1, for all instances. */
 export type PreparePhase = { kind: "Prepare"; ballot: number };
 export type PromisePhase = { kind: "Promise"; ballot: number; accepted: { [manager: NodeId]: AcceptedVote } };
-/** Phase 2: of one instance in ballot 0, of all in a later ballot. */
+/** Phase 2. Ballot 0 carries one manager's vote, and a later ballot carries the votes of all. */
 export type AcceptVotes = { kind: "Accept"; ballot: number; votes: VotesOf };
 export type AcceptedVotes = { kind: "Accepted"; ballot: number; votes: VotesOf };
 /** A request for the outcome, and its reply. */
@@ -110,10 +110,10 @@ function vote(state: ManagerState, yes: boolean, out: PaxosCommitOut, config: Pa
 function propose(state: ManagerState, acceptors: readonly NodeId[], out: PaxosCommitOut): void {
   if (state.phase !== "prepared" && state.phase !== "aborted") return;
   const votes = { [state.self]: state.phase };
-  for (const each of acceptors) out.send(each, { kind: "Accept", ballot: 0, votes });
+  for (const node of acceptors) out.send(node, { kind: "Accept", ballot: 0, votes });
 }
 
-function manage(
+function onManagerMessage(
   state: ManagerState,
   message: PaxosCommitMessage,
   out: PaxosCommitOut,
@@ -155,10 +155,10 @@ function acceptor(
 
 /** Reports all instances to the leader in one message, once all managers have voted or one has aborted. */
 function report(state: CommitAcceptorState, ballot: number, out: PaxosCommitOut, config: PaxosCommitConfig): void {
-  const ofBallot = Object.entries(state.accepted).filter(([, one]) => one.ballot === ballot);
-  const votes: VotesOf = Object.fromEntries(ofBallot.map(([manager, one]) => [manager, one.vote]));
-  const aborts = ofBallot.some(([, one]) => one.vote === "aborted");
-  if (!aborts && ofBallot.length < config.managers.length) return;
+  const ballotEntries = Object.entries(state.accepted).filter(([, entry]) => entry.ballot === ballot);
+  const votes: VotesOf = Object.fromEntries(ballotEntries.map(([manager, entry]) => [manager, entry.vote]));
+  const aborts = ballotEntries.some(([, entry]) => entry.vote === "aborted");
+  if (!aborts && ballotEntries.length < config.managers.length) return;
   out.send(config.leaders[ballot % config.leaders.length]!, { kind: "Accepted", ballot, votes });
 }
 
@@ -197,12 +197,12 @@ function promise(
   const promises = Object.values(state.promises);
   state.promises = null;
   for (const manager of config.managers) {
-    const known = promises.flatMap((accepted) => ownField(accepted, manager) ?? []);
-    const highest = known.reduce((one, other) => (other.ballot > one.ballot ? other : one), none);
+    const acceptedVotes = promises.flatMap((accepted) => ownField(accepted, manager) ?? []);
+    const highest = acceptedVotes.reduce((best, other) => (other.ballot > best.ballot ? other : best), none);
     const isFree = out.guard("aborts only if nothing was accepted", highest === none);
     votes[manager] = isFree ? "aborted" : highest.vote;
   }
-  for (const each of config.acceptors) out.send(each, { kind: "Accept", ballot: state.ballot, votes });
+  for (const node of config.acceptors) out.send(node, { kind: "Accept", ballot: state.ballot, votes });
 }
 
 /** Commit if prepared is chosen in every instance, abort if aborted is chosen in one. */
@@ -222,18 +222,18 @@ function decide(state: CommitLeaderState, out: PaxosCommitOut, config: PaxosComm
 /** After a timeout without a decision, a leader starts phase 1 with its next ballot. */
 function takeOver(state: CommitLeaderState, out: PaxosCommitOut, config: PaxosCommitConfig): void {
   if (isOutcome(state.phase)) return;
-  const own = config.leaders.indexOf(state.self);
-  state.ballot = state.ballot < own ? own : state.ballot + config.leaders.length;
+  const leaderIndex = config.leaders.indexOf(state.self);
+  state.ballot = state.ballot < leaderIndex ? leaderIndex : state.ballot + config.leaders.length;
   state.promises = {};
   state.reports = {};
   // A ballot must never be used twice, not even after a crash.
   save(out, { promised: state.ballot });
-  for (const each of config.acceptors) out.send(each, { kind: "Prepare", ballot: state.ballot });
+  for (const node of config.acceptors) out.send(node, { kind: "Prepare", ballot: state.ballot });
   out.setTimer("patience", config.patienceMs);
 }
 
-function save(out: PaxosCommitOut, what: Partial<PaxosCommitSaved>): void {
-  out.save({ record: "nothing", promised: 0, accepted: {}, ...what });
+function save(out: PaxosCommitOut, fields: Partial<PaxosCommitSaved>): void {
+  out.save({ record: "nothing", promised: 0, accepted: {}, ...fields });
 }
 
 function wantsCommit(self: NodeId, out: PaxosCommitOut, config: PaxosCommitConfig): boolean {
@@ -241,11 +241,11 @@ function wantsCommit(self: NodeId, out: PaxosCommitOut, config: PaxosCommitConfi
   return intention === "either" ? out.choose([true, false]) : intention === "yes";
 }
 
-const options = {
+const optionTable = {
   /** How many resource managers (`P1`, `P2`, …), or their names. Default 2. */
   managers: option
     .of<number | readonly NodeId[]>()
-    .to((given) => participantNames(given, "L1"))
+    .to((value) => participantNames(value, "L1"))
     .or(2),
   /** F, how many acceptors may fail: there are 2F + 1 (`A1`, `A2`, …). Default 1. */
   acceptorsFailing: option.count(0).or(1),
@@ -258,20 +258,20 @@ const options = {
 };
 
 /** The commit protocol's options: its nodes, their votes and the timeouts. */
-export interface PaxosCommitOptions extends OptionsOf<typeof options> {}
+export interface PaxosCommitOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * Paxos Commit of one transaction.
  * @throws RangeError where an option is not allowed
  */
-export function paxosCommit(given: PaxosCommitOptions = {}): PaxosCommit {
-  const config = configOf(given);
+export function paxosCommit(options: PaxosCommitOptions = {}): PaxosCommit {
+  const config = configOf(options);
   return {
     name: "paxos-commit",
     members: [...config.managers, ...config.leaders, ...config.acceptors],
     start: (self, saved, out) => start(self, saved, out, config),
     onMessage(state, message, from, out) {
-      if (state.role === "manager") manage(state, message, out, config);
+      if (state.role === "manager") onManagerMessage(state, message, out, config);
       else if (state.role === "acceptor") acceptor(state, message, from, out, config);
       else lead(state, message, from, out, config);
     },
@@ -326,12 +326,12 @@ function start(
   return state;
 }
 
-function configOf(given: PaxosCommitOptions): PaxosCommitConfig {
-  const { managers, acceptorsFailing, leaders: leaderCount, votes, patienceMs } = readOptions(options, given);
-  const named = (letter: string, count: number): NodeId[] =>
-    Array.from({ length: count }, (_, place) => `${letter}${place + 1}`);
-  const leaders = named("L", leaderCount);
-  const acceptors = named("A", 2 * acceptorsFailing + 1);
+function configOf(options: PaxosCommitOptions): PaxosCommitConfig {
+  const { managers, acceptorsFailing, leaders: leaderCount, votes, patienceMs } = readOptions(optionTable, options);
+  const numberedNames = (letter: string, count: number): NodeId[] =>
+    Array.from({ length: count }, (_, index) => `${letter}${index + 1}`);
+  const leaders = numberedNames("L", leaderCount);
+  const acceptors = numberedNames("A", 2 * acceptorsFailing + 1);
   const majority = acceptorsFailing + 1;
   return { managers, acceptors, leaders, majority, votes, patienceMs: [patienceMs, 2 * patienceMs] };
 }
@@ -365,8 +365,8 @@ function managersOf(world: World<PaxosCommitState>): ManagerState[] {
 }
 
 export const allManagersCommit: Property = sometimes<PaxosCommitState>("every node commits", (world) => {
-  const all = managersOf(world);
-  return all.length > 0 && all.every(({ phase }) => phase === "commit");
+  const managers = managersOf(world);
+  return managers.length > 0 && managers.every(({ phase }) => phase === "commit");
 });
 
 export const noManagerIsBlocked: Property = canAlwaysReach<PaxosCommitState>(

@@ -70,8 +70,8 @@ export const twoPhaseCommitWith: With<TwoPhaseRules, TwoPhaseCommitOptions, TwoP
 /** Two-phase commit of one transaction. Throws a RangeError for a wrong option. */
 export const twoPhaseCommit = twoPhaseCommitWith({});
 
-function build(given: ConfigOf<typeof twoPhaseOptions>, rules: TwoPhaseRules): TwoPhaseCommit {
-  const config = { ...given, rules };
+function build(settings: ConfigOf<typeof twoPhaseOptions>, rules: TwoPhaseRules): TwoPhaseCommit {
+  const config = { ...settings, rules };
   const protocol = plainTwoPhaseCommit(config);
   return config.presume === "abort" ? presumingAbort(protocol, config) : protocol;
 }

@@ -107,7 +107,7 @@ function countReply(state: State, from: NodeId, out: ThreePhaseOut, config: Conf
   if (Object.keys(state.waitingFor).length === 0) endRound(state, out, config);
 }
 
-/** All have replied, or those that have not are taken for dead. */
+/** Ends a round. Nodes that have not replied are presumed dead. */
 function endRound(state: State, out: ThreePhaseOut, config: Config): void {
   if (state.collecting === "votes") endVoting(state, out, config);
   else if (state.collecting === "acknowledgements") decide(state, "commit", out, config);
@@ -138,8 +138,8 @@ function vote(state: State, { yes }: Vote, from: NodeId, out: ThreePhaseOut, con
 
 /** A missing vote is an abort too. Otherwise the coordinator says that it is going to commit. */
 function endVoting(state: State, out: ThreePhaseOut, config: Config): void {
-  const all = Object.keys(state.waitingFor).length === 0;
-  if (!out.guard("precommits only if all have voted yes", all)) return decide(state, "abort", out, config);
+  const allVoted = Object.keys(state.waitingFor).length === 0;
+  if (!out.guard("precommits only if all have voted yes", allVoted)) return decide(state, "abort", out, config);
   state.phase = "precommitted";
   collect(state, "acknowledgements", followers(state, config), out, config);
 }
@@ -186,7 +186,7 @@ function follow(state: State, leader: number, out: ThreePhaseOut, config: Config
   out.setTimer("silence", [3 * config.replyTimeoutMs, 3 * config.replyTimeoutMs]);
 }
 
-/** When that timer fires, the next in line takes over. A participant that has not voted yet may abort on its own. */
+/** When `silence` fires, the next in line takes over. A participant that has not voted yet may abort on its own. */
 function silence(state: State, out: ThreePhaseOut, config: Config): void {
   if (out.guard("aborts on its own only before its vote", state.phase === "working")) {
     return decide(state, "abort", out, config);
@@ -253,7 +253,7 @@ function start(self: NodeId, saved: ThreePhaseSaved | null, out: ThreePhaseOut, 
 // The protocol. Its properties are those of `atomic-commitment.ts`.
 
 const options = {
-  /** Default `C`. */
+  /** The coordinator's name. Default `C`. */
   coordinator: option.name.or("C"),
   /** How many participants (`P1`, `P2`, …), or their names. Default 3. */
   participants: participantsOption.or(3),
@@ -305,8 +305,8 @@ export const threePhaseCommitWith: With<ThreePhaseRules, ThreePhaseCommitOptions
 /** Three-phase commit of one transaction. Throws a RangeError for a wrong option. */
 export const threePhaseCommit = threePhaseCommitWith({});
 
-function build(given: ConfigOf<typeof options>, rules: ThreePhaseRules): ThreePhaseCommit {
-  const { coordinator, participants, votes, replyTimeoutMs } = given;
+function build(settings: ConfigOf<typeof options>, rules: ThreePhaseRules): ThreePhaseCommit {
+  const { coordinator, participants, votes, replyTimeoutMs } = settings;
   const members = [coordinator, ...participants];
   const config: Config = { members, votes, replyTimeoutMs, rules };
   return {

@@ -45,9 +45,9 @@ type Timer = "votes" | "repeat" | "prepare" | "inquire";
 // State
 
 /** A set of participants, kept as a record. */
-type Names = { [participant: NodeId]: true };
+type NodeSet = { [participant: NodeId]: true };
 /** The coordinator's state. `votes`: who has voted yes. `acknowledged`: who has heard the outcome. */
-export type CoordinatorState = { role: "coordinator"; phase: Progress; votes: Names; acknowledged: Names };
+export type CoordinatorState = { role: "coordinator"; phase: Progress; votes: NodeSet; acknowledged: NodeSet };
 type Progress = "collecting votes" | Outcome | "forgotten";
 /** A participant's state. `prepared`: it has voted yes, and does not know the outcome. */
 export type ParticipantState = { role: "participant"; self: NodeId; phase: "working" | "prepared" | Outcome };
@@ -92,8 +92,8 @@ export function vote(state: CoordinatorState, yes: boolean, from: NodeId, out: T
   if (state.phase !== "collecting votes") return;
   if (!yes) return config.rules.decide(state, "abort", out, config);
   state.votes[from] = true;
-  const all = config.participants.every((participant) => ownField(state.votes, participant));
-  if (out.guard("commits only if all have voted yes", all)) config.rules.decide(state, "commit", out, config);
+  const allVotedYes = config.participants.every((participant) => ownField(state.votes, participant));
+  if (out.guard("commits only if all have voted yes", allVotedYes)) config.rules.decide(state, "commit", out, config);
 }
 
 // Phase 2: the decision
@@ -125,8 +125,8 @@ export function learn(state: ParticipantState, outcome: Outcome, out: TwoPhaseOu
 function acknowledgement(state: CoordinatorState, from: NodeId, out: TwoPhaseOut, config: Config): void {
   if (!isOutcome(state.phase)) return;
   state.acknowledged[from] = true;
-  const all = config.participants.every((participant) => ownField(state.acknowledged, participant));
-  if (!out.guard("remembers a commit until all have acknowledged it", all)) return;
+  const allAcknowledged = config.participants.every((participant) => ownField(state.acknowledged, participant));
+  if (!out.guard("remembers a commit until all have acknowledged it", allAcknowledged)) return;
   state.phase = "forgotten";
   out.cancelTimer("repeat");
   out.save({ record: "nothing" });
@@ -240,7 +240,7 @@ export interface TwoPhaseRules {
   coordinatorRecovery(record: Log): Outcome | null;
 }
 
-/** Which rule follows which message. `config.rules` are the rules above, unless a caller has replaced one. */
+/** One role's message handlers. `config.rules` are the rules above, unless a caller has replaced one. */
 type Handlers<State> = Partial<HandlersOf<State, TwoPhaseMessage, TwoPhaseOut, Config>>;
 
 const participantHandlers: Handlers<ParticipantState> = {

@@ -18,13 +18,13 @@ import { refuseUnknown } from "../../options/errors";
 import { always, sometimes } from "../../protocol";
 import type { Contract, NodeId, Out, Property, Protocol } from "../../protocol";
 
-/** An RM is prepared; the TM's answers. */
+/** The messages: an RM sends Prepared, and the TM answers with Commit or Abort. */
 export type Prepared = { kind: "Prepared" };
 export type Commit = { kind: "Commit" };
 export type Abort = { kind: "Abort" };
 export type SpecificationMessage = Prepared | Commit | Abort;
 
-/** What a node may do of its own accord. Timers stand for it: in asynchronous time they may fire at any moment. */
+/** An action that needs no message. Each is a timer, which in asynchronous time may fire at any moment. */
 export type SpontaneousAction = "prepare" | "commit" | "abort";
 
 export type ResourceManagerPhase = "working" | "prepared" | "committed" | "aborted";
@@ -62,13 +62,13 @@ export function twoPhaseSpecification(options: { readonly resourceManagers: numb
   refuseUnknown("", options, ["resourceManagers"]);
   const resources = resourceManagers(options.resourceManagers);
 
-  function manage(state: TransactionManagerState, from: NodeId, out: SpecificationOut): void {
+  function receivePrepared(state: TransactionManagerState, from: NodeId, out: SpecificationOut): void {
     if (state.phase !== "init") return;
     state.prepared[from] = true;
     if (resources.every((resource) => ownField(state.prepared, resource))) out.setTimer("commit", [0, 0]);
   }
 
-  function obey(state: ResourceManagerState, order: Commit | Abort, out: SpecificationOut): void {
+  function receiveDecision(state: ResourceManagerState, order: Commit | Abort, out: SpecificationOut): void {
     state.phase = order.kind === "Commit" ? "committed" : "aborted";
     out.cancelTimer("prepare");
     out.cancelTimer("abort");
@@ -81,7 +81,7 @@ export function twoPhaseSpecification(options: { readonly resourceManagers: numb
     for (const resource of resources) out.send(resource, { kind });
   }
 
-  function act(state: ResourceManagerState, action: SpontaneousAction, out: SpecificationOut): void {
+  function prepareOrAbort(state: ResourceManagerState, action: SpontaneousAction, out: SpecificationOut): void {
     state.phase = action === "prepare" ? "prepared" : "aborted";
     out.cancelTimer("prepare");
     out.cancelTimer("abort");
@@ -98,11 +98,11 @@ export function twoPhaseSpecification(options: { readonly resourceManagers: numb
       return { role: "resource manager", phase: "working" };
     },
     onMessage(state, message, from, out) {
-      if (state.role === "transaction manager") manage(state, from, out);
-      else if (message.kind !== "Prepared") obey(state, message, out);
+      if (state.role === "transaction manager") receivePrepared(state, from, out);
+      else if (message.kind !== "Prepared") receiveDecision(state, message, out);
     },
     onTimer(state, action, out) {
-      if (state.role === "resource manager") act(state, action, out);
+      if (state.role === "resource manager") prepareOrAbort(state, action, out);
       else decide(state, action === "commit" ? "Commit" : "Abort", out);
     },
     view: (state) => ({
@@ -125,7 +125,7 @@ export const consistent: Property = always<SpecificationState>("no node commits 
   return !(committed && aborted);
 });
 
-/** Without it, a specification in which everybody aborts would pass. */
+/** Without this property, a specification in which everybody aborts would pass. */
 export const commitIsPossible: Property = sometimes<SpecificationState>("every node commits", (world) =>
   world.nodes.every((node) => world.state(node)?.phase === "committed"),
 );
@@ -169,7 +169,7 @@ export function twoPhaseModel(options: { readonly resourceManagers: number }): {
     initial: [{ rmState: working, tmState: "init", tmPrepared: {}, prepared: {}, order: "none" }],
     next(state) {
       const steps: TwoPhaseStep[] = managerSteps(state, resources.length);
-      for (const resource of resources) resourceSteps(state, resource, steps);
+      for (const resource of resources) addResourceSteps(state, resource, steps);
       return steps;
     },
   };
@@ -184,7 +184,7 @@ function managerSteps(state: TwoPhaseModelState, resources: number): TwoPhaseSte
   return steps;
 }
 
-function resourceSteps(state: TwoPhaseModelState, resource: NodeId, steps: TwoPhaseStep[]): void {
+function addResourceSteps(state: TwoPhaseModelState, resource: NodeId, steps: TwoPhaseStep[]): void {
   const become = (phase: ResourceManagerPhase): TwoPhaseModelState["rmState"] => ({
     ...state.rmState,
     [resource]: phase,

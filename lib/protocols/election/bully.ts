@@ -24,7 +24,7 @@ import type { ConfigOf, Members, OptionsOf } from "../define";
 
 /** Is anybody above me there? */
 export type Election = { kind: "Election" };
-/** I am; I shall take over. */
+/** The reply to an Election: a higher node is alive, and takes over. */
 export type Answer = { kind: "Answer" };
 /** I am the coordinator. */
 export type Coordinator = { kind: "Coordinator" };
@@ -46,31 +46,31 @@ type BullySaved = { booted: true };
 type BullyOut = Out<BullyMessage, BullyTimer, BullySaved>;
 export type Bully = Protocol<BullyState, BullyMessage, BullyTimer, BullySaved>;
 
-interface BullyConfig extends ConfigOf<typeof options> {}
+interface BullyConfig extends ConfigOf<typeof optionTable> {}
 
 /** Sends Election to all higher nodes. The highest node wins at once. */
 function holdElection(state: BullyState, out: BullyOut, config: BullyConfig): void {
-  const above = config.members.slice(config.members.indexOf(state.self) + 1);
-  if (above.length === 0) return win(state, out, config);
+  const higherNodes = config.members.slice(config.members.indexOf(state.self) + 1);
+  if (higherNodes.length === 0) return win(state, out, config);
   state.phase = "waiting for answers";
-  for (const node of above) out.send(node, { kind: "Election" });
+  for (const node of higherNodes) out.send(node, { kind: "Election" });
   out.setTimer("answer", [config.answerTimeoutMs, config.answerTimeoutMs]);
 }
 
-const below = (state: BullyState, config: BullyConfig): readonly NodeId[] =>
+const lowerNodes = (state: BullyState, config: BullyConfig): readonly NodeId[] =>
   config.members.slice(0, config.members.indexOf(state.self));
 
 /** Nobody above is alive. An announcement of somebody else may still be on its way to a node below: halt and wait. */
 function win(state: BullyState, out: BullyOut, config: BullyConfig): void {
   if (!config.halt) return announce(state, out, config);
   state.phase = "halting those below";
-  for (const node of below(state, config)) out.send(node, { kind: "Halt" });
+  for (const node of lowerNodes(state, config)) out.send(node, { kind: "Halt" });
   out.setTimer("halted", [config.answerTimeoutMs, config.answerTimeoutMs]);
 }
 
 function announce(state: BullyState, out: BullyOut, config: BullyConfig): void {
   follow(state, state.self, out);
-  for (const node of below(state, config)) out.send(node, { kind: "Coordinator" });
+  for (const node of lowerNodes(state, config)) out.send(node, { kind: "Coordinator" });
 }
 
 /** A higher node has won: this node abandons its election, or its role as coordinator. */
@@ -109,7 +109,7 @@ function onAnswer(state: BullyState, out: BullyOut, config: BullyConfig): void {
   awaitCoordinator(state, out, config);
 }
 
-const options = {
+const optionTable = {
   /** The nodes in ascending order, or how many. Default 5. */
   members: option.nodes.or(5),
   /** The nodes that start an election at boot. Default: the lowest. */
@@ -123,11 +123,11 @@ const options = {
 };
 
 /** The options of `bully`: the members and their timeouts. */
-export interface BullyOptions extends OptionsOf<typeof options> {}
+export interface BullyOptions extends OptionsOf<typeof optionTable> {}
 
 /** The protocol for these members; the highest name that is alive becomes leader. */
-export function bully(given: BullyOptions = {}): Bully {
-  const config = readOptions(options, given);
+export function bully(options: BullyOptions = {}): Bully {
+  const config = readOptions(optionTable, options);
   return {
     name: "bully",
     members: config.members,

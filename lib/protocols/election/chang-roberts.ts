@@ -28,21 +28,21 @@ export type ChangRobertsState = { number: number; next: NodeId; leader: number |
 
 export type ChangRoberts = Protocol<ChangRobertsState, ChangRobertsMessage>;
 
-const options = {
+const optionTable = {
   /** The nodes in the order of the ring, or how many. Default 5. */
   members: option.nodes.or(5),
   /** Each node's number, all different; the highest wins. Default: its position in the list, from 1. */
   numbers: option
     .byNode<number>()
-    .orFrom(({ members }: Members) => Object.fromEntries(members.map((node, place) => [node, place + 1]))),
+    .orFrom(({ members }: Members) => Object.fromEntries(members.map((node, index) => [node, index + 1]))),
 };
 
 /** The options of `changRoberts`: the nodes of the ring and their numbers. */
-export interface ChangRobertsOptions extends OptionsOf<typeof options> {}
+export interface ChangRobertsOptions extends OptionsOf<typeof optionTable> {}
 
 /** The protocol for these members. Throws a RangeError where a number is missing or there twice. */
-export function changRoberts(given: ChangRobertsOptions = {}): ChangRoberts {
-  const { members, numbers } = readOptions(options, given);
+export function changRoberts(options: ChangRobertsOptions = {}): ChangRoberts {
+  const { members, numbers } = readOptions(optionTable, options);
   if (new Set(members.flatMap((node) => ownField(numbers, node) ?? [])).size < members.length) {
     throw new RangeError("numbers has one twice, or lacks a node; each node needs a different number");
   }
@@ -61,9 +61,9 @@ export function changRoberts(given: ChangRobertsOptions = {}): ChangRoberts {
         else if (message.number === state.number) out.send(state.next, { kind: "Elected", number: state.number });
         return;
       }
-      const isHome = message.number === state.number;
+      const isOwnNumber = message.number === state.number;
       state.leader = message.number;
-      if (!isHome) out.send(state.next, message);
+      if (!isOwnNumber) out.send(state.next, message);
     },
     view: (state) => ({
       role: state.leader === state.number ? "leader" : "member",
@@ -84,10 +84,10 @@ export function changRoberts(given: ChangRobertsOptions = {}): ChangRoberts {
 export const highestWins: Property = always<ChangRobertsState>("only the highest number is elected", (world) => {
   const states = world.nodes.flatMap((node) => world.state(node) ?? []);
   const highest = Math.max(...states.map((state) => state.number));
-  const wrong = states.find((state) => state.leader !== null && state.leader !== highest);
+  const dissenter = states.find((state) => state.leader !== null && state.leader !== highest);
   return (
-    wrong === undefined ||
-    `node ${wrong.number} takes ${wrong.leader} for the leader, but the highest number is ${highest}`
+    dissenter === undefined ||
+    `node ${dissenter.number} takes ${dissenter.leader} for the leader, but the highest number is ${highest}`
   );
 });
 

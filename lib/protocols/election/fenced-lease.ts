@@ -23,7 +23,7 @@ export type Acquire = { kind: "Acquire" };
 export type Granted = { kind: "Granted"; token: number; leaseMs: Millis };
 /** A request to write `value`, with the sender's fencing token. */
 export type Write = { kind: "Write"; token: number; value: Data };
-/** Whether it was written; if not, the storage has seen a higher token. */
+/** Whether the write was accepted; if not, the storage has seen a higher token. */
 export type WriteReply = { kind: "WriteReply"; token: number; accepted: boolean };
 /** The messages between clients, the lease service and the storage. */
 export type LeaseMessage = Acquire | Granted | Write | WriteReply;
@@ -45,10 +45,10 @@ type Holder = Protocol<HolderState, LeaseMessage, "write">;
 type Lock = Protocol<LockState, LeaseMessage, "expire", { nextToken: number }>;
 type Storage = Protocol<StorageState, LeaseMessage, never, LeaseSaved>;
 
-const options = {
+const optionTable = {
   /** The nodes that compete for the lock. Default A and B. */
   holders: option.of<readonly NodeId[]>().or(["A", "B"]),
-  /** Default 100 ms. */
+  /** How long a lease lasts. Default 100 ms. */
   leaseMs: option.delay.or(100),
   /** How often a holder writes before it is done. Default 2. */
   writes: option.times.or(2),
@@ -59,11 +59,11 @@ const options = {
 };
 
 /** The lease, and whether the storage checks tokens. */
-export interface FencedLeaseOptions extends OptionsOf<typeof options> {}
+export interface FencedLeaseOptions extends OptionsOf<typeof optionTable> {}
 
 /** One protocol for each node: the holders, `lock` and `storage`. */
-export function fencedLease(given: FencedLeaseOptions = {}): { readonly [node: NodeId]: Holder | Lock | Storage } {
-  const { holders, leaseMs, writes, fencing, firstToken } = readOptions(options, given);
+export function fencedLease(options: FencedLeaseOptions = {}): { readonly [node: NodeId]: Holder | Lock | Storage } {
+  const { holders, leaseMs, writes, fencing, firstToken } = readOptions(optionTable, options);
   const nodes: Record<NodeId, Holder | Lock | Storage> = {};
   for (const holder of holders) nodes[holder] = leaseHolder(writes, leaseMs);
   nodes["lock"] = lockService(leaseMs, firstToken);
@@ -101,7 +101,7 @@ function lockService(leaseMs: Millis, firstToken: number): Lock {
     state.waiting = waiting;
     state.holder = next ?? null;
     if (next === undefined) return;
-    // Saved before it is given out: after a crash, no token may come a second time.
+    // The counter is saved before the grant: after a crash, no token may come a second time.
     out.save({ nextToken: state.nextToken + 1 });
     out.send(next, { kind: "Granted", token: state.nextToken, leaseMs });
     out.setTimer("expire", [leaseMs, leaseMs]);
@@ -162,9 +162,9 @@ export const noWriteByAnOldHolder: Property = always<LeaseState, LeaseMessage, L
   "no holder writes after a newer holder has written",
   (world) => {
     const writes = writesOf(world);
-    const late = writes.findIndex((write, index) => index > 0 && write.token < writes[index - 1]!.token);
-    if (late < 0) return true;
-    return `${writes[late]!.by} wrote with token ${writes[late]!.token} after ${writes[late - 1]!.by} had written with token ${writes[late - 1]!.token}`;
+    const staleIndex = writes.findIndex((write, index) => index > 0 && write.token < writes[index - 1]!.token);
+    if (staleIndex < 0) return true;
+    return `${writes[staleIndex]!.by} wrote with token ${writes[staleIndex]!.token} after ${writes[staleIndex - 1]!.by} had written with token ${writes[staleIndex - 1]!.token}`;
   },
 );
 

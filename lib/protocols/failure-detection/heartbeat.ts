@@ -34,7 +34,7 @@ export type HeartbeatState = {
   falseAlarms: number;
 };
 
-/** The durable state: the time limits that it has learned. */
+/** The durable state: the time limits that the node has learned. */
 export type HeartbeatSaved = { timeoutsMs: { [node: NodeId]: Millis } };
 
 /** The options with their defaults filled in, as handlers see them. */
@@ -141,7 +141,7 @@ function build(config: HeartbeatConfig, handlers: HeartbeatHandlers): HeartbeatD
   };
 }
 
-/** A fixed time limit needs a known bound; one that grows only needs that there is one. */
+/** A fixed timeout needs a known bound on message delays. For a growing one, the bound may be unknown. */
 function contractOf(config: HeartbeatConfig): Contract {
   const grows = config.growthMs > 0;
   return {
@@ -156,36 +156,36 @@ function contractOf(config: HeartbeatConfig): Contract {
 }
 
 /** [observer, target, is suspected] for each running observer and each target that is dead or alive, by `about`. */
-function judgements(
+function suspicionsOf(
   world: World<HeartbeatState>,
   about: "dead" | "alive",
 ): readonly (readonly [NodeId, NodeId, boolean])[] {
   return world.nodes.flatMap((node) => {
     const state = world.state(node);
     if (state === null) return [];
-    const judged = world.nodes.filter(
+    const targets = world.nodes.filter(
       (other) => other !== node && (world.state(other) === null) === (about === "dead"),
     );
-    return judged.map((other) => [node, other, state.suspected.includes(other)] as const);
+    return targets.map((other) => [node, other, state.suspected.includes(other)] as const);
   });
 }
 
 /** Strong accuracy: true only where time is synchronous. */
 export const nobodyAliveIsSuspected: Property = always<HeartbeatState>("no running node is suspected", (world) => {
-  const mistake = judgements(world, "alive").find(([, , suspected]) => suspected);
+  const mistake = suspicionsOf(world, "alive").find(([, , suspected]) => suspected);
   return mistake === undefined || `${mistake[0]} suspects ${mistake[1]}, which is running`;
 });
 
 /** Strong completeness, checked as reachability: all crashed nodes can always still become suspected. */
 export const deadAreSuspected: Property = canAlwaysReach<HeartbeatState>(
   "every crashed node is suspected by all running nodes",
-  (world) => judgements(world, "dead").every(([, , suspected]) => suspected),
+  (world) => suspicionsOf(world, "dead").every(([, , suspected]) => suspected),
 );
 
 /** Eventual accuracy, checked as reachability: no suspicion of a running node is permanent. */
 export const livingAreTrusted: Property = canAlwaysReach<HeartbeatState>(
   "every running node can be trusted again by all others",
-  (world) => judgements(world, "alive").every(([, , suspected]) => !suspected),
+  (world) => suspicionsOf(world, "alive").every(([, , suspected]) => !suspected),
 );
 
 export const someoneIsSuspected: Property = sometimes<HeartbeatState>("a node is suspected", (world) =>

@@ -80,20 +80,20 @@ function heartbeat(
   out: PhiDetectorOut,
   config: PhiDetectorConfig,
 ): void {
-  const known = state.heard[from]!;
-  const isNew = boot > known.boot || (boot === known.boot && sequence > known.sequence);
+  const peer = state.heard[from]!;
+  const isNew = boot > peer.boot || (boot === peer.boot && sequence > peer.sequence);
   if (!out.guard("counts each heartbeat once", isNew)) return;
   // Phi may have crossed the threshold since the last periodic check.
   judge(state, from, out, config);
-  let { detector } = known;
+  let { detector } = peer;
   if (state.suspected.includes(from)) {
     state.suspected = state.suspected.filter((node) => node !== from);
     state.falseAlarms += 1;
-    if (known.suspectedAtMs !== null) detector = recordHeartbeat(detector, known.suspectedAtMs);
+    if (peer.suspectedAtMs !== null) detector = recordHeartbeat(detector, peer.suspectedAtMs);
     detector = { ...detector, lastHeartbeatMs: null };
   }
   // Nobody sends while it is down: the first heartbeat after a boot ends no interval.
-  if (boot > known.boot) detector = { ...known.detector, lastHeartbeatMs: null };
+  if (boot > peer.boot) detector = { ...peer.detector, lastHeartbeatMs: null };
   state.heard[from] = {
     boot,
     sequence,
@@ -104,10 +104,10 @@ function heartbeat(
 
 function judge(state: PhiDetectorState, node: NodeId, out: PhiDetectorOut, config: PhiDetectorConfig): void {
   if (state.suspected.includes(node)) return;
-  const known = state.heard[node]!;
-  if (phi(known.detector, out.localTime) <= config.threshold) return;
+  const peer = state.heard[node]!;
+  if (phi(peer.detector, out.localTime) <= config.threshold) return;
   state.suspected.push(node);
-  known.suspectedAtMs = out.localTime;
+  peer.suspectedAtMs = out.localTime;
 }
 
 /** The detector's rules. */
@@ -150,11 +150,11 @@ export const phiDetectorWith: With<PhiDetectorHandlers, PhiDetectorOptions, PhiD
 export const phiDetector = phiDetectorWith({});
 
 function build(config: PhiDetectorConfig, handlers: PhiDetectorHandlers): PhiDetectorProtocol {
-  const others = (self: NodeId): readonly NodeId[] => config.members.filter((node) => node !== self);
+  const peersOf = (self: NodeId): readonly NodeId[] => config.members.filter((node) => node !== self);
   function beat(state: PhiDetectorState, out: PhiDetectorOut): void {
     state.sequence += 1;
     const { boot, sequence } = state;
-    for (const node of others(state.self)) out.send(node, { kind: "Heartbeat", boot, sequence });
+    for (const node of peersOf(state.self)) out.send(node, { kind: "Heartbeat", boot, sequence });
     out.setTimer("beat", [config.periodMs, config.periodMs]);
   }
   return {
@@ -164,7 +164,7 @@ function build(config: PhiDetectorConfig, handlers: PhiDetectorHandlers): PhiDet
       const boot = (saved?.boot ?? 0) + 1;
       out.save({ boot });
       const heard = Object.fromEntries(
-        others(self).map((node): [NodeId, PhiHistory] => [node, unheard(out.localTime, config)]),
+        peersOf(self).map((node): [NodeId, PhiHistory] => [node, initialHistory(out.localTime, config)]),
       );
       const state: PhiDetectorState = { self, boot, sequence: 0, heard, suspected: [], falseAlarms: 0 };
       beat(state, out);
@@ -174,7 +174,7 @@ function build(config: PhiDetectorConfig, handlers: PhiDetectorHandlers): PhiDet
     onMessage: (state, message, from, out) => handlers.heartbeat(state, message, from, out, config),
     onTimer(state, timer, out) {
       if (timer === "beat") return beat(state, out);
-      for (const node of others(state.self)) handlers.judge(state, node, out, config);
+      for (const node of peersOf(state.self)) handlers.judge(state, node, out, config);
       out.setTimer("judge", [config.judgeMs, config.judgeMs]);
     },
     view: (state) => ({
@@ -186,7 +186,7 @@ function build(config: PhiDetectorConfig, handlers: PhiDetectorHandlers): PhiDet
 }
 
 /** A peer's initial history, as if a heartbeat had just arrived, so that a peer that never sends is suspected too. */
-function unheard(nowMs: Millis, { periodMs, window, minStdDevMs }: PhiDetectorConfig): PhiHistory {
+function initialHistory(nowMs: Millis, { periodMs, window, minStdDevMs }: PhiDetectorConfig): PhiHistory {
   const detector = createPhiDetector({ window, minStdDevMs, firstIntervalMs: periodMs });
   return { boot: 0, sequence: 0, detector: recordHeartbeat(detector, nowMs), suspectedAtMs: null };
 }

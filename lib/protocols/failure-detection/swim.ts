@@ -84,8 +84,8 @@ function nextTarget(state: SwimState, out: SwimOut, config: SwimConfig): NodeId 
   const others = othersOf(state, config);
   if (others.length === 0) return null;
   if (config.targets === "random") return out.choose(others);
-  const left = state.toProbe.filter((node) => others.includes(node));
-  const [target, ...rest] = left.length > 0 ? left : pick(others, others.length, out);
+  const unprobed = state.toProbe.filter((node) => others.includes(node));
+  const [target, ...rest] = unprobed.length > 0 ? unprobed : sampleNodes(others, others.length, out);
   state.toProbe = rest;
   return target!;
 }
@@ -96,13 +96,13 @@ function othersOf(state: SwimState, config: SwimConfig): readonly NodeId[] {
 
 function late(state: SwimState, target: NodeId, out: SwimOut, config: SwimConfig): void {
   const others = othersOf(state, config).filter((node) => node !== target);
-  for (const helper of pick(others, config.helpers, out)) {
+  for (const helper of sampleNodes(others, config.helpers, out)) {
     out.send(helper, { kind: "PingRequest", target, round: state.round, news: newsFor(helper, state, config) });
   }
 }
 
-/** At most `count` of them, in random order. */
-function pick(nodes: readonly NodeId[], count: number, out: SwimOut): NodeId[] {
+/** At most `count` of the nodes, in random order. */
+function sampleNodes(nodes: readonly NodeId[], count: number, out: SwimOut): NodeId[] {
   const picked: NodeId[] = [];
   while (picked.length < Math.min(count, nodes.length)) {
     picked.push(out.choose(nodes.filter((node) => !picked.includes(node))));
@@ -111,7 +111,7 @@ function pick(nodes: readonly NodeId[], count: number, out: SwimOut): NodeId[] {
 }
 
 function unanswered(state: SwimState, target: NodeId, out: SwimOut, config: SwimConfig): void {
-  hear(state, { ...state.beliefs[target]!, about: target, status: "suspected" }, out, config);
+  applyRumour(state, { ...state.beliefs[target]!, about: target, status: "suspected" }, out, config);
 }
 
 /**
@@ -121,11 +121,11 @@ function unanswered(state: SwimState, target: NodeId, out: SwimOut, config: Swim
 function accused(state: SwimState, rumour: SwimRumour, _out: SwimOut, config: SwimConfig): void {
   if (rumour.status === "dead") return;
   const incarnation = Math.max(state.beliefs[state.self]!.incarnation, rumour.incarnation + 1);
-  note(state, { about: state.self, status: "alive", incarnation }, config);
+  recordRumour(state, { about: state.self, status: "alive", incarnation }, config);
 }
 
 function confirm(state: SwimState, node: NodeId, out: SwimOut, config: SwimConfig): void {
-  hear(state, { ...state.beliefs[node]!, about: node, status: "dead" }, out, config);
+  applyRumour(state, { ...state.beliefs[node]!, about: node, status: "dead" }, out, config);
 }
 
 /** SWIM's rules. */
@@ -138,28 +138,28 @@ export function overrides(rumour: SwimBelief, belief: SwimBelief): boolean {
   return rumour.status === "suspected" && belief.status === "alive";
 }
 
-/** A rumour about another, from outside or this member's own finding: believed and passed on, if it is newer. */
-function hear(state: SwimState, rumour: SwimRumour, out: SwimOut, config: SwimConfig): void {
+/** Records a rumour about another member and queues it for gossip, if it is newer than the current belief. */
+function applyRumour(state: SwimState, rumour: SwimRumour, out: SwimOut, config: SwimConfig): void {
   if (!overrides(rumour, state.beliefs[rumour.about]!)) return;
-  note(state, rumour, config);
+  recordRumour(state, rumour, config);
   if (rumour.status !== "suspected") out.cancelTimer(`suspicion of ${rumour.about}`);
   else out.setTimer(`suspicion of ${rumour.about}`, [config.suspicionMs, config.suspicionMs]);
 }
 
-function note(state: SwimState, { about, status, incarnation }: SwimRumour, config: SwimConfig): void {
+function recordRumour(state: SwimState, { about, status, incarnation }: SwimRumour, config: SwimConfig): void {
   state.beliefs[about] = { status, incarnation };
   state.news = [{ about, timesLeft: config.tellings }, ...state.news.filter((item) => item.about !== about)];
 }
 
 /** The updates to piggyback: those sent least often, and any suspicion of the recipient. Counts them as sent. */
 function newsFor(to: NodeId, state: SwimState, config: SwimConfig): readonly SwimRumour[] {
-  const told = state.news.slice(0, config.newsPerMessage);
+  const batch = state.news.slice(0, config.newsPerMessage);
   const rest = state.news.slice(config.newsPerMessage);
-  const again = told.map(({ about, timesLeft }) => ({ about, timesLeft: timesLeft - 1 }));
-  state.news = [...rest, ...again.filter(({ timesLeft }) => timesLeft > 0)].toSorted(
+  const decremented = batch.map(({ about, timesLeft }) => ({ about, timesLeft: timesLeft - 1 }));
+  state.news = [...rest, ...decremented.filter(({ timesLeft }) => timesLeft > 0)].toSorted(
     (left, right) => right.timesLeft - left.timesLeft,
   );
-  const subjects = told.map(({ about }) => about);
+  const subjects = batch.map(({ about }) => about);
   if (state.beliefs[to]!.status === "suspected" && !subjects.includes(to)) subjects.push(to);
   return subjects.map((about) => ({ about, ...state.beliefs[about]! }));
 }
@@ -195,9 +195,9 @@ const options = {
   /** `round robin`, the default: everybody in random order, then again; or each time a `random` member. */
   targets: option.oneOf("round robin", "random").or("round robin"),
   /** How long a suspicion can be denied. Default 3⌈log2(n + 1)⌉ periods. */
-  suspicionMs: option.time.orFrom((earlier: Members & Period) => patience(earlier) * earlier.periodMs),
+  suspicionMs: option.time.orFrom((config: Members & Period) => gossipRounds(config) * config.periodMs),
   /** How many times each member sends an update. Default 3⌈log2(n + 1)⌉. */
-  tellings: option.count(1).orFrom(patience),
+  tellings: option.count(1).orFrom(gossipRounds),
   /** How many updates a message carries, those sent least often first. Default 6. */
   newsPerMessage: option.count(1).or(6),
 };
@@ -217,7 +217,7 @@ export const swimWith: With<SwimHandlers, SwimOptions, Swim> = protocolWith(opti
 export const swim = swimWith({});
 
 function build(config: SwimConfig, handlers: SwimHandlers): Swim {
-  function begin(state: SwimState, out: SwimOut): void {
+  function beginRound(state: SwimState, out: SwimOut): void {
     state.round += 1;
     handlers.probe(state, out, config);
     out.setTimer("period", [config.periodMs, config.periodMs]);
@@ -230,12 +230,12 @@ function build(config: SwimConfig, handlers: SwimHandlers): Swim {
         config.members.map((node): [NodeId, SwimBelief] => [node, { status: "alive", incarnation: 0 }]),
       );
       const state: SwimState = { self, round: 0, probing: null, toProbe: [], beliefs, news: [] };
-      begin(state, out);
+      beginRound(state, out);
       return state;
     },
     onMessage(state, message, from, out) {
       for (const rumour of message.news) {
-        if (rumour.about !== state.self) hear(state, rumour, out, config);
+        if (rumour.about !== state.self) applyRumour(state, rumour, out, config);
         else if (rumour.status !== "alive") handlers.accused(state, rumour, out, config);
       }
       receive(state, message, from, out, config);
@@ -245,18 +245,18 @@ function build(config: SwimConfig, handlers: SwimHandlers): Swim {
         if (state.probing !== null) handlers.late(state, state.probing, out, config);
       } else if (timer === "period") {
         if (state.probing !== null) handlers.unanswered(state, state.probing, out, config);
-        begin(state, out);
+        beginRound(state, out);
       } else handlers.confirm(state, timer.slice("suspicion of ".length), out, config);
     },
     view: (state) => ({
       role: "member",
-      fields: { probing: state.probing ?? "–", suspects: those(state, "suspected"), dead: those(state, "dead") },
+      fields: { probing: state.probing ?? "–", suspects: nodesBy(state, "suspected"), dead: nodesBy(state, "dead") },
     }),
     contract,
   };
 }
 
-function those(state: SwimState, status: SwimBelief["status"]): readonly NodeId[] {
+function nodesBy(state: SwimState, status: SwimBelief["status"]): readonly NodeId[] {
   return Object.keys(state.beliefs).filter((node) => state.beliefs[node]!.status === status);
 }
 
@@ -266,8 +266,8 @@ function belowPeriod(ms: Millis, name: string, { periodMs }: Period): Millis {
   return ms < periodMs ? ms : refuse(name, ms, `a time below periodMs, ${periodMs}`);
 }
 
-/** ⌈log2(n + 1)⌉ is the number of n's binary digits. */
-function patience({ members }: Members): number {
+/** 3⌈log2(n + 1)⌉ periods let gossip reach n members. The rounded logarithm is n's number of binary digits. */
+function gossipRounds({ members }: Members): number {
   return 3 * members.length.toString(2).length;
 }
 
@@ -278,8 +278,8 @@ function beliefsAbout(
 ): readonly (readonly [NodeId, NodeId, SwimBelief])[] {
   return world.nodes.flatMap((node) => {
     const state = world.state(node);
-    const judged = world.nodes.filter((other) => (world.state(other) === null) === (about === "dead"));
-    return state === null ? [] : judged.map((other) => [node, other, state.beliefs[other]!] as const);
+    const targets = world.nodes.filter((other) => (world.state(other) === null) === (about === "dead"));
+    return state === null ? [] : targets.map((other) => [node, other, state.beliefs[other]!] as const);
   });
 }
 

@@ -34,30 +34,30 @@ export type BroadcastState = {
 /** The protocol that `broadcast` returns. */
 export type BroadcastProtocol = Protocol<BroadcastState, Broadcast>;
 
-const options = {
+const optionTable = {
   /** The nodes, or how many. Default 25. */
   members: option.nodes.or(25),
   /** A named shape, or each node's neighbours. Default "total". */
   topology: option.of<TopologyName | Topology>().or("total"),
   /** The node that starts the broadcast. Default: the last one, from which the value has furthest to go. */
   origin: option.name.orFrom(({ members }: Members) => members.at(-1)!),
-  /** Default "news". */
+  /** The value to broadcast. Default "news". */
   value: option.of<string>().or("news"),
 };
 
 /** The options of `broadcast`: the members, the topology, the origin and the value. */
-export interface BroadcastOptions extends OptionsOf<typeof options> {}
+export interface BroadcastOptions extends OptionsOf<typeof optionTable> {}
 
 /**
- * The protocol. Throws a RangeError where `origin` or a neighbour is not a member.
+ * Broadcast by flooding. Throws a RangeError where `origin` or a neighbour is not a member.
  * @example
  * const run = simulate({ protocol: broadcast({ topology: "tree of 4" }), network: { latencyMs: 100 } });
  * run.counts.sent; // → 24
  * run.endedAtMs; // → 500
  */
-export function broadcast(given: BroadcastOptions = {}): BroadcastProtocol {
-  const { members, topology: named, origin, value } = readOptions(options, given);
-  const topology = typeof named === "string" ? topologyOf(named, members) : named;
+export function broadcast(options: BroadcastOptions = {}): BroadcastProtocol {
+  const { members, topology: shape, origin, value } = readOptions(optionTable, options);
+  const topology = typeof shape === "string" ? topologyOf(shape, members) : shape;
   for (const name of [origin, ...Object.values(topology).flat()]) {
     if (members.includes(name)) continue;
     throw new RangeError(`origin or topology names ${name}; it may only name the members ${members.join(", ")}`);
@@ -104,7 +104,7 @@ export function topologyOf(name: TopologyName, members: number | readonly NodeId
   const nodes = namesOf(members);
   const adjacent = adjacency(name, nodes.length);
   return Object.fromEntries(
-    nodes.map((node, place) => [node, nodes.filter((_, other) => adjacent(place, other) || adjacent(other, place))]),
+    nodes.map((node, index) => [node, nodes.filter((_, other) => adjacent(index, other) || adjacent(other, index))]),
   );
 }
 

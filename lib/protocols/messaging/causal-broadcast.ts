@@ -81,19 +81,19 @@ function receive(state: CausalBroadcastState, received: Received, out: CausalBro
   state.buffer.push(received);
   // Each delivery may be what others in the buffer were waiting for.
   for (;;) {
-    const next = state.buffer.find((each) =>
-      out.guard("waits for causally earlier messages", isNext(each, state.delivered)),
+    const next = state.buffer.find((entry) =>
+      out.guard("waits for causally earlier messages", isDeliverable(entry, state.delivered)),
     );
     if (next === undefined) return;
-    state.buffer = state.buffer.filter((each) => each !== next);
+    state.buffer = state.buffer.filter((entry) => entry !== next);
     deliverLine(state, next);
   }
 }
 
 /** Whether this is the sender's next message, and all that the sender had delivered before it is delivered here. */
-function isNext({ from, line }: Received, delivered: VectorClock): boolean {
-  const before = { ...line.clock, [from]: line.clock[from]! - 1 };
-  return isCoveredBy(before, delivered) && countOf(delivered, from) === before[from];
+function isDeliverable({ from, line }: Received, delivered: VectorClock): boolean {
+  const dependencies = { ...line.clock, [from]: line.clock[from]! - 1 };
+  return isCoveredBy(dependencies, delivered) && countOf(delivered, from) === dependencies[from];
 }
 
 /** Delivers a line: appends it to `seen` and advances the member's vector clock. */
@@ -112,9 +112,9 @@ const questionAndAnswer: readonly Speech[] = [
 
 function build(config: CausalBroadcastConfig, handlers: CausalBroadcastHandlers): CausalBroadcast {
   const { members, script } = config;
-  /** Sends the script's answers to the lines from index `begin` on, including this member's own lines. */
-  function answer(state: CausalBroadcastState, begin: number, out: CausalBroadcastOut): void {
-    for (let index = begin; index < state.seen.length; index++) {
+  /** Sends the script's answers to the lines from index `firstIndex` on, including this member's own lines. */
+  function answer(state: CausalBroadcastState, firstIndex: number, out: CausalBroadcastOut): void {
+    for (let index = firstIndex; index < state.seen.length; index++) {
       for (const speech of script) {
         const isDue = "answering" in speech && speech.answering === state.seen[index]!.text;
         if (isDue && speech.speaker === state.self) handlers.broadcast(state, speech.text, out, config);
@@ -131,14 +131,14 @@ function build(config: CausalBroadcastConfig, handlers: CausalBroadcastHandlers)
       return { role: "member", self, delivered: {}, buffer: [], seen: [] };
     },
     onMessage(state, line, from, out) {
-      const before = state.seen.length;
+      const seenCount = state.seen.length;
       handlers.receive(state, { from, line }, out, config);
-      answer(state, before, out);
+      answer(state, seenCount, out);
     },
     onTimer(state, timer, out) {
-      const before = state.seen.length;
+      const seenCount = state.seen.length;
       handlers.broadcast(state, script[Number(timer.slice("speak-".length))]!.text, out, config);
-      answer(state, before, out);
+      answer(state, seenCount, out);
     },
     view: ({ seen, buffer }) => ({
       role: "member",
@@ -162,11 +162,11 @@ export const causalOrderIsKept: Property = always<CausalBroadcastState>(
     for (const node of world.nodes) {
       const seen = world.state(node)?.seen ?? [];
       for (const [index, { from, text, clock }] of seen.entries()) {
-        const late = seen
+        const lateCause = seen
           .slice(index + 1)
           .find((other) => countOf(clock, other.from) >= countOf(other.clock, other.from));
-        if (late)
-          return `${node} saw ${from}'s "${text}" before ${late.from}'s "${late.text}", which happened before it`;
+        if (lateCause)
+          return `${node} saw ${from}'s "${text}" before ${lateCause.from}'s "${lateCause.text}", which happened before it`;
       }
     }
     return true;
@@ -174,9 +174,9 @@ export const causalOrderIsKept: Property = always<CausalBroadcastState>(
 );
 
 const options = {
-  /** Default A, B and C. */
+  /** The members of the chat. Default A, B and C. */
   members: option.of<readonly NodeId[]>().or(["A", "B", "C"]),
-  /** Texts must differ. Default: A asks at 0 ms, and B answers. */
+  /** The lines of the chat, whose texts must differ. Default: A asks at 0 ms, and B answers. */
   script: option.of<readonly Speech[]>().to(checkedScript).or(questionAndAnswer),
 };
 
@@ -194,13 +194,13 @@ export const causalBroadcastWith: With<CausalBroadcastHandlers, CausalBroadcastO
 export const causalBroadcast = causalBroadcastWith({});
 
 function checkedScript(script: readonly Speech[], _name: string, { members }: Members): readonly Speech[] {
-  const stranger = script.find(({ speaker }) => !members.includes(speaker))?.speaker;
-  if (stranger !== undefined)
-    throw new RangeError(`script has ${stranger} speak; it must be one of ${members.join(", ")}`);
+  const unknownSpeaker = script.find(({ speaker }) => !members.includes(speaker))?.speaker;
+  if (unknownSpeaker !== undefined)
+    throw new RangeError(`script has ${unknownSpeaker} speak; it must be one of ${members.join(", ")}`);
   const texts = script.map(({ text }) => text);
-  const twice = texts.find((text, index) => texts.indexOf(text) < index);
-  if (twice !== undefined)
-    throw new RangeError(`script has ${JSON.stringify(twice)} twice; each text may occur only once`);
+  const duplicate = texts.find((text, index) => texts.indexOf(text) < index);
+  if (duplicate !== undefined)
+    throw new RangeError(`script has ${JSON.stringify(duplicate)} twice; each text may occur only once`);
   return script;
 }
 

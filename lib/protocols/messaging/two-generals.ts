@@ -71,54 +71,54 @@ function send(state: GeneralState, number: number, out: GeneralOut, config: Conf
 function dawn(state: GeneralState, config: Config): void {
   const last = config.acknowledgements + 1;
   const parity = state.self === config.members[0] ? 0 : 1;
-  const lastForHim = last % 2 === parity ? last : last - 1;
-  state.decision = state.heard >= lastForHim ? "attack" : "hold";
+  const lastExpected = last % 2 === parity ? last : last - 1;
+  state.decision = state.heard >= lastExpected ? "attack" : "hold";
 }
 
 // Properties
 
-function decisions(world: World<GeneralState>): readonly GeneralState[] {
+function decidedGenerals(world: World<GeneralState>): readonly GeneralState[] {
   const states = world.nodes.map((node) => world.state(node));
   return states.filter((state) => state !== null && state.decision !== "undecided") as GeneralState[];
 }
 
-/** It fails as soon as a messenger may be lost: that is the theorem. */
+/** Agreement fails as soon as a messenger may be lost: that is the theorem. */
 export const agreement: Property = always<GeneralState>("no general attacks alone", (world) => {
-  const decided = decisions(world);
+  const decided = decidedGenerals(world);
   const attacker = decided.find((state) => state.decision === "attack");
   const holder = decided.find((state) => state.decision === "hold");
   if (!attacker || !holder) return true;
   return `${attacker.self} attacks alone: ${holder.self} heard ${holder.heard === 0 ? "nothing" : `only messenger ${holder.heard}`} and does not attack`;
 });
 
-/** Without it, generals who never attack would be safe. */
+/** Without this property, generals who never attack would be safe. */
 export const attackIsPossible: Property = sometimes<GeneralState>("both generals attack", (world) => {
-  const decided = decisions(world);
+  const decided = decidedGenerals(world);
   return decided.length === world.nodes.length && decided.every((state) => state.decision === "attack");
 });
 
 // The protocol
 
-const options = {
+const optionTable = {
   /** How many acknowledgements follow the order: a whole number, 0 or more. */
   acknowledgements: option.count(0),
   /** How many messengers carry each message, one after the other. Default 1. */
   copies: option.count(1).or(1),
   /** When both generals decide. Default 1000 ms. */
   dawnMs: option.delay.or(1000),
-  /** Default A, who gives the order, and B. */
+  /** The two generals; the first gives the order. Default A and B. */
   members: option.of<readonly [NodeId, NodeId]>().or(["A", "B"]),
 };
 
 /** How many acknowledgements the generals exchange. */
-export interface TwoGeneralsOptions extends OptionsOf<typeof options> {}
-type Config = ConfigOf<typeof options>;
+export interface TwoGeneralsOptions extends OptionsOf<typeof optionTable> {}
+type Config = ConfigOf<typeof optionTable>;
 type GeneralOut = Out<Messenger, "dawn">;
 export type TwoGenerals = Protocol<GeneralState, Messenger, "dawn">;
 
 /** The protocol for both generals. Throws a RangeError if a count is not a whole number in its range. */
-export function twoGenerals(given: TwoGeneralsOptions): TwoGenerals {
-  const config = readOptions(options, given);
+export function twoGenerals(options: TwoGeneralsOptions): TwoGenerals {
+  const config = readOptions(optionTable, options);
   return {
     name: "two-generals",
     members: config.members,

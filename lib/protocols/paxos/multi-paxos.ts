@@ -5,7 +5,7 @@
  * From then on a command costs phase 2 alone: one round trip to a majority. The price is paid by the next leader. Its
  * promises tell it what has been accepted in slots that it does not know to be decided; each of these may have been
  * chosen, so it proposes it again under its own ballot, and where a slot between them is empty it proposes nothing
- * (a *no-op*), because the commands behind it cannot be applied before the gap is closed. Only then come new commands.
+ * (a *no-op*), because the commands after it cannot be applied before the gap is closed. Only then come new commands.
  *
  * Several nodes may take themselves for the leader at the same time. That costs time, never agreement.
  *
@@ -91,7 +91,7 @@ export type MultiPaxosState = {
 };
 type State = MultiPaxosState;
 
-/** The durable state: an acceptor's memory, and which round is taken. */
+/** The durable state: the acceptor's promise and votes, and the last round used as a leader. */
 export type MultiPaxosSaved = { promised: Ballot | null; accepted: { [slot: string]: SlotVote }; round: number };
 
 export function save(state: State, out: Out): void {
@@ -113,7 +113,7 @@ function sendToOthers(state: State, message: MultiPaxosMessage, out: Out, config
 
 // Rules of phase 1: a new leader
 
-/** Phase 1a, when the election timer fires: a new ballot. It is saved first, so that no crash has it used twice. */
+/** Phase 1a, when the election timer fires: a new ballot. It is saved first, so that it is never reused. */
 function campaign(state: State, out: Out, config: Config): void {
   state.role = "preparing";
   state.ballot = { round: roundOf(state) + 1, proposer: state.self };
@@ -127,11 +127,11 @@ function campaign(state: State, out: Out, config: Config): void {
 /** Phase 1b: promise, and say what was accepted in the slots that the new leader does not know to be chosen. */
 function prepare(state: State, { ballot, firstSlot }: PrepareSlots, from: NodeId, out: Out, config: Config): void {
   if (!follow(state, ballot, from, out, config)) return;
-  const known = Object.values(state.accepted).filter(({ slot }) => slot >= firstSlot);
-  out.send(from, { kind: "Promise", ballot, accepted: known });
+  const votes = Object.values(state.accepted).filter(({ slot }) => slot >= firstSlot);
+  out.send(from, { kind: "Promise", ballot, accepted: votes });
 }
 
-/** First of all for every message of a leader: a lower ballot is refused, any other is promised and saved. */
+/** Checks a leader's ballot. Refuses a lower one and returns false; promises and saves any other. */
 function follow(state: State, ballot: Ballot, from: NodeId, out: Out, config: Config): boolean {
   if (!out.guard("never promises a lower ballot", compareBallots(ballot, state.promised) >= 0)) {
     out.send(from, { kind: "Refused", ballot, promised: state.promised! });
@@ -178,8 +178,8 @@ function promise(state: State, message: PromiseSlots, from: NodeId, out: Out, co
 function lead(state: State, out: Out, config: Config): void {
   const votes = Object.values(state.promises).flat();
   const isFree = out.guard("proposes accepted entries again", votes.length === 0);
-  const known = [...Object.keys(state.chosen).map(Number), ...(isFree ? [] : votes.map(({ slot }) => slot))];
-  state.nextSlot = Math.max(state.applied, ...known) + 1;
+  const usedSlots = [...Object.keys(state.chosen).map(Number), ...(isFree ? [] : votes.map(({ slot }) => slot))];
+  state.nextSlot = Math.max(state.applied, ...usedSlots) + 1;
   for (let slot = state.applied + 1; slot < state.nextSlot; slot++) {
     if (state.chosen[slot] === undefined) propose(state, slot, highestVote(votes, slot)?.entry ?? null, out, config);
   }
@@ -223,7 +223,7 @@ function propose(state: State, slot: number, entry: SlotEntry, out: Out, config:
 /** Phase 2b: accept unless a higher ballot was promised. Saved before the reply. */
 function accept(state: State, { ballot, slot, entry }: AcceptSlot, from: NodeId, out: Out, config: Config): void {
   if (!follow(state, ballot, from, out, config)) return;
-  // Frozen, it is shared from then on, however often the state is copied.
+  // The vote is frozen, so that copies of the state can share it.
   state.accepted[slot] = Object.freeze({ slot, ballot, entry });
   save(state, out);
   out.send(from, { kind: "Accepted", ballot, slot });
@@ -288,12 +288,12 @@ function alive(state: State, { ballot, applied }: LeaderAlive, from: NodeId, out
 }
 
 /** How many slots an answer to CatchUp has at most: the rest is asked for at the next heartbeat. */
-const slotsAtOnce = 50;
+const maxCatchUpSlots = 50;
 
 function catchUp(state: State, { firstSlot }: CatchUp, from: NodeId, out: Out): void {
-  for (let slot = firstSlot; slot <= state.applied && slot < firstSlot + slotsAtOnce; slot++) {
-    const known = state.chosen[slot];
-    if (known !== undefined) out.send(from, { kind: "Chosen", slot, entry: known.entry });
+  for (let slot = firstSlot; slot <= state.applied && slot < firstSlot + maxCatchUpSlots; slot++) {
+    const decision = state.chosen[slot];
+    if (decision !== undefined) out.send(from, { kind: "Chosen", slot, entry: decision.entry });
   }
 }
 
@@ -301,13 +301,13 @@ function catchUp(state: State, { firstSlot }: CatchUp, from: NodeId, out: Out): 
 export function start(self: NodeId, saved: MultiPaxosSaved | null, out: Out, config: Config): State {
   const { firstLeader } = config;
   const isFirstLeader = self === firstLeader && saved === null;
-  const first: Ballot | null = firstLeader === null ? null : { round: 1, proposer: firstLeader };
+  const firstBallot: Ballot | null = firstLeader === null ? null : { round: 1, proposer: firstLeader };
   const round = saved?.round ?? (isFirstLeader ? 1 : 0);
   const state: State = {
     self,
     role: isFirstLeader ? "leader" : "follower",
     leader: firstLeader,
-    promised: saved?.promised ?? first,
+    promised: saved?.promised ?? firstBallot,
     accepted: { ...saved?.accepted },
     ballot: round > 0 ? { round, proposer: self } : null,
     promises: {},
@@ -317,7 +317,7 @@ export function start(self: NodeId, saved: MultiPaxosSaved | null, out: Out, con
     applied: 0,
     machine: emptyMachine(),
   };
-  if (saved === null && first !== null) save(state, out);
+  if (saved === null && firstBallot !== null) save(state, out);
   if (isFirstLeader) out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
   else out.setTimer("election", config.electionTimeoutMs);
   return state;
@@ -334,15 +334,15 @@ function servers(world: World<MultiPaxosState>): { node: NodeId; state: MultiPax
 }
 
 /** Compares field by field, for speed: this runs for every slot after every event. */
-function sameEntry(one: SlotEntry, other: SlotEntry): boolean {
-  if (one === null || other === null) return one === other;
-  if (one.client !== other.client || one.serial !== other.serial) return false;
-  const [left, right]: readonly { readonly [field: string]: Data }[] = [one.operation, other.operation];
+function sameEntry(entry: SlotEntry, other: SlotEntry): boolean {
+  if (entry === null || other === null) return entry === other;
+  if (entry.client !== other.client || entry.serial !== other.serial) return false;
+  const [left, right]: readonly { readonly [field: string]: Data }[] = [entry.operation, other.operation];
   const fields = Object.keys(left!);
   return fields.length === Object.keys(right!).length && fields.every((field) => sameData(left![field], right![field]));
 }
 
-/** Paxos in every slot. */
+/** Agreement: no two servers have chosen different entries for one slot. */
 export const slotAgreement: Property = always<MultiPaxosState>("at most one entry is chosen per slot", (world) => {
   const first: { [slot: string]: NodeId } = {};
   for (const { node, state } of servers(world)) {
@@ -448,8 +448,8 @@ export const multiPaxosWith: With<MultiPaxosHandlers, MultiPaxosOptions, MultiPa
  */
 export const multiPaxos = multiPaxosWith({});
 
-function build(given: ConfigOf<typeof options>, rules: MultiPaxosHandlers): MultiPaxos {
-  const config: Config = { ...given, majority: majority(given.members.length), rules };
+function build(settings: ConfigOf<typeof options>, rules: MultiPaxosHandlers): MultiPaxos {
+  const config: Config = { ...settings, majority: majority(settings.members.length), rules };
   return {
     name: "multi-paxos",
     members: config.members,

@@ -48,7 +48,7 @@ export type PaxosMessage = Prepare | Promise_ | Accept | Accepted | Refused;
 /** An acceptor's durable state. */
 type Acceptor = { promised: Ballot | null; accepted: Proposal | null };
 type Proposer = {
-  /** The value it would like; null if it proposes nothing. */
+  /** The proposer's own value; null if it proposes nothing. */
   wants: Data;
   ballot: Ballot | null;
   phase: "idle" | "preparing" | "accepting";
@@ -76,7 +76,7 @@ export function compareBallots(left: Ballot | null, right: Ballot | null): numbe
 
 // Rules
 
-/** Phase 1a, when the timer fires: a new ballot. It is saved first, so that not even a crash has it used twice. */
+/** Phase 1a, when the timer fires: a new ballot. It is saved first, so that it is not reused after a crash. */
 function propose(state: PaxosState, out: PaxosOut, config: PaxosConfig): void {
   const { proposer, learner } = state;
   if (learner.chosen !== null || proposer.triesLeft === 0) return;
@@ -118,12 +118,12 @@ function promise(state: PaxosState, message: Promise_, from: NodeId, out: PaxosO
 }
 
 function highestAccepted(promises: Proposer["promises"]): Proposal | null {
-  let best: Proposal | null = null;
-  for (const { accepted: one } of promises) if (one && compareBallots(one.ballot, best && best.ballot) > 0) best = one;
-  return best;
+  let max: Proposal | null = null;
+  for (const { accepted: vote } of promises) if (vote && compareBallots(vote.ballot, max && max.ballot) > 0) max = vote;
+  return max;
 }
 
-/** Phase 2b: accept unless a higher ballot was promised. Accepting promises as much. Saved before the reply. */
+/** Phase 2b: accept unless a higher ballot was promised. Accepting is a promise too. Saved before the reply. */
 function accept(state: PaxosState, { ballot, value }: Accept, from: NodeId, out: PaxosOut, config: PaxosConfig): void {
   const { acceptor } = state;
   if (!out.guard("never accepts a lower ballot than promised", compareBallots(ballot, acceptor.promised) >= 0)) {
@@ -161,28 +161,28 @@ function refused(state: PaxosState, message: Refused, _from: NodeId, out: PaxosO
 }
 
 /** The first boot, and every later one: only what was saved comes back. */
-function start(self: NodeId, saved: PaxosSaved | null, out: PaxosOut, given: Settings): PaxosState {
-  const wants = ownField(given.proposals, self) ?? null;
+function start(self: NodeId, saved: PaxosSaved | null, out: PaxosOut, settings: Settings): PaxosState {
+  const wants = ownField(settings.proposals, self) ?? null;
   const ballot = saved !== null && saved.round > 0 ? { round: saved.round, proposer: self } : null;
-  if (wants !== null) out.setTimer("propose", saved === null ? [0, given.retryMs[1]] : given.retryMs);
+  if (wants !== null) out.setTimer("propose", saved === null ? [0, settings.retryMs[1]] : settings.retryMs);
   const acceptor = { promised: saved?.acceptor.promised ?? null, accepted: saved?.acceptor.accepted ?? null };
-  const triesLeft = wants === null ? 0 : given.tries;
+  const triesLeft = wants === null ? 0 : settings.tries;
   const proposer: Proposer = { wants, ballot, phase: "idle", promises: [], triesLeft };
   return { self, acceptor, proposer, learner: { votes: [], chosen: null } };
 }
 
 // Properties
 
-function learnt(world: World<PaxosState>): readonly { node: NodeId; value: string }[] {
+function learntValues(world: World<PaxosState>): readonly { node: NodeId; value: string }[] {
   return world.nodes.flatMap((node) => {
     const chosen = world.state(node)?.learner.chosen;
     return chosen ? [{ node, value: JSON.stringify(chosen.value) }] : [];
   });
 }
 
-/** What is chosen is one value, whichever nodes have learnt it. */
+/** Agreement: all learners that have learnt a value have the same one. */
 export const agreement: Property = always<PaxosState>("at most one value is chosen", (world) => {
-  const [first, ...others] = learnt(world);
+  const [first, ...others] = learntValues(world);
   const other = others.find(({ value }) => value !== first!.value);
   return !other || `${first!.node} has learnt ${first!.value}, but ${other.node} has learnt ${other.value}`;
 });
@@ -223,15 +223,15 @@ export const paxosWith: With<PaxosHandlers, PaxosOptions, Paxos> = protocolWith(
 /** Single-decree Paxos. */
 export const paxos = paxosWith({});
 
-function build(given: Settings, rules: PaxosHandlers): Paxos {
-  const { members, learners, retryMs } = given;
+function build(settings: Settings, rules: PaxosHandlers): Paxos {
+  const { members, learners, retryMs } = settings;
   const config = { members, learners, majority: majority(members.length), retryMs };
   // Agreement would also hold if nothing were ever chosen, so `somethingIsChosen` stands beside it.
   const claims = { safety: [agreement, somethingIsChosen], liveness: [choiceIsPossible] };
   return {
     name: "paxos",
     members,
-    start: (self, saved, out) => start(self, saved, out, given),
+    start: (self, saved, out) => start(self, saved, out, settings),
     onMessage: byKind(rules, config),
     onTimer: (state, _timer, out) => propose(state, out, config),
     view,
@@ -239,10 +239,10 @@ function build(given: Settings, rules: PaxosHandlers): Paxos {
   };
 }
 
-const print = (ballot: Ballot | null): string => (ballot === null ? "–" : `${ballot.round}${ballot.proposer}`);
+const ballotText = (ballot: Ballot | null): string => (ballot === null ? "–" : `${ballot.round}${ballot.proposer}`);
 
 function view({ acceptor: { promised, accepted: last }, proposer, learner: { chosen } }: PaxosState): NodeView {
-  const text = last === null ? "–" : `${JSON.stringify(last.value)} in ${print(last.ballot)}`;
+  const text = last === null ? "–" : `${JSON.stringify(last.value)} in ${ballotText(last.ballot)}`;
   const role = proposer.phase === "idle" ? "acceptor" : "proposer";
-  return { role, fields: { promised: print(promised), accepted: text }, ...(chosen && { decided: chosen.value }) };
+  return { role, fields: { promised: ballotText(promised), accepted: text }, ...(chosen && { decided: chosen.value }) };
 }

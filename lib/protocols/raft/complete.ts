@@ -34,9 +34,9 @@ export type { RaftState } from "./types";
 
 type Replication = (figure2.AppendEntries & Round) | (figure2.AppendEntriesReply & Round);
 type Voting = PreVote | PreVoteReply | figure2.RequestVote | figure2.RequestVoteReply;
-type ToServer = Voting | Replication | InstallSnapshot | InstallSnapshotReply | figure2.ClientRequest;
+type ServerMessage = Voting | Replication | InstallSnapshot | InstallSnapshotReply | figure2.ClientRequest;
 /** The messages between servers and clients. */
-export type RaftMessage = ToServer | figure2.ClientReply;
+export type RaftMessage = ServerMessage | figure2.ClientReply;
 /** The durable state. The state machine is not saved: it is rebuilt from the snapshot and the log. */
 export type RaftSaved = figure2.Saved & { snapshot: Snapshot };
 /** The `out` of this protocol's handlers, which records their effects. */
@@ -50,9 +50,9 @@ const ownOptions = {
   /** A server that boots as the leader of term 1, with everybody's vote: where an experiment begins. */
   firstLeader: option.node("members").orNull(),
 };
-type Added = typeof preVoteOptions & typeof readOptions & typeof snapshotOptions;
-const added: Added = { ...preVoteOptions, ...readOptions, ...snapshotOptions };
-const options: typeof electionOptions & Added & typeof ownOptions = { ...electionOptions, ...added, ...ownOptions };
+type Extras = typeof preVoteOptions & typeof readOptions & typeof snapshotOptions;
+const extra: Extras = { ...preVoteOptions, ...readOptions, ...snapshotOptions };
+const options: typeof electionOptions & Extras & typeof ownOptions = { ...electionOptions, ...extra, ...ownOptions };
 
 /** The cluster, its time-outs and what it stores. */
 export interface RaftOptions extends OptionsOf<typeof options> {}
@@ -69,7 +69,7 @@ export interface RaftConfig extends Omit<ConfigOf<typeof options>, "driftPpmMax"
 export type RaftHandler<Message> = Handler<RaftState, Message, RaftOut, RaftConfig>;
 
 /** The rules that can be replaced one by one: one for each kind of message to a server, and these. */
-export interface RaftHandlers extends HandlersOf<RaftState, ToServer, RaftOut, RaftConfig> {
+export interface RaftHandlers extends HandlersOf<RaftState, ServerMessage, RaftOut, RaftConfig> {
   /** A leader advances its commit index, if it can. */
   advanceCommit(state: RaftState, out: RaftOut, config: RaftConfig): void;
   /** A leader is asked for a value, with `reads` "read index" or "lease". */
@@ -113,7 +113,7 @@ function withReplacedRules(Base: typeof WithMembership) {
       super.changeMembers(request, client);
     }
 
-    /** A replaced rule may have put a change of members into the log without a trace in the other fields. */
+    /** A replaced rule may have put a change of members into the log without updating `members`. */
     override apply(command: AnyCommand): Data {
       const { client, serial, operation } = command;
       const { rules } = this.config;
@@ -146,7 +146,7 @@ function withSharing(Base: ReturnType<typeof withReplacedRules>) {
     }
 
     override save(): void {
-      seal(this.state.log);
+      freezeLog(this.state.log);
       super.save();
     }
 
@@ -170,10 +170,10 @@ function withSharing(Base: ReturnType<typeof withReplacedRules>) {
 }
 
 /** Freezes a log and its new chunks. */
-function seal(log: ChunkedLog<figure2.Entry>): void {
+function freezeLog(log: ChunkedLog<figure2.Entry>): void {
   const { chunks } = log;
-  for (let place = chunks.length - 1; place >= 0 && !Object.isFrozen(chunks[place]); place--) {
-    Object.freeze(chunks[place]);
+  for (let index = chunks.length - 1; index >= 0 && !Object.isFrozen(chunks[index]); index--) {
+    Object.freeze(chunks[index]);
   }
   Object.freeze(chunks);
   Object.freeze(log);
@@ -187,7 +187,7 @@ const extensions = [withPreVote, withReadIndex, withLeases, withSnapshots, withM
 const [preVotes, reads, leases, snapshots, membership] = [1, 2, 4, 8, 16];
 
 /** The extensions that can make a difference in this step. Any other would only pass each call on. */
-function extensionsUsed(state: RaftState, config: RaftConfig, message?: ToServer, from?: NodeId): number {
+function extensionsUsed(state: RaftState, config: RaftConfig, message?: ServerMessage, from?: NodeId): number {
   return (
     (config.preVote ? preVotes : 0) |
     (usesReads(state, message) ? reads : 0) |
@@ -197,28 +197,28 @@ function extensionsUsed(state: RaftState, config: RaftConfig, message?: ToServer
   );
 }
 
-/** A read arrives, or a leader has counted rounds for one. */
-function usesReads(state: RaftState, message?: ToServer): boolean {
+/** Whether the step needs the read-index extension: a read arrives, or read rounds are in use. */
+function usesReads(state: RaftState, message?: ServerMessage): boolean {
   if (state.round !== 0 || state.reads.length > 0 || Object.keys(state.answered).length > 0) return true;
   if (message?.kind === "AppendEntries" || message?.kind === "AppendEntriesReply") return message.round !== 0;
   // Not `isRead`: *Show code* would then open on that function for every client request.
   return message?.kind === "ClientRequest" && (message.operation.kind === "get" || message.operation.kind === "read");
 }
 
-/** The members are not simply those of the options, with this server among them. */
+/** Whether the membership is changing, differs from the options, or excludes this server or one of its voters. */
 function hasOtherMembers(state: RaftState, config: RaftConfig): boolean {
   const { self, members, membersIndex, log, joining, votesGranted } = state;
   if (membersIndex > log.base || joining !== null || members.length !== config.members.length) return true;
   let isMember = false;
-  for (let place = 0; place < members.length; place++) {
-    if (members[place] !== config.members[place]) return true;
-    isMember ||= members[place] === self;
+  for (let index = 0; index < members.length; index++) {
+    if (members[index] !== config.members[index]) return true;
+    isMember ||= members[index] === self;
   }
   return !isMember || votesGranted.some((voter) => !members.includes(voter));
 }
 
-/** The message carries a change of members, or comes from a server that is no member. */
-function concernsMembers({ members }: RaftConfig, message?: ToServer, from?: NodeId): boolean {
+/** Whether the message carries a change of members, or comes from a server that is no member. */
+function concernsMembers({ members }: RaftConfig, message?: ServerMessage, from?: NodeId): boolean {
   if (message?.kind === "ClientRequest") return message.operation.kind === "changeMembers";
   if (message?.kind === "AppendEntries") return message.entries.some(changesMembers);
   return from !== undefined && !members.includes(from);
@@ -237,11 +237,11 @@ function detectPatches(): void {
 /** The cached server prototypes, by the bit mask of their extensions. */
 const prototypes: CompleteServer[] = [];
 
-function prototypeWith(set: number): CompleteServer {
+function prototypeWith(mask: number): CompleteServer {
   // The types describe a server with all extensions. Overrides of an absent extension's methods are never called.
   let Class = Server as typeof WithMembership;
-  for (const [place, extend] of extensions.entries()) {
-    if (set & (1 << place)) Class = extend(Class) as typeof WithMembership;
+  for (const [index, extend] of extensions.entries()) {
+    if (mask & (1 << index)) Class = extend(Class) as typeof WithMembership;
   }
   return withSharing(withReplacedRules(Class)).prototype;
 }
@@ -268,19 +268,19 @@ export function serverFor(
   state: RaftState,
   out: RaftOut,
   config: RaftConfig,
-  message?: ToServer,
+  message?: ServerMessage,
   from?: NodeId,
   needed = 0,
 ): CompleteServer {
   if (isPatched) return serverOf(state, out, config);
-  const set = needed | extensionsUsed(state, config, message, from);
-  return serverFrom((prototypes[set] ??= prototypeWith(set)), state, out, config);
+  const mask = needed | extensionsUsed(state, config, message, from);
+  return serverFrom((prototypes[mask] ??= prototypeWith(mask)), state, out, config);
 }
 
 // The protocol
 
-/** The library's own rule for a message, as a handler. */
-function own<Message extends ToServer>(
+/** Wraps a server's method as a handler. `needed` is the bit of the extension that defines the method. */
+function handler<Message extends ServerMessage>(
   rule: (server: CompleteServer, message: Message, from: NodeId) => void,
   needed = 0,
 ): RaftHandler<Message> {
@@ -290,18 +290,18 @@ function own<Message extends ToServer>(
 
 /** Figure 2, figure 13's snapshots, and the dissertation's pre-vote, read index and changes of members. */
 export const raftHandlers: RaftHandlers = {
-  preVote: own((server, request, from) => server.preVote(request, from), preVotes),
-  preVoteReply: own((server, reply, from) => server.preVoteReply(reply, from), preVotes),
-  requestVote: own((server, request, from) => server.requestVote(request, from)),
-  requestVoteReply: own((server, reply, from) => server.requestVoteReply(reply, from)),
-  appendEntries: own((server, request, from) => server.appendEntries(request, from)),
-  appendEntriesReply: own((server, reply, from) => server.appendEntriesReply(reply, from)),
-  installSnapshot: own((server, request, from) => server.installSnapshot(request, from), snapshots),
-  installSnapshotReply: own((server, reply, from) => server.installSnapshotReply(reply, from), snapshots),
-  clientRequest: own((server, request, from) => server.clientRequest(request, from)),
+  preVote: handler((server, request, from) => server.preVote(request, from), preVotes),
+  preVoteReply: handler((server, reply, from) => server.preVoteReply(reply, from), preVotes),
+  requestVote: handler((server, request, from) => server.requestVote(request, from)),
+  requestVoteReply: handler((server, reply, from) => server.requestVoteReply(reply, from)),
+  appendEntries: handler((server, request, from) => server.appendEntries(request, from)),
+  appendEntriesReply: handler((server, reply, from) => server.appendEntriesReply(reply, from)),
+  installSnapshot: handler((server, request, from) => server.installSnapshot(request, from), snapshots),
+  installSnapshotReply: handler((server, reply, from) => server.installSnapshotReply(reply, from), snapshots),
+  clientRequest: handler((server, request, from) => server.clientRequest(request, from)),
   advanceCommit: (state, out, config) => serverFor(state, out, config).ownAdvanceCommit(),
-  read: own((server, request: ReadRequest, from) => server.ownRead(request, from), reads),
-  changeMembers: own((server, request, from) => server.ownChangeMembers(request, from), membership),
+  read: handler((server, request: ReadRequest, from) => server.ownRead(request, from), reads),
+  changeMembers: handler((server, request, from) => server.ownChangeMembers(request, from), membership),
   apply: applyCommand,
 };
 
@@ -314,21 +314,21 @@ export const raftWith: With<RaftHandlers, RaftOptions, Raft> = protocolWith(opti
  */
 export const raft = raftWith({});
 
-function build({ driftPpmMax, ...given }: ConfigOf<typeof options>, rules: RaftHandlers): Raft {
-  const config: RaftConfig = { ...given, leaseMs: leaseMsOf(given.electionTimeoutMs, driftPpmMax), rules };
-  const { advanceCommit: _commit, read: _read, changeMembers: _change, apply: _apply, ...forMessages } = rules;
+function build({ driftPpmMax, ...settings }: ConfigOf<typeof options>, rules: RaftHandlers): Raft {
+  const config: RaftConfig = { ...settings, leaseMs: leaseMsOf(settings.electionTimeoutMs, driftPpmMax), rules };
+  const { advanceCommit: _commit, read: _read, changeMembers: _change, apply: _apply, ...messageRules } = rules;
   return {
     name: "raft",
     members: config.members,
     start(self, saved, out) {
       detectPatches();
       const state = start(self, saved, config.members, config.reads === "lease" ? out.localTime : 0);
-      seal(state.log);
+      freezeLog(state.log);
       if (state.log.chunks.some((chunk) => chunk.some(changesMembers))) serverOf(state, out, config).findMembers();
       boot(serverFor(state, out, config), saved === null ? config.firstLeader : null);
       return state;
     },
-    onMessage: byKind(forMessages, config),
+    onMessage: byKind(messageRules, config),
     onTimer(state, timer, out) {
       const server = serverFor(state, out, config);
       if (timer === "election") server.electionTimeout();

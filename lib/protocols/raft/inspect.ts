@@ -32,33 +32,33 @@ export function raftServers(run: {
   readonly saved: { readonly [node: NodeId]: Data };
 }): readonly RaftServer[] {
   return Object.keys(run.states).flatMap((server) => {
-    const held = run.states[server] ?? run.saved[server];
-    return isServer(held) ? [describe(server, held)] : [];
+    const state = run.states[server] ?? run.saved[server];
+    return isServer(state) ? [describe(server, state)] : [];
   });
 }
 
 /** Clients, and the servers of other protocols, have no such log. */
-function isServer(held: Data | undefined): held is RaftState | RaftSaved {
-  return typeof held === "object" && held !== null && "log" in held && "snapshot" in held;
+function isServer(state: Data | undefined): state is RaftState | RaftSaved {
+  return typeof state === "object" && state !== null && "log" in state && "snapshot" in state;
 }
 
-function describe(server: NodeId, held: RaftState | RaftSaved): RaftServer {
-  const { log, snapshot, currentTerm: term } = held;
-  const saved = { server, term, log: textOf(log), entries: log.length, snapshot: snapshot.index };
-  if (!("role" in held)) {
+function describe(server: NodeId, state: RaftState | RaftSaved): RaftServer {
+  const { log, snapshot, currentTerm: term } = state;
+  const saved = { server, term, log: formatLog(log), entries: log.length, snapshot: snapshot.index };
+  if (!("role" in state)) {
     const { index: committed, members, machine } = snapshot;
     return { ...saved, role: "down", committed, members, values: machine.values };
   }
-  const { role, commitIndex: committed, members, machine } = held;
+  const { role, commitIndex: committed, members, machine } = state;
   return { ...saved, role, committed, members, values: machine.values };
 }
 
-const shownMax = 8;
+const maxShownEntries = 8;
 
-function textOf(log: RaftState["log"]): string {
-  const first = Math.max(log.base + 1, lastIndex(log) - shownMax + 1);
-  const shown = entriesFrom(log, first).map(({ term, command }) =>
+function formatLog(log: RaftState["log"]): string {
+  const first = Math.max(log.base + 1, lastIndex(log) - maxShownEntries + 1);
+  const labels = entriesFrom(log, first).map(({ term, command }) =>
     command === null ? `${term}` : `${term} ${command.client}`,
   );
-  return [...(first > 1 ? ["…"] : []), ...shown].join(" · ");
+  return [...(first > 1 ? ["…"] : []), ...labels].join(" · ");
 }

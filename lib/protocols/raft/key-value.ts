@@ -11,7 +11,7 @@
 import { sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 
-/** The shapes of the history's key-value model. Keys and values are the caller's. */
+/** An operation on the key-value store, in the format that the history checkers read. */
 export type KeyValueOperation =
   | { readonly kind: "get" | "read" | "delete"; readonly key: string }
   | { readonly kind: "put" | "write"; readonly key: string; readonly value: Data }
@@ -67,12 +67,12 @@ export function applyCommand(
   const session = sessionOf(machine, client);
   const isNew = out.guard("applies each command once", session === undefined || session.serial < serial);
   if (!isNew) return session?.serial === serial ? session.result : null;
-  const result = change(machine, operation);
+  const result = applyOperation(machine, operation);
   machine.sessions[client] = { serial, result };
   return result;
 }
 
-function change(machine: Machine, operation: KeyValueOperation): Data {
+function applyOperation(machine: Machine, operation: KeyValueOperation): Data {
   const { key } = operation;
   const current = readValue(machine, key);
   switch (operation.kind) {
@@ -90,9 +90,9 @@ function change(machine: Machine, operation: KeyValueOperation): Data {
       machine.values[key] = `${current === null ? "" : String(current)}${operation.value}`;
       return null;
     case "compareAndSet": {
-      const same = sameData(current, operation.expected);
-      if (same) machine.values[key] = operation.value;
-      return same;
+      const matches = sameData(current, operation.expected);
+      if (matches) machine.values[key] = operation.value;
+      return matches;
     }
     case "call":
       return null;

@@ -47,19 +47,19 @@ const replaceableRules = {
 export const raftLogWith: With<RaftLogRules, Omit<RaftOptions, "snapshotAfter">, Raft> = (rules) => {
   readOptions(replaceableRules, rules);
   const { storeEntries, isUpToDate, isCommitted } = rules;
-  const make = raftWith({
-    ...(storeEntries && storingBy(storeEntries)),
-    ...(isUpToDate && votingBy(isUpToDate)),
-    ...(isCommitted && committingBy(isCommitted)),
+  const createRaft = raftWith({
+    ...(storeEntries && appendHandlerFor(storeEntries)),
+    ...(isUpToDate && voteHandlersFor(isUpToDate)),
+    ...(isCommitted && commitHandlerFor(isCommitted)),
   });
   return (options: RaftOptions = {}) => {
     const { snapshotAfter = Infinity } = options;
-    if (snapshotAfter === Infinity) return make(options);
+    if (snapshotAfter === Infinity) return createRaft(options);
     throw new OptionError("snapshotAfter", snapshotAfter, "left out, because these rules see the whole log");
   };
 };
 
-function storingBy(storeEntries: RaftLogRules["storeEntries"]): Pick<RaftHandlers, "appendEntries"> {
+function appendHandlerFor(storeEntries: RaftLogRules["storeEntries"]): Pick<RaftHandlers, "appendEntries"> {
   return {
     appendEntries(state, request, leader, out, config) {
       if (request.term < state.currentTerm) return raftHandlers.appendEntries(state, request, leader, out, config);
@@ -70,11 +70,11 @@ function storingBy(storeEntries: RaftLogRules["storeEntries"]): Pick<RaftHandler
       server.follow(leader);
       const log = entriesFrom(state.log, 1);
       if (!storeEntries(log, request)) return reply(false, server.conflictIndex(request.prevLogIndex));
-      let kept = 0;
-      while (kept < log.length && log[kept] === entryAt(state.log, kept + 1)) kept += 1;
-      if (kept < Math.max(log.length, lastIndex(state.log))) {
-        state.log = truncateAfter(state.log, kept);
-        for (const entry of log.slice(kept)) server.append(entry);
+      let keptCount = 0;
+      while (keptCount < log.length && log[keptCount] === entryAt(state.log, keptCount + 1)) keptCount += 1;
+      if (keptCount < Math.max(log.length, lastIndex(state.log))) {
+        state.log = truncateAfter(state.log, keptCount);
+        for (const entry of log.slice(keptCount)) server.append(entry);
         // The entry that named the members may be gone.
         if (state.membersIndex > 0) server.complete().findMembers();
         server.save();
@@ -87,23 +87,23 @@ function storingBy(storeEntries: RaftLogRules["storeEntries"]): Pick<RaftHandler
 }
 
 /** Less up to date than any log, even an empty one. */
-const behindAll: LogEnd = { lastLogIndex: -1, lastLogTerm: -1 };
+const stalestLogEnd: LogEnd = { lastLogIndex: -1, lastLogTerm: -1 };
 
-/** The library's handlers are shown a log end for which their own comparison gives the rule's answer. */
-function votingBy(isUpToDate: RaftLogRules["isUpToDate"]): Pick<RaftHandlers, "requestVote" | "preVote"> {
-  const judged = <Request extends LogEnd>(request: Request, voter: LogEnd): Request => ({
+/** Substitutes the request's log end, so that the default handlers' comparison agrees with `isUpToDate`. */
+function voteHandlersFor(isUpToDate: RaftLogRules["isUpToDate"]): Pick<RaftHandlers, "requestVote" | "preVote"> {
+  const adjust = <Request extends LogEnd>(request: Request, voter: LogEnd): Request => ({
     ...request,
-    ...(isUpToDate(request, voter) ? voter : behindAll),
+    ...(isUpToDate(request, voter) ? voter : stalestLogEnd),
   });
   return {
     requestVote: (state, request, from, out, config) =>
-      raftHandlers.requestVote(state, judged(request, serverFor(state, out, config).logEnd()), from, out, config),
+      raftHandlers.requestVote(state, adjust(request, serverFor(state, out, config).logEnd()), from, out, config),
     preVote: (state, request, from, out, config) =>
-      raftHandlers.preVote(state, judged(request, serverFor(state, out, config).logEnd()), from, out, config),
+      raftHandlers.preVote(state, adjust(request, serverFor(state, out, config).logEnd()), from, out, config),
   };
 }
 
-function committingBy(isCommitted: RaftLogRules["isCommitted"]): Pick<RaftHandlers, "advanceCommit"> {
+function commitHandlerFor(isCommitted: RaftLogRules["isCommitted"]): Pick<RaftHandlers, "advanceCommit"> {
   return {
     advanceCommit(state, out, config) {
       const { log, members, matchIndex, currentTerm } = state;

@@ -113,7 +113,7 @@ export function withMembership(Base: typeof WithSnapshots) {
 
     // A change, from its request to its end
 
-    /** A change is in force before the machine could see that it is a late copy, so the leader looks at the session. */
+    /** A change takes effect when appended, before the state machine can detect a duplicate, so check here. */
     override propose(command: AnyCommand): void {
       const { client, serial, operation } = command;
       if (operation.kind !== "changeMembers") return super.propose(command);
@@ -144,8 +144,8 @@ export function withMembership(Base: typeof WithSnapshots) {
         return this.adopt(client, serial, operation);
       }
       // A retry of the change in progress does not restart the catch-up.
-      const isSame = state.joining?.client === client && state.joining.serial === serial;
-      if (!isSame) state.joining = { server, upTo, client, serial, operation };
+      const isRetry = state.joining?.client === client && state.joining.serial === serial;
+      if (!isRetry) state.joining = { server, upTo, client, serial, operation };
       state.nextIndex[server] = ownField(state.nextIndex, server) ?? upTo + 1;
       this.replicate();
     }

@@ -51,8 +51,8 @@ export function withPreVote(Base: typeof Server) {
     preVoteReply(reply: PreVoteReply, voter: NodeId): void {
       const { state } = this;
       this.adoptHigherTerm(reply.term);
-      const counts = state.role === "pre-candidate" && reply.proposed === state.currentTerm + 1 && reply.voteGranted;
-      if (!counts || state.votesGranted.includes(voter)) return;
+      const isValid = state.role === "pre-candidate" && reply.proposed === state.currentTerm + 1 && reply.voteGranted;
+      if (!isValid || state.votesGranted.includes(voter)) return;
       state.votesGranted.push(voter);
       if (hasMajority(this.members(), state.votesGranted)) this.becomeCandidate();
     }

@@ -22,24 +22,24 @@ interface Comparison {
   readonly lastAgreement: number;
 }
 
-const known = new WeakMap<Log, WeakMap<Log, Comparison>>();
+const comparisonCache = new WeakMap<Log, WeakMap<Log, Comparison>>();
 
 function compare(left: Log, right: Log): Comparison {
-  let row = known.get(left);
-  if (row === undefined) known.set(left, (row = new WeakMap()));
-  let found = row.get(right);
-  if (found === undefined) row.set(right, (found = compareAnew(left, right)));
-  return found;
+  let row = comparisonCache.get(left);
+  if (row === undefined) comparisonCache.set(left, (row = new WeakMap()));
+  let comparison = row.get(right);
+  if (comparison === undefined) row.set(right, (comparison = compareUncached(left, right)));
+  return comparison;
 }
 
-function compareAnew(left: Log, right: Log): Comparison {
+function compareUncached(left: Log, right: Log): Comparison {
   const end = Math.min(lastIndex(left), lastIndex(right));
   let firstDifference = Infinity;
   let lastAgreement = 0;
   for (let index = Math.max(left.base, right.base) + 1; index <= end; index++) {
-    const [mine, other] = [entryAt(left, index)!, entryAt(right, index)!];
-    if (mine.term === other.term) lastAgreement = index;
-    if (firstDifference === Infinity && mine !== other && !sameData(mine, other)) firstDifference = index;
+    const [entry, other] = [entryAt(left, index)!, entryAt(right, index)!];
+    if (entry.term === other.term) lastAgreement = index;
+    if (firstDifference === Infinity && entry !== other && !sameData(entry, other)) firstDifference = index;
   }
   return { firstDifference, lastAgreement };
 }
@@ -54,15 +54,15 @@ function serversOf(world: World<RaftState>): readonly RaftState[] {
   return servers;
 }
 
-function pairs(
+function checkPairs(
   world: World<RaftState>,
-  judge: (left: RaftState, right: RaftState) => string | undefined,
+  check: (left: RaftState, right: RaftState) => string | undefined,
 ): true | string {
   const servers = serversOf(world);
   for (let first = 0; first < servers.length; first++) {
     for (let second = first + 1; second < servers.length; second++) {
-      const wrong = judge(servers[first]!, servers[second]!);
-      if (wrong !== undefined) return wrong;
+      const violation = check(servers[first]!, servers[second]!);
+      if (violation !== undefined) return violation;
     }
   }
   return true;
@@ -71,7 +71,7 @@ function pairs(
 export const logMatching: Property = always<RaftState>(
   "logs that agree at one index agree at all earlier ones",
   (world) =>
-    pairs(world, (left, right) => {
+    checkPairs(world, (left, right) => {
       const { firstDifference, lastAgreement } = compare(left.log, right.log);
       if (firstDifference > lastAgreement) return undefined;
       return `${left.self} and ${right.self} agree at index ${lastAgreement} but differ at index ${firstDifference}`;
@@ -81,14 +81,14 @@ export const logMatching: Property = always<RaftState>(
 export const stateMachineSafety: Property = always<RaftState>(
   "no two servers apply different commands at the same index",
   (world) =>
-    pairs(world, (left, right) => {
+    checkPairs(world, (left, right) => {
       const { firstDifference } = compare(left.log, right.log);
       if (firstDifference > left.commitIndex || firstDifference > right.commitIndex) return undefined;
       return `${left.self} and ${right.self} have applied different entries at index ${firstDifference}`;
     }),
 );
 
-function lacks(leader: RaftState, other: RaftState): string | undefined {
+function findMissingEntry(leader: RaftState, other: RaftState): string | undefined {
   if (leader.role !== "leader" || leader.currentTerm < other.currentTerm) return undefined;
   const missing = Math.min(compare(leader.log, other.log).firstDifference, lastIndex(leader.log) + 1);
   if (missing > other.commitIndex) return undefined;
@@ -97,7 +97,7 @@ function lacks(leader: RaftState, other: RaftState): string | undefined {
 
 /** Whatever a server has committed in a term, the leaders of that term and of later ones hold. */
 export const leaderCompleteness: Property = always<RaftState>("a leader has every committed entry", (world) =>
-  pairs(world, (left, right) => lacks(left, right) ?? lacks(right, left)),
+  checkPairs(world, (left, right) => findMissingEntry(left, right) ?? findMissingEntry(right, left)),
 );
 
 /** Four of the five safety properties in figure 3. The fifth, that a leader only appends, covers steps, not states. */
@@ -132,7 +132,7 @@ export function raftUpTo({ terms, entries, followers = [] }: RaftBounds): (world
     world.nodes.every((node) => {
       const state = world.state(node) as RaftState | null;
       if (state === null || state.log === undefined) return true;
-      const mayStand = state.role === "follower" || !followers.includes(node);
-      return mayStand && state.currentTerm <= terms && lastIndex(state.log) <= entries;
+      const isRoleAllowed = state.role === "follower" || !followers.includes(node);
+      return isRoleAllowed && state.currentTerm <= terms && lastIndex(state.log) <= entries;
     });
 }

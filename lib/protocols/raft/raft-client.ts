@@ -18,7 +18,7 @@ import type { ChangeMembers, KeyValueOperation } from "./key-value";
 /** `retry`: no answer. `next`: the pause between two operations is over. */
 export type RaftClientTimer = "retry" | "next";
 
-/** The client's state. */
+/** The client's state. `answered` counts its completed operations, and `unknown` those that it gave up on. */
 export type RaftClientState = {
   role: "client";
   /** The number of the operation that is under way, or was the last; from 1. */
@@ -38,9 +38,9 @@ type ClientOut = Out<ClientRequest | ClientReply, RaftClientTimer, RaftClientSav
 /** The protocol that `raftClient` returns. */
 export type RaftClient = Protocol<RaftClientState, ClientRequest | ClientReply, RaftClientTimer, RaftClientSaved>;
 
-interface Config extends ConfigOf<typeof options> {}
+interface Config extends ConfigOf<typeof optionTable> {}
 
-const options = {
+const optionTable = {
   /** The servers that it may ask, beginning with the first. */
   servers: option.of<readonly NodeId[]>(),
   /** The operations to request, one after the other. */
@@ -54,25 +54,25 @@ const options = {
 };
 
 /** The options of `raftClient`: the servers, the operations and the retries. */
-export interface RaftClientOptions extends OptionsOf<typeof options> {}
+export interface RaftClientOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * A client that asks for one operation after the other.
  * @throws RangeError where an option is not allowed
  */
-export function raftClient(given: RaftClientOptions): RaftClient {
-  const config = readOptions(options, given);
-  check(config);
+export function raftClient(options: RaftClientOptions): RaftClient {
+  const config = readOptions(optionTable, options);
+  checkConfig(config);
   return {
     name: "raft client",
     start(_self, saved, out) {
       const serial = saved?.serial ?? 0;
       const state: RaftClientState = { role: "client", serial, attempt: 0, server: 0, answered: 0, unknown: 0 };
-      proceed(state, out, config);
+      scheduleNext(state, out, config);
       return state;
     },
     onMessage(state, message, from, out) {
-      if (message.kind === "ClientReply") hear(state, message, from, out, config);
+      if (message.kind === "ClientReply") handleReply(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
       if (timer === "next") begin(state, out, config);
@@ -85,7 +85,7 @@ export function raftClient(given: RaftClientOptions): RaftClient {
   };
 }
 
-function ask(state: RaftClientState, out: ClientOut, { servers, operations }: Config): void {
+function sendRequest(state: RaftClientState, out: ClientOut, { servers, operations }: Config): void {
   const { serial } = state;
   out.send(servers[state.server]!, { kind: "ClientRequest", serial, operation: operations[serial - 1]! });
 }
@@ -93,14 +93,14 @@ function ask(state: RaftClientState, out: ClientOut, { servers, operations }: Co
 function begin(state: RaftClientState, out: ClientOut, config: Config): void {
   state.serial += 1;
   state.attempt = 1;
-  // Saved before it is used: a number that is used twice would be taken for a repetition.
+  // Save the serial number first: servers would treat a reused number as a duplicate.
   out.save({ serial: state.serial });
   out.invoke(config.operations[state.serial - 1]!);
-  ask(state, out, config);
+  sendRequest(state, out, config);
   out.setTimer("retry", [config.timeoutMs, config.timeoutMs]);
 }
 
-function proceed(state: RaftClientState, out: ClientOut, config: Config): void {
+function scheduleNext(state: RaftClientState, out: ClientOut, config: Config): void {
   state.attempt = 0;
   if (state.serial === config.operations.length) out.cancelTimer("retry");
   else if (config.pauseMs[1] === 0) begin(state, out, config);
@@ -110,38 +110,38 @@ function proceed(state: RaftClientState, out: ClientOut, config: Config): void {
   }
 }
 
-function hear(state: RaftClientState, reply: ClientReply, from: NodeId, out: ClientOut, config: Config): void {
+function handleReply(state: RaftClientState, reply: ClientReply, from: NodeId, out: ClientOut, config: Config): void {
   if (reply.serial !== state.serial || state.attempt === 0) return;
   if (reply.done) {
     out.complete(reply.result);
     state.answered += 1;
-    return proceed(state, out, config);
+    return scheduleNext(state, out, config);
   }
   // Ignore a redirect from a server that the client has already given up on.
   if (from !== config.servers[state.server] || reply.leader === null || reply.leader === from) return;
-  const known = config.servers.indexOf(reply.leader);
+  const leaderIndex = config.servers.indexOf(reply.leader);
   // The leader may not be in `servers`. The client then tries its next server after the timeout.
-  if (known < 0) return;
-  state.server = known;
-  ask(state, out, config);
+  if (leaderIndex < 0) return;
+  state.server = leaderIndex;
+  sendRequest(state, out, config);
 }
 
 function retry(state: RaftClientState, out: ClientOut, config: Config): void {
   state.server = (state.server + 1) % config.servers.length;
   if (state.attempt < config.attempts) {
     state.attempt += 1;
-    ask(state, out, config);
+    sendRequest(state, out, config);
     out.setTimer("retry", [config.timeoutMs, config.timeoutMs]);
   } else {
     state.unknown += 1;
-    proceed(state, out, config);
+    scheduleNext(state, out, config);
   }
 }
 
-function check({ servers, operations }: Config): void {
+function checkConfig({ servers, operations }: Config): void {
   if (servers.length === 0) throw new RangeError("servers is an empty list; it must have at least one name");
-  const hidden = operations.find((operation) => operation.kind !== "changeMembers" && operation.key === "__proto__");
-  if (hidden !== undefined) throw new RangeError(`operations has the key __proto__; use any other text`);
+  const unsafe = operations.find((operation) => operation.kind !== "changeMembers" && operation.key === "__proto__");
+  if (unsafe !== undefined) throw new RangeError(`operations has the key __proto__; use any other text`);
 }
 
 /** A client's options in `withClients`. Without `servers` it may ask all of them, beginning with the first. */
@@ -171,9 +171,9 @@ export function withClients(
   }
   const nodes: { [node: NodeId]: unknown } = {};
   for (const name of servers) nodes[name] = server;
-  for (const [name, given] of Object.entries(clients)) {
+  for (const [name, clientOptions] of Object.entries(clients)) {
     if (servers.includes(name)) throw new RangeError(`a client is called ${name}, which is the name of a server`);
-    nodes[name] = raftClient({ servers, ...given });
+    nodes[name] = raftClient({ servers, ...clientOptions });
   }
   return nodes as { readonly [node: NodeId]: AnyProtocol };
 }

@@ -52,7 +52,7 @@ class WithoutLog extends Election {
   }
 
   replicate(): void {
-    // Frozen, it is shared by all receivers instead of being copied for each.
+    // The message is frozen, so that all receivers share it without copying.
     this.sendToOthers(Object.freeze({ kind: "AppendEntries", term: this.state.currentTerm }));
   }
 
@@ -114,22 +114,22 @@ export const electionSafety: Property = always<RaftElectionState>("at most one l
   return true;
 });
 
-function someLeader(world: World<RaftElectionState>): boolean {
+function hasLeader(world: World<RaftElectionState>): boolean {
   return world.nodes.some((node) => world.state(node)?.role === "leader");
 }
 
-export const leaderIsElected: Property = sometimes<RaftElectionState>("a leader is elected", someLeader);
+export const leaderIsElected: Property = sometimes<RaftElectionState>("a leader is elected", hasLeader);
 
-export const leaderIsPossible: Property = canAlwaysReach<RaftElectionState>("a leader can be elected", someLeader);
+export const leaderIsPossible: Property = canAlwaysReach<RaftElectionState>("a leader can be elected", hasLeader);
 
 // The protocol
 
 export const electionOptions = {
   /** How many servers there are at first, or their names. Default 5. A server that joins later is given the same. */
   members: option.nodes.or(5),
-  /** The range that each election timeout is drawn from, anew each time. Default [150, 300], the paper's. */
+  /** The range from which each election timeout is chosen at random. Default [150, 300], the paper's. */
   electionTimeoutMs: option.timeout.or([150, 300]),
-  /** Default half of the least election timeout. */
+  /** How often a leader sends a heartbeat. Default half of the minimum election timeout. */
   heartbeatMs: option.time.orFrom(({ electionTimeoutMs }: { electionTimeoutMs: Range }) => electionTimeoutMs[0] / 2),
 };
 

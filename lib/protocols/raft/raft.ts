@@ -98,12 +98,12 @@ export abstract class Election {
     this.state.votesGranted = [];
   }
 
-  /** Each time-out is drawn anew from a range, so that usually one server is alone in asking for votes. */
+  /** Each time-out is chosen at random, so that usually one server is alone in asking for votes. */
   resetElectionTimer(): void {
     this.out.setTimer("election", this.config.electionTimeoutMs);
   }
 
-  /** Followers and candidates, after an election timeout: a new term. It and the vote are saved before asking. */
+  /** Followers and candidates, after an election timeout: a new term. Term and vote are saved first. */
   becomeCandidate(): void {
     const { state } = this;
     state.role = "candidate";
@@ -233,16 +233,16 @@ export type LogState = {
   matchIndex: { [peer: NodeId]: number };
   /** As a leader: the index of its first entry. Until that is committed, its `commitIndex` may be behind. */
   termStart: number;
-  /** Saved. It stays as it is at the first boot, unless the server takes snapshots. */
+  /** Saved. The latest snapshot, which only the extension in `snapshots.ts` changes. */
   snapshot: Data;
 };
 
 /** A server boots as a follower that knows only what it had saved. It then sets its election timer. */
 export function stateAtBoot(self: NodeId, saved: Saved | null): ElectionState & LogState {
   const { currentTerm, votedFor, log } = saved ?? { currentTerm: 0, votedFor: null, log: emptyLog<Entry>() };
-  const lost = { commitIndex: 0, machine: emptyMachine(), leader: null, votesGranted: [] };
+  const volatileState = { commitIndex: 0, machine: emptyMachine(), leader: null, votesGranted: [] };
   const asLeader = { nextIndex: {}, matchIndex: {}, termStart: 0 };
-  return { self, role: "follower", currentTerm, votedFor, log, snapshot: null, ...lost, ...asLeader };
+  return { self, role: "follower", currentTerm, votedFor, log, snapshot: null, ...volatileState, ...asLeader };
 }
 
 /** The election, and the rules about the log. */
@@ -255,7 +255,7 @@ export class Server extends Election {
     this.out.save({ currentTerm, votedFor, log, snapshot });
   }
 
-  /** A vote that is given again is saved already. */
+  /** A repeated vote for the same candidate needs no second save. */
   override saveVote(candidate: NodeId): void {
     if (this.state.votedFor !== candidate) super.saveVote(candidate);
   }
@@ -335,7 +335,7 @@ export class Server extends Election {
     for (const peer of this.members()) if (peer !== this.state.self) this.sendEntries(peer);
   }
 
-  /** Leaders: the entries from `nextIndex` on. It moves past them at once, and goes back if they are refused. */
+  /** Leaders send the entries from `nextIndex` on. That index advances at once, and goes back on a refusal. */
   sendEntries(peer: NodeId): void {
     const request = this.requestFrom(this.state.nextIndex[peer]!);
     this.state.nextIndex[peer]! += request.entries.length;
@@ -362,9 +362,9 @@ export class Server extends Election {
       return out.send(leader, this.replyTo(request, false, this.conflictIndex(prevLogIndex)));
     }
     // A log is never changed in place: a log that differs is another object.
-    const before = state.log;
-    entries.forEach((entry, place) => this.takeEntry(prevLogIndex + 1 + place, entry));
-    if (state.log !== before) this.save();
+    const previousLog = state.log;
+    entries.forEach((entry, offset) => this.takeEntry(prevLogIndex + 1 + offset, entry));
+    if (state.log !== previousLog) this.save();
     // No further than the last entry of this request: what stands after it may be left over from another term.
     const lastNew = prevLogIndex + entries.length;
     this.commitUpTo(Math.min(leaderCommit, lastNew));
@@ -417,10 +417,10 @@ export class Server extends Election {
   /** A success moves `matchIndex` on, and a refusal moves `nextIndex` back. Then what is missing is sent (again). */
   countReply(reply: AppendEntriesReply, peer: NodeId): void {
     const { nextIndex, matchIndex } = this.state;
-    const known = countOf(matchIndex, peer);
-    // Back to where the refusal points, but an old refusal must not lead behind what is known to agree.
-    if (!reply.success) nextIndex[peer] = Math.max(known + 1, Math.min(nextIndex[peer] ?? 1, reply.nextIndex));
-    else if (reply.matchIndex > known) this.matched(peer, reply.matchIndex);
+    const match = countOf(matchIndex, peer);
+    // Go back to the refusal's `nextIndex`, but never into the entries that are known to match.
+    if (!reply.success) nextIndex[peer] = Math.max(match + 1, Math.min(nextIndex[peer] ?? 1, reply.nextIndex));
+    else if (reply.matchIndex > match) this.matched(peer, reply.matchIndex);
     this.sendRest(peer);
   }
 
@@ -445,8 +445,8 @@ export class Server extends Election {
     state.matchIndex[state.self] = lastIndex(state.log);
     const index = committedIndex(this.members(), state.matchIndex);
     if (index <= state.commitIndex) return;
-    const isOwn = this.termAt(index) === state.currentTerm;
-    if (out.guard("counts replicas only for entries of its own term", isOwn)) this.commitUpTo(index);
+    const isOwnTerm = this.termAt(index) === state.currentTerm;
+    if (out.guard("counts replicas only for entries of its own term", isOwnTerm)) this.commitUpTo(index);
   }
 
   /** All servers: committed entries are applied, in order. A leader then answers the client. */

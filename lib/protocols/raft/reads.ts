@@ -8,7 +8,7 @@
  * reads every server answers from its own memory, as in ZooKeeper: the answer may be out of date.
  *
  * With a *lease* the sign of life has come before the read, and clocks say that it still counts. A server that has
- * heard from a leader does not vote for another before the least election timeout has passed. So when a majority has
+ * heard from a leader does not vote for another before the minimum election timeout has passed. So when a majority has
  * answered a heartbeat, nobody else can be elected until that long after the heartbeat *was sent*, and until then the
  * leader answers reads at once. Clocks need not show the same time, but must run at nearly the same rate, within
  * `driftPpmMax` of the true one; the lease is shorter than the timeout by what they may differ. Beyond this bound,
@@ -41,7 +41,7 @@ export type ReadState = {
   /** The latest round that each server has answered. */
   answered: { [peer: NodeId]: number };
   reads: WaitingRead[];
-  /** With leases, which rounds were sent when, by this server's own clock; unanswered ones and the last answered. */
+  /** With leases: the local send times of the unconfirmed rounds and of the last confirmed one. */
   roundsSent: { round: number; atMs: Millis }[];
   /** Until when a leader may answer reads at once, by its own clock. Without leases always 0. */
   leaseUntilMs: Millis;
@@ -64,8 +64,8 @@ export const readOptions = {
 };
 
 /** How long a lease lasts by the leader's clock: the voters' clocks may be fast, and the leader's slow. */
-export function leaseMsOf([least]: Range, driftPpmMax: number): Millis {
-  return (least * (1e6 - driftPpmMax)) / (1e6 + driftPpmMax);
+export function leaseMsOf([minTimeoutMs]: Range, driftPpmMax: number): Millis {
+  return (minTimeoutMs * (1e6 - driftPpmMax)) / (1e6 + driftPpmMax);
 }
 
 /** Adds reads by a read index. */
@@ -130,9 +130,9 @@ export function withReadIndex(Base: typeof WithPreVote) {
     }
 
     override commitUpTo(index: number): void {
-      const before = this.state.commitIndex;
+      const previousCommitIndex = this.state.commitIndex;
       super.commitUpTo(index);
-      if (this.state.commitIndex > before) this.answerReads();
+      if (this.state.commitIndex > previousCommitIndex) this.answerReads();
     }
 
     /** Answers each read whose read index is applied and whose round a majority has confirmed. */

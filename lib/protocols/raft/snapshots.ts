@@ -30,7 +30,7 @@ export type InstallSnapshot = { kind: "InstallSnapshot"; term: number; snapshot:
 export type InstallSnapshotReply = { kind: "InstallSnapshotReply"; term: number; matchIndex: number };
 
 /** The fields that a snapshot brings, besides those of figure 2. */
-type Installed = { snapshot: Snapshot; members: readonly NodeId[]; membersIndex: number };
+type SnapshotState = { snapshot: Snapshot; members: readonly NodeId[]; membersIndex: number };
 
 export const snapshotOptions = {
   /** After how many applied entries the log is replaced by a snapshot. Default Infinity: never. */
@@ -40,16 +40,16 @@ export const snapshotOptions = {
 /** Adds snapshots. `log.base` is the index of the server's `snapshot`. */
 export function withSnapshots(Base: typeof WithReads) {
   return class extends Base {
-    declare readonly state: Omit<WithReads["state"], "snapshot"> & Installed;
+    declare readonly state: Omit<WithReads["state"], "snapshot"> & SnapshotState;
     declare readonly config: WithReads["config"] & ConfigOf<typeof snapshotOptions>;
 
     /** Log compaction: a snapshot replaces the applied entries once there are `snapshotAfter` of them. */
     override commitUpTo(end: number): void {
       const { state } = this;
-      const before = state.commitIndex;
+      const previousCommitIndex = state.commitIndex;
       super.commitUpTo(end);
       const { commitIndex: index, machine } = state;
-      if (index === before || index - state.log.base < this.config.snapshotAfter) return;
+      if (index === previousCommitIndex || index - state.log.base < this.config.snapshotAfter) return;
       state.snapshot = frozenCopy({ index, term: this.termAt(index)!, machine, members: this.membersAt(index) });
       state.log = forgetUpTo(state.log, index);
       this.save();

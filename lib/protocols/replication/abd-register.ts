@@ -59,7 +59,7 @@ export type AbdSaved = { held: AbdTagged } | { begun: number; lastNumber: number
 /** The options with their defaults filled in, as handlers see them. */
 export interface AbdConfig extends ConfigOf<typeof options> {}
 
-/** `retry`: no majority has answered. `next`: the pause before an operation is over. */
+/** `retry`: no majority has answered. `beginNext`: the pause before an operation is over. */
 export type AbdTimer = "retry" | "next";
 
 /** The `out` of this protocol's handlers, which records their effects. */
@@ -131,7 +131,7 @@ export function storeAtMajority(state: AbdClientState, held: AbdTagged, out: Abd
   state.storing = held;
   if (held.tag.writer === state.self && held.tag.number > state.lastNumber) {
     state.lastNumber = held.tag.number;
-    // Saved before it is used: two values under one tag would make replicas differ for ever.
+    // Save the tag's number first: two values under one tag would make replicas differ for ever.
     out.save({ begun: state.begun, lastNumber: state.lastNumber });
   }
   askNext(state, out, config, "now");
@@ -185,7 +185,7 @@ const options = {
    * messages and fewer interleavings for more round trips. Default "all". After `retryMs` it asks all.
    */
   asks: option.oneOf("all", "one by one").or("all"),
-  /** The pause before each operation. Default [0, 0]: none. To `explore` any other means "at any moment". */
+  /** The pause before each operation. Default [0, 0]: none. In `explore`, a pause ends "at any moment". */
   pauseMs: option.pause.or([0, 0]),
 };
 
@@ -237,7 +237,7 @@ function abdReplica(handlers: AbdHandlers, config: AbdConfig): AbdReplica {
 function abdClient(handlers: AbdHandlers, config: AbdConfig): AbdClient {
   const { retryMs, pauseMs } = config;
 
-  function next(state: AbdClientState, out: AbdOut): void {
+  function beginNext(state: AbdClientState, out: AbdOut): void {
     const operation = config.clients[state.self]![state.begun]!;
     state.begun += 1;
     out.save({ begun: state.begun, lastNumber: state.lastNumber });
@@ -246,12 +246,12 @@ function abdClient(handlers: AbdHandlers, config: AbdConfig): AbdClient {
     if (retryMs < Infinity) out.setTimer("retry", [retryMs, retryMs]);
   }
 
-  /** Where no operation is under way: begins the next one, now or after the pause. */
-  function proceed(state: AbdClientState, out: AbdOut): void {
+  /** Begins an idle client's next operation, now or after the pause. */
+  function scheduleNext(state: AbdClientState, out: AbdOut): void {
     if (retryMs < Infinity) out.cancelTimer("retry");
     if (state.begun === config.clients[state.self]!.length) return;
     if (pauseMs[1] > 0) out.setTimer("next", pauseMs);
-    else next(state, out);
+    else beginNext(state, out);
   }
 
   return {
@@ -260,18 +260,18 @@ function abdClient(handlers: AbdHandlers, config: AbdConfig): AbdClient {
       const { begun, lastNumber } = saved !== null && "begun" in saved ? saved : { begun: 0, lastNumber: 0 };
       const fresh = { answers: {}, storing: null, stored: {} };
       const state: AbdClientState = { role: "client", self, begun, phase: "idle", ...fresh, lastNumber };
-      proceed(state, out);
+      scheduleNext(state, out);
       return state;
     },
     onMessage(state, message, from, out) {
       if (state.phase === "idle") return;
       if (message.kind === "QueryReply") handlers.queryReply(state, message, from, out, config);
       if (message.kind === "StoreReply") handlers.storeReply(state, message, from, out, config);
-      // A rule can take the client to "idle", which its type does not know here.
-      if ((state as AbdClientState).phase === "idle") proceed(state, out);
+      // A handler may have set the phase to "idle", which TypeScript's narrowing cannot see.
+      if ((state as AbdClientState).phase === "idle") scheduleNext(state, out);
     },
     onTimer(state, timer, out) {
-      if (timer === "next") return next(state, out);
+      if (timer === "next") return beginNext(state, out);
       const { begun: operation, storing: held } = state;
       for (const replica of config.replicas) {
         if (held === null) out.send(replica, { kind: "Query", operation });
@@ -287,7 +287,7 @@ function abdClient(handlers: AbdHandlers, config: AbdConfig): AbdClient {
 }
 
 /** Everything that replicas hold. */
-function heldIn(world: World<AbdState>): readonly AbdTagged[] {
+function replicaValuesOf(world: World<AbdState>): readonly AbdTagged[] {
   return world.nodes.flatMap((node) => {
     const state = world.state(node);
     return state?.role === "replica" ? [state.held] : [];
@@ -299,7 +299,7 @@ export const abdTagsAreUnique: Property = always<AbdState>(
   "replicas with the same tag hold the same value",
   (world) => {
     const values = new Map<string, Data>();
-    for (const { tag, value } of heldIn(world)) {
+    for (const { tag, value } of replicaValuesOf(world)) {
       const key = `${tag.number} of ${tag.writer}`;
       if (values.has(key) && JSON.stringify(values.get(key)) !== JSON.stringify(value)) {
         return `tag ${key} has two values: ${JSON.stringify(values.get(key))} and ${JSON.stringify(value)}`;
@@ -311,6 +311,6 @@ export const abdTagsAreUnique: Property = always<AbdState>(
 );
 
 export const abdValueIsStored: Property = sometimes<AbdState>("a majority holds a written value", (world) => {
-  const held = heldIn(world);
+  const held = replicaValuesOf(world);
   return held.filter(({ tag }) => tag.number > 0).length > held.length / 2;
 });

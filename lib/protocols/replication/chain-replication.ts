@@ -25,7 +25,7 @@ export type ChainOperation = { kind: "write"; value: Data } | { kind: "read" };
 export type ChainWrite = { client: NodeId; serial: number; value: Data };
 /** From a client: a write for the head, a read for the tail. */
 export type ChainRequest = { kind: "Write"; serial: number; value: Data } | { kind: "Read"; serial: number };
-/** From the tail. A write's result is null. */
+/** The tail's reply to a client. A write's result is null. */
 export type ChainReply = { kind: "Reply"; serial: number; result: Data };
 /** From a replica to the next one: the write at this position of the log. */
 export type ChainCopy = { kind: "Copy"; position: number; write: ChainWrite };
@@ -34,7 +34,7 @@ export type ChainGap = { kind: "Gap"; position: number };
 /** The messages between replicas and clients. */
 export type ChainMessage = ChainRequest | ChainReply | ChainCopy | ChainGap;
 
-/** A replica's place in the chain, and the writes that it has, in order. */
+/** A replica's position in the chain, and the writes that it has, in order. */
 export type ChainReplicaState = { role: "head" | "middle" | "tail"; log: ChainWrite[] };
 export type ChainClientState = { role: "client"; serial: number; operations: number; waiting: boolean };
 /** A node's state; `role` says which kind it is. */
@@ -45,7 +45,7 @@ type Replica = Protocol<ChainReplicaState, ChainMessage, never, ChainSaved>;
 /** A client saves its last serial number. The operation that was under way at a crash stays open. */
 type Client = Protocol<ChainClientState, ChainMessage, "next" | "retry", { serial: number }>;
 
-const options = {
+const optionTable = {
   /** How many replicas, or their names, from the head to the tail. Default 3. */
   replicas: option.nodes.or(3),
   /** Each client's operations, which run one after the other. */
@@ -57,7 +57,7 @@ const options = {
 };
 
 /** The options of `chainReplication`: the replicas and the clients. */
-export interface ChainReplicationOptions extends OptionsOf<typeof options> {}
+export interface ChainReplicationOptions extends OptionsOf<typeof optionTable> {}
 
 type Chain = { readonly [node: NodeId]: Replica | Client };
 type ReplicaOut = Out<ChainMessage, never, ChainSaved>;
@@ -70,8 +70,8 @@ export type ChainRules = {
 
 const rules: ChainRules = {
   append(log, write, out) {
-    const known = log.findIndex(({ client, serial }) => client === write.client && serial === write.serial);
-    if (!out.guard("writes a repeated request once", known < 0)) return known;
+    const position = log.findIndex(({ client, serial }) => client === write.client && serial === write.serial);
+    if (!out.guard("writes a repeated request once", position < 0)) return position;
     log.push(write);
     return log.length - 1;
   },
@@ -85,14 +85,14 @@ const rules: ChainRules = {
  * simulate({ protocol: forgetful({ clients: { Ann } }) }).history.length; // → 1
  */
 export const chainReplicationWith: With<ChainRules, ChainReplicationOptions, Chain> = protocolWith(
-  options,
+  optionTable,
   rules,
-  ({ replicas: row, clients, pauseMs, retryMs }, { append }) => {
+  ({ replicas: chain, clients, pauseMs, retryMs }, { append }) => {
     const nodes: Record<NodeId, Replica | Client> = {};
-    for (const [index, replica] of row.entries()) nodes[replica] = replicaAt(index, row, append);
+    for (const [index, replica] of chain.entries()) nodes[replica] = replicaAt(index, chain, append);
     for (const [name, operations] of Object.entries(clients)) {
-      if (row.includes(name)) throw new RangeError(`clients has ${name}, which is the name of a replica`);
-      nodes[name] = clientOf(operations, row, pauseMs, retryMs);
+      if (chain.includes(name)) throw new RangeError(`clients has ${name}, which is the name of a replica`);
+      nodes[name] = clientOf(operations, chain, pauseMs, retryMs);
     }
     return nodes;
   },
@@ -105,16 +105,16 @@ export const chainReplicationWith: With<ChainRules, ChainReplicationOptions, Cha
  * simulate({ protocol: chainReplication({ clients: { Ann } }) }).history.at(-1)!.result; // → "red"
  * @throws RangeError where an option is not allowed
  */
-export function chainReplication(given: ChainReplicationOptions): Chain {
-  return chainReplicationWith({})(given);
+export function chainReplication(options: ChainReplicationOptions): Chain {
+  return chainReplicationWith({})(options);
 }
 
-function replicaAt(index: number, row: readonly NodeId[], append: ChainRules["append"]): Replica {
-  const next = row[index + 1];
+function replicaAt(index: number, chain: readonly NodeId[], append: ChainRules["append"]): Replica {
+  const next = chain[index + 1];
   const role = index === 0 ? "head" : next === undefined ? "tail" : "middle";
 
   /** Forwards the write to the next replica. The tail replies to the client instead. */
-  function passOn(state: ChainReplicaState, position: number, out: ReplicaOut): void {
+  function forwardWrite(state: ChainReplicaState, position: number, out: ReplicaOut): void {
     const write = state.log[position]!;
     if (next !== undefined) out.send(next, { kind: "Copy", position, write });
     else out.send(write.client, { kind: "Reply", serial: write.serial, result: null });
@@ -130,7 +130,7 @@ function replicaAt(index: number, row: readonly NodeId[], append: ChainRules["ap
         const { length } = state.log;
         const position = append(state.log, { client: from, serial: message.serial, value: message.value }, out);
         if (state.log.length > length) out.save({ log: state.log });
-        passOn(state, position, out);
+        forwardWrite(state, position, out);
       } else if (message.kind === "Copy") {
         // A write that overtakes another one has to come again: its client repeats the request.
         if (!out.guard("copies writes in order", message.position <= state.log.length)) {
@@ -140,9 +140,9 @@ function replicaAt(index: number, row: readonly NodeId[], append: ChainRules["ap
           state.log.push(message.write);
           out.save({ log: state.log });
         }
-        passOn(state, Math.min(message.position, state.log.length - 1), out);
+        forwardWrite(state, Math.min(message.position, state.log.length - 1), out);
       } else if (message.kind === "Gap" && message.position < state.log.length) {
-        passOn(state, message.position, out);
+        forwardWrite(state, message.position, out);
       }
     },
     view: ({ log }) => ({ role, fields: { log: log.map(({ value }) => value) } }),
@@ -152,24 +152,24 @@ function replicaAt(index: number, row: readonly NodeId[], append: ChainRules["ap
 
 function clientOf(
   operations: readonly ChainOperation[],
-  row: readonly NodeId[],
+  chain: readonly NodeId[],
   pauseMs: readonly [min: Millis, max: Millis],
   retryMs: Millis,
 ): Client {
   type ClientOut = Out<ChainMessage, "next" | "retry", { serial: number }>;
-  function ask({ serial }: ChainClientState, out: ClientOut): void {
+  function sendRequest({ serial }: ChainClientState, out: ClientOut): void {
     const operation = operations[serial - 1]!;
-    if (operation.kind === "write") out.send(row[0]!, { kind: "Write", serial, value: operation.value });
-    else out.send(row.at(-1)!, { kind: "Read", serial });
+    if (operation.kind === "write") out.send(chain[0]!, { kind: "Write", serial, value: operation.value });
+    else out.send(chain.at(-1)!, { kind: "Read", serial });
     out.setTimer("retry", [retryMs, retryMs]);
   }
   function begin(state: ChainClientState, out: ClientOut): void {
     state.serial += 1;
     state.waiting = true;
-    // Saved before it is used: the head would take a number that is used twice for a repetition.
+    // Save the serial number first: the head would take a number that is used twice for a repetition.
     out.save({ serial: state.serial });
     out.invoke(operations[state.serial - 1]!);
-    ask(state, out);
+    sendRequest(state, out);
   }
   return {
     name: "client of a chain",
@@ -181,7 +181,7 @@ function clientOf(
     },
     onTimer(state, timer, out) {
       if (timer === "next") begin(state, out);
-      else ask(state, out);
+      else sendRequest(state, out);
     },
     onMessage(state, message, _from, out) {
       if (message.kind !== "Reply" || !state.waiting || message.serial !== state.serial) return;
@@ -206,12 +206,12 @@ export const chainInOrder: Property = always<ChainState>("each replica has all w
     return log === undefined ? [] : [{ node, log }];
   });
   for (const [index, { node, log }] of logs.entries()) {
-    const before = logs[index - 1];
+    const previous = logs[index - 1];
     const missing = log.findIndex((write, position) => {
-      const above = before?.log[position];
-      return before !== undefined && !(above?.client === write.client && above.serial === write.serial);
+      const upstream = previous?.log[position];
+      return previous !== undefined && !(upstream?.client === write.client && upstream.serial === write.serial);
     });
-    if (missing >= 0) return `${node} has ${String(log[missing]!.value)}, and ${before!.node} does not have it there`;
+    if (missing >= 0) return `${node} has ${String(log[missing]!.value)}, and ${previous!.node} does not have it there`;
   }
   return true;
 });

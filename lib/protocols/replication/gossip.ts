@@ -61,16 +61,16 @@ export type GossipOut = Out<GossipMessage, GossipTimer, GossipSaved>;
 /** Gossip, as a protocol. */
 export type Gossip = Protocol<GossipState, GossipMessage, GossipTimer, GossipSaved>;
 
-interface Config extends ConfigOf<typeof options> {}
+interface Config extends ConfigOf<typeof optionTable> {}
 
 const exchanges = ["push", "pull", "push-pull"];
 
-const options = {
+const optionTable = {
   /** How many nodes, or their names. Default 3. */
   members: option.nodes.or(3),
   /** What each node holds at first, by key. Later versions of a key may be at other nodes. */
   news: option.byNode<{ readonly [key: string]: GossipEntry }>().naming("members", Object.keys),
-  /** Default "both". */
+  /** How updates spread: by rumour mongering, by anti-entropy, or both. Default "both". */
   ways: option.oneOf("rumours", "anti-entropy", "both").or("both"),
   /** The direction of anti-entropy: from the caller, to the caller, or both. Default "push-pull". */
   exchange: option
@@ -94,14 +94,14 @@ const options = {
 };
 
 /** The options of `gossip`: the members, their initial entries, and how updates spread. */
-export interface GossipOptions extends OptionsOf<typeof options> {}
+export interface GossipOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * Rumours, anti-entropy, or both.
  * @throws RangeError where an option is not allowed
  */
-export function gossip(given: GossipOptions): Gossip {
-  const config = readOptions(options, given);
+export function gossip(options: GossipOptions): Gossip {
+  const config = readOptions(optionTable, options);
   return {
     name: "gossip",
     members: config.members,
@@ -111,18 +111,18 @@ export function gossip(given: GossipOptions): Gossip {
       const state: GossipState = { self, entries, hot: {} };
       if (config.members.length === 1) return state;
       // After a crash nobody remembers what was hot: anti-entropy has to find what was missed.
-      for (const key of saved === null ? Object.keys(entries) : []) heat(state, key, out, config);
+      for (const key of saved === null ? Object.keys(entries) : []) markHot(state, key, out, config);
       if (config.ways !== "rumours") out.setTimer("compare", [config.compareMs, config.compareMs]);
       return state;
     },
     onMessage(state, message, from, out) {
       dropOldTombstones(state, out, config);
-      hear(state, message, from, out, config);
+      handleMessage(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
       dropOldTombstones(state, out, config);
-      if (timer === "rumour") callAround(state, out, config);
-      else compareWithSomebody(state, out, config);
+      if (timer === "rumour") spreadRumours(state, out, config);
+      else startAntiEntropy(state, out, config);
     },
     view: ({ entries, hot }) => ({
       role: Object.keys(hot).length > 0 ? "gossiping" : "quiet",
@@ -142,15 +142,15 @@ export function gossip(given: GossipOptions): Gossip {
   };
 }
 
-/** Only a deletion that may be forgotten needs a look at the clock. */
+/** Reads the clock only for a tombstone that can expire, because `explore` has no clocks. */
 function isOldTombstone({ deletedAtMs }: GossipEntry, out: GossipOut, { tombstoneMs }: Config): boolean {
   return deletedAtMs !== undefined && tombstoneMs < Infinity && out.localTime >= deletedAtMs + tombstoneMs;
 }
 
 function dropOldTombstones(state: GossipState, out: GossipOut, config: Config): void {
-  const old = Object.keys(state.entries).filter((key) => isOldTombstone(state.entries[key]!, out, config));
-  if (old.length === 0) return;
-  const isKept = ([key]: readonly [string, unknown]): boolean => !old.includes(key);
+  const expiredKeys = Object.keys(state.entries).filter((key) => isOldTombstone(state.entries[key]!, out, config));
+  if (expiredKeys.length === 0) return;
+  const isKept = ([key]: readonly [string, unknown]): boolean => !expiredKeys.includes(key);
   state.entries = Object.fromEntries(Object.entries(state.entries).filter(isKept));
   state.hot = Object.fromEntries(Object.entries(state.hot).filter(isKept));
   out.save({ entries: state.entries });
@@ -159,11 +159,11 @@ function dropOldTombstones(state: GossipState, out: GossipOut, config: Config): 
 /** Stores an entry if it is newer than the local one, and returns whether it was. */
 function learn(state: GossipState, key: string, entry: GossipEntry, out: GossipOut, config: Config): boolean {
   if (isOldTombstone(entry, out, config)) return false;
-  const mine = ownField(state.entries, key);
-  if (!out.guard("keeps only newer versions", mine === undefined || entry.version > mine.version)) return false;
+  const local = ownField(state.entries, key);
+  if (!out.guard("keeps only newer versions", local === undefined || entry.version > local.version)) return false;
   state.entries = { ...state.entries, [key]: entry };
   out.save({ entries: state.entries });
-  heat(state, key, out, config);
+  markHot(state, key, out, config);
   return true;
 }
 
@@ -171,35 +171,35 @@ function learnAll(state: GossipState, entries: GossipEntries, out: GossipOut, co
   for (const [key, entry] of Object.entries(entries)) learn(state, key, entry, out, config);
 }
 
-function heat(state: GossipState, key: string, out: GossipOut, config: Config): void {
+function markHot(state: GossipState, key: string, out: GossipOut, config: Config): void {
   if (config.ways === "anti-entropy") return;
   state.hot[key] = 0;
   out.setTimer("rumour", [config.rumourMs, config.rumourMs]);
 }
 
-function somebody(state: GossipState, out: GossipOut, config: Config): NodeId {
+function randomPeer(state: GossipState, out: GossipOut, config: Config): NodeId {
   return out.choose(config.members.filter((member) => member !== state.self));
 }
 
 /** Sends all hot rumours to one random peer. */
-function callAround(state: GossipState, out: GossipOut, config: Config): void {
-  const other = somebody(state, out, config);
+function spreadRumours(state: GossipState, out: GossipOut, config: Config): void {
+  const other = randomPeer(state, out, config);
   for (const key of Object.keys(state.hot)) out.send(other, { kind: "Rumour", key, entry: state.entries[key]! });
   if (Object.keys(state.hot).length > 0) out.setTimer("rumour", [config.rumourMs, config.rumourMs]);
 }
 
-function compareWithSomebody(state: GossipState, out: GossipOut, config: Config): void {
+function startAntiEntropy(state: GossipState, out: GossipOut, config: Config): void {
   const { entries } = state;
   const call: { readonly [exchange in Config["exchange"]]: GossipMessage } = {
     push: { kind: "Push", entries },
     pull: { kind: "Pull", versions: versionsOf(entries) },
     "push-pull": { kind: "Compare", entries },
   };
-  out.send(somebody(state, out, config), call[config.exchange]);
+  out.send(randomPeer(state, out, config), call[config.exchange]);
   out.setTimer("compare", [config.compareMs, config.compareMs]);
 }
 
-function hear(state: GossipState, message: GossipMessage, from: NodeId, out: GossipOut, config: Config): void {
+function handleMessage(state: GossipState, message: GossipMessage, from: NodeId, out: GossipOut, config: Config): void {
   switch (message.kind) {
     case "Rumour": {
       const { key, entry } = message;
@@ -207,7 +207,7 @@ function hear(state: GossipState, message: GossipMessage, from: NodeId, out: Gos
       return out.send(from, { kind: "RumourReply", key, version: entry.version, knew });
     }
     case "RumourReply":
-      return cool(state, message, config);
+      return countFutileCall(state, message, config);
     case "Compare": {
       const missing = newerThan(state.entries, versionsOf(message.entries));
       learnAll(state, message.entries, out, config);
@@ -222,12 +222,12 @@ function hear(state: GossipState, message: GossipMessage, from: NodeId, out: Gos
 }
 
 /** Counts a futile call towards `boredAfter`. A useful call resets the count. */
-function cool(state: GossipState, { key, version, knew }: RumourReply, config: Config): void {
+function countFutileCall(state: GossipState, { key, version, knew }: RumourReply, config: Config): void {
   const futile = ownField(state.hot, key);
   if (futile === undefined || ownField(state.entries, key)?.version !== version) return;
-  const now = knew ? futile + 1 : 0;
+  const futileCalls = knew ? futile + 1 : 0;
   const { [key]: _, ...others } = state.hot;
-  state.hot = now >= config.boredAfter ? others : { ...others, [key]: now };
+  state.hot = futileCalls >= config.boredAfter ? others : { ...others, [key]: futileCalls };
 }
 
 function versionsOf(entries: GossipEntries): Pull["versions"] {
@@ -253,8 +253,8 @@ function newestOf(world: World<GossipState>): Map<string, number> {
 
 function knowsAll(world: World<GossipState>): boolean {
   const newest = [...newestOf(world)];
-  const up = world.nodes.map((node) => world.state(node)).filter((state) => state !== null);
-  return up.every(({ entries }) => newest.every(([key, version]) => ownField(entries, key)?.version === version));
+  const states = world.nodes.map((node) => world.state(node)).filter((state) => state !== null);
+  return states.every(({ entries }) => newest.every(([key, version]) => ownField(entries, key)?.version === version));
 }
 
 /** Convergence: after any losses and crashes, all running nodes can still get the newest version of every key. */
@@ -268,13 +268,13 @@ export const somethingSpreads: Property = sometimes<GossipState>("every node has
 
 /** Every entry that a node holds was in the option `news`, with the same version and value. */
 function nothingIsMadeUp({ news }: Config): Property {
-  const given = Object.values(news).flatMap((entries) =>
+  const publishedEntries = Object.values(news).flatMap((entries) =>
     Object.entries(entries).map(([key, entry]) => JSON.stringify([key, entry.version, entry.value])),
   );
   return always<GossipState>("no node holds a value that was never published", (world) => {
     for (const node of world.nodes) {
       for (const [key, { version, value }] of Object.entries(world.state(node)?.entries ?? {})) {
-        if (!given.includes(JSON.stringify([key, version, value])))
+        if (!publishedEntries.includes(JSON.stringify([key, version, value])))
           return `${node} holds ${key} = ${JSON.stringify(value)} in version ${version}`;
       }
     }
@@ -284,15 +284,15 @@ function nothingIsMadeUp({ news }: Config): Property {
 
 /** No node holds an older version of a key than one of its own rumours in flight. */
 export const nobodyForgets: Property = always<GossipState>("no node forgets a version that it has sent", (world) => {
-  const told = world.messages.flatMap(({ from, message }) => {
-    const said = message as GossipMessage;
-    return said.kind === "Rumour" ? [{ from, key: said.key, version: said.entry.version }] : [];
+  const rumours = world.messages.flatMap(({ from, message }) => {
+    const payload = message as GossipMessage;
+    return payload.kind === "Rumour" ? [{ from, key: payload.key, version: payload.entry.version }] : [];
   });
-  const behind = told.find(({ from, key, version }) => {
+  const rumour = rumours.find(({ from, key, version }) => {
     const state = world.state(from);
     return state !== null && state !== undefined && (ownField(state.entries, key)?.version ?? -Infinity) < version;
   });
   return (
-    behind === undefined || `${behind.from} has sent version ${behind.version} of ${behind.key}, but holds an older one`
+    rumour === undefined || `${rumour.from} has sent version ${rumour.version} of ${rumour.key}, but holds an older one`
   );
 });

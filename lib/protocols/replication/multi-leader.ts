@@ -68,7 +68,7 @@ export interface MultiLeaderRules {
   readonly merge: (mine: readonly LeaderVersion[], theirs: readonly LeaderVersion[]) => readonly LeaderVersion[];
 }
 
-type Config = ConfigOf<typeof options> & { readonly rules: MultiLeaderRules };
+type Config = ConfigOf<typeof optionTable> & { readonly rules: MultiLeaderRules };
 /** The `out` of this protocol's handlers, which records their effects. */
 export type MultiLeaderOut = Out<MultiLeaderMessage, MultiLeaderTimer, MultiLeaderSaved>;
 /** One node of the store, replica or client. */
@@ -89,10 +89,10 @@ function lastWriteWins(mine: readonly LeaderVersion[], theirs: readonly LeaderVe
 function keepAll(mine: readonly LeaderVersion[], theirs: readonly LeaderVersion[]): readonly LeaderVersion[] {
   const isSame = (left: LeaderVersion, right: LeaderVersion): boolean =>
     left.tag.clock === right.tag.clock && left.tag.writer === right.tag.writer;
-  const all = [...mine, ...theirs.filter((one) => !mine.some((other) => isSame(one, other)))];
-  const isSeen = (one: LeaderVersion): boolean =>
-    all.some((other) => compareVectors(one.seen, other.seen) === "before");
-  return all.filter((one) => !isSeen(one)).toSorted((left, right) => (isLater(left, right) ? 1 : -1));
+  const all = [...mine, ...theirs.filter((version) => !mine.some((other) => isSame(version, other)))];
+  const isSuperseded = (version: LeaderVersion): boolean =>
+    all.some((other) => compareVectors(version.seen, other.seen) === "before");
+  return all.filter((version) => !isSuperseded(version)).toSorted((left, right) => (isLater(left, right) ? 1 : -1));
 }
 
 /** The two rules of the options, by name. */
@@ -101,10 +101,10 @@ export const multiLeaderRules: { readonly [rule in ConflictRule]: MultiLeaderRul
   "keep all": { merge: keepAll },
 };
 
-const options = {
+const optionTable = {
   /** How many replicas, or their names. Default 3. */
   replicas: option.nodes.or(3),
-  /** Default "last write wins". */
+  /** How concurrent writes are resolved. Default "last write wins". */
   conflicts: option.oneOf<ConflictRule>("last write wins", "keep all").or("last write wins"),
   /** How often a replica resends its versions to peers that have not acknowledged them. Default 50 ms. */
   spreadMs: option.time.or(50),
@@ -117,23 +117,23 @@ const options = {
 };
 
 /** The replicas, what becomes of conflicts, and what the clients do. */
-export interface MultiLeaderOptions extends OptionsOf<typeof options> {}
+export interface MultiLeaderOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * One protocol for each node: the replicas and the clients. A read returns the value, or null; with "keep all" the list
  * of all values that are left.
  * @throws RangeError where an option is not allowed
  */
-export function multiLeader(given: MultiLeaderOptions): { readonly [node: NodeId]: MultiLeaderNode } {
-  return multiLeaderWith({})(given);
+export function multiLeader(options: MultiLeaderOptions): { readonly [node: NodeId]: MultiLeaderNode } {
+  return multiLeaderWith({})(options);
 }
 
 /** The store with its rule for conflicts replaced. */
 export function multiLeaderWith(
   replaced: Partial<MultiLeaderRules>,
-): (given: MultiLeaderOptions) => { readonly [node: NodeId]: MultiLeaderNode } {
-  return (given) => {
-    const config = configOf(given, replaced);
+): (options: MultiLeaderOptions) => { readonly [node: NodeId]: MultiLeaderNode } {
+  return (options) => {
+    const config = configOf(options, replaced);
     const nodes: Record<NodeId, MultiLeaderNode> = {};
     for (const replica of config.replicas) nodes[replica] = replicaOf(config);
     for (const [client, operations] of Object.entries(config.clients)) nodes[client] = clientOf(operations, config);
@@ -141,22 +141,22 @@ export function multiLeaderWith(
   };
 }
 
-function configOf(given: MultiLeaderOptions, replaced: Partial<MultiLeaderRules>): Config {
-  const config = readOptions(options, given);
+function configOf(options: MultiLeaderOptions, replaced: Partial<MultiLeaderRules>): Config {
+  const config = readOptions(optionTable, options);
   const { replicas, clients } = config;
   for (const [client, operations] of Object.entries(clients)) {
-    const stranger = operations.find(({ at }) => !replicas.includes(at))?.at;
-    if (stranger !== undefined) {
-      throw new RangeError(`${client} asks ${stranger}; the replicas are ${replicas.join(", ")}`);
+    const unknownReplica = operations.find(({ at }) => !replicas.includes(at))?.at;
+    if (unknownReplica !== undefined) {
+      throw new RangeError(`${client} asks ${unknownReplica}; the replicas are ${replicas.join(", ")}`);
     }
   }
   return { ...config, rules: replaceRules(multiLeaderRules[config.conflicts], replaced) };
 }
 
 /** Merges received versions, and returns whether the replica's versions changed. */
-function learn(state: LeaderState, heard: readonly LeaderVersion[], out: MultiLeaderOut, config: Config): boolean {
-  const merged = config.rules.merge(state.versions, heard);
-  const clock = Math.max(state.clock, ...heard.map(({ tag }) => tag.clock));
+function learn(state: LeaderState, incoming: readonly LeaderVersion[], out: MultiLeaderOut, config: Config): boolean {
+  const merged = config.rules.merge(state.versions, incoming);
+  const clock = Math.max(state.clock, ...incoming.map(({ tag }) => tag.clock));
   const isNews = !isSameSet(merged, state.versions);
   state.clock = clock;
   if (!isNews) return false;
@@ -171,7 +171,7 @@ function save({ clock, versions, latest }: LeaderState, out: MultiLeaderOut): vo
 
 function isSameSet(left: readonly LeaderVersion[], right: readonly LeaderVersion[]): boolean {
   const name = ({ tag }: LeaderVersion): string => `${tag.clock} ${tag.writer}`;
-  return left.length === right.length && left.every((one, index) => name(one) === name(right[index]!));
+  return left.length === right.length && left.every((version, index) => name(version) === name(right[index]!));
 }
 
 function spread(state: LeaderState, out: MultiLeaderOut, config: Config): void {
@@ -207,7 +207,7 @@ function request(
   const tag = { clock: state.clock, writer: state.self };
   // The new write supersedes all versions at this replica, but no concurrent ones elsewhere.
   const seen = {
-    ...state.versions.reduce((all, { seen: one }) => mergeVectors(all, one), {}),
+    ...state.versions.reduce((all, { seen: vector }) => mergeVectors(all, vector), {}),
     [state.self]: state.clock,
   };
   state.versions = [{ value: operation.value, seen, tag }];
@@ -218,7 +218,7 @@ function request(
 }
 
 /** Forwards new versions. The reply carries what the sender lacks; it may be lost, so the sender must confirm. */
-function heardSpread(state: LeaderState, message: Spread, from: NodeId, out: MultiLeaderOut, config: Config): void {
+function onSpread(state: LeaderState, message: Spread, from: NodeId, out: MultiLeaderOut, config: Config): void {
   const wasBehind = state.behind.includes(from);
   const isNews = learn(state, message.versions, out, config);
   if (isNews) {
@@ -226,11 +226,11 @@ function heardSpread(state: LeaderState, message: Spread, from: NodeId, out: Mul
     spread(state, out, config);
   }
   out.send(from, { kind: "SpreadReply", versions: state.versions });
-  // As long as the sender was behind, the timer has been running.
+  // The sender still lacks versions. The `spread` timer is already running, because the sender was in `behind`.
   if (isNews && wasBehind && !isSameSet(message.versions, state.versions)) state.behind = othersOf(state, config);
 }
 
-function heardReply(state: LeaderState, message: SpreadReply, from: NodeId, out: MultiLeaderOut, config: Config): void {
+function onReply(state: LeaderState, message: SpreadReply, from: NodeId, out: MultiLeaderOut, config: Config): void {
   if (learn(state, message.versions, out, config)) {
     state.behind = othersOf(state, config);
     spread(state, out, config);
@@ -254,8 +254,8 @@ function replicaOf(config: Config): MultiLeaderNode {
     onMessage(state, message, from, out) {
       if (state.role !== "leader") return;
       if (message.kind === "Request") request(state, message, from, out, config);
-      if (message.kind === "Spread") heardSpread(state, message, from, out, config);
-      if (message.kind === "SpreadReply") heardReply(state, message, from, out, config);
+      if (message.kind === "Spread") onSpread(state, message, from, out, config);
+      if (message.kind === "SpreadReply") onReply(state, message, from, out, config);
     },
     onTimer(state, _timer, out) {
       if (state.role === "leader") spread(state, out, config);
@@ -303,8 +303,8 @@ function clientOf(operations: readonly MultiLeaderOperation[], config: Config): 
       state.serial += 1;
       state.isOpen = true;
       out.save({ serial: state.serial });
-      const { at, ...asked } = operation;
-      out.invoke(asked);
+      const { at, ...invocation } = operation;
+      out.invoke(invocation);
       out.send(at, { kind: "Request", serial: state.serial, operation });
       out.setTimer("give up", [config.timeoutMs, config.timeoutMs]);
     },
@@ -320,29 +320,29 @@ function leadersOf(world: World<MultiLeaderState>): LeaderState[] {
 }
 
 /** Whether at least one replica is up, and all that are up hold the same versions. */
-function agree(world: World<MultiLeaderState>): boolean {
+function replicasAgree(world: World<MultiLeaderState>): boolean {
   const [first, ...others] = leadersOf(world);
   return first !== undefined && others.every((other) => isSameSet(first.versions, other.versions));
 }
 
-/** Once every replica that is up believes that all others hold what it holds, and nothing is under way, they do. */
+/** Convergence: when no messages or unacknowledged versions are left, all running replicas are equal. */
 export const quietMeansEqual: Property = always<MultiLeaderState>(
   "when all updates have spread, all replicas are equal",
   (world) => {
     const isQuiet = world.messages.length === 0 && leadersOf(world).every(({ behind }) => behind.length === 0);
-    if (!isQuiet || leadersOf(world).length === 0 || agree(world)) return true;
-    const holds = leadersOf(world).map(
+    if (!isQuiet || leadersOf(world).length === 0 || replicasAgree(world)) return true;
+    const descriptions = leadersOf(world).map(
       ({ self, versions }) => `${self} holds ${versions.map(({ value }) => value).join(" and ") || "no value"}`,
     );
-    return `no updates are left to send, but ${holds.join(", ")}`;
+    return `no updates are left to send, but ${descriptions.join(", ")}`;
   },
 );
 
 /** Convergence: after any writes, received in any order, the replicas can still become equal. */
-export const replicasCanAgree: Property = canAlwaysReach<MultiLeaderState>("all replicas are equal", agree);
+export const replicasCanAgree: Property = canAlwaysReach<MultiLeaderState>("all replicas are equal", replicasAgree);
 
 /** Rules out a store that is safe only because it stores nothing. */
 export const somethingIsStored: Property = sometimes<MultiLeaderState>(
   "every replica holds a value",
-  (world) => agree(world) && leadersOf(world).every(({ versions }) => versions.length > 0),
+  (world) => replicasAgree(world) && leadersOf(world).every(({ versions }) => versions.length > 0),
 );

@@ -43,7 +43,7 @@ export type LogPosition = { epoch: number; length: number };
 export function compareLogPositions(left: LogPosition, right: LogPosition): number {
   return left.epoch !== right.epoch ? left.epoch - right.epoch : left.length - right.length;
 }
-/** With a position only where clients carry one: in a request what the client has seen, in a reply where it is now. */
+/** With `carryPosition`, a request has the client's latest log position, and a reply has the replica's. */
 type Positioned = { position?: LogPosition };
 
 export type PrimaryBackupRequest = { kind: "Request"; serial: number; operation: PrimaryBackupOperation } & Positioned;
@@ -68,11 +68,11 @@ export type ReplicaState = {
   latest: { [client: NodeId]: number };
   /** As the primary: the log length that each backup has acknowledged. */
   copied: { [backup: NodeId]: number };
-  /** As the primary: whether a write waits for its lag to pass. */
+  /** As the primary: whether a write is waiting for `lagMs` to pass before it is replicated. */
   isLagging: boolean;
   /** As the primary: writes that wait for backups; `length` is the log's when they were appended. */
   waiting: { client: NodeId; serial: number; length: number }[];
-  /** Reads by clients that have seen more than this replica has. */
+  /** Deferred reads, from clients that have seen more than this replica has. */
   early: { client: NodeId; serial: number; position: LogPosition }[];
 };
 /** A client's state. */
@@ -100,7 +100,7 @@ export interface PrimaryBackupRules {
 }
 
 /** The options with their defaults filled in, and the rules in force. */
-interface PrimaryBackupConfig extends ConfigOf<typeof options>, PrimaryBackupRules {}
+interface PrimaryBackupConfig extends ConfigOf<typeof optionTable>, PrimaryBackupRules {}
 export type PrimaryBackupOut = Out<PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupSaved>;
 export type Replica = Protocol<ReplicaState, PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupSaved>;
 export type PrimaryBackupClient = Protocol<
@@ -115,7 +115,7 @@ export type PrimaryBackupClient = Protocol<
 const nothingSeen: LogPosition = { epoch: 0, length: 0 };
 
 /** The later of two positions. An old primary may still accept a write, and reply with an earlier one. */
-function newer(seen: LogPosition | null, answered: LogPosition | undefined): LogPosition | null {
+function laterPosition(seen: LogPosition | null, answered: LogPosition | undefined): LogPosition | null {
   return seen && answered && compareLogPositions(answered, seen) > 0 ? answered : seen;
 }
 
@@ -130,7 +130,7 @@ export function clientOf(
     out.cancelTimer("give up");
     if (state.serial < operations.length) out.setTimer("next", pauseMs);
   }
-  function remember({ serial, acknowledged, position }: PrimaryBackupClientState, out: PrimaryBackupOut): void {
+  function saveClient({ serial, acknowledged, position }: PrimaryBackupClientState, out: PrimaryBackupOut): void {
     out.save({ serial, acknowledged, ...(position && { position }) });
   }
   return {
@@ -156,8 +156,8 @@ export function clientOf(
       if (!message.done) state.refused += 1;
       else {
         if (operation.kind === "write") state.acknowledged.push(operation.value);
-        state.position = newer(state.position, message.position);
-        remember(state, out);
+        state.position = laterPosition(state.position, message.position);
+        saveClient(state, out);
         out.complete(message.result);
       }
       pause(state, out);
@@ -167,7 +167,7 @@ export function clientOf(
       const operation = operations[state.serial]!;
       state.serial += 1;
       state.isOpen = true;
-      remember(state, out);
+      saveClient(state, out);
       out.invoke(operation.kind === "read" ? { kind: "read" } : { kind: "write", value: operation.value });
       const { serial, position } = state;
       out.send(operation.at, { kind: "Request", serial, operation, ...(position && { position }) });
@@ -179,10 +179,10 @@ export function clientOf(
 
 // The replicas
 
-const options = {
+const optionTable = {
   /** How many replicas, or their names; the first is the primary. Default 3. */
   replicas: option.nodes.or(3),
-  /** Default "asynchronous". */
+  /** When the primary acknowledges a write. Default "asynchronous". */
   mode: option.oneOf<ReplicationMode>("asynchronous", "semi-synchronous", "synchronous").or("asynchronous"),
   /** How long after a write, at most, the primary sends its log to the backups: their lag. Default 0 ms: at once. */
   lagMs: option.delay.or(0),
@@ -203,7 +203,7 @@ const options = {
 };
 
 /** The replicas, when writes are acknowledged, and who takes over when. */
-export interface PrimaryBackupOptions extends OptionsOf<typeof options> {}
+export interface PrimaryBackupOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * One protocol for each node: the replicas and the clients.
@@ -214,10 +214,10 @@ export interface PrimaryBackupOptions extends OptionsOf<typeof options> {}
  * checkSession(simulate({ protocol: store(true) }).history, "read your writes").verdict; // → "read your writes"
  * @throws RangeError where an option is not allowed
  */
-export function primaryBackup(given: PrimaryBackupOptions): {
+export function primaryBackup(options: PrimaryBackupOptions): {
   readonly [node: NodeId]: Replica | PrimaryBackupClient;
 } {
-  return primaryBackupWith({})(given);
+  return primaryBackupWith({})(options);
 }
 
 const rules: PrimaryBackupRules = {
@@ -236,12 +236,12 @@ export const primaryBackupWith: With<
   PrimaryBackupRules,
   PrimaryBackupOptions,
   ReturnType<typeof primaryBackup>
-> = protocolWith(options, rules, (config, inForce) => build({ ...config, ...inForce }));
+> = protocolWith(optionTable, rules, (config, activeRules) => build({ ...config, ...activeRules }));
 
 function build(config: PrimaryBackupConfig): ReturnType<typeof primaryBackup> {
-  const stranger = config.promotions.find(({ node }) => !config.replicas.includes(node));
-  if (stranger)
-    throw new RangeError(`promotions names ${stranger.node}; the replicas are ${config.replicas.join(", ")}`);
+  const invalidPromotion = config.promotions.find(({ node }) => !config.replicas.includes(node));
+  if (invalidPromotion)
+    throw new RangeError(`promotions names ${invalidPromotion.node}; the replicas are ${config.replicas.join(", ")}`);
   const nodes: Record<NodeId, Replica | PrimaryBackupClient> = {};
   for (const replica of config.replicas) nodes[replica] = replicaOf(config);
   for (const [client, operations] of Object.entries(config.clients)) nodes[client] = clientOf(operations, config);
@@ -250,18 +250,18 @@ function build(config: PrimaryBackupConfig): ReturnType<typeof primaryBackup> {
 
 function acknowledge(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
   const backups = config.replicas.filter((replica) => replica !== state.self);
-  const isCovered = ({ length }: { length: number }): boolean => {
+  const isReplicated = ({ length }: { length: number }): boolean => {
     const have = backups.filter((backup) => countOf(state.copied, backup) >= length);
     return config.mayAcknowledge(have, backups, config.mode);
   };
-  for (const write of state.waiting.filter((each) => out.guard("waits for its backups", isCovered(each)))) {
+  for (const write of state.waiting.filter((pending) => out.guard("waits for its backups", isReplicated(pending)))) {
     const position = positionIn(state.epoch, write.length, config);
     out.send(write.client, { kind: "Reply", serial: write.serial, done: true, result: null, ...position });
-    state.waiting = state.waiting.filter((each) => each !== write);
+    state.waiting = state.waiting.filter((pending) => pending !== write);
   }
 }
 
-/** What a reply says of the position, if clients carry it. */
+/** The `position` field of a reply, if clients carry positions. */
 function positionIn(epoch: number, length: number, { carryPosition }: PrimaryBackupConfig): { position?: LogPosition } {
   return carryPosition ? { position: { epoch, length } } : {};
 }
@@ -269,15 +269,15 @@ function positionIn(epoch: number, length: number, { carryPosition }: PrimaryBac
 /** Answers each waiting read whose position this replica has reached. */
 function answerReads(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
   const { epoch, log } = state;
-  const isFarEnough = ({ position }: { position: LogPosition }): boolean =>
+  const hasCaughtUp = ({ position }: { position: LogPosition }): boolean =>
     out.guard(
       "catches up with the client before it answers a read",
       compareLogPositions({ epoch, length: log.length }, position) >= 0,
     );
-  for (const read of state.early.filter(isFarEnough)) {
+  for (const read of state.early.filter(hasCaughtUp)) {
     const position = positionIn(epoch, log.length, config);
     out.send(read.client, { kind: "Reply", serial: read.serial, done: true, result: log.at(-1) ?? null, ...position });
-    state.early = state.early.filter((each) => each !== read);
+    state.early = state.early.filter((other) => other !== read);
   }
 }
 
@@ -356,8 +356,8 @@ function replicateReply(
   if (state.role !== "primary" || reply.epoch !== state.epoch) return;
   state.copied[backup] = Math.max(countOf(state.copied, backup), reply.length);
   acknowledge(state, out, config);
-  const others = config.replicas.filter((each) => each !== state.self);
-  if (others.every((each) => state.copied[each] === state.log.length)) out.cancelTimer("send");
+  const others = config.replicas.filter((peer) => peer !== state.self);
+  if (others.every((peer) => state.copied[peer] === state.log.length)) out.cancelTimer("send");
 }
 
 function replicaOf(config: PrimaryBackupConfig): Replica {
@@ -415,7 +415,7 @@ export function lostWrites(world: World<PrimaryBackupState>): readonly Data[] {
   return acknowledged.filter((value) => !primary.log.includes(value));
 }
 
-/** Holds in synchronous mode, whoever is promoted; in the other modes as long as the right one is. */
+/** No acknowledged write is lost. True in synchronous mode; in other modes only if the right backup is promoted. */
 export const acknowledgedIsKept: Property = always<PrimaryBackupState>(
   "the newest primary has every acknowledged write",
   (world) => {

@@ -24,7 +24,7 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 
 /** A value and its version: the number orders, the writer's name breaks ties. */
 export type QuorumVersion = { counter: number; writer: NodeId; value: Data };
-/** What a replica holds: null before the first write. */
+/** A replica's stored version; null before the first write. */
 export type QuorumHeld = QuorumVersion | null;
 
 /** Asks for the stored version, or a stand-in's hint for `owner`. `operation` numbers the client's operations. */
@@ -54,7 +54,7 @@ export type QuorumMessage =
   | QuorumRepair
   | QuorumHandoff
   | QuorumHandoffReply;
-/** `next`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
+/** `beginNext`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
 export type QuorumTimer = "next" | "retry" | "handoff";
 
 /** A client's operation, in the format of the history's register model. */
@@ -66,7 +66,7 @@ export type QuorumReplicaState = {
   held: QuorumHeld;
   hints: { [owner: NodeId]: QuorumVersion };
 };
-/** A client, which coordinates its own operations. */
+/** A client's state. In the phase `write above`, it repeats a write with a higher version number. */
 export type QuorumClientState = {
   role: "client";
   self: NodeId;
@@ -99,7 +99,7 @@ export interface QuorumRules {
 }
 
 /** The options with their defaults filled in. */
-interface QuorumConfig extends ConfigOf<typeof options> {
+interface QuorumConfig extends ConfigOf<typeof optionTable> {
   readonly rules: QuorumRules;
 }
 /** The `out` of this protocol's handlers, which records their effects. */
@@ -120,8 +120,8 @@ function newest(answers: readonly QuorumHeld[]): QuorumHeld {
 
 function repairs(answers: { readonly [replica: NodeId]: QuorumHeld }): { [replica: NodeId]: QuorumVersion } {
   const best = newest(Object.values(answers));
-  const behind = Object.keys(answers).filter((replica) => isNewerVersion(best, answers[replica]!));
-  return best === null ? {} : Object.fromEntries(behind.map((replica) => [replica, best]));
+  const staleNodes = Object.keys(answers).filter((replica) => isNewerVersion(best, answers[replica]!));
+  return best === null ? {} : Object.fromEntries(staleNodes.map((replica) => [replica, best]));
 }
 
 /** The rules of the store. */
@@ -155,12 +155,12 @@ function store(
   forgetAnswers(state);
   state.counter += 1;
   state.storing = { counter: state.counter, writer: state.self, value };
-  // Saved before it is used: two values under one version would make replicas differ for ever.
+  // Save the counter first: two values under one version would make replicas differ for ever.
   out.save({ begun: state.begun, counter: state.counter });
   for (const replica of config.replicas) send(state, replica, replica, out);
 }
 
-function next(state: QuorumClientState, out: QuorumOut, config: QuorumConfig): void {
+function beginNext(state: QuorumClientState, out: QuorumOut, config: QuorumConfig): void {
   const operation = config.clients[state.self]![state.begun]!;
   state.begun += 1;
   out.save({ begun: state.begun, counter: state.counter });
@@ -169,28 +169,28 @@ function next(state: QuorumClientState, out: QuorumOut, config: QuorumConfig): v
   else {
     Object.assign(state, { phase: "read", storing: null });
     forgetAnswers(state);
-    const asked = config.asks === "all" ? config.replicas : out.choose(choicesOf(config.replicas, config.readQuorum));
-    for (const replica of asked) send(state, replica, replica, out);
+    const targets = config.asks === "all" ? config.replicas : out.choose(subsetsOf(config.replicas, config.readQuorum));
+    for (const replica of targets) send(state, replica, replica, out);
   }
   if (config.retryMs < Infinity) out.setTimer("retry", [config.retryMs, config.retryMs]);
 }
 
-function done(state: QuorumClientState, result: Data, out: QuorumOut, config: QuorumConfig): void {
+function completeOperation(state: QuorumClientState, result: Data, out: QuorumOut, config: QuorumConfig): void {
   out.complete(result);
   Object.assign(state, { phase: "idle", storing: null });
   if (config.retryMs < Infinity) out.cancelTimer("retry");
   if (state.begun < config.clients[state.self]!.length) out.setTimer("next", config.pauseMs);
 }
 
-function sendRepairs(state: QuorumClientState, only: readonly NodeId[], out: QuorumOut, config: QuorumConfig): void {
+function sendRepairs(state: QuorumClientState, targets: readonly NodeId[], out: QuorumOut, config: QuorumConfig): void {
   if (!config.readRepair || operationOf(state, config).kind !== "read") return;
   for (const [replica, version] of Object.entries(config.rules.repairs(state.answers))) {
-    if (only.includes(replica)) out.send(replica, { kind: "Repair", version });
+    if (targets.includes(replica)) out.send(replica, { kind: "Repair", version });
   }
 }
 
 /** A quorum needs distinct nodes: a stand-in counts for the first replica that it answers for, and for no other. */
-function counts({ answers, standsFor = {} }: QuorumClientState, owner: NodeId, from: NodeId): boolean {
+function countReply({ answers, standsFor = {} }: QuorumClientState, owner: NodeId, from: NodeId): boolean {
   if (from === owner) return true;
   if (Object.hasOwn(standsFor, from) || Object.hasOwn(answers, owner)) return false;
   standsFor[from] = owner;
@@ -205,14 +205,14 @@ function queryReply(
   config: QuorumConfig,
 ): void {
   if (reply.operation !== state.begun || Object.hasOwn(state.answers, reply.owner)) return;
-  if (!counts(state, reply.owner, from)) return;
+  if (!countReply(state, reply.owner, from)) return;
   state.answers[reply.owner] = reply.held;
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
   // A reply that arrives after the read has returned is used only for read repair.
   if (state.phase === "idle") return sendRepairs(state, [reply.owner], out, config);
   const answers = Object.values(state.answers);
   if (answers.length < config.readQuorum) return;
-  done(state, config.rules.newest(answers)?.value ?? null, out, config);
+  completeOperation(state, config.rules.newest(answers)?.value ?? null, out, config);
   sendRepairs(state, config.replicas, out, config);
 }
 
@@ -225,7 +225,7 @@ function storeReply(
 ): void {
   const { storing } = state;
   if (storing === null || reply.operation !== state.begun || reply.counter !== storing.counter) return;
-  if (!counts(state, reply.owner, from)) return;
+  if (!countReply(state, reply.owner, from)) return;
   state.answers[reply.owner] = reply.held;
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
   const answers = Object.values(state.answers);
@@ -235,7 +235,7 @@ function storeReply(
   if (!out.guard("writes a newer version than any it has read", isAbove))
     return store(state, "write above", storing.value, out, config);
   state.acknowledged = storing;
-  done(state, null, out, config);
+  completeOperation(state, null, out, config);
 }
 
 /** A client of the store. */
@@ -260,12 +260,12 @@ export function quorumClient(config: QuorumConfig): QuorumClient {
       if (message.kind === "StoreReply") storeReply(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
-      if (timer === "next") return next(state, out, config);
+      if (timer === "next") return beginNext(state, out, config);
       const silent = replicas.filter((replica) => !Object.hasOwn(state.answers, replica));
-      const free = standIns.filter((standIn) => !Object.hasOwn(state.standsFor ?? {}, standIn));
+      const freeStandIns = standIns.filter((standIn) => !Object.hasOwn(state.standsFor ?? {}, standIn));
       silent.forEach((replica, index) => {
         send(state, replica, replica, out);
-        const standIn = free[index];
+        const standIn = freeStandIns[index];
         if (standIn !== undefined) send(state, standIn, replica, out);
       });
       out.setTimer("retry", [retryMs, retryMs]);
@@ -278,9 +278,9 @@ export function quorumClient(config: QuorumConfig): QuorumClient {
 }
 
 /** All subsets of `names` with `count` elements. */
-function choicesOf(names: readonly NodeId[], count: number): readonly (readonly NodeId[])[] {
-  const subsets = names.reduce<NodeId[][]>((all, name) => [...all, ...all.map((one) => [...one, name])], [[]]);
-  return subsets.filter((one) => one.length === count);
+function subsetsOf(names: readonly NodeId[], count: number): readonly (readonly NodeId[])[] {
+  const subsets = names.reduce<NodeId[][]>((all, name) => [...all, ...all.map((subset) => [...subset, name])], [[]]);
+  return subsets.filter((subset) => subset.length === count);
 }
 
 // The replicas
@@ -289,7 +289,7 @@ const quorum = option
   .quorumOf("replicas")
   .orFrom(({ replicas }: { replicas: readonly NodeId[] }) => majority(replicas.length));
 
-const options = {
+const optionTable = {
   /** N: how many replicas, or their names. Default 3. */
   replicas: option.nodes.or(3),
   /** W, from 1 to N. Default: a majority. */
@@ -300,7 +300,7 @@ const options = {
   clients: option.byNode<readonly QuorumOperation[]>(),
   /** Whether a read asks all replicas and takes the first R answers, or asks just R of them. Default "all". */
   asks: option.oneOf("all", "just enough").or("all"),
-  /** Default true. */
+  /** Whether a read sends the newest version to the replicas that returned an older one. Default true. */
   readRepair: option.flag.or(true),
   /** The nodes that may stand in for silent replicas: a sloppy quorum. Default: none. */
   standIns: option.of<readonly NodeId[]>().or([]),
@@ -313,14 +313,14 @@ const options = {
 };
 
 /** The replicas, how many of them are waited for, and what the clients do. */
-export interface QuorumStoreOptions extends OptionsOf<typeof options> {}
+export interface QuorumStoreOptions extends OptionsOf<typeof optionTable> {}
 
 /** The store with some of its rules replaced. */
 export const quorumStoreWith: With<
   QuorumRules,
   QuorumStoreOptions,
   { readonly [node: NodeId]: QuorumReplica | QuorumClient }
-> = protocolWith(options, quorumRules, build);
+> = protocolWith(optionTable, quorumRules, build);
 
 /**
  * One protocol for each node: replicas, stand-ins and clients. A read returns the value, or null before the first
@@ -330,13 +330,13 @@ export const quorumStoreWith: With<
 export const quorumStore = quorumStoreWith({});
 
 function build(
-  given: ConfigOf<typeof options>,
+  settings: ConfigOf<typeof optionTable>,
   rules: QuorumRules,
 ): { readonly [node: NodeId]: QuorumReplica | QuorumClient } {
-  const config = { ...given, rules };
+  const config = { ...settings, rules };
   const names = [...config.replicas, ...config.standIns, ...Object.keys(config.clients)];
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) throw new RangeError(`${twice} plays two parts; each node needs its own name`);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined) throw new RangeError(`${duplicate} plays two parts; each node needs its own name`);
   const nodes: Record<NodeId, QuorumReplica | QuorumClient> = {};
   for (const replica of config.replicas) nodes[replica] = replicaOf("replica", config);
   for (const standIn of config.standIns) nodes[standIn] = replicaOf("stand-in", config);
@@ -345,7 +345,7 @@ function build(
 }
 
 /** Stores `version` if it is newer, as the replica's value or as a hint for `owner`. Returns the stored version. */
-function keep(
+function storeIfNewer(
   state: QuorumReplicaState,
   owner: NodeId | "self",
   version: QuorumVersion,
@@ -365,22 +365,22 @@ function handOver(state: QuorumReplicaState, out: QuorumOut, config: QuorumConfi
     const version = ownField(state.hints, owner);
     if (version !== undefined) out.send(owner, { kind: "Handoff", version });
   }
-  if (Object.keys(state.hints).length > 0) planHandoff(out, config);
+  if (Object.keys(state.hints).length > 0) scheduleHandoff(out, config);
 }
 
-function planHandoff(out: QuorumOut, { handoffMs }: QuorumConfig): void {
+function scheduleHandoff(out: QuorumOut, { handoffMs }: QuorumConfig): void {
   if (handoffMs < Infinity) out.setTimer("handoff", [handoffMs, handoffMs]);
 }
 
 /** Deletes a hint that its owner has acknowledged, unless a newer one has replaced it. */
-function handedOver(state: QuorumReplicaState, reply: QuorumHandoffReply, owner: NodeId, out: QuorumOut): void {
+function handoffReply(state: QuorumReplicaState, reply: QuorumHandoffReply, owner: NodeId, out: QuorumOut): void {
   const hint = ownField(state.hints, owner);
   if (hint?.counter !== reply.counter || hint.writer !== reply.writer) return;
   delete state.hints[owner];
   out.save({ held: state.held, hints: state.hints });
 }
 
-function received(
+function handleMessage(
   state: QuorumReplicaState,
   message: QuorumMessage,
   from: NodeId,
@@ -394,19 +394,19 @@ function received(
   }
   if (message.kind === "Store") {
     const { operation, owner, version } = message;
-    // With a hint the timer is running. If each write set it anew, steady writes would put the handoff off for ever.
+    // Only the first hint sets the timer. If each write reset it, steady writes would delay the handoff for ever.
     const isFirstHint = state.role === "stand-in" && Object.keys(state.hints).length === 0;
-    const held = keep(state, state.role === "replica" ? "self" : owner, version, out, config);
-    if (isFirstHint) planHandoff(out, config);
+    const held = storeIfNewer(state, state.role === "replica" ? "self" : owner, version, out, config);
+    if (isFirstHint) scheduleHandoff(out, config);
     out.send(from, { kind: "StoreReply", operation, owner, counter: version.counter, held });
   }
-  if (message.kind === "Repair") keep(state, "self", message.version, out, config);
+  if (message.kind === "Repair") storeIfNewer(state, "self", message.version, out, config);
   if (message.kind === "Handoff") {
     const { counter, writer } = message.version;
-    keep(state, "self", message.version, out, config);
+    storeIfNewer(state, "self", message.version, out, config);
     out.send(from, { kind: "HandoffReply", counter, writer });
   }
-  if (message.kind === "HandoffReply") handedOver(state, message, from, out);
+  if (message.kind === "HandoffReply") handoffReply(state, message, from, out);
 }
 
 /** Whether every read quorum overlaps every write quorum, which stand-ins rule out. */
@@ -424,7 +424,7 @@ function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumRe
       handOver(state, out, config);
       return state;
     },
-    onMessage: (state, message, from, out) => received(state, message, from, out, config),
+    onMessage: (state, message, from, out) => handleMessage(state, message, from, out, config),
     onTimer: (state, _timer, out) => handOver(state, out, config),
     view: ({ held, hints }) => ({
       role,
@@ -455,9 +455,9 @@ function acknowledgedIsMetProperty({ replicas, readQuorum }: Pick<QuorumConfig, 
       for (const node of world.nodes) {
         const state = world.state(node);
         if (state?.role !== "client" || state.acknowledged === null) continue;
-        const behind = replicas.filter((replica) => isNewerVersion(state.acknowledged, heldBy(world, replica)));
-        if (behind.length >= readQuorum) {
-          return `${JSON.stringify(state.acknowledged.value)} is acknowledged, but ${behind.join(", ")} hold older versions`;
+        const staleNodes = replicas.filter((replica) => isNewerVersion(state.acknowledged, heldBy(world, replica)));
+        if (staleNodes.length >= readQuorum) {
+          return `${JSON.stringify(state.acknowledged.value)} is acknowledged, but ${staleNodes.join(", ")} hold older versions`;
         }
       }
       return true;
@@ -466,8 +466,8 @@ function acknowledgedIsMetProperty({ replicas, readQuorum }: Pick<QuorumConfig, 
 }
 
 /** The property that W + R > N guarantees: any R replicas include one with the last acknowledged write. */
-export function acknowledgedIsMet(given: Pick<QuorumStoreOptions, "replicas" | "readQuorum">): Property {
-  return acknowledgedIsMetProperty(readOptions(options, { ...given, clients: {} }));
+export function acknowledgedIsMet(options: Pick<QuorumStoreOptions, "replicas" | "readQuorum">): Property {
+  return acknowledgedIsMetProperty(readOptions(optionTable, { ...options, clients: {} }));
 }
 
 const isStored: Property = sometimes<QuorumState>("a written value is read", (world) =>

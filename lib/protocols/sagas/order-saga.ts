@@ -46,8 +46,8 @@ export interface ServiceRules {
 
 /** The step is idempotent: a repeated request gets the recorded status. */
 function perform(books: ServiceBooks, order: string, takes: number, willing: boolean): Deed {
-  const before = ownField(books.deeds, order);
-  if (before !== undefined) return before;
+  const status = ownField(books.deeds, order);
+  if (status !== undefined) return status;
   const deed = willing && books.left >= takes ? "done" : "refused";
   if (deed === "done") books.left -= takes;
   books.deeds[order] = deed;
@@ -68,13 +68,13 @@ type ByStep<Value> = Readonly<Record<SagaStep, Value>>;
 
 /** An option with a value for each step, of which any may be left out. */
 function byStep<Value>(defaults: ByStep<Value>): Option<Partial<ByStep<Value>>, ByStep<Value>, false> {
-  const some = option.of<Partial<ByStep<Value>>>().by(refuseUnknown, sagaSteps);
-  return some.to((given) => ({ ...defaults, ...given })).or({});
+  const partialOption = option.of<Partial<ByStep<Value>>>().by(refuseUnknown, sagaSteps);
+  return partialOption.to((overrides) => ({ ...defaults, ...overrides })).or({});
 }
 
 function checkedAmounts(amounts: ByStep<number>, name: string): ByStep<number> {
-  const wrong = sagaSteps.find((step) => !(amounts[step] >= 0 && amounts[step] < Infinity));
-  return wrong === undefined ? amounts : refuse(`${name}.${wrong}`, amounts[wrong], "0 or more");
+  const badStep = sagaSteps.find((step) => !(amounts[step] >= 0 && amounts[step] < Infinity));
+  return badStep === undefined ? amounts : refuse(`${name}.${badStep}`, amounts[badStep], "0 or more");
 }
 
 function checkedOrders(orders: readonly string[]): readonly string[] {
@@ -88,7 +88,7 @@ export const serviceOptions = {
   orders: option.of<readonly string[]>().to(checkedOrders).or(["order-1"]),
   /** What each service has at the start, in its own units. Default 100 each. */
   capacity: byStep({ create: 100, reserve: 100, charge: 100, ship: 100 }).to(checkedAmounts),
-  /** What an order takes from each. Default 30 for `charge`, 1 for the others. */
+  /** How much stock or money an order takes from each service. Default 30 for `charge`, 1 for the others. */
   takes: byStep({ create: 1, reserve: 1, charge: 30, ship: 1 }).to(checkedAmounts),
   /** Whether services refuse, even where enough is left. Default: they do not. */
   willingness: byStep<Willingness>({ create: "does", reserve: "does", charge: "does", ship: "does" }),
@@ -98,17 +98,17 @@ export const serviceOptions = {
 export interface ServiceOptions extends OptionsOf<typeof serviceOptions> {}
 
 /** The part of a node's state that properties read. Only services have books. */
-type Keeper = { books: ServiceBooks | null };
-type KeeperWorld = World<Keeper, null, Keeper>;
+type BooksState = { books: ServiceBooks | null };
+type BooksWorld = World<BooksState, null, BooksState>;
 
 /** A service's books, read from its disk while it is down. */
-function booksOf(world: KeeperWorld, service: NodeId): ServiceBooks | null {
+function booksOf(world: BooksWorld, service: NodeId): ServiceBooks | null {
   return world.state(service)?.books ?? world.saved(service)?.books ?? null;
 }
 
-/** What each service did for this order; `undefined` where nothing. */
+/** The order's status at each service; `undefined` where the service has not seen it. */
 export function deedsOf(world: World, order: string): readonly (Deed | undefined)[] {
-  return sagaSteps.map((step) => ownField(booksOf(world as unknown as KeeperWorld, step)?.deeds ?? {}, order));
+  return sagaSteps.map((step) => ownField(booksOf(world as unknown as BooksWorld, step)?.deeds ?? {}, order));
 }
 
 /** Atomicity: whether an order is done at every service or at none. */
@@ -117,9 +117,9 @@ export function isWhole(world: World, order: string): boolean {
   return deeds.every((deed) => deed === "done") || !deeds.includes("done");
 }
 
-/** Money and stock are conserved: whatever is not left was taken by an order, whatever is given back had been. */
+/** Money and stock are conserved: the remainder plus the amounts of the done orders equals the capacity. */
 export function booksBalance(config: ServiceConfig): Property {
-  return always<Keeper, null, Keeper>("money and stock are conserved", (world) => {
+  return always<BooksState, null, BooksState>("money and stock are conserved", (world) => {
     for (const step of sagaSteps) {
       const books = booksOf(world, step);
       if (books === null) continue;
@@ -134,12 +134,12 @@ export function booksBalance(config: ServiceConfig): Property {
 
 /** The pivot comes last: a shipped order is reserved and paid for, and stays so. */
 export const shippedIsPaid: Property = always("every shipped order is paid for", (world) => {
-  const orders = Object.keys(booksOf(world as unknown as KeeperWorld, "ship")?.deeds ?? {});
-  const wrong = orders.find((order) => deedsOf(world, order)[3] === "done" && !isWhole(world, order));
-  return wrong === undefined || `${wrong} is shipped, but ${missing(world, wrong)}`;
+  const orders = Object.keys(booksOf(world as unknown as BooksWorld, "ship")?.deeds ?? {});
+  const badOrder = orders.find((order) => deedsOf(world, order)[3] === "done" && !isWhole(world, order));
+  return badOrder === undefined || `${badOrder} is shipped, but ${describeMissingStep(world, badOrder)}`;
 });
 
-function missing(world: World, order: string): string {
+function describeMissingStep(world: World, order: string): string {
   const deeds = deedsOf(world, order);
   const index = deeds.findIndex((deed) => deed !== "done");
   return `${sagaSteps[index]} is ${deeds[index] ?? "not done"}`;

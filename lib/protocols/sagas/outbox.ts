@@ -133,8 +133,8 @@ function confirm(state: ProducerState, order: string, out: OutboxOut): void {
 
 type OutboxWorld = World<OutboxState, OutboxMessage, OutboxState>;
 
-/** What the producer's disk says: a state that a crash can take back does not count. */
-function placedOf(world: OutboxWorld): readonly string[] {
+/** The orders on the producer's disk. Unsaved orders do not count, because a crash can lose them. */
+function placedOrdersOf(world: OutboxWorld): readonly string[] {
   const saved = world.saved(producer);
   return saved?.role === "producer" ? saved.placed : [];
 }
@@ -147,9 +147,9 @@ function consumerOf(world: OutboxWorld): ConsumerState {
 export const nothingInvented: Property = always<OutboxState, OutboxMessage, OutboxState>(
   "every parcel belongs to an existing order",
   (world) => {
-    const placed = placedOf(world);
-    const invented = Object.keys(consumerOf(world).seen).find((order) => !placed.includes(order));
-    return invented === undefined || `a parcel is packed for ${invented}, which the producer does not know`;
+    const placed = placedOrdersOf(world);
+    const unknownOrder = Object.keys(consumerOf(world).seen).find((order) => !placed.includes(order));
+    return unknownOrder === undefined || `a parcel is packed for ${unknownOrder}, which the producer does not know`;
   },
 );
 
@@ -172,5 +172,5 @@ export const somethingIsPacked: Property = sometimes<OutboxState, OutboxMessage,
 
 export const nothingIsLost: Property = canAlwaysReach<OutboxState, OutboxMessage, OutboxState>(
   "every placed order is packed",
-  (world) => placedOf(world).every((order) => consumerOf(world).seen[order] === true),
+  (world) => placedOrdersOf(world).every((order) => consumerOf(world).seen[order] === true),
 );

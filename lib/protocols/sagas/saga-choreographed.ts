@@ -66,7 +66,7 @@ export interface SagaChoreographedOptions extends OptionsOf<typeof options> {}
 export const sagaChoreographedWith: With<ChoreographyRules, SagaChoreographedOptions, SagaChoreographed> = protocolWith(
   options,
   choreographyRules,
-  (given, rules) => build({ ...given, rules }),
+  (settings, rules) => build({ ...settings, rules }),
 );
 
 /** The order saga as a chain of services. Throws a RangeError for a wrong option. */
@@ -78,10 +78,10 @@ function build(config: Config): SagaChoreographed {
     members: [...sagaSteps],
     start: (self, saved, out) => boot(self as SagaStep, saved, out, config),
     onMessage(state, message, from, out) {
-      if (message.kind === "Heard") strike(state, message, from, out);
+      if (message.kind === "Heard") dequeue(state, message, from, out);
       else react(state, message, from, out, config);
     },
-    onTimer: (state, _timer, out) => tellAll(state, out, config),
+    onTimer: (state, _timer, out) => sendOutbox(state, out, config),
     view: (state) => ({ role: "service", fields: { left: state.books.left, ...state.books.deeds } }),
     contract: {
       ...crashRecovery,
@@ -100,23 +100,23 @@ function boot(
 ): ChoreographyState {
   if (saved !== null) {
     const state = { step, ...saved };
-    tellAll(state, out, config);
+    sendOutbox(state, out, config);
     return state;
   }
   const state: ChoreographyState = { step, books: { left: config.capacity[step], deeds: {} }, outbox: {} };
   if (step !== "create") return state;
-  for (const order of config.orders) carryOut(state, order, out, config);
+  for (const order of config.orders) performStep(state, order, out, config);
   out.save({ books: state.books, outbox: state.outbox });
-  tellAll(state, out, config);
+  sendOutbox(state, out, config);
   return state;
 }
 
 /** Performs the step, and puts the resulting event into the outbox. */
-function carryOut(state: ChoreographyState, order: string, out: ChoreographyOut, config: Config): void {
+function performStep(state: ChoreographyState, order: string, out: ChoreographyOut, config: Config): void {
   const willingness = config.willingness[state.step];
   const willing = willingness === "either" ? out.choose([true, false]) : willingness === "does";
   const done = config.rules.perform(state.books, order, config.takes[state.step], willing) === "done";
-  note(state, order, done ? "StepDone" : "StepFailed");
+  enqueue(state, order, done ? "StepDone" : "StepFailed");
 }
 
 function neighbour(step: SagaStep, event: SagaEvent["kind"]): NodeId | undefined {
@@ -124,7 +124,7 @@ function neighbour(step: SagaStep, event: SagaEvent["kind"]): NodeId | undefined
 }
 
 /** Replaces the order's event in the outbox. An event without a recipient, at an end of the chain, is dropped. */
-function note(state: ChoreographyState, order: string, event: SagaEvent["kind"]): void {
+function enqueue(state: ChoreographyState, order: string, event: SagaEvent["kind"]): void {
   const { [order]: _earlier, ...others } = state.outbox;
   state.outbox = neighbour(state.step, event) === undefined ? others : { ...others, [order]: event };
 }
@@ -132,31 +132,31 @@ function note(state: ChoreographyState, order: string, event: SagaEvent["kind"])
 /** Handles an event. A duplicate is acknowledged again and changes nothing. */
 function react(state: ChoreographyState, event: SagaEvent, from: NodeId, out: ChoreographyOut, config: Config): void {
   const { order } = event;
-  const before = ownField(state.books.deeds, order);
+  const status = ownField(state.books.deeds, order);
   // Saved data is frozen: change a copy.
   state.books = { left: state.books.left, deeds: { ...state.books.deeds } };
   if (event.kind === "StepFailed") {
     config.rules.compensate(state.books, order, config.takes[state.step]);
-    if (before === "done") note(state, order, "StepFailed");
-  } else if (before === undefined) carryOut(state, order, out, config);
+    if (status === "done") enqueue(state, order, "StepFailed");
+  } else if (status === undefined) performStep(state, order, out, config);
   config.rules.confirm(state, event, from, out);
-  tellAll(state, out, config);
+  sendOutbox(state, out, config);
 }
 
-function tellAll(state: ChoreographyState, out: ChoreographyOut, config: Config): void {
+function sendOutbox(state: ChoreographyState, out: ChoreographyOut, config: Config): void {
   const waiting = Object.entries(state.outbox);
   for (const [order, event] of waiting) out.send(neighbour(state.step, event)!, { kind: event, order });
   if (waiting.length > 0) out.setTimer("retry", [config.retryMs, config.retryMs]);
 }
 
-function strike(state: ChoreographyState, { order, event }: SagaEventHeard, from: NodeId, out: ChoreographyOut): void {
+function dequeue(state: ChoreographyState, { order, event }: SagaEventHeard, from: NodeId, out: ChoreographyOut): void {
   if (state.outbox[order] !== event || neighbour(state.step, event) !== from) return;
   const { [order]: _heard, ...others } = state.outbox;
   state.outbox = others;
   out.save({ books: state.books, outbox: others });
 }
 
-/** Ended: at `ship` done, or undone or refused as far back as `create`. */
+/** Whether the order is shipped, or undone or refused all the way back to `create`. */
 function hasEnded(world: World, order: string): boolean {
   const [created, , , shipped] = deedsOf(world, order);
   return isWhole(world, order) && (shipped === "done" || created === "undone" || created === "refused");

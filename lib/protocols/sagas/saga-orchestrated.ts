@@ -1,7 +1,7 @@
 /**
  * A saga with an orchestrator: one node knows the order of the steps and asks the services one after the other.
  *
- * Its whole memory is one line for each order: in which direction it goes, and at which step it is. It saves the line
+ * Its whole memory is a record per order: in which direction it goes, and at which step it is. It saves the record
  * before it asks, and asks until it is answered; so a crash, after any effect, costs a repeated question and no more.
  * A refusal before the end turns the saga back: the steps that were done are compensated, the last one first. So does
  * silence that lasts too long, and then the step that was asked for last may have been done or not: its compensation
@@ -73,10 +73,10 @@ function reply(progress: SagaProgress, deed: Deed): void {
 /** Saves before it sends. Otherwise a restarted orchestrator could contradict its own earlier request. */
 function proceed(state: OrchestratorState, order: string, out: SagaOut): void {
   out.save({ orders: state.orders, books: null });
-  ask(state.orders[order]!, order, out);
+  sendRequest(state.orders[order]!, order, out);
 }
 
-function ask({ direction, step }: SagaProgress, order: string, out: SagaOut): void {
+function sendRequest({ direction, step }: SagaProgress, order: string, out: SagaOut): void {
   const service = sagaSteps[step];
   if (service === undefined) return;
   out.send(service, { kind: direction === "back" ? "Undo" : "Do", order });
@@ -100,7 +100,7 @@ export interface SagaOrchestratedOptions extends OptionsOf<typeof options> {}
 export const sagaOrchestratedWith: With<SagaRules, SagaOrchestratedOptions, SagaOrchestrated> = protocolWith(
   options,
   sagaRules,
-  (given, rules) => build({ ...given, rules }),
+  (settings, rules) => build({ ...settings, rules }),
 );
 
 /** The order saga with an orchestrator (`saga`) and a service per step. Throws a RangeError for a wrong option. */
@@ -113,13 +113,13 @@ function build(config: SagaOrchestratedConfig): SagaOrchestrated {
     name: "saga-orchestrated",
     members: [orchestrator, ...sagaSteps],
     start(self, saved, out) {
-      if (self === orchestrator) return conduct(saved, out, config);
+      if (self === orchestrator) return startOrchestrator(saved, out, config);
       const step = self as SagaStep;
       return { role: "service", step, books: saved?.books ?? { left: config.capacity[step], deeds: {} } };
     },
     onMessage(state, message, from, out) {
       if (state.role === "service") serve(state, message, from, out, config);
-      else if (message.kind === "Stands") hear(state, message, from, out, config);
+      else if (message.kind === "Stands") handleReply(state, message, from, out, config);
     },
     onTimer(state, _timer, out) {
       if (state.role === "orchestrator") retry(state, out, config);
@@ -145,19 +145,19 @@ function build(config: SagaOrchestratedConfig): SagaOrchestrated {
   };
 }
 
-function conduct(saved: SagaSaved | null, out: SagaOut, config: SagaOrchestratedConfig): OrchestratorState {
-  const fresh = config.orders.map((order): [string, SagaProgress] => [
+function startOrchestrator(saved: SagaSaved | null, out: SagaOut, config: SagaOrchestratedConfig): OrchestratorState {
+  const initialOrders = config.orders.map((order): [string, SagaProgress] => [
     order,
     { direction: "forward", step: 0, silent: 0 },
   ]);
   const state: OrchestratorState = {
     role: "orchestrator",
     books: null,
-    orders: saved === null ? Object.fromEntries(fresh) : { ...saved.orders },
+    orders: saved === null ? Object.fromEntries(initialOrders) : { ...saved.orders },
   };
   for (const [order, progress] of Object.entries(state.orders)) {
     if (saved === null) config.rules.proceed(state, order, out);
-    else ask(progress, order, out);
+    else sendRequest(progress, order, out);
   }
   if (!allEnded(state)) out.setTimer("retry", [config.retryMs, config.retryMs]);
   return state;
@@ -167,7 +167,7 @@ function allEnded({ orders }: OrchestratorState): boolean {
   return Object.values(orders).every(({ direction }) => direction === "done" || direction === "compensated");
 }
 
-function hear(
+function handleReply(
   state: OrchestratorState,
   { order, deed }: SagaReply,
   from: NodeId,
@@ -189,7 +189,7 @@ function retry(state: OrchestratorState, out: SagaOut, config: SagaOrchestratedC
   for (const [order, current] of Object.entries(state.orders)) {
     const progress = { ...current };
     if (progress.direction !== "forward" || progress.step === pivot) {
-      ask(progress, order, out);
+      sendRequest(progress, order, out);
       continue;
     }
     progress.silent += 1;
@@ -233,10 +233,10 @@ export const endedIsWhole: Property = {
   kind: "always",
   name: "a finished order is done at every service or at none",
   holds(world) {
-    const wrong = Object.entries(ordersOf(world)).find(([order, { direction }]) => {
+    const partial = Object.entries(ordersOf(world)).find(([order, { direction }]) => {
       return (direction === "done" || direction === "compensated") && !isWhole(world, order);
     });
-    return wrong === undefined || `${wrong[0]} is ${wrong[1].direction}, but not at every service`;
+    return partial === undefined || `${partial[0]} is ${partial[1].direction}, but not at every service`;
   },
 };
 

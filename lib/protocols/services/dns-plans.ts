@@ -45,7 +45,7 @@ type Planner = Protocol<PlannerState, DnsPlansMessage, "plan">;
 type Enactor = Protocol<EnactorState, DnsPlansMessage, "write">;
 type Dns = Protocol<DnsState, DnsPlansMessage, never, DnsSaved>;
 
-const options = {
+const optionTable = {
   /** The nodes that put plans into force. Default `enactor1` and `enactor2`. */
   enactors: option.of<readonly NodeId[]>().or(["enactor1", "enactor2"]),
   /** How many plans there are. The first is in force at the beginning. Default 3. */
@@ -59,7 +59,7 @@ const options = {
 };
 
 /** The options of `dnsPlans`: the enactors, the plans, and whether the DNS compares plan numbers. */
-export interface DnsPlansOptions extends OptionsOf<typeof options> {}
+export interface DnsPlansOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * One protocol for each node: `planner`, the enactors and `dns`.
@@ -67,8 +67,8 @@ export interface DnsPlansOptions extends OptionsOf<typeof options> {}
  * const run = simulate({ protocol: dnsPlans({ plans: 4 }) });
  * run.states["dns"]; // → { role: "dns", inForce: 4, oldest: 4 }
  */
-export function dnsPlans(given: DnsPlansOptions = {}): { readonly [node: NodeId]: Planner | Enactor | Dns } {
-  const { enactors, plans, everyMs, workMs, compares } = readOptions(options, given);
+export function dnsPlans(options: DnsPlansOptions = {}): { readonly [node: NodeId]: Planner | Enactor | Dns } {
+  const { enactors, plans, everyMs, workMs, compares } = readOptions(optionTable, options);
   const nodes: Record<NodeId, Planner | Enactor | Dns> = { planner: plannerOf(enactors, plans, everyMs) };
   for (const enactor of enactors) nodes[enactor] = enactorOf(workMs);
   nodes["dns"] = dnsOf(compares);

@@ -20,12 +20,12 @@ import type { OptionsOf } from "../define";
 /** What a server does to change the price: it writes the database, and deletes or overwrites the copy in the cache. */
 export type PriceStep = "write" | "delete" | "overwrite";
 
-/** To the cache: a reader's question, and a price for it to keep. */
+/** A reader's request to the cache: get the price, or fill the cache with it. */
 export type CacheRequest =
   | { kind: "Get" }
   | { kind: "Fill"; price: number }
   | { kind: "Fill"; price: number; lease: number };
-/** From the cache: the price, or none. */
+/** The cache's reply: a hit with the price, or a miss. */
 export type CacheAnswer = { kind: "Hit"; price: number } | { kind: "Miss" } | { kind: "Miss"; lease: number };
 /** Steps of a change, to the cache and to the database, and their confirmation. */
 export type PriceChange = { kind: "Delete" } | { kind: "Overwrite" | "Write"; price: number } | { kind: "Done" };
@@ -61,7 +61,7 @@ export type LookAsideCache = {
 const firstPrice = 480;
 const allSteps: readonly PriceStep[] = ["write", "delete", "overwrite"];
 
-const options = {
+const optionTable = {
   /** Servers that read the price once, each with the time at which it does so. */
   reads: option.byNode<Millis>().or({}),
   /** Servers that change the price once, each with its new price. */
@@ -73,27 +73,27 @@ const options = {
 };
 
 /** Which servers read and change the price, and how. */
-export interface LookAsideCacheOptions extends OptionsOf<typeof options> {}
+export interface LookAsideCacheOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * One protocol for each node; the price is 480 at first. Throws a RangeError for an unknown step.
  * @example
  * Object.keys(lookAsideCache({ reads: { "web-1": 0 } })); // → ["web-1", "cache", "database"]
  */
-export function lookAsideCache(given: LookAsideCacheOptions): LookAsideCache {
-  const { reads, changes, steps, leases } = readOptions(options, given);
-  const unknown = steps.find((step) => !allSteps.includes(step));
-  if (unknown !== undefined) {
-    throw new RangeError(`steps has ${JSON.stringify(unknown)}; each must be one of: ${allSteps.join(", ")}`);
+export function lookAsideCache(options: LookAsideCacheOptions): LookAsideCache {
+  const { reads, changes, steps, leases } = readOptions(optionTable, options);
+  const unknownStep = steps.find((step) => !allSteps.includes(step));
+  if (unknownStep !== undefined) {
+    throw new RangeError(`steps has ${JSON.stringify(unknownStep)}; each must be one of: ${allSteps.join(", ")}`);
   }
-  const readers = Object.entries(reads).map(([server, atMs]) => [server, readerFrom(atMs)] as const);
-  const changers = Object.entries(changes).map(([server, price]) => [server, changerTo(price, steps)] as const);
-  return { ...Object.fromEntries([...readers, ...changers]), cache: cacheWith(leases), database };
+  const readers = Object.entries(reads).map(([server, atMs]) => [server, createReader(atMs)] as const);
+  const changers = Object.entries(changes).map(([server, price]) => [server, createChanger(price, steps)] as const);
+  return { ...Object.fromEntries([...readers, ...changers]), cache: createCache(leases), database };
 }
 
 const leaseOf = (message: CacheRequest | CacheAnswer): number => ("lease" in message ? message.lease : 0);
 
-function cacheWith(leases: boolean): Node<PriceCacheState> {
+function createCache(leases: boolean): Node<PriceCacheState> {
   return {
     name: "look-aside cache",
     start: () => ({ role: "cache", price: null, lease: 0, leasesGiven: 0 }),
@@ -130,7 +130,7 @@ const database: Node<PriceDatabaseState> = {
   },
 };
 
-function readerFrom(atMs: Millis): Node<PriceReaderState> {
+function createReader(atMs: Millis): Node<PriceReaderState> {
   const ask = (out: ServerOut): void => out.send("cache", { kind: "Get" });
   return {
     name: "web server",
@@ -155,7 +155,7 @@ function readerFrom(atMs: Millis): Node<PriceReaderState> {
   };
 }
 
-function changerTo(price: number, steps: readonly PriceStep[]): Node<PriceChangerState> {
+function createChanger(price: number, steps: readonly PriceStep[]): Node<PriceChangerState> {
   function doNext(state: PriceChangerState, out: ServerOut): void {
     const step = state.toDo.shift();
     if (step === "write") out.send("database", { kind: "Write", price });

@@ -36,7 +36,7 @@ const client: NodeId = "client";
 const shop: NodeId = "shop";
 const bank: NodeId = "bank";
 
-const options = {
+const optionTable = {
   /** Whether the shop saves the key before it asks the bank, and not only with the bank's answer. Default false. */
   reserve: option.flag.or(false),
   /** Whether the shop, after a restart, asks the bank again for each key without a result. Default false. */
@@ -50,21 +50,21 @@ const options = {
 };
 
 /** How the shop and the bank treat keys. */
-export interface PaymentServiceOptions extends OptionsOf<typeof options> {}
+export interface PaymentServiceOptions extends OptionsOf<typeof optionTable> {}
 
 /** One protocol for each of the nodes `client`, `shop` and `bank`. */
-export function paymentService(given: PaymentServiceOptions = {}): {
+export function paymentService(options: PaymentServiceOptions = {}): {
   readonly [node: NodeId]: RemoteCallClient | Shop | RemoteCallServer;
 } {
-  const { reserve, resume, bankRemembers, timeoutMs, attempts } = readOptions(options, given);
+  const { reserve, resume, bankRemembers, timeoutMs, attempts } = readOptions(optionTable, options);
   const calls = [{ pay: "€30" }];
-  const asking = remoteCall({ calls, client, server: shop, timeoutMs, attempts })[client]!;
-  const paying = remoteCall({ calls, server: bank, remember: bankRemembers ? "on disk" : "nowhere" })[bank]!;
+  const clientNode = remoteCall({ calls, client, server: shop, timeoutMs, attempts })[client]!;
+  const bankNode = remoteCall({ calls, server: bank, remember: bankRemembers ? "on disk" : "nowhere" })[bank]!;
   // Replace the bank's contract: that of `remoteCall` describes only two nodes.
   return {
-    [client]: asking,
+    [client]: clientNode,
     [shop]: shopWith({ reserve, resume }),
-    [bank]: { ...paying, contract } as RemoteCallServer,
+    [bank]: { ...bankNode, contract } as RemoteCallServer,
   };
 }
 
@@ -78,13 +78,13 @@ function shopWith({ reserve, resume }: { readonly reserve: boolean; readonly res
       return { role: "shop", keys };
     },
     onMessage(state, message, _from, out) {
-      const known = state.keys.find((key) => key.id === message.id);
+      const storedKey = state.keys.find((key) => key.id === message.id);
       if (message.kind === "Call") {
-        if (known) return out.send(client, answerFor(known));
+        if (storedKey) return out.send(client, answerFor(storedKey));
         if (reserve) save(state, { id: message.id, body: message.body, result: null }, out);
         out.send(bank, message);
       } else if (message.kind === "Reply") {
-        save(state, { id: message.id, body: known?.body ?? null, result: message.result }, out);
+        save(state, { id: message.id, body: storedKey?.body ?? null, result: message.result }, out);
         out.send(client, message);
       }
     },
@@ -111,7 +111,7 @@ function paymentsOf(world: PaymentWorld): ServerState["performed"] {
   return state?.role === "server" ? state.performed : [];
 }
 
-/** Needs a reserved key; if the shop resumes or the network copies its request, also a bank that recognises keys. */
+/** No double payment. Needs `reserve`, and also `bankRemembers` if the shop resumes or messages are duplicated. */
 export const paidAtMostOnce: Property = always<
   ClientState | PaymentServiceState | ServerState,
   PaymentServiceMessage,
@@ -121,7 +121,7 @@ export const paidAtMostOnce: Property = always<
   return times <= 1 || `the bank took the money ${times} times`;
 });
 
-/** Needs a key that is saved before the bank is asked, and a shop that resumes. */
+/** The shop can always learn whether the payment was made. Needs the options `reserve` and `resume`. */
 export const outcomeIsKnown: Property = canAlwaysReach<
   ClientState | PaymentServiceState | ServerState,
   PaymentServiceMessage,

@@ -20,7 +20,7 @@ import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../..
 
 /** Please do `body`. A repeated call has the same id. */
 export type Call = { kind: "Call"; id: number; body: Data };
-/** Done; `result` counts how many things the server has done so far. */
+/** The reply to a Call. `result` is how many calls the server has executed so far. */
 export type Reply = { kind: "Reply"; id: number; result: number };
 /** A request and its reply. */
 export type RemoteCallMessage = Call | Reply;
@@ -33,7 +33,7 @@ export type ClientState = {
   calls: number;
   /** How often the call that is under way has been sent. */
   attempts: number;
-  /** One entry for each call that has ended; the call under way has their number as its id. */
+  /** One entry for each call that has ended. The length of this list is the id of the current call. */
   outcomes: ("done" | "unknown")[];
 };
 
@@ -93,11 +93,11 @@ export type RemoteCallServer<Body extends Data = Data> = Protocol<
 /** The two nodes, by name if the names are known. `infer` stops the expected type from changing these names. */
 export type RemoteCall<Body extends Data, Client extends NodeId, Server extends NodeId> = [Client, Server] extends [
   infer Caller extends NodeId,
-  infer Called extends NodeId,
+  infer Callee extends NodeId,
 ]
-  ? string extends Caller | Called
+  ? string extends Caller | Callee
     ? { readonly [node: NodeId]: RemoteCallClient | RemoteCallServer<Body> }
-    : { readonly [Node in Caller]: RemoteCallClient } & { readonly [Node in Called]: RemoteCallServer<Body> }
+    : { readonly [Node in Caller]: RemoteCallClient } & { readonly [Node in Callee]: RemoteCallServer<Body> }
   : never;
 
 /** One protocol for each of the two nodes, by name. */
@@ -114,7 +114,7 @@ export function remoteCall(options: RemoteCallOptions): {
 function remoteCallClient(options: RemoteCallOptions & { server: NodeId; attempts: number }): RemoteCallClient {
   const { calls, attempts, timeoutMs = 100, server } = options;
 
-  function ask(state: ClientState, out: ClientOut): void {
+  function sendCall(state: ClientState, out: ClientOut): void {
     const id = state.outcomes.length;
     state.attempts += 1;
     out.send(state.server, { kind: "Call", id, body: calls[id]! });
@@ -125,7 +125,7 @@ function remoteCallClient(options: RemoteCallOptions & { server: NodeId; attempt
     if (state.outcomes.length === state.calls) return;
     state.attempts = 0;
     out.invoke(calls[state.outcomes.length]!);
-    ask(state, out);
+    sendCall(state, out);
   }
 
   function end(state: ClientState, outcome: "done" | "unknown", out: ClientOut): void {
@@ -149,7 +149,7 @@ function remoteCallClient(options: RemoteCallOptions & { server: NodeId; attempt
       end(state, "done", out);
     },
     onTimer(state, _timer, out) {
-      if (state.attempts < attempts) ask(state, out);
+      if (state.attempts < attempts) sendCall(state, out);
       // Not "failed": the client will never know. The operation stays open in the history.
       else end(state, "unknown", out);
     },
@@ -172,8 +172,8 @@ function remoteCallServer(options: RemoteCallOptions): RemoteCallServer {
     onMessage(state, message, from, out) {
       if (message.kind !== "Call") return;
       const { id, body } = message;
-      const known = remember === "nowhere" ? undefined : state.answers.find((answer) => answer.id === id);
-      if (known) return out.send(from, { kind: "Reply", id, result: known.result });
+      const storedAnswer = remember === "nowhere" ? undefined : state.answers.find((answer) => answer.id === id);
+      if (storedAnswer) return out.send(from, { kind: "Reply", id, result: storedAnswer.result });
       state.performed.push({ id, body });
       const result = state.performed.length;
       state.answers.push({ id, result });
@@ -181,7 +181,7 @@ function remoteCallServer(options: RemoteCallOptions): RemoteCallServer {
       out.save({ performed: state.performed, answers: remember === "on disk" ? state.answers : [] });
       out.send(from, { kind: "Reply", id, result });
     },
-    view: (state) => ({ role: "server", fields: { performed: state.performed.map((done) => done.body) } }),
+    view: (state) => ({ role: "server", fields: { performed: state.performed.map((call) => call.body) } }),
     // The contract assumes ids on disk. The other two modes have it too, so that a checker shows their violations.
     contract: {
       time: "asynchronous",
@@ -197,8 +197,8 @@ function remoteCallServer(options: RemoteCallOptions): RemoteCallServer {
 type AnySaved = ClientSaved | ServerSaved;
 type CallWorld = World<ClientState | ServerState, RemoteCallMessage, AnySaved>;
 
-/** What was done: in the server's memory, or on its disk while it is down. */
-function performedBy(world: CallWorld): readonly { id: number; body: Data }[] {
+/** The executed calls, read from the server's memory, or from its disk while it is down. */
+function executedCallsOf(world: CallWorld): readonly { id: number; body: Data }[] {
   return world.nodes.flatMap((node) => {
     const state = world.state(node);
     if (state !== null) return state.role === "server" ? state.performed : [];
@@ -207,27 +207,27 @@ function performedBy(world: CallWorld): readonly { id: number; body: Data }[] {
   });
 }
 
-/** Needs de-duplication, on disk if the server may crash. */
+/** At-most-once execution needs de-duplication, on disk if the server may crash. */
 export const atMostOnce: Property = always<ClientState | ServerState, RemoteCallMessage, AnySaved>(
   "no call is executed twice",
   (world) => {
     const counts = new Map<number, number>();
-    for (const { id } of performedBy(world)) counts.set(id, (counts.get(id) ?? 0) + 1);
-    const twice = [...counts].find(([, count]) => count > 1);
-    return twice === undefined || `call ${twice[0]} was executed ${twice[1]} times`;
+    for (const { id } of executedCallsOf(world)) counts.set(id, (counts.get(id) ?? 0) + 1);
+    const duplicate = [...counts].find(([, count]) => count > 1);
+    return duplicate === undefined || `call ${duplicate[0]} was executed ${duplicate[1]} times`;
   },
 );
 
-/** A reply means that it was done. */
+/** The server has executed every call for which the client has a reply. */
 export const noLie: Property = always<ClientState | ServerState, RemoteCallMessage, AnySaved>(
   "every confirmed call was executed",
   (world) => {
-    const performed = new Set(performedBy(world).map(({ id }) => id));
+    const performed = new Set(executedCallsOf(world).map(({ id }) => id));
     for (const node of world.nodes) {
       const state = world.state(node);
       if (state?.role !== "client") continue;
-      const lie = state.outcomes.findIndex((outcome, id) => outcome === "done" && !performed.has(id));
-      if (lie >= 0) return `${node} was told that call ${lie} is done, but it was not executed`;
+      const missingId = state.outcomes.findIndex((outcome, id) => outcome === "done" && !performed.has(id));
+      if (missingId >= 0) return `${node} was told that call ${missingId} is done, but it was not executed`;
     }
     return true;
   },

@@ -19,9 +19,9 @@ export type RoutingTable = {
 export interface RouterRules {
   /** The server to ask about the accounts in this slot. */
   serverFor(table: RoutingTable, slot: number): NodeId;
-  /** A server said that it does not lead, and who does as far as it knows. */
+  /** Updates the table when `server` replies that it is not the leader. `leader` is its hint, if it has one. */
   afterRefusal(table: RoutingTable, server: NodeId, leader: NodeId | null): RoutingTable;
-  /** A server was asked and did not answer in time. */
+  /** Updates the table when a request to `server` times out. */
   afterSilence(table: RoutingTable, server: NodeId): RoutingTable;
 }
 
@@ -29,7 +29,7 @@ function shardOf(table: RoutingTable, server: NodeId): string | undefined {
   return Object.keys(table.servers).find((shard) => table.servers[shard]!.includes(server));
 }
 
-function asking(table: RoutingTable, shard: string, server: NodeId): RoutingTable {
+function withLeaderGuess(table: RoutingTable, shard: string, server: NodeId): RoutingTable {
   return { ...table, asks: { ...table.asks, [shard]: server } };
 }
 
@@ -40,12 +40,12 @@ export const routerRules: RouterRules = {
     const shard = shardOf(table, server);
     // Ignore a stale redirect from a server that is no longer asked, and a leader from outside the shard.
     if (shard === undefined || table.asks[shard] !== server || leader === null) return table;
-    return table.servers[shard]!.includes(leader) ? asking(table, shard, leader) : table;
+    return table.servers[shard]!.includes(leader) ? withLeaderGuess(table, shard, leader) : table;
   },
   afterSilence(table, server) {
     const shard = shardOf(table, server);
     if (shard === undefined || table.asks[shard] !== server) return table;
     const servers = table.servers[shard]!;
-    return asking(table, shard, servers[(servers.indexOf(server) + 1) % servers.length]!);
+    return withLeaderGuess(table, shard, servers[(servers.indexOf(server) + 1) % servers.length]!);
   },
 };

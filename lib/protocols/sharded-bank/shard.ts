@@ -36,15 +36,15 @@ export interface ShardRules {
   finish(account: Account, transaction: string, outcome: Outcome): void;
 }
 
-function lock(account: Account, wanted: AccountLock): LockAnswer {
-  const { lock: held } = account;
-  if (held !== null && held.transaction !== wanted.transaction) return held;
-  if (account.balance + wanted.amount < 0) return "too little";
-  account.lock = wanted;
+function lock(account: Account, newLock: AccountLock): LockAnswer {
+  const { lock: heldLock } = account;
+  if (heldLock !== null && heldLock.transaction !== newLock.transaction) return heldLock;
+  if (account.balance + newLock.amount < 0) return "too little";
+  account.lock = newLock;
   return "granted";
 }
 
-/** The first decision is final, because both the coordinator and a blocked teller may propose one. */
+/** The first decision is final, because both the coordinator and a blocked client may propose one. */
 function decide(recorded: Outcome | null, proposed: Outcome): Outcome {
   return recorded ?? proposed;
 }
@@ -58,10 +58,10 @@ function finish(account: Account, transaction: string, outcome: Outcome): void {
 /** The default rules, which are correct. */
 export const shardRules: ShardRules = { lock, decide, finish };
 
-/** The account in this machine; one that nobody has touched holds what it was opened with. */
-export function accountIn(machine: Machine, name: string, opening: number): Account {
+/** Looks up an account in the state machine. An unused account has the `opening` balance. */
+export function accountIn(machine: Machine, name: string, openingBalance: number): Account {
   const value = Object.hasOwn(machine.values, name) ? machine.values[name] : null;
-  return (value as Account | null | undefined) ?? { balance: opening, lock: null };
+  return (value as Account | null | undefined) ?? { balance: openingBalance, lock: null };
 }
 
 /** Carries out a committed command, once: the rule that takes the place of Raft's key-value store. */
@@ -71,31 +71,31 @@ export function applyToShard(machine: Machine, command: Command, rules: ShardRul
   if (session !== undefined && session.serial >= serial) return session.serial === serial ? session.result : null;
   const result =
     operation.kind === "call"
-      ? call(machine, operation.key, operation.procedure as ShardProcedure, rules, opening)
+      ? runProcedure(machine, operation.key, operation.procedure as ShardProcedure, rules, opening)
       : accountIn(machine, operation.key, opening);
   machine.sessions[client] = { serial, result };
   return result;
 }
 
-function call(machine: Machine, key: string, asked: ShardProcedure, rules: ShardRules, opening: number): Data {
-  if (asked.kind === "decide") {
-    const record = recordOf(asked.transaction);
-    const outcome = rules.decide((ownField(machine.values, record) as Outcome | undefined) ?? null, asked.outcome);
+function runProcedure(machine: Machine, key: string, call: ShardProcedure, rules: ShardRules, opening: number): Data {
+  if (call.kind === "decide") {
+    const record = outcomeKeyOf(call.transaction);
+    const outcome = rules.decide((ownField(machine.values, record) as Outcome | undefined) ?? null, call.outcome);
     machine.values[record] = outcome;
     return outcome;
   }
   const account = { ...accountIn(machine, key, opening) };
-  const result = asked.kind === "lock" ? rules.lock(account, asked.lock) : finished(account, asked, rules);
+  const result = call.kind === "lock" ? rules.lock(account, call.lock) : finishLock(account, call, rules);
   machine.values[key] = account;
   return result;
 }
 
-function finished(account: Account, asked: ShardProcedure & { kind: "finish" }, rules: ShardRules): null {
-  rules.finish(account, asked.transaction, asked.outcome);
+function finishLock(account: Account, call: ShardProcedure & { kind: "finish" }, rules: ShardRules): null {
+  rules.finish(account, call.transaction, call.outcome);
   return null;
 }
 
 /** The key of a transaction's outcome record. No account has such a name. */
-function recordOf(transaction: string): string {
+function outcomeKeyOf(transaction: string): string {
   return `outcome of ${transaction}`;
 }

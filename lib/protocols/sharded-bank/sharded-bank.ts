@@ -44,7 +44,7 @@ export const bankRules: BankRules = {
   presume: () => null,
 };
 
-/** What can be replaced: rules of the bank, and rules of the groups. */
+/** What can be replaced: rules of the bank, and rules of the Raft groups. */
 export interface ReplacedBankRules {
   readonly bank?: Partial<BankRules>;
   readonly raft?: Partial<Omit<RaftHandlers, "apply">>;
@@ -53,14 +53,14 @@ export interface ReplacedBankRules {
 /** All nodes of a bank, by name: what `simulate` takes as its protocol. */
 export type ShardedBank = { readonly [node: NodeId]: AnyProtocol };
 
-const options = {
+const optionTable = {
   /** How many shards (`A`, `B`, …; 1 to 26). Default 2. */
   shards: option.upTo(26).or(2),
   /** Servers per shard: `A1`, `A2`, … Default 3. */
   replicas: option.upTo(100).or(3),
-  /** Each teller's operations, by the teller's name. */
+  /** The operations of each teller (a client of the bank), by the teller's name. */
   tellers: option.byNode<readonly BankOperation[]>(),
-  /** What every account holds at first. Default 100. */
+  /** Every account's opening balance. Default 100. */
   opening: option
     .of<number>()
     .where((sum) => Number.isSafeInteger(sum) && sum >= 0, "a whole number, 0 or more")
@@ -73,14 +73,14 @@ const options = {
   patienceMs: option.pause.or([200, 400]),
   /** The pause before each operation. Default [0, 20] ms. */
   pauseMs: option.pause.or([0, 20]),
-  /** Options of the groups. Default: pre-votes, and the defaults of `raft`. */
+  /** Options of the Raft groups. Default: pre-votes, and the defaults of `raft`. */
   raft: option.of<Omit<RaftOptions, "members">>().or({}),
   /** Which shard owns a slot, `slot 0` and so on. Default: the owner on a hash ring of the shards. */
   ownerOf: option.of<(slot: string, shards: readonly string[]) => string>().orNull(),
 };
 
 /** How large the bank is, and what its customers want. */
-export interface ShardedBankOptions extends OptionsOf<typeof options> {}
+export interface ShardedBankOptions extends OptionsOf<typeof optionTable> {}
 
 /**
  * The bank's nodes, shard by shard, then its tellers.
@@ -89,15 +89,15 @@ export interface ShardedBankOptions extends OptionsOf<typeof options> {}
  * const bank = shardedBank({ tellers: { ann: [{ kind: "transfer", from: "Ann", to: "Bob", amount: 30 }] } });
  * Object.keys(bank).join(" "); // → "A1 A2 A3 B1 B2 B3 ann"
  */
-export const shardedBank: (given: ShardedBankOptions) => ShardedBank = shardedBankWith({});
+export const shardedBank: (options: ShardedBankOptions) => ShardedBank = shardedBankWith({});
 
 /** A bank with some of its rules replaced. */
-export function shardedBankWith(replaced: ReplacedBankRules): (given: ShardedBankOptions) => ShardedBank {
+export function shardedBankWith(replaced: ReplacedBankRules): (options: ShardedBankOptions) => ShardedBank {
   refuseUnknown("", replaced, ["bank", "raft"]);
   const rules = replaceRules(bankRules, replaced.bank ?? {});
-  return (given) => {
-    const { opening, timeoutMs, patienceMs, pauseMs, tellers, raft } = readOptions(options, given);
-    const table = bankMap(given);
+  return (options) => {
+    const { opening, timeoutMs, patienceMs, pauseMs, tellers, raft } = readOptions(optionTable, options);
+    const table = bankMap(options);
     checkTellers(tellers, table);
     const apply: RaftHandlers["apply"] = (machine, command) => applyToShard(machine, command, rules, opening);
     const groups = Object.values(table.servers).flatMap((members) => {
@@ -113,11 +113,11 @@ export function shardedBankWith(replaced: ReplacedBankRules): (given: ShardedBan
 }
 
 /** Every teller's initial routing table: each slot's shard, and each shard's servers. */
-export function bankMap(given: Pick<ShardedBankOptions, "shards" | "replicas" | "slots" | "ownerOf">): RoutingTable {
-  const { shards, replicas, slots, ...more } = readOptions(options, { ...given, tellers: {} });
+export function bankMap(options: Pick<ShardedBankOptions, "shards" | "replicas" | "slots" | "ownerOf">): RoutingTable {
+  const { shards, replicas, slots, ...rest } = readOptions(optionTable, { ...options, tellers: {} });
   const names = Array.from({ length: shards }, (_, index) => String.fromCharCode(65 + index));
   const ring = createHashRing(names);
-  const ownerOf = more.ownerOf ?? ((slot: string): string => ringOwner(ring, slot));
+  const ownerOf = rest.ownerOf ?? ((slot: string): string => ringOwner(ring, slot));
   const servers = names.map(
     (name) => [name, Array.from({ length: replicas }, (_, index) => `${name}${index + 1}`)] as const,
   );
@@ -129,9 +129,9 @@ export function bankMap(given: Pick<ShardedBankOptions, "shards" | "replicas" | 
 }
 
 function checkTellers(tellers: ShardedBankOptions["tellers"], table: RoutingTable): void {
-  const taken = Object.values(table.servers).flat();
+  const serverNames = Object.values(table.servers).flat();
   for (const [name, operations] of Object.entries(tellers)) {
-    if (taken.includes(name))
+    if (serverNames.includes(name))
       throw new RangeError(`tellers has ${name}, which is a server; its name must be different`);
     for (const operation of operations) {
       const accounts = operation.kind === "transfer" ? [operation.from, operation.to] : [operation.key];
@@ -156,8 +156,8 @@ export function bankAccounts(states: { readonly [node: NodeId]: Data | null }): 
   readonly [account: string]: Account;
 } {
   const furthest: { [shard: string]: RaftState } = {};
-  for (const [node, given] of Object.entries(states)) {
-    const state = given as Partial<RaftState> | null;
+  for (const [node, nodeState] of Object.entries(states)) {
+    const state = nodeState as Partial<RaftState> | null;
     if (state?.machine === undefined) continue;
     const shard = node.slice(0, 1);
     if ((ownField(furthest, shard)?.commitIndex ?? -1) < state.commitIndex!) furthest[shard] = state as RaftState;

@@ -32,7 +32,7 @@ export function teller(config: TellerConfig): Teller {
     name: "teller",
     start: (self, saved, out) => boot(self, saved, out, config),
     onMessage(state, message, from, out) {
-      if (message.kind === "ClientReply") hear(state, message, from, out, config);
+      if (message.kind === "ClientReply") handleReply(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
       if (timer === "next") begin(state, out, config);
@@ -57,9 +57,9 @@ function boot(self: NodeId, saved: TellerSaved | null, out: TellerOut, config: T
   const obstacles: Obstacle[] = [];
   if (transfer !== null) {
     const { transaction, from, to, amount } = transfer;
-    const left = { transaction, home: from };
-    obstacles.push({ account: from, lock: { ...left, amount: -amount }, outcome: null });
-    obstacles.push({ account: to, lock: { ...left, amount }, outcome: null });
+    const lockFields = { transaction, home: from };
+    obstacles.push({ account: from, lock: { ...lockFields, amount: -amount }, outcome: null });
+    obstacles.push({ account: to, lock: { ...lockFields, amount }, outcome: null });
   }
   const state: TellerState = {
     role: "teller",
@@ -113,25 +113,25 @@ function beginTransfer(state: TellerState, config: TellerConfig): void {
 /** Resolves blocking locks first, then takes the operation's next step. */
 function proceed(state: TellerState, out: TellerOut, config: TellerConfig): void {
   const [obstacle] = state.obstacles;
-  if (obstacle !== undefined) return clear(state, obstacle, out, config);
+  if (obstacle !== undefined) return resolve(state, obstacle, out, config);
   if (!state.isBusy) return pause(state, out, config);
   const operation = config.operations[state.operation - 1]!;
   if (operation.kind === "get") return ask(state, "read", { kind: "get", key: operation.key }, out, config);
-  act(state, config.rules.nextStep({ ...state.transfer! }), out, config);
+  runStep(state, config.rules.nextStep({ ...state.transfer! }), out, config);
 }
 
-function clear(state: TellerState, { account, lock, outcome }: Obstacle, out: TellerOut, config: TellerConfig): void {
+function resolve(state: TellerState, { account, lock, outcome }: Obstacle, out: TellerOut, config: TellerConfig): void {
   const { transaction, home } = lock;
-  const known = outcome ?? config.rules.presume(lock);
-  if (known === null) {
+  const decision = outcome ?? config.rules.presume(lock);
+  if (decision === null) {
     const procedure = { kind: "decide" as const, transaction, outcome: "abort" as const };
     return ask(state, "learn outcome", { kind: "call", key: home, procedure }, out, config);
   }
-  const procedure = { kind: "finish" as const, transaction, outcome: known };
+  const procedure = { kind: "finish" as const, transaction, outcome: decision };
   ask(state, "clear away", { kind: "call", key: account, procedure }, out, config);
 }
 
-function act(state: TellerState, step: TransferStep, out: TellerOut, config: TellerConfig): void {
+function runStep(state: TellerState, step: TransferStep, out: TellerOut, config: TellerConfig): void {
   const { transaction, from, to, amount, outcome } = state.transfer!;
   const call = (purpose: Purpose, key: string, procedure: Data): void =>
     ask(state, purpose, { kind: "call", key, procedure }, out, config);
@@ -176,13 +176,13 @@ function ask(
   state.asked = { purpose, operation };
   const { serial, transfer } = state;
   const [first] = state.obstacles;
-  const left = transfer ?? (state.isBusy || first === undefined ? null : leftOver(state.obstacles));
-  out.save({ serial, operation: state.operation, transfer: left });
+  const pending = transfer ?? (state.isBusy || first === undefined ? null : recoveringTransfer(state.obstacles));
+  out.save({ serial, operation: state.operation, transfer: pending });
   send(state, out, config);
 }
 
 /** The transfer that is being recovered, saved again in case of another crash. */
-function leftOver([first, second]: readonly Obstacle[]): TellerSaved["transfer"] {
+function recoveringTransfer([first, second]: readonly Obstacle[]): TellerSaved["transfer"] {
   const { transaction, home, amount } = first!.lock;
   return { transaction, from: home, to: (second ?? first)!.account, amount: Math.abs(amount) };
 }
@@ -202,23 +202,23 @@ function retry(state: TellerState, out: TellerOut, config: TellerConfig): void {
   send(state, out, config);
 }
 
-function hear(state: TellerState, reply: ClientReply, from: NodeId, out: TellerOut, config: TellerConfig): void {
+function handleReply(state: TellerState, reply: ClientReply, from: NodeId, out: TellerOut, config: TellerConfig): void {
   if (state.asked === null || reply.serial !== state.serial) return;
   if (!reply.done) {
     const slot = slotOf(state.asked.operation.key, state.table.slots.length);
-    const before = config.rules.serverFor(state.table, slot);
+    const previousServer = config.rules.serverFor(state.table, slot);
     state.table = config.rules.afterRefusal(state.table, from, reply.leader);
-    if (config.rules.serverFor(state.table, slot) !== before) send(state, out, config);
+    if (config.rules.serverFor(state.table, slot) !== previousServer) send(state, out, config);
     return;
   }
   const { purpose, operation } = state.asked;
   state.asked = null;
   out.cancelTimer("retry");
-  note(state, purpose, operation.key, reply.result, out, config);
+  recordResult(state, purpose, operation.key, reply.result, out, config);
 }
 
 /** Records a reply, and continues the operation. */
-function note(
+function recordResult(
   state: TellerState,
   purpose: Purpose,
   account: string,
@@ -255,8 +255,8 @@ function note(
   proceed(state, out, config);
 }
 
-function read(state: TellerState, account: string, found: Account | null, out: TellerOut, config: TellerConfig): void {
-  const { balance, lock } = found ?? { balance: config.opening, lock: null };
+function read(state: TellerState, account: string, row: Account | null, out: TellerOut, config: TellerConfig): void {
+  const { balance, lock } = row ?? { balance: config.opening, lock: null };
   const result = config.rules.read({ balance, lock });
   if (result === null && lock !== null) wait(state, account, lock, out, config);
   else answer(state, result, out, config);

@@ -6,7 +6,7 @@
  */
 import type { Outcome } from "../commit/atomic-commitment";
 
-/** A transfer, with the replies that its teller has received so far. */
+/** A transfer, with the replies that its teller (the coordinating client) has received so far. */
 export type Transfer = {
   readonly transaction: string;
   readonly from: string;

@@ -1,4 +1,4 @@
-/** The bank's types: operations, a teller's state, and the replaceable rules. */
+/** The bank's types: operations, the state of a teller (the bank's client), and the replaceable rules. */
 import type { Millis, NodeId, Out } from "../../protocol";
 import type { Outcome } from "../commit/atomic-commitment";
 import type { KeyValueOperation } from "../raft/key-value";

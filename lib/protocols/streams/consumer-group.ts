@@ -21,11 +21,11 @@ import type { ConfigOf, OptionsOf } from "../define";
 
 /** Please handle this order. */
 export type Handle = { kind: "Handle"; partition: number; generation: number; order: string };
-/** Its result: the answer of the reader. */
+/** The reader's reply to Handle, which stands for the order's result. */
 export type Handled = { kind: "Handled"; partition: number; generation: number; order: string };
 /** The messages between the log and the members. */
 export type GroupMessage = Handle | Handled;
-/** The reader of this partition is silent. */
+/** The timer that fires when this partition's reader has been silent for too long. */
 export type GroupTimer = `silent ${number}`;
 
 /** A partition: who reads it, and the results so far. Their number is the offset. */
@@ -43,10 +43,10 @@ export type ConsumerGroup = Protocol<GroupState, GroupMessage, GroupTimer, Group
 
 const log: NodeId = "log";
 
-const options = {
+const optionTable = {
   /** How many consumers, or their names. Default 2: A and B. */
   members: option.nodes.or(2),
-  /** Default 2. */
+  /** How many partitions the log has. Default 2. */
   partitions: option.of<number>().by(checkCount, 1).or(2),
   /** How many orders each partition has. Default 2. */
   orders: option.of<number>().by(checkCount, 1).or(2),
@@ -57,22 +57,22 @@ const options = {
 };
 
 /** The options of `consumerGroup`: the consumers, the partitions and fencing. */
-export interface ConsumerGroupOptions extends OptionsOf<typeof options> {}
+export interface ConsumerGroupOptions extends OptionsOf<typeof optionTable> {}
 
 /** A log, node `log`, whose partitions are read by a group. Throws a RangeError for a wrong option. */
-export function consumerGroup(given: ConsumerGroupOptions = {}): ConsumerGroup {
-  const config = readOptions(options, given);
+export function consumerGroup(options: ConsumerGroupOptions = {}): ConsumerGroup {
+  const config = readOptions(optionTable, options);
   checkList("members", config.members);
   if (config.members.includes(log)) throw new RangeError(`a member is called ${log}, like the log; use any other name`);
   return build(config);
 }
 
-interface Config extends ConfigOf<typeof options> {}
+interface Config extends ConfigOf<typeof optionTable> {}
 
 /** The initial partitions. Orders go to partitions, and partitions to members, round robin. */
-function begin({ members, partitions, orders }: Config): GroupPartition[] {
+function initialLog({ members, partitions, orders }: Config): GroupPartition[] {
   return Array.from({ length: partitions }, (_, partition) => ({
-    orders: Array.from({ length: orders }, (__, at) => `order-${at * partitions + partition + 1}`),
+    orders: Array.from({ length: orders }, (__, index) => `order-${index * partitions + partition + 1}`),
     reader: members[partition % members.length]!,
     generation: 0,
     results: [],
@@ -80,7 +80,7 @@ function begin({ members, partitions, orders }: Config): GroupPartition[] {
 }
 
 /** Asks the reader of a partition to handle its next order, if there is one. */
-function giveOut(state: GroupLogState, partition: number, silenceMs: Millis, out: GroupOut): void {
+function sendNextOrder(state: GroupLogState, partition: number, silenceMs: Millis, out: GroupOut): void {
   const { orders, reader, generation, results } = state.partitions[partition]!;
   const order = orders[results.length];
   if (order === undefined) return out.cancelTimer(`silent ${partition}`);
@@ -90,12 +90,12 @@ function giveOut(state: GroupLogState, partition: number, silenceMs: Millis, out
 
 /** The result and the new offset are one list, so one save is enough for both. */
 function accept(state: GroupLogState, handled: Handled, { fencing, silenceMs }: Config, out: GroupOut): void {
-  const own = state.partitions[handled.partition]!;
-  const isCurrent = handled.generation === own.generation;
+  const row = state.partitions[handled.partition]!;
+  const isCurrent = handled.generation === row.generation;
   if (fencing && !out.guard("refuses results of an older generation", isCurrent)) return;
-  own.results = [...own.results, handled.order];
+  row.results = [...row.results, handled.order];
   out.save(state);
-  giveOut(state, handled.partition, silenceMs, out);
+  sendNextOrder(state, handled.partition, silenceMs, out);
 }
 
 function build(config: Config): ConsumerGroup {
@@ -106,10 +106,10 @@ function build(config: Config): ConsumerGroup {
     start(self, saved, out) {
       if (self !== log) return { role: "member", handled: [] };
       // After a crash, requests may still be in flight: a new generation invalidates their replies.
-      const given = (saved?.partitions ?? begin(config)).map((own) => ({ ...own, generation: own.generation + 1 }));
-      const state: GroupLogState = { role: "log", partitions: given };
+      const rows = (saved?.partitions ?? initialLog(config)).map((row) => ({ ...row, generation: row.generation + 1 }));
+      const state: GroupLogState = { role: "log", partitions: rows };
       out.save(state);
-      for (const partition of given.keys()) giveOut(state, partition, silenceMs, out);
+      for (const partition of rows.keys()) sendNextOrder(state, partition, silenceMs, out);
       return state;
     },
     onMessage(state, message, _from, out) {
@@ -123,11 +123,11 @@ function build(config: Config): ConsumerGroup {
     onTimer(state, timer, out) {
       if (state.role !== "log") return;
       const partition = Number(timer.slice("silent ".length));
-      const own = state.partitions[partition]!;
-      own.reader = members[(members.indexOf(own.reader) + 1) % members.length]!;
-      own.generation += 1;
+      const row = state.partitions[partition]!;
+      row.reader = members[(members.indexOf(row.reader) + 1) % members.length]!;
+      row.generation += 1;
       out.save(state);
-      giveOut(state, partition, silenceMs, out);
+      sendNextOrder(state, partition, silenceMs, out);
     },
     view: viewOf,
     contract: {
@@ -143,7 +143,7 @@ function build(config: Config): ConsumerGroup {
 
 function viewOf(state: GroupState): NodeView {
   if (state.role === "member") return { role: "member", fields: { handled: state.handled } };
-  const results = state.partitions.map((own, at) => [`partition ${at}`, own.results] as const);
+  const results = state.partitions.map((row, index) => [`partition ${index}`, row.results] as const);
   return { role: "log", fields: Object.fromEntries(results) };
 }
 

@@ -45,7 +45,7 @@ export type StreamState = StreamLogState | StreamCounterState | StreamMailState;
 /** When the counter saves its offset and its count. */
 export type SavingOrder = "offset first" | "count first" | "together";
 
-type Config = ConfigOf<typeof options>;
+type Config = ConfigOf<typeof optionTable>;
 export type StreamOut = Out<StreamMessage, "retry", StreamState>;
 /** The log, its counter and the mail service, as a protocol. */
 export type StreamCounter = Protocol<StreamState, StreamMessage, "retry", StreamState>;
@@ -54,12 +54,12 @@ const log: NodeId = "log";
 const counter: NodeId = "counter";
 const mail: NodeId = "mail";
 
-const options = {
+const optionTable = {
   /** How many orders are in the log. Default 4. */
   orders: option.of<number>().by(checkCount, 1).or(4),
   /** How many orders the counter reads before it saves. Default 1. */
   batch: option.of<number>().by(checkCount, 1).or(1),
-  /** Default `together`. */
+  /** The order in which the counter saves its offset and its count. Default `together`. */
   saves: option.of<SavingOrder>().by(checkOneOf, ["offset first", "count first", "together"]).or("together"),
   /** Whether the customer gets a mail for each order, and when it is sent. Default `never`. */
   mails: option.oneOf("never", "before the save", "after the save").or("never"),
@@ -70,27 +70,27 @@ const options = {
 };
 
 /** How many orders there are, and how they are counted. */
-export interface StreamCounterOptions extends OptionsOf<typeof options> {}
+export interface StreamCounterOptions extends OptionsOf<typeof optionTable> {}
 
 /** A log of orders and the node `counter`, which counts them. Throws a RangeError for a wrong option. */
-export function streamCounter(given: StreamCounterOptions = {}): StreamCounter {
-  return build(readOptions(options, given));
+export function streamCounter(options: StreamCounterOptions = {}): StreamCounter {
+  return build(readOptions(optionTable, options));
 }
 
-/** Each save replaces what is on the disk: a crash comes before it or after it, never within. */
-const count: {
+/** Counts a batch, in each of the saving orders. A save is atomic: a crash comes before it or after it. */
+const countBatch: {
   readonly [order in SavingOrder]: (state: StreamCounterState, records: Records, out: StreamOut) => void;
 } = {
   "offset first"(state, { offset, orders }, out) {
     state.offset = offset + orders.length;
     out.save(state);
-    for (let counted = 0; counted < orders.length; counted++) {
+    for (let index = 0; index < orders.length; index++) {
       state.count += 1;
       out.save(state);
     }
   },
   "count first"(state, { offset, orders }, out) {
-    for (let counted = 0; counted < orders.length; counted++) {
+    for (let index = 0; index < orders.length; index++) {
       state.count += 1;
       out.save(state);
     }
@@ -116,7 +116,7 @@ function build(config: Config): StreamCounter {
     // An answer may come late, after a repeated question: its orders have been counted.
     if (!out.guard("takes only what follows its offset", records.offset === state.offset)) return;
     if (mails === "before the save") sendMails(records.orders, out);
-    count[saves](state, records, out);
+    countBatch[saves](state, records, out);
     if (mails === "after the save") sendMails(records.orders, out);
     fetch(state, out);
   }
@@ -126,7 +126,7 @@ function build(config: Config): StreamCounter {
     members: mails === "never" ? [log, counter] : [log, counter, mail],
     start(self, saved, out) {
       if (self === log)
-        return { role: "log", orders: Array.from({ length: config.orders }, (_, at) => `order-${at + 1}`) };
+        return { role: "log", orders: Array.from({ length: config.orders }, (_, index) => `order-${index + 1}`) };
       if (self === mail) return saved?.role === "mail" ? { ...saved } : { role: "mail", mails: {} };
       const state: StreamCounterState =
         saved?.role === "counter" ? { ...saved } : { role: "counter", offset: 0, count: 0 };
@@ -157,9 +157,9 @@ function sendMails(orders: readonly string[], out: StreamOut): void {
 }
 
 function deliverMail(state: StreamMailState, order: string, once: boolean, out: StreamOut): void {
-  const before = ownField(state.mails, order) ?? 0;
-  if (once && before > 0) return;
-  state.mails = { ...state.mails, [order]: before + 1 };
+  const sentCount = ownField(state.mails, order) ?? 0;
+  if (once && sentCount > 0) return;
+  state.mails = { ...state.mails, [order]: sentCount + 1 };
   out.save(state);
 }
 
@@ -200,8 +200,8 @@ export const somethingIsCounted: Property = sometimes<StreamState, StreamMessage
 export const atMostOneMail: Property = always<StreamState, StreamMessage, StreamState>(
   "no customer gets two mails for one order",
   (world) => {
-    const twice = Object.entries(mailsOf(world)).find(([, mails]) => mails > 1);
-    return twice === undefined || `the customer of ${twice[0]} gets ${twice[1]} mails`;
+    const duplicate = Object.entries(mailsOf(world)).find(([, mails]) => mails > 1);
+    return duplicate === undefined || `the customer of ${duplicate[0]} gets ${duplicate[1]} mails`;
   },
 );
 

@@ -13,7 +13,7 @@ const { abort, count, read, remove, write } = statements;
 /** Two transactions, and the rows that they begin with. */
 export interface Anomaly {
   readonly name: string;
-  /** Goes into `transactionalStore` as it is, beside an isolation level. */
+  /** Options for `transactionalStore`, which lack only the isolation level. */
   readonly example: {
     readonly rows: { readonly [row: string]: number };
     readonly transactions: { readonly T1: readonly Step[]; readonly T2: readonly Step[] };
@@ -21,12 +21,12 @@ export interface Anomaly {
 }
 
 /** A transaction that removes its on-call row if there is another one. */
-const leave = (row: string): Step[] => [
+const goOffCall = (row: string): Step[] => [
   count("on call/"),
   (seen): Statement | null => (seen("on call/") > 1 ? remove(row) : null),
 ];
 /** A transaction that books the room if it is free. */
-const book = (row: string): Step[] => [
+const bookRoom = (row: string): Step[] => [
   count("booking/"),
   (seen): Statement | null => (seen("booking/") === 0 ? write(row, 1) : null),
 ];
@@ -49,7 +49,7 @@ export const anomalies: readonly Anomaly[] = [
   anomaly("lost update", { x: 0 }, addOne, addOne),
   anomaly("non-repeatable read", { x: 0 }, [read("x"), read("x")], [write("x", 1)]),
   anomaly("phantom", { "row/1": 1 }, [count("row/"), count("row/")], [write("row/2", 1)]),
-  anomaly("phantom", {}, book("booking/1"), book("booking/2")),
+  anomaly("phantom", {}, bookRoom("booking/1"), bookRoom("booking/2")),
   anomaly("read skew", { x: 50, y: 50 }, [read("x"), read("y")], [write("x", 10), write("y", 90)]),
-  anomaly("write skew", { "on call/1": 1, "on call/2": 1 }, leave("on call/1"), leave("on call/2")),
+  anomaly("write skew", { "on call/1": 1, "on call/2": 1 }, goOffCall("on call/1"), goOffCall("on call/2")),
 ];

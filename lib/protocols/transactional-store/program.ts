@@ -21,7 +21,7 @@ export const statements = {
 
 /** Looks up this transaction's last result of `read` or `count`, by its argument; 0 if there was no row. */
 export type Seen = (rows: string) => number;
-/** The row that `lock` has locked; null where there was none. */
+/** Looks up the row that `lock` has locked, by its prefix; null if there was none. */
 export type Locked = (rows: string) => string | null;
 /** A statement, or a function that computes one from earlier results; null skips the step. */
 export type Step = Statement | ((seen: Seen, locked: Locked) => Statement | null);
@@ -34,12 +34,12 @@ export type Progress = {
   found: { readonly by: string; readonly value: number | string | null }[];
 };
 
-/** The next statement: steps that yield none are passed over, and a commit follows the last one. */
+/** The next statement: steps that yield none are skipped, and a commit follows the last one. */
 export function nextStatement(steps: readonly Step[], state: Progress): Statement {
-  const foundBy = (rows: string): (number | string | null)[] =>
+  const resultsFor = (rows: string): (number | string | null)[] =>
     state.found.flatMap(({ by, value }) => (by === rows ? [value] : []));
-  const seen: Seen = (rows) => foundBy(rows).findLast((value) => typeof value === "number") ?? 0;
-  const locked: Locked = (rows) => foundBy(rows).findLast((value) => typeof value === "string") ?? null;
+  const seen: Seen = (rows) => resultsFor(rows).findLast((value) => typeof value === "number") ?? 0;
+  const locked: Locked = (rows) => resultsFor(rows).findLast((value) => typeof value === "string") ?? null;
   while (state.steps < steps.length) {
     const step = steps[state.steps]!;
     state.steps += 1;

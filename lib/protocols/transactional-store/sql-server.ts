@@ -31,7 +31,7 @@ export function evaluate(sum: Sum, variables: Variables): SqlValue {
   const values = sum.map((term) => ("value" in term ? term.value : (ownField(variables, term.name) ?? null)));
   if (sum.length === 1 && sum[0]!.sign === 1) return values[0]!;
   if (!values.every((value) => typeof value === "number")) return null;
-  return sum.reduce((total, { sign }, at) => total + sign * (values[at] as number), 0);
+  return sum.reduce((total, { sign }, index) => total + sign * (values[index] as number), 0);
 }
 
 // Locks match by prefix, so no row's name may be a prefix of another's.
@@ -69,8 +69,8 @@ function* stepsOf(query: Query, variables: Variables, database: VersionedRows): 
     return { kind: "ok" };
   }
   // The row is read only once it is locked, which is why `set n = n + 1` loses no update.
-  const old: Variables = query.kind === "update" ? { [query.table.column!]: yield { kind: "Read", row } } : {};
-  const value = evaluate(query.value, { ...variables, ...old });
+  const oldColumn: Variables = query.kind === "update" ? { [query.table.column!]: yield { kind: "Read", row } } : {};
+  const value = evaluate(query.value, { ...variables, ...oldColumn });
   if (typeof value !== "number" || key === null) return { kind: "error", why: "not a valid value" };
   yield { kind: "Write", row, value };
   // A key is unique among all committed rows, including those that the transaction cannot see.
@@ -105,22 +105,22 @@ export function serve(
 ): { readonly to: string; readonly reply: Reply }[] {
   const replies = [];
   const ready: SqlServer["waiting"] = [{ client: from, request, answers: [] }];
-  for (let one = ready.shift(); one !== undefined; one = ready.shift()) {
-    const { sql, variables } = one.request;
-    const next = resume(stepsOf(prepared.get(sql)!, variables, server.database), one.answers);
-    if (next.done) replies.push({ to: one.client, reply: next.value });
-    else server.waiting.push(one);
+  for (let task = ready.shift(); task !== undefined; task = ready.shift()) {
+    const { sql, variables } = task.request;
+    const next = resume(stepsOf(prepared.get(sql)!, variables, server.database), task.answers);
+    if (next.done) replies.push({ to: task.client, reply: next.value });
+    else server.waiting.push(task);
     if (next.done && next.value.kind !== "error") continue;
     for (const { to, answer } of execute(
       server.database,
       level,
-      one.client,
+      task.client,
       next.done ? { kind: "Abort" } : next.value,
       mayWrite,
     )) {
-      const at = server.waiting.findIndex(({ client }) => client === to);
-      if (at < 0) continue;
-      const [answered] = server.waiting.splice(at, 1);
+      const index = server.waiting.findIndex(({ client }) => client === to);
+      if (index < 0) continue;
+      const [answered] = server.waiting.splice(index, 1);
       ready.push({ ...answered!, answers: [...answered!.answers, answer] });
     }
   }

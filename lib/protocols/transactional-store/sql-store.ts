@@ -99,7 +99,7 @@ function storeOf(options: SqlStoreOptions, mayWrite?: MayWrite): { readonly DB: 
   const rows = runAlone({}, [...inserts, { kind: "commit", sql: "commit" }])?.rows;
   if (!rows)
     throw new OptionError("tables", options.tables, "SQL whose rows have different keys, and numbers as values");
-  const prepared = preparedOf([...programs.values()].flat());
+  const prepared = queriesBySql([...programs.values()].flat());
 
   const database: SqlDatabase = {
     name: `database (${isolation})`,
@@ -111,13 +111,13 @@ function storeOf(options: SqlStoreOptions, mayWrite?: MayWrite): { readonly DB: 
       state.tables = tablesOf(state.database, tables);
     },
     view(state) {
-      const shown = tables.map(({ name, column }) => [
+      const tableFields = tables.map(({ name, column }) => [
         name,
         column ? state.tables[name] : Object.keys(state.tables[name]!),
       ]);
       return {
         role: "database",
-        fields: { waiting: state.waiting.map(({ client }) => client), ...Object.fromEntries(shown) },
+        fields: { waiting: state.waiting.map(({ client }) => client), ...Object.fromEntries(tableFields) },
       };
     },
     contract: {
@@ -144,16 +144,16 @@ function sqlText(name: string, text: unknown): string {
   return text;
 }
 
-const preparedOf = (lines: readonly Line[]): ReadonlyMap<string, Query> =>
+const queriesBySql = (lines: readonly Line[]): ReadonlyMap<string, Query> =>
   new Map(lines.flatMap((line) => (line.kind === "if" ? [] : [[line.sql, line] as const])));
 
-const atBeginning = (): Progress => ({ line: 0, variables: {}, results: [] });
+const initialProgress = (): Progress => ({ line: 0, variables: {}, results: [] });
 
 /** As in SQL, no comparison with null holds. */
-function holds({ left, is, right }: Branch, variables: Variables): boolean {
-  const [one, other] = [evaluate(left, variables), evaluate(right, variables)];
-  if (one === null || other === null) return false;
-  return one === other ? is.includes("=") : is.includes(one < other ? "<" : ">");
+function conditionHolds({ left, is, right }: Branch, variables: Variables): boolean {
+  const [leftValue, rightValue] = [evaluate(left, variables), evaluate(right, variables)];
+  if (leftValue === null || rightValue === null) return false;
+  return leftValue === rightValue ? is.includes("=") : is.includes(leftValue < rightValue ? "<" : ">");
 }
 
 /** Evaluates any `if`s, and returns the next statement. */
@@ -161,7 +161,7 @@ function nextQuery(lines: readonly Line[], progress: Progress): Query {
   for (;;) {
     const line = lines[progress.line]!;
     if (line.kind !== "if") return line;
-    progress.line = holds(line, progress.variables) ? progress.line + 1 : line.otherwise;
+    progress.line = conditionHolds(line, progress.variables) ? progress.line + 1 : line.otherwise;
   }
 }
 
@@ -208,7 +208,7 @@ function clientOf(lines: readonly Line[], beginMs: Millis, attempts: number): Sq
   return {
     name: "transaction",
     start(_self, _saved, out) {
-      const state: SqlClientState = { ...atBeginning(), phase: "running", attempt: 1 };
+      const state: SqlClientState = { ...initialProgress(), phase: "running", attempt: 1 };
       if (beginMs === 0) send(state, out);
       else out.setTimer("begin", [beginMs, beginMs]);
       return state;
@@ -222,7 +222,7 @@ function clientOf(lines: readonly Line[], beginMs: Millis, attempts: number): Sq
         if (["commit", "rollback"].includes(nextQuery(lines, state).kind)) return;
         advance(lines, state, reply);
       } else if (mayRetry && state.attempt < attempts)
-        Object.assign(state, atBeginning(), { attempt: state.attempt + 1 });
+        Object.assign(state, initialProgress(), { attempt: state.attempt + 1 });
       else state.phase = reply.kind === "committed" ? "committed" : "aborted";
       if (state.phase === "running") send(state, out);
     },
@@ -234,10 +234,10 @@ function clientOf(lines: readonly Line[], beginMs: Millis, attempts: number): Sq
   };
 }
 
-/** Runs a transaction alone. @returns what it found and the rows afterwards, or null if it does not commit */
+/** Runs a transaction alone. @returns its results and the rows afterwards, or null if it does not commit */
 function runAlone(rows: Rows, lines: readonly Line[]): { readonly results: SqlValue[]; readonly rows: Rows } | null {
   const server: SqlServer = { database: versionedRows(rows), waiting: [] };
-  const [progress, prepared] = [atBeginning(), preparedOf(lines)];
+  const [progress, prepared] = [initialProgress(), queriesBySql(lines)];
   for (;;) {
     const request = { sql: nextQuery(lines, progress).sql, variables: progress.variables };
     const { reply } = serve(server, "read committed", prepared, "alone", request)[0]!;
@@ -248,8 +248,8 @@ function runAlone(rows: Rows, lines: readonly Line[]): { readonly results: SqlVa
 }
 
 /**
- * Once all transactions have ended, those that committed have found and left what they would have in some serial order.
- * While the database is down, only what they found counts.
+ * Once all transactions have ended, those that committed have read and left what they would have in some serial order.
+ * While the database is down, only what they read counts.
  */
 function serialResult(rows: Rows, programs: ReadonlyMap<NodeId, readonly Line[]>): Property {
   return always("the result is that of a serial order", (world: World) => {
@@ -257,13 +257,13 @@ function serialResult(rows: Rows, programs: ReadonlyMap<NodeId, readonly Line[]>
     const clients = [...programs].map(([name, lines]) => ({ name, lines, ...(world.state(name) as SqlClientState) }));
     if (!clients.every(({ phase }) => phase === "committed" || phase === "aborted")) return true;
     const committed = clients.filter(({ phase }) => phase === "committed");
-    const hasOrder = (from: Rows, open: typeof committed): boolean =>
-      open.length === 0
+    const hasOrder = (from: Rows, remaining: typeof committed): boolean =>
+      remaining.length === 0
         ? server === null || sameData(from, committedRows(server.database))
-        : open.some((next) => {
-            const alone = runAlone(from, next.lines);
-            const others = open.filter((client) => client !== next);
-            return alone !== null && sameData(alone.results, next.results) && hasOrder(alone.rows, others);
+        : remaining.some((next) => {
+            const result = runAlone(from, next.lines);
+            const others = remaining.filter((client) => client !== next);
+            return result !== null && sameData(result.results, next.results) && hasOrder(result.rows, others);
           });
     return (
       hasOrder(rows, committed) || `no order of ${committed.map(({ name }) => name).join(" and ")} gives this result`

@@ -12,7 +12,7 @@ export interface Table {
 /** Constants and names, added up. A name is a variable, or in `update` the column. */
 export type Sum = readonly ({ readonly sign: 1 | -1 } & ({ value: number | string } | { name: string }))[];
 
-/** A statement that goes to the database. */
+/** A statement for the database. `take` is `select … limit 1 for update`; `into` names the result's variable. */
 export type Query = { readonly sql: string; readonly into?: string } & (
   | { readonly kind: "commit" | "rollback" }
   | { readonly kind: "count"; readonly table: Table }
@@ -37,7 +37,7 @@ const comparisons = ["=", "<>", "<", "<=", ">", ">="] as const;
 const tokenPattern = /--.*|'(?:[^']|'')*'|\w+|<>|<=|>=|\S/g;
 
 /** The parser's token stream. Each error says where it is, what is there and what may be there. */
-class Words {
+class TokenStream {
   private readonly words: readonly string[];
   private at = 0;
   private statementAt = 0;
@@ -48,8 +48,8 @@ class Words {
     private readonly place: string,
     text: string,
   ) {
-    const words = (text.match(tokenPattern) ?? []).filter((word) => !word.startsWith("--"));
-    this.words = words.map((word) => (word.startsWith("'") ? word : word.toLowerCase()));
+    const tokens = (text.match(tokenPattern) ?? []).filter((token) => !token.startsWith("--"));
+    this.words = tokens.map((token) => (token.startsWith("'") ? token : token.toLowerCase()));
   }
 
   get isOver(): boolean {
@@ -67,17 +67,17 @@ class Words {
     throw new RangeError(`${this.place} has ${found}${after}; this small SQL expects ${allowed}`);
   }
 
-  /** Reads these words if they come next. */
+  /** Reads these tokens if they come next. */
   skip(phrase: string): boolean {
     const wanted = phrase.split(" ");
-    if (!wanted.every((word, index) => this.words[this.at + index] === word)) return false;
+    if (!wanted.every((token, index) => this.words[this.at + index] === token)) return false;
     this.at += wanted.length;
     return true;
   }
 
   expect<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
-    const found = phrases.find((phrase) => this.skip(phrase));
-    return found ?? this.refuse(phrases.map((phrase) => `"${phrase}"`).join(" or "));
+    const match = phrases.find((phrase) => this.skip(phrase));
+    return match ?? this.refuse(phrases.map((phrase) => `"${phrase}"`).join(" or "));
   }
 
   /** Ends a statement. @returns its text */
@@ -88,18 +88,18 @@ class Words {
     return statement;
   }
 
-  /** A new name: of a table, a column or a variable. */
+  /** Reads the name of a new table, column or variable. */
   name(taken: readonly (string | null)[] = []): string {
-    const word = this.words[this.at] ?? "";
-    if (!/^[a-z]\w*$/.test(word)) this.refuse("a name");
-    if (taken.includes(word)) this.refuse("a name that is not in use");
+    const token = this.words[this.at] ?? "";
+    if (!/^[a-z]\w*$/.test(token)) this.refuse("a name");
+    if (taken.includes(token)) this.refuse("a name that is not in use");
     this.at += 1;
-    return word;
+    return token;
   }
 
   table(tables: readonly Table[]): Table {
-    const found = tables.find(({ name }) => this.skip(name));
-    return found ?? this.refuse(`a table (${tables.map(({ name }) => name).join(" or ") || "there is none"})`);
+    const table = tables.find(({ name }) => this.skip(name));
+    return table ?? this.refuse(`a table (${tables.map(({ name }) => name).join(" or ") || "there is none"})`);
   }
 
   sum(names: readonly string[] = this.variables): Sum {
@@ -112,12 +112,12 @@ class Words {
   }
 
   private term(sign: 1 | -1, names: readonly string[]): Sum[number] {
-    const word = this.words[this.at] ?? "";
-    const value = /^\d{1,15}$/.test(word) ? Number(word) : /^'(.*)'$/s.exec(word)?.[1]?.replaceAll("''", "'");
-    if (value === undefined && !names.includes(word))
+    const token = this.words[this.at] ?? "";
+    const value = /^\d{1,15}$/.test(token) ? Number(token) : /^'(.*)'$/s.exec(token)?.[1]?.replaceAll("''", "'");
+    if (value === undefined && !names.includes(token))
       this.refuse(["a whole number", "a 'text'", ...new Set(names)].join(" or "));
     this.at += 1;
-    return value === undefined ? { sign, name: word } : { sign, value };
+    return value === undefined ? { sign, name: token } : { sign, value };
   }
 }
 
@@ -126,25 +126,25 @@ class Words {
  * @throws RangeError where the text has anything else
  */
 export function parseTables(text: string): { readonly tables: readonly Table[]; readonly inserts: readonly Query[] } {
-  const words = new Words("tables", text);
+  const input = new TokenStream("tables", text);
   const tables: Table[] = [];
   const inserts: Query[] = [];
-  while (!words.isOver) {
-    if (words.expect("create table", "insert into") === "create table") {
-      const name = words.name(tables.map((table) => table.name));
-      words.expect("(");
-      const key = words.name();
-      words.expect("text primary key", "int primary key");
-      const column = words.skip(",") ? words.name([key]) : null;
-      words.expect(column === null ? ")" : "int )");
+  while (!input.isOver) {
+    if (input.expect("create table", "insert into") === "create table") {
+      const name = input.name(tables.map((table) => table.name));
+      input.expect("(");
+      const key = input.name();
+      input.expect("text primary key", "int primary key");
+      const column = input.skip(",") ? input.name([key]) : null;
+      input.expect(column === null ? ")" : "int )");
       tables.push({ name, key, column });
     } else {
-      const table = words.table(tables);
-      words.expect("values");
-      do inserts.push({ kind: "insert", table, ...row(words, table), sql: words.statement });
-      while (words.skip(","));
+      const table = input.table(tables);
+      input.expect("values");
+      do inserts.push({ kind: "insert", table, ...parseRow(input, table), sql: input.statement });
+      while (input.skip(","));
     }
-    words.end();
+    input.end();
   }
   return { tables, inserts };
 }
@@ -153,69 +153,69 @@ export function parseTables(text: string): { readonly tables: readonly Table[]; 
  * Reads one transaction, from `begin` to its last `commit` or `rollback`.
  * @throws RangeError where the text is no such transaction on these tables
  */
-export function parseTransaction(place: string, text: string, tables: readonly Table[]): readonly Line[] {
-  const words = new Words(place, text);
+export function parseTransaction(label: string, text: string, tables: readonly Table[]): readonly Line[] {
+  const input = new TokenStream(label, text);
   const lines: Line[] = [];
   const open: Branch[] = [];
-  words.expect("begin");
-  words.end();
+  input.expect("begin");
+  input.end();
   for (;;) {
     const last = open.length > 0 ? (["end if"] as const) : [];
-    const first = words.expect("select", "update", "insert into", "delete from", "if", "commit", "rollback", ...last);
-    if (first === "if") {
-      open.push({ kind: "if", left: words.sum(), is: words.expect(...comparisons), right: words.sum(), otherwise: 0 });
+    const verb = input.expect("select", "update", "insert into", "delete from", "if", "commit", "rollback", ...last);
+    if (verb === "if") {
+      open.push({ kind: "if", left: input.sum(), is: input.expect(...comparisons), right: input.sum(), otherwise: 0 });
       lines.push(open.at(-1)!);
-      words.end("then");
-    } else if (first === "end if") {
+      input.end("then");
+    } else if (verb === "end if") {
       open.pop()!.otherwise = lines.length;
-      words.end();
-    } else if (first === "commit" || first === "rollback") {
-      lines.push({ kind: first, sql: words.end() });
-      if (open.length === 0) return words.isOver ? lines : words.refuse(`nothing after the ${first}`);
-    } else lines.push(first === "select" ? select(words, tables) : change(first, words, words.table(tables)));
+      input.end();
+    } else if (verb === "commit" || verb === "rollback") {
+      lines.push({ kind: verb, sql: input.end() });
+      if (open.length === 0) return input.isOver ? lines : input.refuse(`nothing after the ${verb}`);
+    } else lines.push(verb === "select" ? parseSelect(input, tables) : parseWrite(verb, input, input.table(tables)));
   }
 }
 
-function row(words: Words, { column }: Table): { readonly key: Sum; readonly value: Sum } {
-  words.expect("(");
-  const key = words.sum();
-  if (column !== null) words.expect(",");
-  const value: Sum = column === null ? [{ sign: 1, value: 0 }] : words.sum();
-  words.expect(")");
+function parseRow(input: TokenStream, { column }: Table): { readonly key: Sum; readonly value: Sum } {
+  input.expect("(");
+  const key = input.sum();
+  if (column !== null) input.expect(",");
+  const value: Sum = column === null ? [{ sign: 1, value: 0 }] : input.sum();
+  input.expect(")");
   return { key, value };
 }
 
-function where(words: Words, table: Table): Sum {
-  words.expect(`where ${table.key} =`);
-  return words.sum();
+function where(input: TokenStream, table: Table): Sum {
+  input.expect(`where ${table.key} =`);
+  return input.sum();
 }
 
-function change(first: "update" | "insert into" | "delete from", words: Words, table: Table): Query {
-  if (first === "delete from") return { kind: "delete", table, key: where(words, table), sql: words.end() };
-  if (first === "insert into") {
-    words.expect("values");
-    return { kind: "insert", table, ...row(words, table), sql: words.end() };
+function parseWrite(verb: "update" | "insert into" | "delete from", input: TokenStream, table: Table): Query {
+  if (verb === "delete from") return { kind: "delete", table, key: where(input, table), sql: input.end() };
+  if (verb === "insert into") {
+    input.expect("values");
+    return { kind: "insert", table, ...parseRow(input, table), sql: input.end() };
   }
-  const column = table.column ?? words.refuse("a table that has a column besides its key");
-  words.expect(`set ${column} =`);
-  const value = words.sum([...words.variables, column]);
-  return { kind: "update", table, value, key: where(words, table), sql: words.end() };
+  const column = table.column ?? input.refuse("a table that has a column besides its key");
+  input.expect(`set ${column} =`);
+  const value = input.sum([...input.variables, column]);
+  return { kind: "update", table, value, key: where(input, table), sql: input.end() };
 }
 
-function select(words: Words, tables: readonly Table[]): Query {
+function parseSelect(input: TokenStream, tables: readonly Table[]): Query {
   const columns = tables.flatMap(({ key, column }) => (column === null ? [key] : [column, key]));
-  const wanted = words.skip("count ( * )") ? null : words.expect(...new Set(columns), "count(*)");
-  const into = words.skip("into") ? words.name(columns) : undefined;
-  words.expect("from");
-  const table = words.table(tables.filter(({ key, column }) => wanted === null || [key, column].includes(wanted)));
+  const wanted = input.skip("count ( * )") ? null : input.expect(...new Set(columns), "count(*)");
+  const into = input.skip("into") ? input.name(columns) : undefined;
+  input.expect("from");
+  const table = input.table(tables.filter(({ key, column }) => wanted === null || [key, column].includes(wanted)));
   let query: Query;
-  if (wanted === null) query = { kind: "count", table, sql: words.end() };
+  if (wanted === null) query = { kind: "count", table, sql: input.end() };
   else if (wanted === table.key) {
-    words.expect("limit 1 for update");
-    query = { kind: "take", table, skipLocked: words.skip("skip locked"), sql: words.end() };
-  } else query = { kind: "select", table, key: where(words, table), locks: words.skip("for update"), sql: words.end() };
+    input.expect("limit 1 for update");
+    query = { kind: "take", table, skipLocked: input.skip("skip locked"), sql: input.end() };
+  } else query = { kind: "select", table, key: where(input, table), locks: input.skip("for update"), sql: input.end() };
   if (into === undefined) return query;
-  words.variables.push(into);
+  input.variables.push(into);
   return { ...query, into };
 }
 
@@ -235,5 +235,5 @@ export function sideBySide(text: string): { [client: string]: string } {
     throw new RangeError(`the first line is "${names.join(" | ")}"; it must give each column its own name`);
   const wide = lines.find((cells) => cells.length > names.length);
   if (wide) throw new RangeError(`"${wide.join(" | ")}" has ${wide.length} columns; at most ${names.length} are named`);
-  return Object.fromEntries(names.map((name, at) => [name, lines.map((cells) => cells[at] ?? "").join("\n")]));
+  return Object.fromEntries(names.map((name, index) => [name, lines.map((cells) => cells[index] ?? "").join("\n")]));
 }

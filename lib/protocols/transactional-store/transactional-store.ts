@@ -31,7 +31,7 @@ export type TransactionState = {
   phase: "running" | "committed" | "aborted";
   /** The row or the prefix that the pending statement refers to. */
   asked: string;
-  /** How often it has been refused. */
+  /** How often the transaction has been refused. */
   refused: number;
 } & Progress;
 
@@ -96,15 +96,15 @@ export function transactionalStore<Client extends NodeId>(
     if (client === "DB")
       throw new OptionError("transactions", client, "a client with another name: DB is the database");
     if (!Array.isArray(steps)) throw new OptionError(`transactions.${client}`, steps, "a list of statements");
-    const begins = ownField(beginMs, client) ?? 0;
-    checkTime(`beginMs.${client}`, begins);
-    nodes[client] = clientOf(steps, begins, attempts);
+    const startMs = ownField(beginMs, client) ?? 0;
+    checkTime(`beginMs.${client}`, startMs);
+    nodes[client] = clientOf(steps, startMs, attempts);
   }
   nodes["DB"] ??= database;
   return nodes as TransactionalStore<Client>;
 }
 
-function databaseOf(isolation: IsolationLevel, rows: Rows, isolated: Property): TransactionalDatabase {
+function databaseOf(isolation: IsolationLevel, rows: Rows, property: Property): TransactionalDatabase {
   return {
     name: `database (${isolation})`,
     start: () => ({ role: "database", database: versionedRows(rows) }),
@@ -124,7 +124,7 @@ function databaseOf(isolation: IsolationLevel, rows: Rows, isolated: Property): 
       time: "asynchronous",
       failures: "none",
       links: { loss: false, duplication: false, reordering: true },
-      safety: [isolated],
+      safety: [property],
       liveness: [],
       source: "Berenson and others 1995",
     },
@@ -144,7 +144,7 @@ const isStatement = (message: StoreMessage): message is Statement =>
   ["Read", "Count", "Lock", "Write", "Remove", "Commit", "Abort"].includes(message.kind);
 
 function clientOf(steps: readonly Step[], beginMs: Millis, attempts: number): TransactionClient {
-  function next(state: TransactionState, out: Out<StoreMessage, "begin">): void {
+  function sendNext(state: TransactionState, out: Out<StoreMessage, "begin">): void {
     const statement = nextStatement(steps, state);
     state.asked = askedBy(statement);
     out.send("DB", statement);
@@ -161,14 +161,14 @@ function clientOf(steps: readonly Step[], beginMs: Millis, attempts: number): Tr
         asked: "",
         refused: 0,
       };
-      if (beginMs === 0) next(state, out);
+      if (beginMs === 0) sendNext(state, out);
       else out.setTimer("begin", [beginMs, beginMs]);
       return state;
     },
-    onTimer: (state, _timer, out) => next(state, out),
+    onTimer: (state, _timer, out) => sendNext(state, out),
     onMessage(state, message, _from, out) {
       if (message.kind === "Found") state.found.push({ by: state.asked, value: message.value });
-      if (message.kind === "Found" || message.kind === "Done") return next(state, out);
+      if (message.kind === "Found" || message.kind === "Done") return sendNext(state, out);
       if (message.kind === "Committed") state.phase = "committed";
       if (message.kind === "Aborted") state.phase = "aborted";
       if (message.kind !== "Refused") return;
@@ -179,7 +179,7 @@ function clientOf(steps: readonly Step[], beginMs: Millis, attempts: number): Tr
       }
       state.steps = 0;
       state.found = [];
-      next(state, out);
+      sendNext(state, out);
     },
     view: ({ phase, found }) => ({
       role: "client",
@@ -189,7 +189,7 @@ function clientOf(steps: readonly Step[], beginMs: Millis, attempts: number): Tr
   };
 }
 
-/** Runs a transaction alone. @returns what it found, and the rows afterwards */
+/** Runs a transaction alone. @returns its results, and the rows afterwards */
 function runAlone(rows: Rows, steps: readonly Step[]): { readonly found: Progress["found"]; readonly rows: Rows } {
   const database = versionedRows(rows);
   const progress: Progress = { steps: 0, found: [] };
@@ -202,7 +202,7 @@ function runAlone(rows: Rows, steps: readonly Step[]): { readonly found: Progres
 }
 
 /**
- * Isolation: once all transactions have ended, those that committed have found and left the same data as if they had
+ * Isolation: once all transactions have ended, those that committed have read and left the same data as if they had
  * run one after the other, in some order.
  */
 function serialResult(rows: Rows, transactions: TransactionalStoreOptions["transactions"]): Property {
@@ -211,15 +211,15 @@ function serialResult(rows: Rows, transactions: TransactionalStoreOptions["trans
     const clients = Object.keys(transactions).map((name) => ({ name, ...(world.state(name) as TransactionState) }));
     if (database === null || !clients.every(({ phase }) => phase === "committed" || phase === "aborted")) return true;
     const committed = clients.filter(({ phase }) => phase === "committed");
-    const end = committedRows(database.database);
-    /** Whether these can run one after the other, from these rows to those at the end. */
-    const hasOrder = (from: Rows, open: typeof committed): boolean =>
-      open.length === 0
-        ? sameData(from, end)
-        : open.some((next) => {
-            const alone = runAlone(from, transactions[next.name]!);
-            const others = open.filter((client) => client !== next);
-            return sameData(alone.found, next.found) && hasOrder(alone.rows, others);
+    const finalRows = committedRows(database.database);
+    /** Whether some serial order of the remaining transactions gives their results and the final rows. */
+    const hasOrder = (from: Rows, remaining: typeof committed): boolean =>
+      remaining.length === 0
+        ? sameData(from, finalRows)
+        : remaining.some((next) => {
+            const result = runAlone(from, transactions[next.name]!);
+            const others = remaining.filter((client) => client !== next);
+            return sameData(result.found, next.found) && hasOrder(result.rows, others);
           });
     if (hasOrder(rows, committed)) return true;
     return `no order of ${committed.map(({ name }) => name).join(" and ")} gives this result`;

@@ -8,6 +8,10 @@ import { root } from "./setup.mjs";
 
 const fromLib = (path) => join(root, "lib", path);
 
+/** Parses an export list without its types: "a as b, type C, d" gives `[["a", "b"], ["d"]]`. */
+const valueExportsOf = (list) =>
+  list.split(/,\s+/).flatMap((entry) => (entry.startsWith("type ") ? [] : [entry.split(" as ")]));
+
 /**
  * Writes `dist/<path>.js` and its declarations, which re-export all of the file `mainFile`, and `names` of other files.
  */
@@ -17,8 +21,7 @@ function writeForwarder(path, mainFile, names = {}) {
   const values = [];
   for (const [file, list] of Object.entries(names)) {
     types.push(`export { ${list} } from ${importPathOf(file)};`);
-    for (const name of list.split(/,\s+/).filter((entry) => !entry.startsWith("type "))) {
-      const [currentName, legacyName = currentName] = name.split(" as ");
+    for (const [currentName, legacyName = currentName] of valueExportsOf(list)) {
       values.push(`module.exports.${legacyName} = require(${importPathOf(file)}).${currentName};`);
     }
   }
@@ -31,11 +34,24 @@ function writeForwarder(path, mainFile, names = {}) {
   replaceFile(fromLib(`dist/${path}.d.ts`), `${types.join("\n")}\n`);
 }
 
+/** Appends a built file's former export names to it, replacing those that an earlier build appended. */
+function appendAliases(path, list) {
+  const marker = "\n// Former names\n";
+  const assignments = valueExportsOf(list).map(([current, legacy]) => `exports.${legacy} = exports.${current};`);
+  for (const [extension, text] of Object.entries({ js: assignments.join("\n"), "d.ts": `export { ${list} };` })) {
+    const file = fromLib(`dist/${path}.${extension}`);
+    const [code] = readFileSync(file, "utf8").split(marker);
+    replaceFile(file, `${code}${marker}${text}\n`);
+  }
+}
+
 /** Writes a forwarding module for each public path. @returns their paths below `dist/` */
 export function writePublicPaths() {
   const load = createRequire(import.meta.url);
   const { movedFiles } = load(fromLib("dist/aliases/files.js"));
   const { movedNames } = load(fromLib("dist/aliases/moved-names.js"));
+  const { renamedExports } = load(fromLib("dist/aliases/renamed-exports.js"));
+  for (const [path, list] of Object.entries(renamedExports)) appendAliases(path, list);
   const writtenPaths = new Set();
   for (const path of new Set(readFileSync(fromLib("public-names.txt"), "utf8").match(/^[\w/-]+/gm))) {
     const hasSource = existsSync(fromLib(`${path}.ts`));

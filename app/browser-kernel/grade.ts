@@ -95,5 +95,10 @@ export function judge({ checks: module, judgement }: Task): void {
     withTimeLimit: (_limitMs, run) => run(),
   };
   const exercise = loader().exerciseOf(module);
-  judgeScript(exercise, judgement, (report) => postToPage({ kind: "told", told: report } satisfies FromCellsWorker), confinement);
+  judgeScript(
+    exercise,
+    judgement,
+    (report) => postToPage({ kind: "told", told: report } satisfies FromCellsWorker),
+    confinement,
+  );
 }

@@ -18,7 +18,8 @@ const requireLibrary = requireFrom("/course/lib/dist/index.js");
 
 export function registerLibrary(): void {
   registerFiles(distlabLibrary);
-  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) registerModule(entry, () => requireLibrary("./index"));
+  for (const entry of ["distlab", "distlab/core", "distlab/protocols"])
+    registerModule(entry, () => requireLibrary("./index"));
   (requireLibrary("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
   if (typeof distlabLaterFiles === "undefined") return;
   registerFiles(distlabLaterFiles);

@@ -5,7 +5,11 @@ import type { Overrides, TypeScript } from "../kernel/compiler/patch-typescript"
 import { compilerSystem } from "./compiler-system";
 import { courseRoot } from "./worker-scope";
 
-export const browserCompilerDependencies: CompilerDependencies = { loadTslab, libraryFolder: `${courseRoot}/lib`, nodeTypesFolder: "/types" };
+export const browserCompilerDependencies: CompilerDependencies = {
+  loadTslab,
+  libraryFolder: `${courseRoot}/lib`,
+  nodeTypesFolder: "/types",
+};
 
 /** Loads tslab, which takes half a second: its compiler reads the types of everything that cells see. */
 function loadTslab(overrides: Overrides): Tslab {

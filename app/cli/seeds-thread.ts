@@ -36,7 +36,10 @@ export type SeedsResponse =
   | { readonly kind: "failed"; readonly message: string };
 
 function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
-  const options = { ...(task.usesAdversary ? seedOptionsWithAdversary : seedOptionsOf)(file), onProgress: () => undefined };
+  const options = {
+    ...(task.usesAdversary ? seedOptionsWithAdversary : seedOptionsOf)(file),
+    onProgress: () => undefined,
+  };
   if (request.kind === "try") {
     const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
@@ -45,7 +48,8 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
     });
     return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
-  const shrunkReport = request.seedsToShrink.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.seedsToShrink });
+  const shrunkReport =
+    request.seedsToShrink.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.seedsToShrink });
   const report = new SeedsReport({ ...shrunkReport, ...request.results });
   const diagrams = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
   // The generated replay code calls `run(seed)`. If the file exports no `run`, use its `setup` instead.

@@ -215,7 +215,12 @@ export class Cluster {
   async readAll(keys: readonly string[], timeoutMs: number): Promise<boolean> {
     const operations = keys.map((key) => ({ kind: "get" as const, key }));
     const isDone = ({ counts }: HostStatus): boolean => counts.completed === keys.length;
-    const status = await this.runOneShotClient(readerName(++this.readerCount), { kind: "operations", operations }, timeoutMs, isDone);
+    const status = await this.runOneShotClient(
+      readerName(++this.readerCount),
+      { kind: "operations", operations },
+      timeoutMs,
+      isDone,
+    );
     return status !== undefined && isDone(status);
   }
 
@@ -332,6 +337,7 @@ export class Cluster {
   /** Sends every process the current addresses of all processes. */
   private broadcastRoutes(): void {
     const addresses = Object.fromEntries([...this.members].map(([name, { address }]) => [name, address!]));
-    for (const member of this.processes) member.send({ kind: "route", directory: { addresses, processOf: this.processOf } });
+    for (const member of this.processes)
+      member.send({ kind: "route", directory: { addresses, processOf: this.processOf } });
   }
 }

@@ -130,11 +130,16 @@ export class Member {
     if (message.kind === "status") this.status = message.status;
     if (message.kind === "failed") this.failure = message.message;
     if (message.kind === "refused") this.refusals += 1;
-    for (const [settle, kind] of this.pendingReplies) if (message.kind === kind || message.kind === "failed") settle(message);
+    for (const [settle, kind] of this.pendingReplies)
+      if (message.kind === kind || message.kind === "failed") settle(message);
   }
 
   /** Sends a message, and resolves with the reply, or with `failed` if the process ends or times out. */
-  private request(message: ToProcess, replyKind: FromProcess["kind"], timeoutMs = defaultTimeoutMs): Promise<FromProcess> {
+  private request(
+    message: ToProcess,
+    replyKind: FromProcess["kind"],
+    timeoutMs = defaultTimeoutMs,
+  ): Promise<FromProcess> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => settle({ kind: "failed", message: "it did not answer" }), timeoutMs);
       const settle = (reply: FromProcess): void => {

@@ -121,7 +121,8 @@ class Nemesis {
   private async stop(kind: "crash" | "pause", name: string, forMs: number): Promise<void> {
     const node = await this.resolveNode(name);
     // Stop at most a minority, or the cluster would make no progress.
-    if (this.stoppedNodes.has(node) || this.stoppedNodes.size >= Math.floor((this.cluster.servers.length - 1) / 2)) return;
+    if (this.stoppedNodes.has(node) || this.stoppedNodes.size >= Math.floor((this.cluster.servers.length - 1) / 2))
+      return;
     this.stoppedNodes.add(node);
     this.faultCounts[kind] += 1;
     this.onLog(`${kind} ${node} (${name}) for ${forMs} ms`);

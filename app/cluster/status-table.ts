@@ -19,7 +19,10 @@ export interface ClusterSnapshot {
 const headings = ["process", "pid", "", "role", "state", "messages/s", "saves/s", "fsyncs/s"] as const;
 
 /** The rows of a table, the headings first. Rates are since the previous snapshot. */
-export function statusRows(current: ClusterSnapshot, previous: ClusterSnapshot | undefined): readonly (readonly string[])[] {
+export function statusRows(
+  current: ClusterSnapshot,
+  previous: ClusterSnapshot | undefined,
+): readonly (readonly string[])[] {
   const seconds = previous === undefined ? 0 : (current.atMs - previous.atMs) / 1000;
   const rows = current.processes.map((snapshot) => {
     const previousStatus = previous?.processes.find(({ pid }) => pid === snapshot.pid)?.status;

@@ -8,7 +8,10 @@ const snapshotEvery = 100;
 const maxProcesses = 26;
 
 /** Imports the bundle of the user's file. @throws Error if it exports neither a store nor a protocol */
-export async function loadUserProtocol(name: string, module: NonNullable<ClusterProtocol["module"]>): Promise<ClusterProtocol> {
+export async function loadUserProtocol(
+  name: string,
+  module: NonNullable<ClusterProtocol["module"]>,
+): Promise<ClusterProtocol> {
   process.setSourceMapsEnabled(true);
   const moduleExports = (await import(module.url)) as Partial<Store> & {
     readonly default?: Partial<Store & ExploreOptions>;

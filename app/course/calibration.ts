@@ -54,7 +54,13 @@ function summariseLevel(level: number, outcomes: readonly boolean[]): Confidence
   const accuracy = right / n;
   const middle = (accuracy + (z * z) / (2 * n)) / (1 + (z * z) / n);
   const halfWidth = (z * Math.sqrt((accuracy * (1 - accuracy)) / n + (z * z) / (4 * n * n))) / (1 + (z * z) / n);
-  return { confidence: level, answers: n, right, from: Math.max(0, middle - halfWidth), to: Math.min(1, middle + halfWidth) };
+  return {
+    confidence: level,
+    answers: n,
+    right,
+    from: Math.max(0, middle - halfWidth),
+    to: Math.min(1, middle + halfWidth),
+  };
 }
 
 export function calibrationOf(predictions: readonly PredictionOutcome[]): Calibration {

@@ -15,15 +15,15 @@
 //   GET   /course/exercises/:chapter/:name         ExerciseFile
 //   PUT   /course/exercises/:chapter/:name         ExerciseEdit → ExerciseFile, or 409 ExerciseConflict
 //   POST  /course/exercises/:chapter/:name/reset   → ExerciseReset
-//   GET   /course/exercises/:chapter/:name/kept    KeptText[]: the answer's backups, newest first
-//   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: adds a backup
+//   GET   /course/exercises/:chapter/:name/kept    AnswerBackup[]: the answer's backups, newest first
+//   POST  /course/exercises/:chapter/:name/kept    { content } → AnswerBackup[]: adds a backup
 //   POST  /course/exercises/:chapter/:name/check   { thorough?: true } → ExerciseResult (of the library); 504 when it
 //                                                  does not end. An exercise with stages is otherwise checked quickly
 //   GET   /course/exercises/:chapter/:name/check   → { progress: CheckProgress | null } of the check that is under way
 //   POST  /course/exercises/:chapter/:name/stop    stops that check, which then returns its partial result
 //   GET   /course/exercises/:chapter/:name/state   → ExerciseState: points, and the hints that were opened
 //   POST  /course/exercises/:chapter/:name/hint    → ExerciseState with one hint more
-//   POST  /course/exercises/:chapter/:name/solution  { show?: true } → ShownSolution; 403 before a pass without `show`
+//   POST  /course/exercises/:chapter/:name/solution  { show?: true } → ReferenceSolution; 403 before a pass without `show`
 //   POST  /course/exercises/:chapter/:name/types   { content } → TypeFault[] of a text that need not be saved
 //         (the seven routes from /check on: 501 ErrorBody where the server was started without a grader)
 //   GET   /course/kernels/:id/executions           Execution[]: the output that a reloaded page may have missed

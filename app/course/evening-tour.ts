@@ -57,7 +57,8 @@ const stops: readonly TourStop[] = [
     chapter: "14-raft-election",
     target: { section: "the-leader-crashes" },
     title: "The servers vote",
-    description: "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
+    description:
+      "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
     minutes: 30,
     endHeading: "How many servers?",
   },

@@ -29,7 +29,8 @@ export function failuresIn(cells: readonly Cell[]): readonly FamousFailure[] {
   return cells.flatMap(({ id, source }) => {
     const [, title, story] = /^### (.+)\n([^]*)/.exec(source) ?? [];
     const cell = `${id}-run`;
-    if (title === undefined || sourceOf(cell) === undefined || parseFailurePageName(failurePageName(id)) === null) return [];
+    if (title === undefined || sourceOf(cell) === undefined || parseFailurePageName(failurePageName(id)) === null)
+      return [];
     const answers = (sourceOf(`${id}-question`) ?? "").matchAll(/<\/summary>([^]*?)<\/details>/g);
     const [outcome = "", prevention] = [...answers].map(([, text]) => text!.trim());
     const outputs = cells.find((candidate) => candidate.id === cell)!.outputs;
@@ -51,4 +52,7 @@ export function failuresIn(cells: readonly Cell[]): readonly FamousFailure[] {
 
 /** Turns the built index.html into one failure's page, which opens the gallery with only that failure. */
 export const toFailurePage = (indexHtml: string, id: string): string =>
-  indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${galleryId}" data-opens="${failurePageName(id)}">`);
+  indexHtml.replace(
+    '<html lang="en">',
+    `<html lang="en" data-chapter="${galleryId}" data-opens="${failurePageName(id)}">`,
+  );

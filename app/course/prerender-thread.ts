@@ -6,12 +6,7 @@ import type { PrerenderResponse, PrerenderRequest, PageRenderer } from "./preren
 const rendererUrl = new URL("../prerender/main.js", import.meta.url).href;
 const renderer = import(rendererUrl) as Promise<PageRenderer>;
 
-async function handleRequest({
-  number,
-  indexHtml,
-  hydration,
-  notebook,
-}: PrerenderRequest): Promise<PrerenderResponse> {
+async function handleRequest({ number, indexHtml, hydration, notebook }: PrerenderRequest): Promise<PrerenderResponse> {
   try {
     const { chapterPage } = await renderer;
     return { number, page: await chapterPage(indexHtml, hydration, notebook) };

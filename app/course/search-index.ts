@@ -169,7 +169,10 @@ interface IndexedChapter {
 }
 
 /** The search index in reading order. A function is listed only at its first use, and a term once per chapter. */
-export async function buildSearchIndex(chapters: readonly IndexedChapter[], libraryFolder: string): Promise<SearchIndexEntry[]> {
+export async function buildSearchIndex(
+  chapters: readonly IndexedChapter[],
+  libraryFolder: string,
+): Promise<SearchIndexEntry[]> {
   const functionSummaries = await (summaryCache[libraryFolder] ??= readFunctionSummaries(libraryFolder));
   const seen = new Set<string>();
   return chapters.flatMap(({ id: chapter, title, question, exercises, searchEntries }): SearchIndexEntry[] => [

@@ -131,7 +131,15 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
     const { submissions, exercises, remarks } = await readSubmissions(options.paths, courseOf(options));
     const judges = await judgesFor(exercises, options, scratch);
     const fileOf = fileNames(submissions.map(({ learner }) => learner));
-    const context: BatchContext = { options, sandbox, scratch, judges, verdictCache: new Map(), fileOf, lock: new SharedLock() };
+    const context: BatchContext = {
+      options,
+      sandbox,
+      scratch,
+      judges,
+      verdictCache: new Map(),
+      fileOf,
+      lock: new SharedLock(),
+    };
     await mkdir(join(options.out, "results"), { recursive: true });
     const results = await gradeAll(submissions, context);
     const gradedLearners = new Set(results.map(({ learner }) => learner));

@@ -219,11 +219,7 @@ function parseReportLine(text: string, nonce: string): ReportLine | null {
 }
 
 /** Records why the judge ended early. */
-function recordEarlyExit(
-  { ending, stderr }: JudgeOutput,
-  limits: Limits,
-  { problems, unfinished }: Report,
-): void {
+function recordEarlyExit({ ending, stderr }: JudgeOutput, limits: Limits, { problems, unfinished }: Report): void {
   if (ranOutOfMemory(ending, stderr)) unfinished.push(`the answer ${tookMemory(limits.memoryMb)}`);
   else if (ending.kind === "stopped" && ending.why === "time")
     unfinished.push(`the answer ${tookLonger(limits.wallMs)}`);

@@ -130,9 +130,7 @@ const indent = (text: string): string =>
 function totalsOf(examinations: readonly Examination[]) {
   const wrong = examinations.flatMap((examination) => examination.wrong);
   const readErrors = examinations.flatMap((examination) => examination.readErrors);
-  const rightAnswerProblems = examinations
-    .flatMap((examination) => examination.right)
-    .map(({ problem }) => problem);
+  const rightAnswerProblems = examinations.flatMap((examination) => examination.right).map(({ problem }) => problem);
   const falseAlarms = rightAnswerProblems.filter((problem) => problem !== undefined).length;
   return {
     killed: wrong.filter(isKilled).length,

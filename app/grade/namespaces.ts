@@ -25,7 +25,10 @@ const sysctlCommand = (setting: string): string =>
  * @param readFile returns a file's text, or undefined if the file does not exist
  * @param bwrap the path of the bubblewrap executable
  */
-export function diagnoseNamespaces(readFile: (path: string) => string | undefined, bwrap = "/usr/bin/bwrap"): NamespaceDiagnosis {
+export function diagnoseNamespaces(
+  readFile: (path: string) => string | undefined,
+  bwrap = "/usr/bin/bwrap",
+): NamespaceDiagnosis {
   const setting = (path: string): string | undefined => readFile(`/proc/sys/${path}`)?.trim();
   if (setting("kernel/apparmor_restrict_unprivileged_userns") === "1")
     return {

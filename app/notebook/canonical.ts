@@ -61,7 +61,9 @@ function assignIds(cells: readonly Cell[]): string[] {
     usedIds.add(id);
     return id;
   });
-  return cells.map((cell, index) => existingIds[index] ?? deriveId(cell.cell_type, multilineText(cell.source), usedIds));
+  return cells.map(
+    (cell, index) => existingIds[index] ?? deriveId(cell.cell_type, multilineText(cell.source), usedIds),
+  );
 }
 
 function canonicalCell(cell: Cell, id: string, count: number | null): Cell {

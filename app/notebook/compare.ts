@@ -67,7 +67,12 @@ function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): La
     const name = `output ${index + 1}`;
     switch (output["output_type"]) {
       case "stream":
-        return [[`${name}, ${multilineText(output["name"])}`, normaliseText(multilineText(output["text"]), cleanPaths)] as const];
+        return [
+          [
+            `${name}, ${multilineText(output["name"])}`,
+            normaliseText(multilineText(output["text"]), cleanPaths),
+          ] as const,
+        ];
       case "error":
         return [[`${name}, error`, errorText(output, cleanPaths)] as const];
       default:

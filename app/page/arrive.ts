@@ -4,7 +4,12 @@
  */
 import { pageChapterId, parseRoute } from "./state/navigation/address";
 import { layOutTo } from "./state/hydration/deferred-layout";
-import { findCellElement, loadReadingPosition, scrollBelowToolbar, findSectionHeading } from "./state/navigation/reading-position";
+import {
+  findCellElement,
+  loadReadingPosition,
+  scrollBelowToolbar,
+  findSectionHeading,
+} from "./state/navigation/reading-position";
 
 const root = document.documentElement;
 
@@ -23,7 +28,8 @@ function restoreView(chapter: string): void {
     for (const cell of document.querySelectorAll(".is-folded")) cell.classList.remove("is-folded", "only-asks");
   }
   const { section, cell } = parseRoute(location.hash);
-  const position = section === null && cell === null ? loadReadingPosition(chapter, root.dataset["place"] ?? null) : null;
+  const position =
+    section === null && cell === null ? loadReadingPosition(chapter, root.dataset["place"] ?? null) : null;
   const target = section === null ? findCellElement(cell ?? position?.cell ?? "") : findSectionHeading(section);
   const details = target?.closest<HTMLDetailsElement>("details.held-back");
   if (details) details.open = true;

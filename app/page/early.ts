@@ -5,7 +5,13 @@
 import { watchLoadErrors } from "./load-error-banner";
 import { redirectUrlFor } from "./state/navigation/address";
 import { codeSelector, replayedEvents } from "./state/hydration/restore-focus";
-import { replayableSelector, earlyEvents, typesCharacter, isTextFieldFocused, unhandledInputs } from "./state/hydration/early-events";
+import {
+  replayableSelector,
+  earlyEvents,
+  typesCharacter,
+  isTextFieldFocused,
+  unhandledInputs,
+} from "./state/hydration/early-events";
 import { internalLinkTargetOf, markLinkFollowed } from "./state/navigation/internal-links";
 import { installStorageFallback } from "./state/storage/memory-fallback";
 import { loadThemeChoice, setDocumentTheme, darkSchemeQuery } from "./state/settings/stored-theme";

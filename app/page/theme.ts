@@ -1,6 +1,13 @@
 /** The light or dark theme. It follows the system until the reader chooses one, which is stored in this browser. */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
-import { storeThemeChoice, loadThemeChoice, setDocumentTheme, darkSchemeQuery, type Theme, type ThemeChoice } from "./state/settings/stored-theme";
+import {
+  storeThemeChoice,
+  loadThemeChoice,
+  setDocumentTheme,
+  darkSchemeQuery,
+  type Theme,
+  type ThemeChoice,
+} from "./state/settings/stored-theme";
 
 export type { ThemeChoice };
 

@@ -198,6 +198,8 @@ class GuardedStore extends DiskStore {
 
   protected override async resolvePath(path: string, access: "read" | "write"): Promise<string> {
     // Paths in .distlab/ come only from the program, never from a request.
-    return path.startsWith(".distlab/") ? super.resolvePath(path, access) : (await this.paths.resolve(path, access)).absolute;
+    return path.startsWith(".distlab/")
+      ? super.resolvePath(path, access)
+      : (await this.paths.resolve(path, access)).absolute;
   }
 }

@@ -121,7 +121,11 @@ async function fileModel(location: CoursePath, stats: Stats, query: ModelQuery):
   const base: ContentsModel = { ...(await baseModel(location, stats)), type, mimetype };
   if (!query.content && !query.hash) return base;
   if (stats.size > maxFileBytes) {
-    throw new HttpError(413, "too-large", `"${location.apiPath}" has ${stats.size} bytes; ${maxFileBytes} is the most.`);
+    throw new HttpError(
+      413,
+      "too-large",
+      `"${location.apiPath}" has ${stats.size} bytes; ${maxFileBytes} is the most.`,
+    );
   }
   const bytes = await readFile(location.absolute);
   const hash = { hash: digest(bytes), hash_algorithm: "sha256" };

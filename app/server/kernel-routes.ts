@@ -76,7 +76,8 @@ export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
     await withStartError(kernel.restart());
     return kernel.model;
   });
-  const requireKernel = async (request: FastifyRequest): Promise<void> => void kernels.get(routeParameter(request, "id"));
+  const requireKernel = async (request: FastifyRequest): Promise<void> =>
+    void kernels.get(routeParameter(request, "id"));
   app.get("/api/kernels/:id/channels", { websocket: true, preValidation: requireKernel }, (socket, request) => {
     connectSocket(kernels, routeParameter(request, "id"), queryField(request, "session_id") ?? request.id, socket);
   });

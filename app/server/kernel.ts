@@ -199,14 +199,18 @@ export class Kernel {
   private async watchForExit(process: KernelProcessHandle): Promise<void> {
     const exitStatus = await process.ended;
     const [runningRequest] = this.log.pendingRequests();
-    if (process === this.currentProcess) this.markDead(describeKernelExit(exitStatus, String(runningRequest?.content["code"] ?? "")));
+    if (process === this.currentProcess)
+      this.markDead(describeKernelExit(exitStatus, String(runningRequest?.content["code"] ?? "")));
   }
 
   /** Handles an unexpected exit of the process. There is no automatic restart. */
   private markDead(reason: string): void {
     if (this.state === "dead" || this.closed) return;
     this.currentProcess = null;
-    this.abortPendingRequests({ ename: "KernelDied", evalue: `${reason}. Restart the kernel to go on; its variables are gone.` });
+    this.abortPendingRequests({
+      ename: "KernelDied",
+      evalue: `${reason}. Restart the kernel to go on; its variables are gone.`,
+    });
     this.state = "dead";
     this.broadcastStatus("dead");
   }

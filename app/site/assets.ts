@@ -68,7 +68,10 @@ const codeCellsOf = (notebook: string): readonly SourceCell[] =>
     .map(({ source, outputs }) => ({ code: multilineText(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
 /** @returns the site's course data */
-export async function addSiteAssets(assets: AssetSink, { root, solutions, releases, paths }: SiteAssetOptions): Promise<CourseData> {
+export async function addSiteAssets(
+  assets: AssetSink,
+  { root, solutions, releases, paths }: SiteAssetOptions,
+): Promise<CourseData> {
   const kernelFolder = join(root, "app/dist/browser-kernel");
   for (const name of await readdir(kernelFolder)) {
     const isWithheld = name === "solutions.json" && !solutions;

@@ -58,7 +58,8 @@ const renderEveningTour = (): string =>
 /** The site's home page, with a chapter list for search engines and readers without JavaScript. */
 export function withChapterList(indexHtml: string, { course: { map }, descriptions }: CourseData): string {
   const chapters = map.chapters.map(
-    ({ id, title }) => `<li><a href="${id}.html">${escapeXml(title)}</a><br />${escapeXml(descriptions.get(id) ?? "")}</li>`,
+    ({ id, title }) =>
+      `<li><a href="${id}.html">${escapeXml(title)}</a><br />${escapeXml(descriptions.get(id) ?? "")}</li>`,
   );
   const list = `<h1>${escapeXml(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
   const tour = hasEveningTour(map.chapters) ? renderEveningTour() : "";

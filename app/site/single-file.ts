@@ -63,7 +63,12 @@ async function singleChapterCourse(source: SiteSource, chapter: string): Promise
 }
 
 /** @returns the HTML of the exported chapter */
-export async function assembleSingleFile({ source, chapter, opens: fragment = "", notebook }: SingleFileOptions): Promise<string> {
+export async function assembleSingleFile({
+  source,
+  chapter,
+  opens: fragment = "",
+  notebook,
+}: SingleFileOptions): Promise<string> {
   const path = `notebooks/${chapter}.ipynb`;
   const course = await singleChapterCourse(source, chapter);
   const text = notebook ?? (await source.text(path));

@@ -58,7 +58,12 @@ export interface ExerciseChecker<CheckOptions = void> {
   solution(id: string): Promise<string | null>;
   /** A stage's solution; null if the stage or the course has none. */
   stageSolution?(id: string, stage: number): Promise<string | null>;
-  check(id: string, answer: string, options: CheckOptions, failingRuns: StageCheckOptions["kept"]): Promise<ExerciseResult>;
+  check(
+    id: string,
+    answer: string,
+    options: CheckOptions,
+    failingRuns: StageCheckOptions["kept"],
+  ): Promise<ExerciseResult>;
 }
 
 /** Attempt records by exercise id. */

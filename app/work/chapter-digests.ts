@@ -14,7 +14,10 @@ export interface ChapterDigests {
 }
 
 /** A cell's source and output digests. A text cell has no output digest, and an unknown cell has neither. */
-export function digestsOfCell({ cells }: ChapterDigests, id: string): { readonly text?: string; readonly output?: string } {
+export function digestsOfCell(
+  { cells }: ChapterDigests,
+  id: string,
+): { readonly text?: string; readonly output?: string } {
   const [text, output] = cells[id]?.split("/") ?? [];
   return { ...(text === undefined ? {} : { text }), ...(output === undefined ? {} : { output }) };
 }
@@ -50,6 +53,8 @@ export function changedCellsSince(
 ): { readonly edited: readonly string[]; readonly ran: readonly string[] } {
   const ids = [...new Set([...Object.keys(base.cells), ...Object.keys(copy.cells)])];
   const edited = ids.filter((id) => digestsOfCell(base, id).text !== digestsOfCell(copy, id).text);
-  const ran = ids.filter((id) => !edited.includes(id) && digestsOfCell(base, id).output !== digestsOfCell(copy, id).output);
+  const ran = ids.filter(
+    (id) => !edited.includes(id) && digestsOfCell(base, id).output !== digestsOfCell(copy, id).output,
+  );
   return { edited, ran };
 }

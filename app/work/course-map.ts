@@ -24,7 +24,10 @@ export async function courseMapWithProgress(
   { answers, records, scores }: ProgressSources,
 ): Promise<CourseMap> {
   const [progress, predictions] = await Promise.all([records.progress(), records.predictions()]);
-  const exerciseWithProgress = async ({ hasFile, ...info }: ChapterMetadata["exercises"][number]): Promise<Exercise> => {
+  const exerciseWithProgress = async ({
+    hasFile,
+    ...info
+  }: ChapterMetadata["exercises"][number]): Promise<Exercise> => {
     const started = await answers.isStarted(info.id, hasFile);
     return { ...info, started: started ?? false, hasFile: started !== null, best: scores[info.id]?.best ?? 0 };
   };

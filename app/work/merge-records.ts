@@ -118,7 +118,10 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   const attempts = await convertVersions(to, from, await readTheirs(attemptsPath));
   const isImported = (id: string): boolean => importedPaths.has(`exercises/${id}.ts`);
   await myRecord(attemptsPath).change((mine) => ({ next: mergeAttempts(mine, attempts, isImported), result: null }));
-  const ranCount = Object.values(parseProgress(progress).chapters).reduce((sum, chapter) => sum + chapter.ran.length, 0);
+  const ranCount = Object.values(parseProgress(progress).chapters).reduce(
+    (sum, chapter) => sum + chapter.ran.length,
+    0,
+  );
   return {
     counts: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length },
     superseded: backupPath === null ? null : { count: superseded.length, backupPath },

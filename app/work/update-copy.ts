@@ -41,7 +41,10 @@ export interface ChapterCopyStorage {
  */
 export function parseMergeSide({ text, version }: ChapterText, digest: (text: string) => string): MergeSide {
   const notebookJson = parseNotebook(text);
-  return { notebook: readNotebook(notebookJson), marks: { file: version, cells: computeCellDigests(notebookJson, digest) } };
+  return {
+    notebook: readNotebook(notebookJson),
+    marks: { file: version, cells: computeCellDigests(notebookJson, digest) },
+  };
 }
 
 /** Merges the course's current chapter into the reader's copy. Does nothing if the copy is missing or up to date. */

@@ -127,7 +127,10 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
 }
 
 /** The contract card of the servers, or else of any node. */
-export function protocolContractOf({ servers = [] }: AdversaryOptions, protocols: LiveRun["protocols"]): Contract | undefined {
+export function protocolContractOf(
+  { servers = [] }: AdversaryOptions,
+  protocols: LiveRun["protocols"],
+): Contract | undefined {
   return [...servers, ...Object.keys(protocols)].map((node) => protocols[node]?.contract).find(Boolean);
 }
 

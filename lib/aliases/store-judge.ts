@@ -56,7 +56,12 @@ export interface Replay {
 }
 
 export function castOf(systems: StoreSystems, conditions: Conditions, trial: Trial, seed: number): Cast {
-  const staged = judge.prepareRun({ systems: systems as LabSystems, trial: labTrial(trial, conditions), seed, omitted: [] });
+  const staged = judge.prepareRun({
+    systems: systems as LabSystems,
+    trial: labTrial(trial, conditions),
+    seed,
+    omitted: [],
+  });
   const { config, clients } = staged.scene;
   return {
     ...staged,

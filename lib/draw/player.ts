@@ -55,7 +55,8 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
   if (initialView === "diagram")
     return picture({ svg, text: () => textOf(plan), richer: () => interactiveOutputs(run, options, svg()) });
-  const machinesSnapshot = (): MachinesSnapshot => renderMachinesSnapshot(playerModel(run, options), begin !== undefined && begin !== "start");
+  const machinesSnapshot = (): MachinesSnapshot =>
+    renderMachinesSnapshot(playerModel(run, options), begin !== undefined && begin !== "start");
   return picture({
     svg: () => machinesSnapshot().svg,
     text: () => `${machinesSnapshot().words}\n\n${textOf(plan)}`,
@@ -76,7 +77,12 @@ function withoutTooltips(diagram: Shape): Shape {
   };
 }
 
-function interactiveOutputs(run: Traced, options: PlayerOptions, svg: string, machinesSnapshot?: MachinesSnapshot): MimeBundle {
+function interactiveOutputs(
+  run: Traced,
+  options: PlayerOptions,
+  svg: string,
+  machinesSnapshot?: MachinesSnapshot,
+): MimeBundle {
   const model = playerModel(run, options);
   const { name, html } = playerHtml(model, svg, viewScript(), machinesSnapshot);
   rememberRun(name, { run, options });

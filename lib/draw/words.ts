@@ -98,7 +98,8 @@ export function shortMessageLabel(message: Data): string {
 }
 
 /** A node's decision as a verb phrase in the plural: `decide attack`, `commit up to entry 2`. */
-export const decisionText = ({ decided, decision }: NodeView): string => decision ?? `decide ${formatCompactData(decided, 40)}`;
+export const decisionText = ({ decided, decision }: NodeView): string =>
+  decision ?? `decide ${formatCompactData(decided, 40)}`;
 
 /** Puts a verb phrase into the third person singular: `decides attack`. */
 export const toThirdPerson = (verbPhrase: string): string => verbPhrase.replace(/^\S+/, "$&s");
@@ -116,7 +117,8 @@ function negateFlag(flagName: string): string {
 export function summariseMessage(message: Data): string {
   if (!isFields(message)) return formatCompactData(message, 30);
   const { kind: _, ...fields } = message;
-  if (Object.keys(fields).length === 1 && shortMessageLabel(message) !== kindOf(message)) return shortMessageLabel(message);
+  if (Object.keys(fields).length === 1 && shortMessageLabel(message) !== kindOf(message))
+    return shortMessageLabel(message);
   const details = Object.entries(fields).flatMap(([name, value]) => {
     if (typeof value === "boolean") return value ? splitCamelCase(name) : negateFlag(splitCamelCase(name));
     const payload = name === "value" ? value : isFields(value) ? value["value"] : undefined;
@@ -132,7 +134,9 @@ export function formatSavedData(value: Data): string {
   const fields = Object.entries(value).map(([name, item]) => {
     const text = item === null ? "none" : formatValue(item, drawingStyle);
     if (text.length <= 24) return `${splitCamelCase(name)} ${text}`;
-    return Array.isArray(item) ? `${splitCamelCase(name)} (${count(item.length, "item")})` : `its ${splitCamelCase(name)}`;
+    return Array.isArray(item)
+      ? `${splitCamelCase(name)} (${count(item.length, "item")})`
+      : `its ${splitCamelCase(name)}`;
   });
   return truncate(list(fields), 100);
 }

@@ -129,7 +129,8 @@ function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): 
   const resultTable = table(
     calls.map((call) => {
       const callRuns = runsAfter(call);
-      const column = (name: string): string => callRuns.map(({ value }) => formatCompactData(namedValues(value)[name])).join(", ");
+      const column = (name: string): string =>
+        callRuns.map(({ value }) => formatCompactData(namedValues(value)[name])).join(", ");
       return {
         "crash after": call,
         ...Object.fromEntries(names.map((name) => [`final ${name}, one per run`, column(name)])),

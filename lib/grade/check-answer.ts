@@ -11,7 +11,14 @@ import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
 import { withLines } from "./feedback/story-lines";
 import { emptyJudgeReport } from "./processes/messages";
-import type { ChecksModule, JudgeReport, JudgeLimits, StageCheckOptions, Task, CheckProgressOptions } from "./processes/messages";
+import type {
+  ChecksModule,
+  JudgeReport,
+  JudgeLimits,
+  StageCheckOptions,
+  Task,
+  CheckProgressOptions,
+} from "./processes/messages";
 
 /** An answer that is to be compiled. */
 export interface BundleOptions {

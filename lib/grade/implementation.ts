@@ -41,7 +41,8 @@ export function judgeImplementation(
   const finishedResults = results.filter(({ name }) => !unfinished.has(name));
   const [firstUnfinished] = unfinished;
   const limitText = firstUnfinished?.[1].includes("longer") === true ? tookLonger(timeMsMax) : firstUnfinished?.[1];
-  const problems = firstUnfinished === undefined ? [] : [notJudgedMessage([`the answer ${limitText}`], firstUnfinished[0])];
+  const problems =
+    firstUnfinished === undefined ? [] : [notJudgedMessage([`the answer ${limitText}`], firstUnfinished[0])];
   return exerciseResult(exercise, finishedResults, {
     printed: answer.printed(),
     problems,

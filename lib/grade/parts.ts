@@ -28,7 +28,8 @@ let parts: GraderParts = {
   typeFaults: typeFaultsInThread,
   judge: judgeInChildProcess,
   checksText: (root, path) => bundleCourseModule(root, exerciseModule(path)),
-  answerModule: async (root, path) => runModule(bundleCourseModule(root, `export * from ${JSON.stringify(path)};`), path),
+  answerModule: async (root, path) =>
+    runModule(bundleCourseModule(root, `export * from ${JSON.stringify(path)};`), path),
   withTimeLimit,
 };
 

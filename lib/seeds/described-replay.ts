@@ -231,11 +231,18 @@ export function numberedLines(step: StepDescription, number: number, digits: num
   if (prefix.length + step.line.length <= maxLineWidth) return [prefix + step.line];
   const indent = " ".repeat(prefix.length + 2);
   const parts = [...(step.changes.length > 0 ? [step.changes.join(", ")] : []), ...step.effects];
-  return [...wrapReportText(step.heading, prefix, `${indent}  `), ...parts.flatMap((part) => wrapReportText(part, indent))];
+  return [
+    ...wrapReportText(step.heading, prefix, `${indent}  `),
+    ...parts.flatMap((part) => wrapReportText(part, indent)),
+  ];
 }
 
 /** Wraps text at spaces. The first line starts with `prefix`, and the others with `indent`. */
-export function wrapReportText(text: string, prefix = "", indent = `${" ".repeat(prefix.length)}  `): readonly string[] {
+export function wrapReportText(
+  text: string,
+  prefix = "",
+  indent = `${" ".repeat(prefix.length)}  `,
+): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const last = lines.at(-1);

@@ -21,7 +21,8 @@ export function nextMoves(replay: ScheduleReplayer): readonly NextMove[] {
     const text = `${to} receives ${messageText(message)} from ${from}`;
     const move = { kind: "deliver", from, to, nth } as const;
     if (replay.isUp(to) && replay.inFlight.mayArrive(sent)) add(move, text);
-    else moves.push({ move, text, isFault: false, impossible: explainImpossibleMove(replay, move).replace(/^.*?: /, "") });
+    else
+      moves.push({ move, text, isFault: false, impossible: explainImpossibleMove(replay, move).replace(/^.*?: /, "") });
   }
   for (const node of upNodes) {
     for (const timer of replay.timersOf(node)) add({ kind: "timer", node, timer }, `${node}'s timer ${timer} fires`);

@@ -121,7 +121,10 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     }
   }
 
-  private applyMessageMove(move: Extract<Move, { kind: "deliver" | "drop" | "duplicate" }>, sent: SentMessage): boolean {
+  private applyMessageMove(
+    move: Extract<Move, { kind: "deliver" | "drop" | "duplicate" }>,
+    sent: SentMessage,
+  ): boolean {
     const { now: at, recording } = this;
     const { id, from, to, message } = sent;
     switch (move.kind) {
@@ -304,7 +307,12 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   cancelTimer({ id, timers }: ReplayedNode, timer: string): void {
     const pendingTimer = timers.get(timer);
     if (pendingTimer && this.participants.timing?.isPunctual(id))
-      this.cancelledTimerBounds.push({ from: pendingTimer.since, to: this.now, minMs: 0, maxMs: pendingTimer.range[1] });
+      this.cancelledTimerBounds.push({
+        from: pendingTimer.since,
+        to: this.now,
+        minMs: 0,
+        maxMs: pendingTimer.range[1],
+      });
     timers.delete(timer);
   }
 

@@ -105,10 +105,18 @@ function pathOf(from: NodeId, id: Data, kind = ""): readonly string[] {
 }
 
 const receiptAt = (table: DeduplicationTable, path: readonly string[]): Receipt | undefined =>
-  path.reduce<Data | undefined>((tree, key) => (tree as DeduplicationTable | undefined)?.[key], table) as Receipt | undefined;
+  path.reduce<Data | undefined>((tree, key) => (tree as DeduplicationTable | undefined)?.[key], table) as
+    | Receipt
+    | undefined;
 
-function storeReceipt(tree: DeduplicationTable, [key, ...rest]: readonly string[], receipt: Receipt): DeduplicationTable {
-  tree[key!] = frozenCopy(rest.length === 0 ? receipt : storeReceipt({ ...(tree[key!] as DeduplicationTable) }, rest, receipt));
+function storeReceipt(
+  tree: DeduplicationTable,
+  [key, ...rest]: readonly string[],
+  receipt: Receipt,
+): DeduplicationTable {
+  tree[key!] = frozenCopy(
+    rest.length === 0 ? receipt : storeReceipt({ ...(tree[key!] as DeduplicationTable) }, rest, receipt),
+  );
   return tree;
 }
 

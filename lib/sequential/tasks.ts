@@ -87,7 +87,9 @@ export class Tasks {
     const task = { from, request, journal: emptyJournal() };
     const taskIndex = findFreeSlot(this.running.tasks);
     this.running.tasks[taskIndex] = task;
-    watchingOperations(this.out, () => this.runUntilWait(taskIndex, { steps: this.createGenerator(task), tickets: 0 }, undefined));
+    watchingOperations(this.out, () =>
+      this.runUntilWait(taskIndex, { steps: this.createGenerator(task), tickets: 0 }, undefined),
+    );
   }
 
   /** Resumes the task that waits for this reply, if there is one. */
@@ -117,7 +119,8 @@ export class Tasks {
   private resume(slot: number, result: Data): void {
     const { task: taskIndex, ticket } = this.running.waits[slot]!;
     const task = this.running.tasks[taskIndex]!;
-    const generator = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayTask(taskIndex));
+    const generator =
+      this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayTask(taskIndex));
     this.program.waiting.delete(task.journal);
     releaseSlot(this.running.waits, slot);
     task.journal = appended(task.journal, [ticket, result]);

@@ -139,7 +139,8 @@ export class Engine implements Scheduler<TimedNode> {
   /** The warning for a run that was cut off because time stopped advancing, rather than by the user's `maxEvents`. */
   get timeStopped(): string | undefined {
     const isCutOff =
-      this.eventsThisInstant >= maxEventsPerInstant || (this.eventsThisInstant > 0 && this.events === maxEventsPerInstant);
+      this.eventsThisInstant >= maxEventsPerInstant ||
+      (this.eventsThisInstant > 0 && this.events === maxEventsPerInstant);
     if (this.why !== "events" || !isCutOff || this.cluster.recorder.input === undefined) return undefined;
     return (
       `Time never advances beyond ${this.now} ms, so nothing later was simulated. The last event was ${this.cluster.recorder.handler}. ` +

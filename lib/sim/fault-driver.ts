@@ -127,7 +127,11 @@ export class FaultDriver {
     const { notes } = this.cluster.recording;
     for (const fault of this.all) {
       const isLate = "atMs" in fault && fault.atMs !== undefined && fault.atMs > untilMs;
-      const reason = isLate ? `the run ends at ${untilMs} ms` : ranToCompletion ? this.whyNeverTriggered(fault) : undefined;
+      const reason = isLate
+        ? `the run ends at ${untilMs} ms`
+        : ranToCompletion
+          ? this.whyNeverTriggered(fault)
+          : undefined;
       if (reason !== undefined) notes.push(`${faultText(fault)} never began: ${reason}`);
     }
   }

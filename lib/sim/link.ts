@@ -197,7 +197,9 @@ export class Link<Node extends SimulatedNode> {
     const countOfKind = (this.sentCountByKind.get(kind) ?? 0) + 1;
     this.sentCountByKind.set(kind, countOfKind);
     for (const fault of this.faults) {
-      if (fault.message === undefined ? fault.nth !== this.sentCount : fault.message !== kind || fault.nth !== countOfKind)
+      if (
+        fault.message === undefined ? fault.nth !== this.sentCount : fault.message !== kind || fault.nth !== countOfKind
+      )
         continue;
       // The message was sent after the fault's time.
       if (fault.atMs !== undefined && fault.atMs < nowMs) continue;

@@ -24,7 +24,9 @@ export const handlerMonitor: HandlerMonitor = { handling: 0, recorder: undefined
  * one, that have found the same handler call still running.
  */
 export function runningHandler(): { readonly name: string; readonly looks: number } | undefined {
-  return handlerMonitor.handling === 0 ? undefined : { name: handlerMonitor.recorder!.handler, looks: handlerMonitor.handling++ };
+  return handlerMonitor.handling === 0
+    ? undefined
+    : { name: handlerMonitor.recorder!.handler, looks: handlerMonitor.handling++ };
 }
 
 type Callable = (...args: never[]) => unknown;

@@ -96,9 +96,7 @@ function sampleMinWait(options: PbsOptions, replicas: number, sample: (leg: PbsL
   });
   const commitMs = timings.map((timing) => timing.acknowledgedMs).toSorted((a, b) => a - b)[writeQuorum - 1]!;
   const firstResponders = timings.toSorted((a, b) => a.answeredMs - b.answeredMs).slice(0, readQuorum);
-  return Math.min(
-    ...firstResponders.map(({ writtenMs, readArrivalMs }) => writtenMs - commitMs - readArrivalMs),
-  );
+  return Math.min(...firstResponders.map(({ writtenMs, readArrivalMs }) => writtenMs - commitMs - readArrivalMs));
 }
 
 function sampleLatency({ paretoChance, leastMs, alpha, rate }: PbsLeg, random: () => number): number {

@@ -157,7 +157,14 @@ export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
     atMs,
     nodes: run.nodes.map((name) => ({ name, condition: conditions.get(name) ?? "up" })),
     messages: underway.map(({ id, from, to, message, sentAt }) => {
-      return { id, name: shortMessageLabel(message), text: `${shortMessageLabel(message)} · ${from} → ${to}`, from, to, sentAt };
+      return {
+        id,
+        name: shortMessageLabel(message),
+        text: `${shortMessageLabel(message)} · ${from} → ${to}`,
+        from,
+        to,
+        sentAt,
+      };
     }),
     cuts: cuts.flatMap((cut) => {
       const mirror = cuts.find((other) => isMirror(cut, other));

@@ -56,5 +56,7 @@ function verdictTableOf(exploration: Exploration): ReturnType<typeof table> {
   const formatResult = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
   const rows = visibleVerdicts.map(({ property, text }) => ({ property, result: formatResult(text) }));
   const failureRows = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];
-  return table([...failureRows, ...rows], { caption: isCutShort ? `${subject}; ${describeCoverage(exploration)}` : subject });
+  return table([...failureRows, ...rows], {
+    caption: isCutShort ? `${subject}; ${describeCoverage(exploration)}` : subject,
+  });
 }

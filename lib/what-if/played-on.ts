@@ -49,7 +49,8 @@ export function differencesByHand(original: Prefix, run: ScheduledRun): readonly
   const divergenceIndex = chosenKeys.findIndex((key, index) => key !== originalKeys[index]);
   if (divergenceIndex < 0) return [];
   // The original has no steps left to compare with.
-  if (divergenceIndex === originalKeys.length) return differencesBetween(extendRun(original, []), run, { onlyNews: true });
+  if (divergenceIndex === originalKeys.length)
+    return differencesBetween(extendRun(original, []), run, { onlyNews: true });
   const continuedRun = playAndDrain(run, remainingMoves(original, run));
   const at = divergenceIndex + 1;
   const where = { run: "after", event: run.trace.events.findIndex((event) => event.at >= at) } as const;

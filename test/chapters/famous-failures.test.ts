@@ -69,7 +69,9 @@ const alsoNamed: Readonly<Record<string, readonly string[]>> = {
 test("there are twelve, each with its story and both answers", () => {
   expect(failures.map(({ id }) => id)).toEqual(Object.keys(takesPlace));
   expect(shown.size).toBe(12);
-  expect(failures.filter(({ story, outcome: wrong, prevention: rescue }) => story.length < 2 || !wrong || !rescue[0])).toEqual([]);
+  expect(
+    failures.filter(({ story, outcome: wrong, prevention: rescue }) => story.length < 2 || !wrong || !rescue[0]),
+  ).toEqual([]);
 });
 
 describe.each(failures)("$id", ({ id, cell }) => {

@@ -74,7 +74,9 @@ export function chapterOf(notebook: Notebook): Chapter {
     exercises: listed.filter(isText),
     prose: textsOf("markdown"),
     code: textsOf("code"),
-    openCode: cells.filter((cell) => cell.cell_type === "code" && !isFolded(cell)).map((cell) => multilineText(cell.source)),
+    openCode: cells
+      .filter((cell) => cell.cell_type === "code" && !isFolded(cell))
+      .map((cell) => multilineText(cell.source)),
     checked: readNotebook(notebook).cells.map(exerciseOf).filter(isText),
   };
 }

@@ -103,7 +103,10 @@ function passages({ path, text: content }: TextFile): Passage[] {
   if (path.endsWith(".ipynb")) {
     return parseNotebook(content)
       .cells.filter((cell) => cell.cell_type === "markdown")
-      .map((cell) => ({ prose: proseOf(multilineText(cell.source)), place: (line) => `${multilineText(cell["id"])}:${line}` }));
+      .map((cell) => ({
+        prose: proseOf(multilineText(cell.source)),
+        place: (line) => `${multilineText(cell["id"])}:${line}`,
+      }));
   }
   if (path.endsWith(".ts")) return comments(content);
   return [{ prose: proseOf(content), place: String }];

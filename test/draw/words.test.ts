@@ -1,7 +1,16 @@
 /** Numbers, data and widths in words. */
 import { describe, expect, test } from "vitest";
 import { columns, truncateToWidth, padEnd, textWidth, wrapped } from "../../lib/draw/measure";
-import { shortMessageLabel, count, formatCompactData, summariseMessage, list, number, operation, formatKindAndFields } from "../../lib/draw/words";
+import {
+  shortMessageLabel,
+  count,
+  formatCompactData,
+  summariseMessage,
+  list,
+  number,
+  operation,
+  formatKindAndFields,
+} from "../../lib/draw/words";
 
 describe("numbers", () => {
   test.each([

@@ -137,7 +137,9 @@ function exerciseFaults(about: JsonObject, name: string): string[] {
 function openingFaults({ cells }: Notebook): string[] {
   const first = cells[0];
   const headed = first?.cell_type === "markdown" && multilineText(first.source).startsWith("# ");
-  const empty = cells.filter((cell) => multilineText(cell.source) === "").map((cell) => `cell ${multilineText(cell["id"])} is empty`);
+  const empty = cells
+    .filter((cell) => multilineText(cell.source) === "")
+    .map((cell) => `cell ${multilineText(cell["id"])} is empty`);
   return headed ? empty : ["the first cell is no Markdown that begins with # and the title", ...empty];
 }
 

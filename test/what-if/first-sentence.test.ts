@@ -68,7 +68,9 @@ describe("a run that counts steps", () => {
 
   test("without an original, says what has happened so far, and does not look ahead", () => {
     const future = after(playSchedule(system, { moves: [] }), 0, { kind: "deliver", ...to("B") });
-    expect(describeFirstDifference(future)).toBe("So far, no property fails, and there is no new answer, leader or decision.");
+    expect(describeFirstDifference(future)).toBe(
+      "So far, no property fails, and there is no new answer, leader or decision.",
+    );
   });
 });
 
@@ -103,7 +105,9 @@ describe("replicas", () => {
   test("no longer agree, or now agree, and only the item that differs is named", () => {
     const future = futureOf(run, { at: 1, kind: "drop", message: 2 });
     expect(future.story).toEqual(["“add z” from A to C is lost at 1 ms"]);
-    expect(describeFirstDifference(future)).toBe("A, B and C no longer agree on “items”: C ends with z missing from “items”.");
+    expect(describeFirstDifference(future)).toBe(
+      "A, B and C no longer agree on “items”: C ends with z missing from “items”.",
+    );
     const twice = simulate({
       protocol: lists,
       network,
@@ -140,7 +144,9 @@ describe("replicas", () => {
       },
     };
     const once = simulate({ protocol, network, untilMs: 500 });
-    expect(describeFirstDifference(futureOf(once, { at: 1, kind: "duplicate", message: 1 }))).toMatch(/but shop ends with orders = 2/);
+    expect(describeFirstDifference(futureOf(once, { at: 1, kind: "duplicate", message: 1 }))).toMatch(
+      /but shop ends with orders = 2/,
+    );
   });
 
   test("no difference is marked before the change", () => {

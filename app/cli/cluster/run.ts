@@ -99,7 +99,8 @@ async function checkAndReport(
   failures: readonly string[],
 ): Promise<number> {
   const run = await cluster.mergedTrace();
-  const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
+  const judgement =
+    cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
   const { propertyCheck: judged, module } = cluster.protocol;
   const propertyResults = judged && withMutedConsole(() => judgeTrace(run, judged.properties, judged.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);

@@ -93,7 +93,10 @@ export class Session {
       case "wait for role":
         return this.waitUntil(`a ${command.role}`, () => this.hasRole(command.role));
       case "wait for operations":
-        return this.waitUntil(`${command.operations} operations`, () => cluster.completedOperations >= command.operations);
+        return this.waitUntil(
+          `${command.operations} operations`,
+          () => cluster.completedOperations >= command.operations,
+        );
       case "status":
         return this.printStatus();
       case "help":

@@ -178,7 +178,12 @@ async function checkWithProgress(
   }
 }
 
-function runChecks(id: string, options: DiskCheckOptions, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
+function runChecks(
+  id: string,
+  options: DiskCheckOptions,
+  flags: Flags,
+  context: Context,
+): Promise<grading.ExerciseResult> {
   const { root, learner } = context;
   const overrideFile = overrideFileOf(id, flags, context);
   const path = overrideFile ?? answerOrStubPath(courseFoldersOf(context), id);

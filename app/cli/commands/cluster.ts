@@ -33,7 +33,9 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .action(async (protocol: string, flags: ClusterFlags) => {
       const processScript = join(context.root, "app/dist/cluster/process.js");
       if (/\.[cm]?[jt]s$/.test(protocol)) {
-        return finish(await (await import("../cluster/user-file")).runUserFileCluster(protocol, flags, context, processScript));
+        return finish(
+          await (await import("../cluster/user-file")).runUserFileCluster(protocol, flags, context, processScript),
+        );
       }
       const { catalogue } = await import("../../cluster/catalogue");
       const entry = catalogue.find(({ name }) => name === protocol);

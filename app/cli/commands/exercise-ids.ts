@@ -15,7 +15,11 @@ import type { Writer } from "../terminal";
  * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
  * exercises that the learner has started, or every exercise if `all` is set.
  */
-export async function resolveExerciseIds(context: Context, args: readonly string[], all: boolean): Promise<readonly string[]> {
+export async function resolveExerciseIds(
+  context: Context,
+  args: readonly string[],
+  all: boolean,
+): Promise<readonly string[]> {
   const allIds = inReadingOrder(grading.exerciseIds(context.root));
   if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, allIds)))];
   if (all) return allIds;

@@ -194,7 +194,9 @@ function printSummary(
   ).length;
   const totalCount = gradedCount + missing;
   const countText =
-    missing === 0 ? formatCount(totalCount, "submission") : `${gradedCount} of ${formatCount(totalCount, "submission")}`;
+    missing === 0
+      ? formatCount(totalCount, "submission")
+      : `${gradedCount} of ${formatCount(totalCount, "submission")}`;
   out.line(`${countText} graded in ${formatDuration(milliseconds)}; reports are in ${flags.out}`);
   out.line(`Sandbox: ${sandbox.level}: ${sandbox.description}.`);
   const lines = remarkLines(allRemarks(remarks, results));

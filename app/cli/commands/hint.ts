@@ -16,10 +16,10 @@ export function define(command: Command, context: Context): void {
 async function showHints(arg: string, all: boolean, context: Context): Promise<void> {
   const { out } = context;
   const id = await resolveExerciseId(context, arg);
-  const { hints, hintCount, stage } = await openLearnersWork(courseFoldersOf(context), saveFailureReporter(context)).attempts.hint(
-    id,
-    all,
-  );
+  const { hints, hintCount, stage } = await openLearnersWork(
+    courseFoldersOf(context),
+    saveFailureReporter(context),
+  ).attempts.hint(id, all);
   if (stage !== undefined) out.line(`Stage ${stage.number}: ${stage.title}`);
   for (const [index, text] of hints.entries()) {
     out.line(`${out.style("dim", `Hint ${index + 1} of ${hintCount}:`)} ${text}`);

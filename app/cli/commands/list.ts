@@ -57,7 +57,8 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
 /** Formats an exercise's line: its id and points. */
 function formatExercise(id: string, points: number | null, attempts: AttemptRecords, { out }: Context): string {
   const bestScore = attempts[id]?.best ?? 0;
-  const pointsText = points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
+  const pointsText =
+    points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
   const mark = points !== null && bestScore >= points ? out.style("green", "✓") : " ";
   return `       ${mark} ${id}${out.style("dim", pointsText)}`;
 }

@@ -42,7 +42,9 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
     await writeAtomically(join(folder, `${chapter}.ipynb`), assignmentNotebook(chapter, exercises));
   }
   await writeAtomically(join(out, "nbgrader_config.py"), nbgraderConfiguration);
-  context.out.line(`${formatCount(ids.length, "exercise")} in ${formatCount(byChapter.size, "assignment")}: ${flags.out}`);
+  context.out.line(
+    `${formatCount(ids.length, "exercise")} in ${formatCount(byChapter.size, "assignment")}: ${flags.out}`,
+  );
   return exitCodes.done;
 }
 
@@ -62,7 +64,11 @@ function groupByChapter(ids: readonly string[]): Map<string, string[]> {
   return groups;
 }
 
-async function loadExercises(ids: readonly string[], solutions: boolean, root: string): Promise<readonly AssignmentExercise[]> {
+async function loadExercises(
+  ids: readonly string[],
+  solutions: boolean,
+  root: string,
+): Promise<readonly AssignmentExercise[]> {
   const { makeJudge } = await import("../../grade/bundle-judge");
   const { exerciseFiles } = await import("../../grade/nbgrader");
   const tempFolder = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));

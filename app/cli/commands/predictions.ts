@@ -22,7 +22,10 @@ const formatPercent = (fraction: number): string => `${Math.round(fraction * 100
 async function printPredictions(context: Context): Promise<void> {
   const { out } = context;
   const chapters = await new CourseReader(courseFoldersOf(context)).chapters();
-  const answers = settledPredictions(chapters, await new ProgressRecords(new DiskStore(courseFoldersOf(context))).predictions());
+  const answers = settledPredictions(
+    chapters,
+    await new ProgressRecords(new DiskStore(courseFoldersOf(context))).predictions(),
+  );
   for (const { id, title } of chapters) {
     const chapterAnswers = answers.filter(({ chapter }) => chapter === id);
     if (chapterAnswers.length === 0) continue;

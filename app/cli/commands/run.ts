@@ -88,7 +88,9 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       if (notebooks.length > 0 && flags.all === true) throw new UsageError("use either --all or names, not both");
       validateOptions(command, notebooks);
       if (notebooks.some(isSourceFile)) {
-        finish(await (await import("../user-file/run")).runFile([notebooks[0]!, ...notebooks.slice(1)], flags, context));
+        finish(
+          await (await import("../user-file/run")).runFile([notebooks[0]!, ...notebooks.slice(1)], flags, context),
+        );
         return;
       }
       if (flags.check === true && flags.write === true) {

@@ -106,7 +106,11 @@ export function checkSandbox(machine: Machine): Finding {
       ? { why: "not found", remedy: installAdvice(machine, { debian: "bubblewrap" }) }
       : diagnoseNamespaces((path) => machine.read(path), bubblewrap);
   const unshareNote = unshareWorks ? "; unshare works" : "";
-  return optionalFinding("sandbox", `bubblewrap ${why}${unshareNote} (needed only for grading other people's code)`, remedy);
+  return optionalFinding(
+    "sandbox",
+    `bubblewrap ${why}${unshareNote} (needed only for grading other people's code)`,
+    remedy,
+  );
 }
 
 export function checkEtcd(machine: Machine): Finding {

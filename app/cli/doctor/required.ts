@@ -55,7 +55,11 @@ export function checkPackages(root: string, machine: Machine): Finding {
   );
   if (missingPackages.length === 0) return okFinding("packages", `${requiredPackages.length} as the lock file says`);
   const names = missingPackages.slice(0, 3).map(([path]) => path.replace(/^.*node_modules\//, ""));
-  return missingFinding("packages", `${missingPackages.length} missing or of another version: ${names.join(", ")}`, "npm ci");
+  return missingFinding(
+    "packages",
+    `${missingPackages.length} missing or of another version: ${names.join(", ")}`,
+    "npm ci",
+  );
 }
 
 function parseLockFile(text: string | undefined): NonNullable<LockFile["packages"]> | undefined {
@@ -70,7 +74,8 @@ export function checkBuild(root: string, machine: Machine): Finding {
   if (!machine.exists(join(root, "app/dist/.built")))
     return missingFinding("build", "the course has not been built", "npm run build");
   const staleSteps = machine.run(process.execPath, [join(root, "app/bin/build.mjs"), "--stale"]);
-  if (staleSteps === undefined) return missingFinding("build", "could not be compared with the source", "npm run build");
+  if (staleSteps === undefined)
+    return missingFinding("build", "could not be compared with the source", "npm run build");
   return staleSteps === ""
     ? okFinding("build", "up to date")
     : missingFinding("build", `older than the source: ${staleSteps}`, "npm run build");
@@ -82,7 +87,11 @@ export function checkFolders(root: string, machine: Machine): Finding {
   for (const folder of writableFolders.map((name) => join(root, name))) {
     const reason = machine.whyUnwritable(folder);
     if (reason !== undefined) {
-      return missingFinding("folder", reason, "copy the course to a folder of your own, or change the folder's permissions");
+      return missingFinding(
+        "folder",
+        reason,
+        "copy the course to a folder of your own, or change the folder's permissions",
+      );
     }
   }
   return okFinding("folder", `can be written: ${root}`);

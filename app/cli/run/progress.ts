@@ -52,7 +52,9 @@ export class Progress {
     const time = `${Math.floor((performance.now() - this.#startMs) / 1000)} s`;
     const names = [...this.#running.values()].map(({ name, cellId }) => `${shortName(name)} ${cellId}`.trim());
     const fraction = total === 0 ? 0 : doneCells / total;
-    this.#line.show(`${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`);
+    this.#line.show(
+      `${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`,
+    );
   }
 }
 

@@ -89,7 +89,8 @@ function formatSourceListing(source: string, writer: Writer): string[] {
 function errorLines(error: Json | undefined, writer: Writer): string[] {
   if (!isObject(error)) return [writer.style("red", "the kernel did not run this cell")];
   const traceback = Array.isArray(error["traceback"]) ? error["traceback"].map((line) => multilineText(line)) : [];
-  const errorTexts = traceback.length > 0 ? traceback : [`${multilineText(error["ename"])}: ${multilineText(error["evalue"])}`];
+  const errorTexts =
+    traceback.length > 0 ? traceback : [`${multilineText(error["ename"])}: ${multilineText(error["evalue"])}`];
   const lines = errorTexts.flatMap((line) => line.split("\n")).filter((line) => line.trim() !== "");
   const printableLines = writer.usesColours ? lines : lines.map((line) => stripVTControlCharacters(line));
   return printableLines.length > maxErrorLines ? [...printableLines.slice(0, maxErrorLines), "…"] : printableLines;

@@ -34,7 +34,12 @@ export async function loadUserFile(url: string): Promise<UserFile> {
 function readExports(userModule: Module): Omit<UserFile, "remarks"> {
   const defaultExport = userModule.default ?? {};
   if (typeof defaultExport.run === "function") {
-    return { setup: undefined, seeds: defaultExport as CheckSeedsOptions, runExport: "default export", exportsSystem: true };
+    return {
+      setup: undefined,
+      seeds: defaultExport as CheckSeedsOptions,
+      runExport: "default export",
+      exportsSystem: true,
+    };
   }
   const setup =
     defaultExport.protocol === undefined && defaultExport.model === undefined
@@ -61,10 +66,7 @@ function readExports(userModule: Module): Omit<UserFile, "remarks"> {
 const optionNames = ["faults", "within", "firings", "network", "time", "clients", "knockedOut", "check"];
 
 /** Warns about options and properties that are exported outside the default export, where no command reads them. */
-function unusedExportWarnings(
-  userModule: Module,
-  { setup, runExport }: Omit<UserFile, "remarks">,
-): readonly string[] {
+function unusedExportWarnings(userModule: Module, { setup, runExport }: Omit<UserFile, "remarks">): readonly string[] {
   // A file's own `run` function may use any of the exports, so there is nothing to warn about.
   if (setup === undefined || runExport !== undefined) return [];
   const setupOptions: { readonly [option: string]: unknown } = { ...setup };

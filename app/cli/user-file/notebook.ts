@@ -54,10 +54,7 @@ console.log(report);
 if (report.smallest) show(player(report.smallest));
 `;
 
-function importStatements(
-  moduleName: string,
-  { canExplore, canSimulate, runExport }: FileCapabilities,
-): string {
+function importStatements(moduleName: string, { canExplore, canSimulate, runExport }: FileCapabilities): string {
   const path = JSON.stringify(`./${moduleName}`);
   if (runExport === "default export") return `import options from ${path};\nconst { run } = options;`;
   if (runExport === "named export") return `import ${canExplore ? "setup, " : ""}{ run } from ${path};`;
@@ -111,7 +108,11 @@ export async function openInPage(file: string, context: Context): Promise<void> 
   const capabilities = await withFileInErrors(file, async (): Promise<FileCapabilities> => {
     const userFile = await withBundledFile(file, context, loadUserFile);
     if (userFile.seeds === undefined) exploreOptionsOf(userFile);
-    return { canExplore: userFile.setup !== undefined, canSimulate: userFile.seeds !== undefined, runExport: userFile.runExport };
+    return {
+      canExplore: userFile.setup !== undefined,
+      canSimulate: userFile.seeds !== undefined,
+      runExport: userFile.runExport,
+    };
   });
   const path = resolve(context.cwd, file);
   const notebook = await writeNotebook(path, capabilities);

@@ -5,7 +5,14 @@ import type { Counterexample, Exploration, HandlerError, Progress } from "distla
 import type { Context } from "../context";
 import { exitCodes, UsageError } from "../errors";
 import { withBundledFile } from "./bundle";
-import { withFileInErrors, loadUserFile, formatWarnings, exploreOptionsOf, seedOptionsOf, messageWithLine } from "./load";
+import {
+  withFileInErrors,
+  loadUserFile,
+  formatWarnings,
+  exploreOptionsOf,
+  seedOptionsOf,
+  messageWithLine,
+} from "./load";
 import { watchMainThread } from "./watchdog";
 import type { RunFlags } from "../run/run";
 

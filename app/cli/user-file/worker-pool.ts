@@ -19,7 +19,9 @@ class SeedsWorker {
       if (response.kind === "failed") this.pendingRequest.reject(new CommandError(`${file}: ${response.message}`));
       else this.pendingRequest.resolve(response);
     });
-    this.worker.on("error", (error: Error) => this.pendingRequest.reject(new CommandError(`${file}: ${error.message}`)));
+    this.worker.on("error", (error: Error) =>
+      this.pendingRequest.reject(new CommandError(`${file}: ${error.message}`)),
+    );
     this.worker.on("exit", () => this.pendingRequest.resolve(undefined));
   }
 
@@ -64,9 +66,7 @@ export class WorkerPool {
 
   /** Asks a worker to shrink the runs of the given failing seeds, and to format the report. */
   async shrinkAndFormat(results: SeedResults, seedsToShrink: readonly number[]): Promise<FormattedReport> {
-    const response = this.ended
-      ? undefined
-      : await this.threads[0]!.send({ kind: "tell", results, seedsToShrink });
+    const response = this.ended ? undefined : await this.threads[0]!.send({ kind: "tell", results, seedsToShrink });
     return response?.kind === "told" ? response : { text: "", replay: "" };
   }
 

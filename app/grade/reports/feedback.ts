@@ -34,7 +34,8 @@ function exerciseMarkdown(exercise: ExerciseResult): string[] {
     if (repeatsProblem(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
     if (!check.passed) lines.push("", ...fencedCodeBlock(text));
-    if (!check.passed && check.replay !== undefined) lines.push("", replayIntro, "", ...fencedCodeBlock(check.replay, "ts"));
+    if (!check.passed && check.replay !== undefined)
+      lines.push("", replayIntro, "", ...fencedCodeBlock(check.replay, "ts"));
   }
   if (printed.length > 0) lines.push("", "The answer printed:", "", ...fencedCodeBlock(printed.join("\n")));
   if (difference !== undefined) lines.push("", `${solutionNoteIntro(exercise)} ${difference}`);
@@ -96,7 +97,10 @@ export function feedbackHtml(result: SubmissionResult): string {
     ...remarks.map((remark) => `<p>${escapeXml(remark)}</p>\n`),
   ].join("");
   const body = exercises.map(exerciseHtml).join("");
-  return htmlPage(title, `<h1>${escapeXml(title)}</h1>\n<p>Judged in the sandbox “${escapeXml(sandbox)}”.</p>\n${notesHtml}${body}`);
+  return htmlPage(
+    title,
+    `<h1>${escapeXml(title)}</h1>\n<p>Judged in the sandbox “${escapeXml(sandbox)}”.</p>\n${notesHtml}${body}`,
+  );
 }
 
 function exerciseHtml(exercise: ExerciseResult): string {
@@ -128,6 +132,7 @@ function checkHtml(check: CheckResult, problems: readonly string[]): string {
       ? `<img alt="${escapeXml(check.run?.sentence ?? "")}" src="data:image/svg+xml;base64,${Buffer.from(drawing).toString("base64")}" style="max-width:100%">\n`
       : "";
   const replay = check.replay === undefined ? "" : `<p>${replayIntro}</p><pre>${escapeXml(check.replay)}</pre>\n`;
-  const diagram = image === "" && check.run?.diagram ? `<pre class="diagram">${escapeXml(check.run.diagram)}</pre>\n` : "";
+  const diagram =
+    image === "" && check.run?.diagram ? `<pre class="diagram">${escapeXml(check.run.diagram)}</pre>\n` : "";
   return `${heading}<pre>${escapeXml(checkText(check))}</pre>\n${image}${diagram}${replay}`;
 }

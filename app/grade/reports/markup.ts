@@ -2,7 +2,8 @@
 import { escapeXml } from "../../course/xml";
 
 /** Escapes text for Markdown. */
-export const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|~]/g, "\\$&").replaceAll(/\s+/g, " ");
+export const escapeMarkdown = (text: string): string =>
+  text.replaceAll(/[\\`*_{}[\]<>#|~]/g, "\\$&").replaceAll(/\s+/g, " ");
 
 /** A Markdown code block, with a fence longer than any in the text. */
 export function fencedCodeBlock(text: string, language = ""): string[] {

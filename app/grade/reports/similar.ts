@@ -69,7 +69,11 @@ export function similarAnswers(
   return pairs.toSorted((a, b) => b.similarity - a.similarity);
 }
 
-function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub: TokenisedAnswer): readonly SimilarPair[] {
+function pairsOf(
+  id: string,
+  tokenisedAnswers: readonly TokenisedAnswer[],
+  stub: TokenisedAnswer,
+): readonly SimilarPair[] {
   const frequencies = new Map<string, number>();
   // Identical answers count once, so that a much-copied text is not mistaken for an idiom.
   const uniqueAnswers = [...new Map(tokenisedAnswers.map((answer) => [answer.tokens, answer])).values()];
@@ -93,10 +97,7 @@ function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub:
   );
 }
 
-function markSharedLines(
-  { learner, text, kgrams }: TokenisedAnswer,
-  commonKgrams: readonly string[],
-): ComparedAnswer {
+function markSharedLines({ learner, text, kgrams }: TokenisedAnswer, commonKgrams: readonly string[]): ComparedAnswer {
   return { learner, text, sharedLines: new Set(commonKgrams.map((kgram) => kgrams.get(kgram) ?? -1)) };
 }
 

@@ -56,7 +56,8 @@ export function summaryMarkdown(summary: ClassSummary): string {
     for (const { mistake, learners: names } of mistakes)
       lines.push(`- ${escapeMarkdown(mistake)} (${names.map(escapeMarkdown).join(", ")})`);
   }
-  if (remarks.length > 0) lines.push("", "## Remarks", "", ...remarkLines(remarks).map((line) => `- ${escapeMarkdown(line)}`));
+  if (remarks.length > 0)
+    lines.push("", "## Remarks", "", ...remarkLines(remarks).map((line) => `- ${escapeMarkdown(line)}`));
   return `${lines.join("\n")}\n`;
 }
 

@@ -40,7 +40,10 @@ function latestFirst(attempts: readonly SubmissionResult[], answers: AnswersByLe
 }
 
 /** Merges attempts. The latest answer to each exercise counts; a remark lists the others with their scores. */
-export function mergeAttempts(attempts: readonly SubmissionResult[], answersByLearner: AnswersByLearner): SubmissionResult {
+export function mergeAttempts(
+  attempts: readonly SubmissionResult[],
+  answersByLearner: AnswersByLearner,
+): SubmissionResult {
   const sorted = latestFirst(attempts, answersByLearner);
   const [newest, ...others] = sorted;
   if (others.length === 0) return newest!;

@@ -114,8 +114,7 @@ export interface UnclearItem {
 /** The items that the teacher must assign: submissions that match no learner, and files that match no exercise. */
 export function unclearItemsOf({ unassigned, unclear = [], results }: MatchedBatch): readonly UnclearItem[] {
   const isRosterKnown =
-    results.some(({ name }) => name !== undefined) ||
-    unassigned.some(({ candidates }) => candidates.length > 0);
+    results.some(({ name }) => name !== undefined) || unassigned.some(({ candidates }) => candidates.length > 0);
   const people = unassigned.map(({ learner, candidates }) => ({
     found: learner,
     perhaps: candidates.map((person) => uniqueLabelOf(person, candidates)).join(" or "),
@@ -134,7 +133,11 @@ function uniqueLabelOf(person: Person, candidates: readonly Person[]): string {
 }
 
 /** Appends a row for each new unclear name. Existing rows are unchanged. */
-export async function appendUnclearItems(path: string, unclear: readonly UnclearItem[], separator?: string): Promise<void> {
+export async function appendUnclearItems(
+  path: string,
+  unclear: readonly UnclearItem[],
+  separator?: string,
+): Promise<void> {
   if (unclear.length === 0) return;
   const rows = unclear.map(({ found, perhaps }) => ({ found, is: "", perhaps }));
   await addRows<"found" | "is" | "perhaps">(path, { ...columns, perhaps: /^perhaps$/ }, "found", rows, separator);

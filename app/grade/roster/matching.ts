@@ -144,9 +144,7 @@ function uncertainMatchRemarks(owned: readonly OwnedSubmission[]): readonly stri
 }
 
 function unassignedRemarks(unassigned: readonly UnassignedSubmission[], isComplete: boolean): readonly string[] {
-  const unknownNames = unassigned.flatMap(({ learner, candidates }) =>
-    candidates.length === 0 ? [learner] : [],
-  );
+  const unknownNames = unassigned.flatMap(({ learner, candidates }) => (candidates.length === 0 ? [learner] : []));
   return [
     ...(unknownNames.length === 0 || !isComplete ? [] : [`Not on the roster: ${unknownNames.join(", ")}`]),
     ...unassigned.flatMap(({ learner, candidates }) => {

@@ -30,7 +30,10 @@ const headingPatterns = {
 };
 
 /** Locates the worksheet's columns. Returns undefined if row `header` is not a worksheet's header. */
-export function findWorksheetColumns(rows: readonly (readonly string[])[], header: number): WorksheetColumns | undefined {
+export function findWorksheetColumns(
+  rows: readonly (readonly string[])[],
+  header: number,
+): WorksheetColumns | undefined {
   const headerRow = rows[header] ?? [];
   // Canvas may also have two columns of one name, but its first column has names, not numbered identifiers.
   const identifiers = rows.slice(header + 1).flatMap(([first = ""]) => (first.trim() === "" ? [] : [first.trim()]));

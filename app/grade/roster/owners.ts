@@ -73,7 +73,9 @@ export function createOwnerFinder(people: readonly Person[], options: OwnerOptio
     if (team !== undefined) return { kind: "known", people: team };
     const matchedPeople = find(learner);
     // Before 4.1, Moodle appended one member to the group's name: `Team 3-Ada Lovelace_12345`.
-    const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) => teams.get(normaliseName(baseName.slice(0, index))));
+    const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) =>
+      teams.get(normaliseName(baseName.slice(0, index))),
+    );
     const prefixTeam = prefixTeams.find(
       (members) => members !== undefined && matchedPeople.some((member) => members.includes(member)),
     );

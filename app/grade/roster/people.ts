@@ -60,7 +60,9 @@ export function readRoster(bytes: Buffer): Roster {
   // .xlsx and .ods files are zip archives.
   if (bytes.subarray(0, 2).toString() === "PK") throw new Error(`it is not a CSV file. ${formatAdvice}`);
   const table = readTable(bytes, columns);
-  const worksheets = table.cells.slice(0, maxHeaderSearchRows).map((_, index) => findWorksheetColumns(table.cells, index));
+  const worksheets = table.cells
+    .slice(0, maxHeaderSearchRows)
+    .map((_, index) => findWorksheetColumns(table.cells, index));
   const header = worksheets.findIndex((worksheetColumns) => worksheetColumns !== undefined);
   const roster =
     header === -1

@@ -64,7 +64,10 @@ const parseRows = (text: string, separator: string): string[][] =>
 function findHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
-): Pick<Table<Column>, "cells" | "header" | "columnIndexes"> & { readonly matchCount: number; readonly maxRowLength: number } {
+): Pick<Table<Column>, "cells" | "header" | "columnIndexes"> & {
+  readonly matchCount: number;
+  readonly maxRowLength: number;
+} {
   const indexesByRow = cells.slice(0, maxHeaderSearchRows).map((row) => findColumns(row, columns));
   const matchCounts = indexesByRow.map(
     (columnIndexes) => Object.values(columnIndexes).filter((index) => index !== -1).length,
@@ -81,7 +84,10 @@ function findHeader<Column extends string>(
   };
 }
 
-function findColumns<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["columnIndexes"] {
+function findColumns<Column extends string>(
+  row: readonly string[],
+  columns: Columns<Column>,
+): Table<Column>["columnIndexes"] {
   const names = row.map((cell) => normaliseName(unescapeCell(cell)));
   const entries = (Object.entries(columns) as [Column, RegExp][]).map(([column, pattern]) => [
     column,

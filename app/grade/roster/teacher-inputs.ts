@@ -110,7 +110,8 @@ function matchEntries<Entry extends { readonly learner: string }>(
   const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
     const owners = new Set<Person | undefined>(peopleOf(learner));
     if (owners.size > 0) return results.filter((result) => owners.has(personOf.get(result.learner)));
-    const hasSameNumber = (result: SubmissionResult): boolean => stripLeadingZeros(result.learner) === stripLeadingZeros(learner);
+    const hasSameNumber = (result: SubmissionResult): boolean =>
+      stripLeadingZeros(result.learner) === stripLeadingZeros(learner);
     const numberMatches = /^\d+$/.test(learner) ? results.filter(hasSameNumber) : [];
     return numberMatches.length === 1 ? numberMatches : [];
   };

@@ -49,7 +49,11 @@ const rejectionReasons = [
 /**
  * Whether a file is the learner's work: neither the exercise's stub nor, in `solutions/`, the course's own solution.
  */
-export async function isLearnersWork({ id, name, source }: Candidate, root: string, cache: ProgramCache): Promise<boolean> {
+export async function isLearnersWork(
+  { id, name, source }: Candidate,
+  root: string,
+  cache: ProgramCache,
+): Promise<boolean> {
   const { stub, solution } = exerciseFiles(root, id);
   const program = await normaliseSource(source);
   if (program === (await readNormalised(stub, cache))) return false;
@@ -59,7 +63,11 @@ export async function isLearnersWork({ id, name, source }: Candidate, root: stri
 const solutionsFolderPattern = /(^|\/)solutions\//;
 
 /** Picks the file to grade. @param candidates one learner's files for one exercise; at least one */
-export async function chooseAnswer(candidates: readonly Candidate[], root: string, cache: ProgramCache): Promise<Choice> {
+export async function chooseAnswer(
+  candidates: readonly Candidate[],
+  root: string,
+  cache: ProgramCache,
+): Promise<Choice> {
   const [first] = candidates;
   if (first === undefined) throw new Error("there is nothing to choose from");
   const { stub, solution } = exerciseFiles(root, first.id);

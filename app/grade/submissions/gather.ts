@@ -9,7 +9,15 @@ import type { ExportsByExercise } from "./match-by-exports";
 import type { AnswerFile } from "../judge";
 import type { Candidate } from "./choose";
 import type { NameHints, Learner } from "./learners";
-import { isChapterCopy, joinPath, limits, listRecursively, describeReadError, Unreadable, withoutJunk } from "./listing";
+import {
+  isChapterCopy,
+  joinPath,
+  limits,
+  listRecursively,
+  describeReadError,
+  Unreadable,
+  withoutJunk,
+} from "./listing";
 import type { SubmittedFile, SkippedEntry } from "./listing";
 import { exerciseOf, fileKind } from "./names";
 import { codeCellsIn, textFromHtml } from "./extract-code";

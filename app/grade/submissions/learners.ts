@@ -60,9 +60,15 @@ export const guessLayout = (name: string): LayoutGuess =>
     : "learner";
 
 /** The learners in a folder or archive. A single learner is named `name`. */
-export async function learnersIn(source: FolderSource, name: string, hints: NameHints, guess: LayoutGuess): Promise<Learners> {
+export async function learnersIn(
+  source: FolderSource,
+  name: string,
+  hints: NameHints,
+  guess: LayoutGuess,
+): Promise<Learners> {
   const items = await source("");
-  if (isCourseCopy(items)) return { learners: [{ name, listing: await listRecursively(source), remarks: [] }], remarks: [] };
+  if (isCourseCopy(items))
+    return { learners: [{ name, listing: await listRecursively(source), remarks: [] }], remarks: [] };
   const children = await Promise.all(items.map((item) => childOf(item, source)));
   const learnersInChild = (child: Child, childGuess: LayoutGuess): Promise<Learners> =>
     learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess);

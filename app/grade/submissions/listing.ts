@@ -120,7 +120,8 @@ export async function listRecursively(source: FolderSource, root = ""): Promise<
   return { files, leftOut, courses };
 }
 
-export const joinPath = (folder: string, name: string): string => [folder, name].filter((part) => part !== "").join("/");
+export const joinPath = (folder: string, name: string): string =>
+  [folder, name].filter((part) => part !== "").join("/");
 
 export const skipReasons = { "symbolic link": "is a symbolic link", other: "is no ordinary file" } as const;
 

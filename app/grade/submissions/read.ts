@@ -44,7 +44,14 @@ export interface Course {
 /** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
 export async function readSubmissions(paths: readonly string[], course: Course): Promise<ClassSubmissions> {
   const { root, ids, isLearner = () => false, exerciseOf = () => undefined } = course;
-  const context: GatherContext = { root, ids, isLearner, exerciseOf, requiredExports: readRequiredExports(root, ids), junkCounts: new Map() };
+  const context: GatherContext = {
+    root,
+    ids,
+    isLearner,
+    exerciseOf,
+    requiredExports: readRequiredExports(root, ids),
+    junkCounts: new Map(),
+  };
   const { learners, remarks } =
     course.oneLearner === true ? await oneLearnerAt(paths, context) : await learnersAt(paths, context);
   const classRemarks = [...remarks];
@@ -204,7 +211,9 @@ function generalRemarks(
     ),
   );
   if (ungradedIds.size > 0)
-    remarks.push(`Answers to other exercises were not judged: ${abbreviateList([...ungradedIds].toSorted(), 3)}${advice}`);
+    remarks.push(
+      `Answers to other exercises were not judged: ${abbreviateList([...ungradedIds].toSorted(), 3)}${advice}`,
+    );
   const names = [...junkCounts].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, count]) => `${name} (${count})`);
   if (names.length > 0) remarks.push(`Left out, as operating systems and tools make them: ${abbreviateList(names)}`);
   return [...remarks, ...similarNameWarnings(learnerFiles.map(({ learner }) => learner))];

@@ -120,7 +120,8 @@ export class KernelClient extends EventEmitter<ClientEvents> {
       try {
         return await this.#boot();
       } catch (error) {
-        const isPortTaken = error instanceof KernelDied && error.exitStatus.stderrTail.includes("Address already in use");
+        const isPortTaken =
+          error instanceof KernelDied && error.exitStatus.stderrTail.includes("Address already in use");
         if (!isPortTaken || attempt === maxBootAttempts) throw error;
       }
     }
@@ -192,10 +193,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     const timeout = timeoutMs === undefined ? undefined : this.#startTimeout(timeoutMs);
     const elapsedMs = () => performance.now() - startTime;
     try {
-      const reply = await this.#executeRequest(
-        { ...content, user_expressions: {} },
-        { onMessage, onLate, metadata },
-      );
+      const reply = await this.#executeRequest({ ...content, user_expressions: {} }, { onMessage, onLate, metadata });
       return resultOf(reply, collector.outputs, elapsedMs(), timeout?.hasExpired() === true ? timeoutMs : undefined);
     } catch (error) {
       if (!(error instanceof KernelDied)) throw error;

@@ -150,7 +150,9 @@ export class CellRunner {
       // The property is not deleted, because deleting properties makes V8 slow down every access to the object.
       if (resultName !== undefined) this.#exports[resultName] = undefined;
       const displayValue =
-        value === undefined || value === null ? undefined : this.#options.guard.runUserCode(() => this.#formatValue(value));
+        value === undefined || value === null
+          ? undefined
+          : this.#options.guard.runUserCode(() => this.#formatValue(value));
       this.declarations = declarations;
       return { kind: "done", value: displayValue };
     } catch (error) {

@@ -50,7 +50,8 @@ export class InterruptGuard {
   /** Acknowledges a message from the socket thread. False for a duplicate, or after a gap (it will be resent). */
   acknowledge(sequenceNumber: number): boolean {
     return (
-      Atomics.compareExchange(this.#sharedState, slot.lastAcknowledged, sequenceNumber - 1, sequenceNumber) === sequenceNumber - 1
+      Atomics.compareExchange(this.#sharedState, slot.lastAcknowledged, sequenceNumber - 1, sequenceNumber) ===
+      sequenceNumber - 1
     );
   }
 

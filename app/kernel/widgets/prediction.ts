@@ -16,10 +16,14 @@ const markdown = (text: string): Fields => ({ outputs: [displayOutput({ "text/ma
 export function predictionWidget(models: WidgetModels, cellId: string, { id, question, choices }: Question): string {
   const heading = models.open(cellId, "Output", markdown(`**Predict.** ${question}`));
   const box = models.open(cellId, "VBox", { children: [modelReference(heading)] });
-  const showChildren = (...ids: string[]): void => models.update(box, { children: [heading, ...ids].map(modelReference) });
+  const showChildren = (...ids: string[]): void =>
+    models.update(box, { children: [heading, ...ids].map(modelReference) });
   const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdown(text)));
   let warning = "";
-  const records = new ProgressRecords(new DiskStore(findCourseFolders()), () => (warning = " This answer could not be saved."));
+  const records = new ProgressRecords(
+    new DiskStore(findCourseFolders()),
+    () => (warning = " This answer could not be saved."),
+  );
   const showPrediction = ({ answer, confidence }: Prediction): void =>
     showMessage(`You predicted: **${answer}**, ${Math.round(confidence * 100)}% sure.${warning}`);
   const showError = (error: unknown): void =>

@@ -55,7 +55,10 @@ export class AliasAnalyser {
       case "MemberExpression":
         return ["length", "size"].includes(this.textOf(children.at(-1)));
       case "CallExpression":
-        return primitiveResultMethods.has(this.methodOf(children[0]!) ?? "") || immutableFactories.has(this.textOf(children[0]));
+        return (
+          primitiveResultMethods.has(this.methodOf(children[0]!) ?? "") ||
+          immutableFactories.has(this.textOf(children[0]))
+        );
       case "BinaryExpression":
         if (["as", "satisfies"].includes(children[1]!.name)) return this.isImmutable(children[0]);
         return children[1]!.name !== "LogicOp" || (this.isImmutable(children[0]) && this.isImmutable(children[2]));

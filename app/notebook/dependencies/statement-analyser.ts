@@ -8,7 +8,15 @@ import type { SyntaxNode } from "@lezer/common";
 import { AliasAnalyser, mergeAliases, asContained } from "./alias-analysis";
 import { mutatingFunctions, storingMethods, builtinObjects, readOnlyMethods } from "./builtin-methods";
 import { Scope, type Aliases, type LocalVariable, type ResolvedName } from "./scope";
-import { mergeUses, readOnlyUse, type Declaration, type Depth, type TopLevelAliases, type Statement, type Use } from "./statement";
+import {
+  mergeUses,
+  readOnlyUse,
+  type Declaration,
+  type Depth,
+  type TopLevelAliases,
+  type Statement,
+  type Use,
+} from "./statement";
 import { bindingsOf, childrenOf, boundNamesOf } from "./syntax-tree";
 
 const noAliases: Aliases = new Map();
@@ -279,7 +287,8 @@ export class StatementAnalyser {
       if (type !== null) this.#visit(type);
       this.#visitChildren(target);
       if (value !== null) this.#visit(value);
-      for (const name of boundNamesOf(target)) this.#recordAliases(this.#resolve(name), this.#aliasAnalyser.aliasesOf(value));
+      for (const name of boundNamesOf(target))
+        this.#recordAliases(this.#resolve(name), this.#aliasAnalyser.aliasesOf(value));
     }
     // `for (const key in object)`, and `for (name of names)` without a declaration.
     if (node.name === "ForInSpec" || bindingsOf(node).length === 0) this.#visitChildren(node);

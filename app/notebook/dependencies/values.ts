@@ -224,7 +224,12 @@ function reachableObjects(value: AbstractValue | undefined, depth: Depth): [stri
 }
 
 /** Records a mutation for every name that aliases the object, contains it or is contained in it. */
-function recordMutation(values: MutableKernelValues, name: string, use: Use, { fingerprint, cell, written }: WriteContext): void {
+function recordMutation(
+  values: MutableKernelValues,
+  name: string,
+  use: Use,
+  { fingerprint, cell, written }: WriteContext,
+): void {
   const { object, holds } = values.get(name)!;
   const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
   const mutatedObjects = new Set([object]);

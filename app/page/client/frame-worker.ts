@@ -4,7 +4,14 @@
  * worker that runs out of memory crashes only the iframe.
  */
 import { workerFrame } from "../../site/frame";
-import { describeWorkerError, outOfMemoryReason, startWorker, bootstrapUrl, type RunningWorker, type StartWorker } from "./worker";
+import {
+  describeWorkerError,
+  outOfMemoryReason,
+  startWorker,
+  bootstrapUrl,
+  type RunningWorker,
+  type StartWorker,
+} from "./worker";
 
 /** A message from the iframe: see `workerFrame` in app/site/frame.ts. */
 type FrameMessage =

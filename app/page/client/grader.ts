@@ -42,7 +42,11 @@ export const createGraderSteps = (files: KernelFiles, compiler: TabCompiler): Ch
     const matchingExercise = Object.values(await loadExercises(files)).find(
       ({ outline }) => String(outline.imports ?? []) === importsKey,
     );
-    return (await compiler.ask({ kind: "answer", answer, library: matchingExercise?.values ?? null })) as AnswerCompileResult;
+    return (await compiler.ask({
+      kind: "answer",
+      answer,
+      library: matchingExercise?.values ?? null,
+    })) as AnswerCompileResult;
   },
   typeFaults: (file) => compiler.findTypeErrors(file).catch(() => []),
   async judge(task, { timeMsMax }, _root, watchOptions = {}) {

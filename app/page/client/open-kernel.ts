@@ -15,7 +15,8 @@ let currentKernel: TabKernel | null = null;
 
 /** Preloads the compiler, which takes seconds, as soon as the reader clicks into code. */
 function preloadCompilerOnEdit({ target }: Event): void {
-  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) currentKernel?.preloadCompiler();
+  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null)
+    currentKernel?.preloadCompiler();
 }
 
 if (isSite) for (const type of ["mousedown", "focusin"]) addEventListener(type, preloadCompilerOnEdit, true);

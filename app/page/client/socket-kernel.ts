@@ -17,7 +17,15 @@ import type {
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { startSession } from "@jupyterlab/services/lib/session/restapi";
 import { signal, type ReadonlySignal } from "@preact/signals";
-import type { ChapterKernel, Completions, RunInputs, KernelState, Message, RunOutcome, BroadcastMessage } from "./kernel";
+import type {
+  ChapterKernel,
+  Completions,
+  RunInputs,
+  KernelState,
+  Message,
+  RunOutcome,
+  BroadcastMessage,
+} from "./kernel";
 import { serverSettings } from "./server-request";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;

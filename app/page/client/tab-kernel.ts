@@ -5,13 +5,28 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/processes/messages";
-import type { FromCellsWorker, PageReply, PageRequest, PartName, RunMessage, ToCellsWorker } from "../../browser-kernel/messages";
+import type {
+  FromCellsWorker,
+  PageReply,
+  PageRequest,
+  PartName,
+  RunMessage,
+  ToCellsWorker,
+} from "../../browser-kernel/messages";
 import { courseRoot } from "../../browser-kernel/worker-scope";
 import { namesToForget, diagnosticsTarget, type CellDraft } from "../../kernel/protocol/comm-requests";
 import type { PreparedCell } from "../../kernel/compiler/compiled-cell";
 import type { PrecompiledCells, RecordedOutput } from "../../site/formats";
 import { TabCompiler } from "./compiler";
-import type { ChapterKernel, Completions, RunInputs, KernelState, Message, RunOutcome, BroadcastMessage } from "./kernel";
+import type {
+  ChapterKernel,
+  Completions,
+  RunInputs,
+  KernelState,
+  Message,
+  RunOutcome,
+  BroadcastMessage,
+} from "./kernel";
 import { createGraderSteps } from "./grader";
 import { partsNamedIn, type LibraryParts } from "./library-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
@@ -412,5 +427,6 @@ export class TabKernel implements ChapterKernel {
 }
 
 function sendFiles(worker: RunningWorker, files: FileContents): void {
-  for (const [path, content] of Object.entries(files)) worker.send({ kind: "file", path, content } satisfies ToCellsWorker);
+  for (const [path, content] of Object.entries(files))
+    worker.send({ kind: "file", path, content } satisfies ToCellsWorker);
 }

@@ -27,7 +27,9 @@ export interface RunningWorker {
 
 /** Describes a worker's error. A syntax error means that the browser is too old for the script. */
 export const describeWorkerError = (message = "the browser gave no reason"): string =>
-  message.includes("SyntaxError") ? `this browser cannot read its program. ${browserRequirements} (${message})` : message;
+  message.includes("SyntaxError")
+    ? `this browser cannot read its program. ${browserRequirements} (${message})`
+    : message;
 
 /** The reason reported when the browser kills a worker together with its iframe. */
 export const outOfMemoryReason = "it needed more memory than the browser gives";

@@ -108,7 +108,8 @@ function languageOf(options: EditorOptions): Extension {
 const fileExtensions: Extension = [
   lineNumbers(),
   EditorView.domEventObservers({
-    focus: (_event, view) => void import("./find").then(({ addSearchExtensions }) => addSearchExtensions(view)).catch(() => undefined),
+    focus: (_event, view) =>
+      void import("./find").then(({ addSearchExtensions }) => addSearchExtensions(view)).catch(() => undefined),
   }),
 ];
 

@@ -159,7 +159,9 @@ export function renderTokens(line: Line, view: CodeViewProperties): JSX.Element[
 }
 
 /** One line of code with its number. `outdent` leading spaces are removed, and `isFirst` makes it the tab stop. */
-export function CodeLine(properties: CodeViewProperties & { line: Line; outdent?: number; isFirst: boolean }): JSX.Element {
+export function CodeLine(
+  properties: CodeViewProperties & { line: Line; outdent?: number; isFirst: boolean },
+): JSX.Element {
   const { line, outcomes, selectedLine, runCountOf, onLine, outdent = 0, isFirst } = properties;
   const { number, sites, text } = line;
   const canRun = outcomes !== undefined && sites.length > 0;

@@ -7,7 +7,15 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
 import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
 import { linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
-import { CodeLine, hasRun, formatRunCount, moveLineFocus, outcomesOf, renderTokens, type CodeViewProperties } from "./code-lines";
+import {
+  CodeLine,
+  hasRun,
+  formatRunCount,
+  moveLineFocus,
+  outcomesOf,
+  renderTokens,
+  type CodeViewProperties,
+} from "./code-lines";
 
 /** The line that the reader has selected, to see when it ran. */
 export interface SelectedLine {
@@ -311,7 +319,10 @@ function NodePicker({
 }
 
 /** Returns the steps in which the selected line ran, and reports them to `onMark` so that the player marks them. */
-function useLineExecutions({ lines, onMark }: LinesProperties, selectedLine: SelectedLine | null): readonly StepLines[] {
+function useLineExecutions(
+  { lines, onMark }: LinesProperties,
+  selectedLine: SelectedLine | null,
+): readonly StepLines[] {
   const executions = useMemo(() => {
     // Compare by text, since each kernel reply has a new object for a cell's file.
     const file = lines.files.findIndex(({ text }) => text === selectedLine?.file.text);
@@ -361,9 +372,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
             Read the protocol
           </button>
         ) : null}
-        {simultaneousSteps.length > 1 ? (
-          <NodePicker {...{ simultaneousSteps, step, onGoToEvent }} />
-        ) : null}
+        {simultaneousSteps.length > 1 ? <NodePicker {...{ simultaneousSteps, step, onGoToEvent }} /> : null}
         {step ? <AppliedGuard files={files} step={step} /> : null}
         {step?.note ? <p class="bad">{step.note}</p> : null}
       </div>

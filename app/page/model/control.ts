@@ -78,7 +78,11 @@ export function controlAt(outputs: readonly Output[], index: number): Control | 
 }
 
 /** The outputs with a new value for the control at `index`. */
-export function withControlValue(outputs: readonly Output[], index: number, value: Control["value"]): readonly Output[] {
+export function withControlValue(
+  outputs: readonly Output[],
+  index: number,
+  value: Control["value"],
+): readonly Output[] {
   const output = outputs[index];
   const json = controlIn(output);
   if (json === null || output?.kind !== "display" || json["value"] === value) return outputs;

@@ -41,7 +41,8 @@ export const lesson: readonly LessonPart[] = [
   {
     startMinute: 20,
     title: "Exercise idempotent-receiver",
-    instructions: "Pairs have five minutes to open the page and thirty to solve the exercise. Read one failing run aloud.",
+    instructions:
+      "Pairs have five minutes to open the page and thirty to solve the exercise. Read one failing run aloud.",
     extraTask: "Try “Pay exactly once, despite crashes”.",
     target: { chapter: generals, place: { cell: "task-idempotent-receiver" } },
   },
@@ -67,7 +68,8 @@ export const lesson: readonly LessonPart[] = [
   {
     startMinute: 80,
     title: "One vote per term",
-    instructions: "Why can two candidates not both have a majority? Go on to the forgotten vote: the room has just found it.",
+    instructions:
+      "Why can two candidates not both have a majority? Go on to the forgotten vote: the room has just found it.",
     target: { chapter: election, place: { section: "one-vote-per-term" } },
   },
   {

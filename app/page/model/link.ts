@@ -170,7 +170,9 @@ function isSharedRun(value: unknown): value is SharedRun {
   );
 }
 
-async function decodePayload(address: LinkAddress): Promise<Omit<LinkPayload, "cells"> & { readonly cells: EncodedCell[] }> {
+async function decodePayload(
+  address: LinkAddress,
+): Promise<Omit<LinkPayload, "cells"> & { readonly cells: EncodedCell[] }> {
   if (!["1", "2", "3", linkFormatVersion].includes(address.version))
     throw new Error("it was made by a newer version of the course");
   const damagedError = new Error("part of it is missing or damaged");
@@ -214,7 +216,10 @@ function decodeCell(
  * @param sourcesOf the current and earlier sources of a course's cell, current first; empty for an unknown cell
  * @throws Error that says why the link cannot be read
  */
-export async function decodeLink(address: LinkAddress, sourcesOf: (cell: string) => readonly string[]): Promise<DecodedLink> {
+export async function decodeLink(
+  address: LinkAddress,
+  sourcesOf: (cell: string) => readonly string[],
+): Promise<DecodedLink> {
   const { cells, ...others } = await decodePayload(address);
   const decodedCells = cells.map((cell) => decodeCell(cell, sourcesOf(cell[0])));
   return {

@@ -55,7 +55,9 @@ function toOutput(type: string, content: JsonObject): Output | null {
         kind: "error",
         name: joinMultiline(content["ename"]),
         message: joinMultiline(content["evalue"]),
-        traceback: Array.isArray(content["traceback"]) ? content["traceback"].map((line: unknown) => joinMultiline(line)) : [],
+        traceback: Array.isArray(content["traceback"])
+          ? content["traceback"].map((line: unknown) => joinMultiline(line))
+          : [],
       };
     default:
       return null;

@@ -22,6 +22,8 @@ export function allPrerequisites(id: string, chapters: readonly ChapterNode[]): 
 
 /** The prerequisites of `chapter` that none of its other prerequisites needs, in their order. */
 export function nearestPrerequisites(chapter: ChapterNode, chapters: readonly ChapterNode[]): readonly string[] {
-  const implied = new Set(chapter.prerequisites.flatMap((prerequisite) => [...allPrerequisites(prerequisite, chapters)]));
+  const implied = new Set(
+    chapter.prerequisites.flatMap((prerequisite) => [...allPrerequisites(prerequisite, chapters)]),
+  );
   return chapter.prerequisites.filter((prerequisite) => !implied.has(prerequisite));
 }

@@ -16,7 +16,10 @@ export interface Subject {
 }
 
 /** Groups short answers (brief notebooks on one question) by subject. Each chapter is a subject of its own. */
-export function questionsBySubject(entries: readonly SearchIndexEntry[]): { shortAnswers: Subject[]; chapters: Subject[] } {
+export function questionsBySubject(entries: readonly SearchIndexEntry[]): {
+  shortAnswers: Subject[];
+  chapters: Subject[];
+} {
   const questionEntries = entries.filter(({ question }) => question !== undefined);
   const notebookQuestionsOf = (main: SearchIndexEntry): NotebookQuestions => ({
     main,

@@ -5,10 +5,10 @@ export interface Preamble {
   /** The imports that the batch needs from cells that do not run. */
   readonly imports: string;
   /** The names that the kernel must undeclare. */
-  readonly gone: readonly string[];
+  readonly namesToForget: readonly string[];
 }
 
-export const emptyPreamble: Preamble = { imports: "", gone: [] };
+export const emptyPreamble: Preamble = { imports: "", namesToForget: [] };
 
 /** One run of one cell, from the queue to its end. */
 export interface Job {

@@ -40,7 +40,12 @@ function restoreSection(current: readonly Cell[], original: readonly Cell[], id:
  * @param id the id of the cell, or of any cell in the section
  * @returns null if nothing differs from the course's version, or if the course has no such cell
  */
-export function withOriginalRestored(current: Notebook, original: Notebook, extent: RestoreExtent, id: string): Notebook | null {
+export function withOriginalRestored(
+  current: Notebook,
+  original: Notebook,
+  extent: RestoreExtent,
+  id: string,
+): Notebook | null {
   if (extent === "chapter") return haveSameContent(current.cells, original.cells) ? null : original;
   if (extent === "section") {
     const cells = restoreSection(current.cells, original.cells, id);

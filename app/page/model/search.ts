@@ -145,9 +145,7 @@ function rankEntries(
     const adjacentPairCount = pairs.filter((pair) => `${name}|${heading}|${detail}`.includes(pair)).length;
     const exactNameRank = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
     const weight = entry.name === "Further reading" ? weights.function : weights[entry.kind];
-    return [
-      { entry, exactNameRank, score: score * weight * (1 + adjacentPairCount / Math.max(1, pairs.length)) },
-    ];
+    return [{ entry, exactNameRank, score: score * weight * (1 + adjacentPairCount / Math.max(1, pairs.length)) }];
   });
   return hits.toSorted((a, b) => b.exactNameRank - a.exactNameRank || b.score - a.score).map(({ entry }) => entry);
 }

@@ -28,7 +28,10 @@ export interface RebuiltNotebook {
  * Rebuilds the sender's notebook from a link's payload.
  * @param course the course's version of the chapter
  */
-export function rebuildNotebook(course: Notebook | null, { cells, isAlone: isSelfContained }: LinkPayload): RebuiltNotebook {
+export function rebuildNotebook(
+  course: Notebook | null,
+  { cells, isAlone: isSelfContained }: LinkPayload,
+): RebuiltNotebook {
   const idOf = ({ cell, original }: SharedCell, index: number): string =>
     original === "" ? `from-a-link-${index}` : cell;
   let notebook = isSelfContained === true || course === null ? emptyNotebook : course;
@@ -60,7 +63,12 @@ function cellsDifferingFrom(course: Notebook, notebook: Notebook, id: string): r
   return notebook.cells.flatMap((cell) => {
     if (indexOf(course, cell.id) >= 0) courseCellAbove = cell.id;
     const [original = ""] = sourceVersionsOf(course, cell.id);
-    const sharedCell = { cell: courseCellAbove, original, source: cell.source, controls: changedControls(cell.outputs) };
+    const sharedCell = {
+      cell: courseCellAbove,
+      original,
+      source: cell.source,
+      controls: changedControls(cell.outputs),
+    };
     const differs = sharedCell.source !== original || sharedCell.controls.length > 0;
     return cell.id === id || (differs && cells.includes(cell.id)) ? [sharedCell] : [];
   });

@@ -14,13 +14,19 @@ export function pushSnapshot(history: UndoHistory, before: CellsSnapshot): UndoH
   return { past: [...history.past, before].slice(-maxUndoSteps), future: [] };
 }
 
-export function undo(history: UndoHistory, current: CellsSnapshot): { history: UndoHistory; snapshot: CellsSnapshot } | null {
+export function undo(
+  history: UndoHistory,
+  current: CellsSnapshot,
+): { history: UndoHistory; snapshot: CellsSnapshot } | null {
   const snapshot = history.past.at(-1);
   if (snapshot === undefined) return null;
   return { snapshot, history: { past: history.past.slice(0, -1), future: [...history.future, current] } };
 }
 
-export function redo(history: UndoHistory, current: CellsSnapshot): { history: UndoHistory; snapshot: CellsSnapshot } | null {
+export function redo(
+  history: UndoHistory,
+  current: CellsSnapshot,
+): { history: UndoHistory; snapshot: CellsSnapshot } | null {
   const snapshot = history.future.at(-1);
   if (snapshot === undefined) return null;
   return { snapshot, history: { past: [...history.past, current], future: history.future.slice(0, -1) } };

@@ -11,12 +11,7 @@ interface Properties {
   readonly onChoose: (percent: number) => void;
 }
 
-export function ConfidencePicker({
-  label,
-  choiceCount,
-  selectedPercent,
-  onChoose,
-}: Properties): JSX.Element {
+export function ConfidencePicker({ label, choiceCount, selectedPercent, onChoose }: Properties): JSX.Element {
   const scale = confidencePercentsFor(choiceCount);
   // An exercise's file may hold a value that is not on the scale.
   const percents = [...new Set(selectedPercent ? [...scale, selectedPercent] : scale)].toSorted((a, b) => a - b);

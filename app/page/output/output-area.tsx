@@ -136,7 +136,12 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
       const [source, name] = [joinMultiline(value), label || "Drawing"];
       if (data[runMime] === undefined) return <Svg source={source} label={name} />;
       return (
-        <StaticRun source={source} label={name} size={svgSizeOf(source)} run={editableRunOf(data, context, outputIndex)} />
+        <StaticRun
+          source={source}
+          label={name}
+          size={svgSizeOf(source)}
+          run={editableRunOf(data, context, outputIndex)}
+        />
       );
     }
     case "application/json":

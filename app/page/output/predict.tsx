@@ -80,7 +80,13 @@ function formatAnnouncement(answer: string, settlement: PredictionSolution | nul
 /** Answers that still await a confidence, by question. Module state, since rerunning a cell recreates its output. */
 const pendingAnswers = signal<ReadonlyMap<string, string>>(new Map());
 
-function QuestionForm({ question, settlement }: { question: Question; settlement: PredictionSolution | null }): JSX.Element {
+function QuestionForm({
+  question,
+  settlement,
+}: {
+  question: Question;
+  settlement: PredictionSolution | null;
+}): JSX.Element {
   const answer = question.choices.find((choice) => choice === pendingAnswers.value.get(question.id)) ?? null;
   const [errorMessage, setErrorMessage] = useState("");
   const storedPrediction = predictionsMade.value.get(question.id);

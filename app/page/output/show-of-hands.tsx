@@ -34,7 +34,13 @@ function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarge
 }
 
 /** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */
-export function ShowOfHands({ question, settlement }: { question: Question; settlement: PredictionSolution | null }): JSX.Element {
+export function ShowOfHands({
+  question,
+  settlement,
+}: {
+  question: Question;
+  settlement: PredictionSolution | null;
+}): JSX.Element {
   const [votes, setVoteCount] = useVoteCounts(question);
   const isResultHidden = awaitsPrediction(question);
   const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);

@@ -53,7 +53,10 @@ function repairChoicesAt(
   });
 }
 
-function choicesOfLink({ ends, cut }: Extract<ClickTarget, { kind: "link" }>, names: readonly string[]): readonly Choice[] {
+function choicesOfLink(
+  { ends, cut }: Extract<ClickTarget, { kind: "link" }>,
+  names: readonly string[],
+): readonly Choice[] {
   if (cut !== undefined) return [{ verb: "is repaired", change: { kind: "heal", cut } }];
   return [{ verb: "is cut", change: cutOf([names[ends[0]]!], [names[ends[1]]!], true) }];
 }

@@ -27,7 +27,7 @@ import { isObject } from "../../notebook/json";
 const loadCodePanel = (): Promise<typeof import("../lines/player-code-panel")> => import("../lines/player-code-panel");
 /** Preloads the code panel. A failure is reported only when the reader opens it. */
 const preloadCodePanel = (): void => void loadCodePanel().catch(() => undefined);
-const CodeBeside = lazyComponent(async () => (await loadCodePanel()).PlayerCodePanel);
+const PlayerCodePanel = lazyComponent(async () => (await loadCodePanel()).PlayerCodePanel);
 
 const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
 
@@ -74,7 +74,11 @@ function whatIfHooks({ time }: PlayerModel, whatIf: WhatIf): PlayerHooks {
 }
 
 function createLongRunSource(whatIf: WhatIf, events: LongRunSource["eventCounts"]): LongRunSource {
-  return { eventCounts: events, loadPart: (side, event) => whatIf.fetchPart(side, event), find: (side, query) => whatIf.find(side, query) };
+  return {
+    eventCounts: events,
+    loadPart: (side, event) => whatIf.fetchPart(side, event),
+    find: (side, query) => whatIf.find(side, query),
+  };
 }
 
 function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): PlayerRuns {
@@ -146,7 +150,8 @@ function usePlayer(
     });
     return () => {
       cancelled = true;
-      if (mounted !== null && !whatIf?.future.peek()) savedStates.set(player, mounted.snapshot).set("", mounted.snapshot);
+      if (mounted !== null && !whatIf?.future.peek())
+        savedStates.set(player, mounted.snapshot).set("", mounted.snapshot);
       mounted?.destroy();
     };
   }, [isNear, value, player, whatIf]);
@@ -263,7 +268,7 @@ function useCodePanel(
     render: (player) =>
       isShown && player ? (
         <div slot="code" class="code-slot">
-          <CodeBeside
+          <PlayerCodePanel
             {...{ player, whatIf, currentEvent }}
             recordedLines={lines}
             isSimulated={(value as PlayerModel).time === "ms"}
@@ -330,7 +335,9 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
         {offer && whatIf && player ? (
           <WhatIfPanel offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
-        {changedRun && whatIf && player ? <ChangedRunMenu changedRun={changedRun} whatIf={whatIf} player={player} /> : null}
+        {changedRun && whatIf && player ? (
+          <ChangedRunMenu changedRun={changedRun} whatIf={whatIf} player={player} />
+        ) : null}
         {code.render(player)}
       </div>
       {playerOrStatus === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}

@@ -59,7 +59,13 @@ export class PageControls extends Controls {
   private readonly kindSelect = html("select", { "aria-label": "Kind of landmark" });
   private readonly status = html("span", { role: "status", class: "dlp-status" });
   private readonly filters = html("div", { class: "dlp-filters", role: "group", "aria-label": "Show in the diagram" });
-  private readonly searchPanel = html("div", { class: "dlp-finder", hidden: "" }, this.queryInput, this.kindSelect, this.filters);
+  private readonly searchPanel = html(
+    "div",
+    { class: "dlp-finder", hidden: "" },
+    this.queryInput,
+    this.kindSelect,
+    this.filters,
+  );
   private landmarks: readonly Landmark[] = [];
   private matches: StepMatches | undefined;
 

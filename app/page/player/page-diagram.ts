@@ -83,7 +83,8 @@ export class PageDiagram extends Diagram {
     const { layout } = this.drawnModel;
     const hidesLaterEvents = !whole && this.drawnModel.whole !== true;
     // Hide the shapes of later steps that reach above the veil's edge.
-    for (const [shape, step] of this.stepElements) shape.classList.toggle("dlp-unseen", hidesLaterEvents && step > index);
+    for (const [shape, step] of this.stepElements)
+      shape.classList.toggle("dlp-unseen", hidesLaterEvents && step > index);
     const veil = this.main.querySelector("rect.dlp-line")!;
     const veilTop = Number(veil.getAttribute("y"));
     const reachedLabels = layout.labels.flatMap((label, position) =>

@@ -155,7 +155,8 @@ export class PagePlayer extends Player {
     if (this.runs.comparison) return;
     this.runs = { ...this.runs, longRunSource: source };
     this.redraw();
-    if (this.eventToRestore !== undefined && this.index === this.model.steps.length - 1) this.goToEvent(this.eventToRestore);
+    if (this.eventToRestore !== undefined && this.index === this.model.steps.length - 1)
+      this.goToEvent(this.eventToRestore);
   }
 
   /** Switches between the original and the changed run, staying at the same time. */
@@ -361,7 +362,10 @@ export class PagePlayer extends Player {
 
   private showLandmarks(): void {
     this.controls.showLandmarks(
-      (event) => (this.hidesOutcome && event > this.furthestSeenEvent ? undefined : sliderFractionOf(event, this.model, this.eventCount)),
+      (event) =>
+        this.hidesOutcome && event > this.furthestSeenEvent
+          ? undefined
+          : sliderFractionOf(event, this.model, this.eventCount),
       0.56 * 11 * this.panes.zoom,
     );
   }

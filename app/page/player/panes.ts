@@ -82,7 +82,10 @@ export class Panes {
     this.diagram = diagramOf(foldedRun.model);
     this.otherDiagram = isSideBySide ? diagramOf(foldedRun.other) : undefined;
     [this.bands, this.drawnSizeKey] = [foldedRun.bands, `${width} ${zoom}`];
-    const panes = [this.createPane(this.diagram, side), ...(this.otherDiagram ? [this.createPane(this.otherDiagram, oppositeSide(side))] : [])];
+    const panes = [
+      this.createPane(this.diagram, side),
+      ...(this.otherDiagram ? [this.createPane(this.otherDiagram, oppositeSide(side))] : []),
+    ];
     if (!machines) this.element.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
     // Do not reattach the view: its sliders would lose the focus and any drag in progress.
     else if (!machines.element.isConnected) this.element.replaceChildren(machines.element);

@@ -91,7 +91,12 @@ export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX
     );
   }
   const writeMovesButton = (
-    <button type="button" class="small" disabled={changedRun.changes.length === 0} onClick={() => session.writeMovesToAnswer()}>
+    <button
+      type="button"
+      class="small"
+      disabled={changedRun.changes.length === 0}
+      onClick={() => session.writeMovesToAnswer()}
+    >
       Use these moves as my answer
     </button>
   );

@@ -89,12 +89,15 @@ export class PlayerShell {
   }
 
   get bottom(): number {
-    return Math.max(...[this.panes, this.whatIfSlot, this.codeSlot].map((element) => element.getBoundingClientRect().bottom));
+    return Math.max(
+      ...[this.panes, this.whatIfSlot, this.codeSlot].map((element) => element.getBoundingClientRect().bottom),
+    );
   }
 
   get hasFocusInDrawing(): boolean {
     return (
-      this.body.matches(":focus-within") && ![this.whatIfSlot, this.codeSlot].some((element) => element.matches(":focus-within"))
+      this.body.matches(":focus-within") &&
+      ![this.whatIfSlot, this.codeSlot].some((element) => element.matches(":focus-within"))
     );
   }
 

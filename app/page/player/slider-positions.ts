@@ -17,7 +17,11 @@ export function sliderValue(index: number, { steps, beyond }: PlayerModel, event
 }
 
 /** An event's slider position, from 0 to 1; undefined if it is out of range. */
-export function sliderFractionOf(event: number, model: PlayerModel, eventCount: number | undefined): number | undefined {
+export function sliderFractionOf(
+  event: number,
+  model: PlayerModel,
+  eventCount: number | undefined,
+): number | undefined {
   const { steps, beyond } = model;
   if (eventCount !== undefined) return event / Math.max(1, eventCount - 1);
   const isOutOfRange = (beyond?.earlier && event < steps[0]!.event) || (beyond?.later && event > steps.at(-1)!.event);

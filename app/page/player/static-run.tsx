@@ -136,7 +136,11 @@ export function StaticRun({ source, label, size, run }: Properties): JSX.Element
       clickedLabel instanceof SVGTextElement
         ? { x: Number(clickedLabel.getAttribute("x")) + 8, y: Number(clickedLabel.getAttribute("y")) - 4 }
         : { x, y };
-    void whatIf.activatePlayer(player, { kind: "touch", ...point, byFinger: (event as PointerEvent).pointerType === "touch" });
+    void whatIf.activatePlayer(player, {
+      kind: "touch",
+      ...point,
+      byFinger: (event as PointerEvent).pointerType === "touch",
+    });
   };
   return (
     <div class="still-run can-wake" onClick={handleClick}>

@@ -42,7 +42,9 @@ function highlightBlock(code: HTMLElement): void {
     span.textContent = piece;
     pieces.append(span);
   };
-  highlightCode(text, typescriptLanguage.parser.parse(text), codeHighlightStyle, appendToken, () => pieces.append("\n"));
+  highlightCode(text, typescriptLanguage.parser.parse(text), codeHighlightStyle, appendToken, () =>
+    pieces.append("\n"),
+  );
   code.replaceChildren(pieces);
 }
 

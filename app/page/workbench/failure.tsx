@@ -21,12 +21,15 @@ export interface PaneProperties {
 }
 
 /** A message in which references such as `store.ts:12` and `line 12` are buttons that jump to that line. */
-export function MessageWithLineLinks({ text, selectedStep }: Pick<PaneProperties, "selectedStep"> & { text: string }): JSX.Element {
+export function MessageWithLineLinks({
+  text,
+  selectedStep,
+}: Pick<PaneProperties, "selectedStep"> & { text: string }): JSX.Element {
   const parts = text.split(/([\w-]+\.ts:\d+|\bline \d+)/).map((part, index) => {
     if (index % 2 === 0) return <InlineMarkdown key={index} text={part} />;
     const goToLine = (): void => {
       const [step, line] = [selectedStep.peek(), Number(/\d+$/.exec(part)![0])];
-      selectedStep.value = step?.values ? { ...step, target: line } : errorHighlightAt(line);
+      selectedStep.value = step?.values ? { ...step, targetLine: line } : errorHighlightAt(line);
     };
     return (
       <button key={index} type="button" class="story-line" onClick={goToLine}>
@@ -135,7 +138,9 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
         <MessageWithLineLinks text={check.message} selectedStep={selectedStep} />
       </p>
       {note === undefined ? null : <p class="soft">{note}</p>}
-      {showsWholeRun ? null : <StoryboardTable story={storyboard!} selectedFrame={selectedFrame} onChoose={selectFrame} />}
+      {showsWholeRun ? null : (
+        <StoryboardTable story={storyboard!} selectedFrame={selectedFrame} onChoose={selectFrame} />
+      )}
       {showsWholeRun && run ? (
         <WholeRun
           check={check}

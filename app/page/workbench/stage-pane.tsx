@@ -130,11 +130,7 @@ function Notices({
   );
 }
 
-function ResultSummary({
-  session,
-  selectedStep,
-  result,
-}: PaneProperties & { result: ExerciseResult }): JSX.Element {
+function ResultSummary({ session, selectedStep, result }: PaneProperties & { result: ExerciseResult }): JSX.Element {
   return (
     <>
       {result.typeErrors.length === 0 ? null : <p class="kicker">TypeScript says</p>}

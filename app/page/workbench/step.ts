@@ -44,7 +44,11 @@ function marksOf({ actions }: StoryFrame): readonly LineMark[] {
  * Builds the step for the event with this index in the run's trace. `frame` is that event's row in the storyboard (the
  * table of the steps that matter to the failure), if it has one.
  */
-export function highlightedStepOf({ stepped: recording }: CheckResult, event: number, frame?: StoryFrame): HighlightedStep {
+export function highlightedStepOf(
+  { stepped: recording }: CheckResult,
+  event: number,
+  frame?: StoryFrame,
+): HighlightedStep {
   const step =
     frame?.step === 0 ? recording?.steps[0] : recording?.steps.find((candidate) => candidate.event === event);
   const files = recording ? [recording.file] : [];

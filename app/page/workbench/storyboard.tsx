@@ -15,13 +15,7 @@ interface Properties {
 
 const colourOf = (column: number): string => `var(--n${(column % 8) + 1})`;
 
-function StateBox({
-  box,
-  previous,
-}: {
-  box: StoryBox | null;
-  previous: StoryBox | null | undefined;
-}): JSX.Element {
+function StateBox({ box, previous }: { box: StoryBox | null; previous: StoryBox | null | undefined }): JSX.Element {
   const isChanged =
     previous !== undefined &&
     (["text", "detail", "isCommitted"] as const).some((field) => box?.[field] !== previous?.[field]);

@@ -84,7 +84,10 @@ function Hints({ session: { chapter, cellId, exercise, grading } }: { session: E
  * Returns the latest check's result, even if that check ran in the terminal. The result stays while the next check
  * runs. `key` changes with each new result.
  */
-function useLatestResult({ exercise, grading }: ExerciseSession): (CheckedAnswer & { readonly key: number }) | undefined {
+function useLatestResult({
+  exercise,
+  grading,
+}: ExerciseSession): (CheckedAnswer & { readonly key: number }) | undefined {
   const latestResult = useRef<CheckedAnswer & { readonly key: number }>(undefined);
   const previousInputs = useRef<{ phase?: object; at?: string | undefined }>({});
   const [phase, storedCheck, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];

@@ -89,7 +89,9 @@ class MergeBaseFinder {
 
   /** The blob ids of all the course's versions of a file, newest first; null without the git history. */
   private async versions(path: string): Promise<readonly string[] | null> {
-    const log = await (await this.courseCheckout)?.tryRun("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
+    const log = await (
+      await this.courseCheckout
+    )?.tryRun("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
     return log === null || log === undefined ? null : log.split("\n").flatMap((line) => line.split(" ")[3] ?? []);
   }
 

@@ -41,7 +41,11 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
     damagedPaths,
   } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
   if (superseded !== null)
-    report.conflicts.push({ path: `${superseded.count} predictions`, winner: "other", backupPath: superseded.backupPath });
+    report.conflicts.push({
+      path: `${superseded.count} predictions`,
+      winner: "other",
+      backupPath: superseded.backupPath,
+    });
   for (const path of await listFilesBelow(from, ".distlab/kept")) {
     const targetPath = join(folders.learner, ...path.split("/"));
     if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());

@@ -12,7 +12,10 @@ import type { CourseFolders } from "../../course/folders";
  * course's own file, so the original comes from git.
  * @param name "05-two-generals.ipynb"
  */
-async function readCourseFile({ course }: CourseFolders, name: string): Promise<{ current: Buffer; original: Buffer } | null> {
+async function readCourseFile(
+  { course }: CourseFolders,
+  name: string,
+): Promise<{ current: Buffer; original: Buffer } | null> {
   const current = await readIfPresent(join(course, "notebooks", name));
   if (current === null || !isChapter(name, current)) return null;
   const git = new Checkout(course);
@@ -34,7 +37,11 @@ export interface OriginalWithBackup {
 }
 
 /** A chapter's original text, after backing up the reader's version. Null for a notebook that is not a chapter. */
-export async function backUpAndReadOriginal(folders: CourseFolders, name: string, now: Date): Promise<OriginalWithBackup | null> {
+export async function backUpAndReadOriginal(
+  folders: CourseFolders,
+  name: string,
+  now: Date,
+): Promise<OriginalWithBackup | null> {
   const file = await readCourseFile(folders, name);
   if (file === null) return null;
   const copy = await new ChapterCopies(folders).refresh(name);
@@ -46,7 +53,11 @@ export async function backUpAndReadOriginal(folders: CourseFolders, name: string
 }
 
 /** Restores a chapter's original text, after backing up the reader's. Null for a notebook that is not a chapter. */
-export async function resetChapter(folders: CourseFolders, name: string, now: Date): Promise<OriginalWithBackup | null> {
+export async function resetChapter(
+  folders: CourseFolders,
+  name: string,
+  now: Date,
+): Promise<OriginalWithBackup | null> {
   const file = await readCourseFile(folders, name);
   if (file === null) return null;
   const { original, current } = file;

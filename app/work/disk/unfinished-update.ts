@@ -122,7 +122,9 @@ async function restoreFile(path: string, journal: Journal, isMerged: boolean, gi
 /** Whether a file is one of the course's versions, or as much of it as git had written when it was killed. */
 function isCourseVersion(file: Buffer, versions: readonly (Buffer | null)[]): boolean {
   const text = toUnixLineEndings(file);
-  return versions.some((version) => version !== null && toUnixLineEndings(version).subarray(0, text.length).equals(text));
+  return versions.some(
+    (version) => version !== null && toUnixLineEndings(version).subarray(0, text.length).equals(text),
+  );
 }
 
 /** Rolls back the files that an interrupted git merge wrote. */

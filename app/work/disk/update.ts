@@ -189,6 +189,7 @@ async function moveEditsToCopy(path: string, from: string, git: Checkout): Promi
   const copies = new ChapterCopies({ course: git.folder, learner: git.folder });
   // If a copy exists, `refresh` merges the edits into it, as it would merge a newer chapter.
   if ((await copies.refresh(name)) === null) await copies.put(name, content, chapterDigestsOf(original));
-  else if ((await copies.readBase(name))?.file === digest(content)) await copies.writeBase(name, chapterDigestsOf(original));
+  else if ((await copies.readBase(name))?.file === digest(content))
+    await copies.writeBase(name, chapterDigestsOf(original));
   else await backUpContent(git.folder, path, content, new Date());
 }

@@ -105,7 +105,12 @@ function categoriesOf(groups: readonly SeriesRows[], field: string): readonly st
   return [...numbers, ...values.filter((value) => typeof value !== "number")].map(String);
 }
 
-function rawPoints(rows: readonly ChartRow[], x: ResolvedAxis, y: ResolvedAxis, isCategorical: boolean): readonly Point[] {
+function rawPoints(
+  rows: readonly ChartRow[],
+  x: ResolvedAxis,
+  y: ResolvedAxis,
+  isCategorical: boolean,
+): readonly Point[] {
   return rows.flatMap((row) => {
     const [xValue, value] = [xOf(row, x.field, isCategorical), numberIn(row, y.field, "y")];
     return xValue === undefined || value === undefined || !fitsAxis(xValue, x) || !fitsAxis(value, y)

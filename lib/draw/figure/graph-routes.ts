@@ -70,7 +70,8 @@ export class Router {
     const { from, to } = edge;
     if (from === to) {
       const loops = sidesOf(this.boxes.get(from)!).map(({ at, out }): Curve => {
-        const controlPoint = (across: number, away: number): Point => movePoint(movePoint(at, normal(out), across), out, away);
+        const controlPoint = (across: number, away: number): Point =>
+          movePoint(movePoint(at, normal(out), across), out, away);
         return [controlPoint(8, -4), controlPoint(38, 42), controlPoint(-38, 42), controlPoint(-8, -4)];
       });
       return this.chooseCurve(loops, from, to);

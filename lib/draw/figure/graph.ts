@@ -125,9 +125,7 @@ export const graph: FigureKind<Graph> = {
       };
     });
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
-    for (const { spacing, boxesByFrame, baseCost, minCost } of trials.toSorted(
-      (a, b) => a.minCost - b.minCost,
-    )) {
+    for (const { spacing, boxesByFrame, baseCost, minCost } of trials.toSorted((a, b) => a.minCost - b.minCost)) {
       if (minCost >= best.cost) break;
       const sheets = frames.map((spec, index) =>
         drawGraph(new Sheet(width), spec, boxesByFrame[index]!, spacing, maxAmount),

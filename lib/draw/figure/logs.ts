@@ -15,7 +15,12 @@ import { textBlock, largest, stackBlocks, withDetails } from "./text";
 import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
 /** One box of a row. A `solid` box is filled with its colour, and a `struck` one is crossed out. */
-type Entry = { readonly text: FigureText } & Optional<{ detail: FigureText; tone: Tone; solid: boolean; struck: boolean }>;
+type Entry = { readonly text: FigureText } & Optional<{
+  detail: FigureText;
+  tone: Tone;
+  solid: boolean;
+  struck: boolean;
+}>;
 
 type Row<Item> = FigureItem & {
   /** The row's entries, in order. Null is an empty slot. */
@@ -31,7 +36,9 @@ type Row<Item> = FigureItem & {
 type LogArrow = { readonly from: string; readonly to: string; readonly at: number } & ArrowStyle;
 
 /** The options of `figure.logs`. */
-export type LogsOptions<Item = Entry | FigureText> = FigureOptions & { readonly rows: readonly Row<Item>[] } & Optional<{
+export type LogsOptions<Item = Entry | FigureText> = FigureOptions & {
+  readonly rows: readonly Row<Item>[];
+} & Optional<{
     /** The number of the first position. Default 1. */
     first: number;
     /** Headings instead of the positions' numbers, or false for none. */
@@ -58,7 +65,14 @@ const checkEntry: is.Check = (value, path) =>
 const checkMarks = is.listOf(is.record({ at: is.integer, text: is.displayText }, { tone: is.tone }), 0, 12);
 const checkRow = is.record(
   { name: is.displayText, entries: is.listOf(checkEntry, 0, maxPositions) },
-  { detail: is.displayText, tone: is.tone, down: is.flag, committed: is.integer, marks: checkMarks, note: is.displayText },
+  {
+    detail: is.displayText,
+    tone: is.tone,
+    down: is.flag,
+    committed: is.integer,
+    marks: checkMarks,
+    note: is.displayText,
+  },
 );
 const checkOptions = is.record(
   { rows: is.listOf(checkRow, 1, 40) },
@@ -246,7 +260,12 @@ class BlockPainter {
         marks.map(({ y, text }) => y + text.height),
         start,
       ) + 1;
-    const note = textBlock(this.columns === this.grid.blocks.at(-1) ? row.note : "", "small", "soft", this.grid.noteWidth);
+    const note = textBlock(
+      this.columns === this.grid.blocks.at(-1) ? row.note : "",
+      "small",
+      "soft",
+      this.grid.noteWidth,
+    );
     return { start, marks, note, noteY, height: noteY + note.height };
   }
 

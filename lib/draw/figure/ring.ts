@@ -145,7 +145,12 @@ class RingPainter {
       this.labelWriters.push(drawArrow(sheet, curve, arrow, this.palette(arrow.from)));
     }
     const focus = spec.nodes.find(({ name }) => name === spec.focus);
-    const centre = textBlock(spec.centre, focus ? "strong" : "label", focus ? this.colour(focus) : "soft", radius * 1.1);
+    const centre = textBlock(
+      spec.centre,
+      focus ? "strong" : "label",
+      focus ? this.colour(focus) : "soft",
+      radius * 1.1,
+    );
     sheet.label(
       centre,
       origin,

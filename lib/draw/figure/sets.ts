@@ -37,7 +37,11 @@ const checkNames = is.listOf(is.name, 0, maxNodes);
 const checkClient = is.record({ text: is.displayText, nodes: checkNames }, { tone: is.tone });
 const checkOptions = is.record(
   {
-    nodes: is.listOf(is.named({ text: is.displayText, detail: is.displayText, tone: is.tone, down: is.flag }), 1, maxNodes),
+    nodes: is.listOf(
+      is.named({ text: is.displayText, detail: is.displayText, tone: is.tone, down: is.flag }),
+      1,
+      maxNodes,
+    ),
     sets: is.listOf(is.record({ name: is.name, members: checkNames }, { tone: is.tone }), 0, 4),
   },
   { ...is.figureFields, overlap: is.orFalse(is.displayText), above: checkClient, below: checkClient },
@@ -51,7 +55,10 @@ export function readSets(options: SetsOptions): SetsSpec {
   return spec;
 }
 
-function overlapOf({ nodes, sets, overlap }: SetsSpec): { readonly shared: readonly string[]; readonly text: FigureText } {
+function overlapOf({ nodes, sets, overlap }: SetsSpec): {
+  readonly shared: readonly string[];
+  readonly text: FigureText;
+} {
   if (overlap === false) return { shared: [], text: "" };
   const shared = nodes
     .map(({ name }) => name)

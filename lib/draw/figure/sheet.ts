@@ -127,7 +127,9 @@ export class Sheet {
     const bestCandidate = this.bestPosition(candidates);
     let box = bestCandidate;
     for (let gap = 12; box === undefined; gap *= 1.3)
-      box = this.bestPosition(Array.from({ length: 12 }, (_, hour) => boxBeside(subject, directionAtTurn(hour / 12), text, gap)));
+      box = this.bestPosition(
+        Array.from({ length: 12 }, (_, hour) => boxBeside(subject, directionAtTurn(hour / 12), text, gap)),
+      );
     const linePenalty = this.linesUnder(box);
     this.crowding += Math.min(1, linePenalty) + (bestCandidate === undefined ? 2 : 0);
     if (linePenalty > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
@@ -143,7 +145,11 @@ export class Sheet {
   paste(other: Sheet, x: number, y: number): void {
     for (const colour of other.colours) this.colours.add(colour);
     this.include({ ...other.bounds, x: other.bounds.x + x, y: other.bounds.y + y });
-    this.graphics.push({ tag: "g", attributes: { transform: `translate(${xy(point(x, y))})` }, children: other.shapes });
+    this.graphics.push({
+      tag: "g",
+      attributes: { transform: `translate(${xy(point(x, y))})` },
+      children: other.shapes,
+    });
   }
 
   private bestPosition(candidates: readonly Box[]): Box | undefined {

@@ -121,7 +121,9 @@ function paintContents({ role, fields, stacks, colour }: Machine, box: Box): rea
     element("text", { ...filled("soft"), x, y: top + 7, "text-anchor": "middle" }, truncate(role, width - 10)),
     ...sortedFields
       .slice(0, box.fields)
-      .flatMap((field, index) => paintField(field, box, top + (box.hasRole ? boxPartHeights.role : 0) + index * boxPartHeights.field + 11)),
+      .flatMap((field, index) =>
+        paintField(field, box, top + (box.hasRole ? boxPartHeights.role : 0) + index * boxPartHeights.field + 11),
+      ),
     ...stacks.slice(0, box.stacks).map((stack, index) => {
       const bottomCentre = {
         x: x + (index - (box.stacks - 1) / 2) * (stackWidth + 4),
@@ -219,7 +221,11 @@ function findLabelBox(
 }
 
 /** Paints each message as a dot in its sender's colour, with a trail. A lost message is a red cross. */
-export function paintPoints(points: readonly Point[], machines: readonly Machine[], layout: MachinesLayout): readonly Shape[] {
+export function paintPoints(
+  points: readonly Point[],
+  machines: readonly Machine[],
+  layout: MachinesLayout,
+): readonly Shape[] {
   const labelBoxes: Rectangle[] = [];
   const byImportance = points.toSorted((a, b) => Number(a.state === "on its way") - Number(b.state === "on its way"));
   const messageShapes = byImportance.map((point) => {

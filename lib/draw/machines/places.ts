@@ -58,7 +58,8 @@ function boxesOf({ machines, states, steps }: MachinesModel, detail: DetailLevel
     const roles = [...nodeStates.map(({ role }) => role), ...values.map(([field, value]) => field === "role" && value)];
     const hasRole = roles.some((role) => role && role !== name);
     const [fields, stacks] = [Math.min(detail.fields, names.size), Math.min(detail.stacks, lists.size)];
-    const textHeight = boxPartHeights.name + (hasRole ? boxPartHeights.role : 0) + fields * boxPartHeights.field + boxPartHeights.below;
+    const textHeight =
+      boxPartHeights.name + (hasRole ? boxPartHeights.role : 0) + fields * boxPartHeights.field + boxPartHeights.below;
     const height = Math.max(50, textHeight + (stacks > 0 ? detail.stackHeight + boxPartHeights.caption + 2 : 0));
     return { x: 0, y: 0, width: detail.width, height, hasRole, fields, stacks, stackHeight: detail.stackHeight };
   });

@@ -12,7 +12,7 @@ import { layoutOf, scaledHeights } from "../space/plan";
 import type { Change } from "../space/changes";
 import { changesByEvent } from "../space/changes";
 import { storyOf } from "../space/story";
-import { operation as called, formatCompactData } from "../words";
+import { operation as formatOperation, formatCompactData } from "../words";
 import { effectText, headlineOf, isEffect } from "./log";
 import type { SearchableSteps } from "./find";
 import type { Landmark, LogLine, NodeState, PlayerModel, Step } from "./model";
@@ -228,8 +228,13 @@ class StepBuilder {
     if (Object.hasOwn(this.run.protocols, event.node)) return undefined;
     // A scripted client has no state, so show its current call and last result.
     if (event.kind === "invoke")
-      return this.updateState(lane, {}, { ...this.currentFields(lane), calls: called(event.operation, maxValueLength) });
-    if (event.kind === "complete") return this.updateState(lane, {}, { "last result": formatCompactData(event.result, maxValueLength) });
+      return this.updateState(
+        lane,
+        {},
+        { ...this.currentFields(lane), calls: formatOperation(event.operation, maxValueLength) },
+      );
+    if (event.kind === "complete")
+      return this.updateState(lane, {}, { "last result": formatCompactData(event.result, maxValueLength) });
     return undefined;
   }
 
@@ -271,9 +276,11 @@ function isFirstBoot(event: TraceEvent): boolean {
 
 function fieldsOf(view: NodeView): { readonly [name: string]: string } {
   const fields: Record<string, string> = {};
-  for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = formatCompactData(value as Data, maxValueLength);
+  for (const [name, value] of Object.entries(view.fields ?? {}))
+    fields[name] = formatCompactData(value as Data, maxValueLength);
   // A view that words its own `decision` already shows the decided value as a field, so do not add it twice.
-  if (view.decided !== undefined && view.decision === undefined) fields["decided"] = formatCompactData(view.decided, maxValueLength);
+  if (view.decided !== undefined && view.decision === undefined)
+    fields["decided"] = formatCompactData(view.decided, maxValueLength);
   return fields;
 }
 

@@ -1,7 +1,7 @@
 /** Formats trace events as a step's headline and as lines of a node's log. */
 import { kindOf } from "../../step";
 import type { TraceEvent } from "../../trace/trace";
-import { operation as called, formatSavedData, formatCompactData, list, formatKindAndFields } from "../words";
+import { operation as formatOperation, formatSavedData, formatCompactData, list, formatKindAndFields } from "../words";
 
 /** Whether an event is an effect of a handler. */
 export function isEffect({ kind }: TraceEvent): boolean {
@@ -39,7 +39,7 @@ export function headlineOf(event: TraceEvent): string {
     case "heal":
       return "links are restored";
     case "invoke":
-      return `${event.node} calls ${called(event.operation, 40)}`;
+      return `${event.node} calls ${formatOperation(event.operation, 40)}`;
     case "complete":
       return `${event.node} gets ${formatCompactData(event.result, 40)}`;
     case "save":
@@ -90,7 +90,7 @@ export function effectText(event: TraceEvent, events: readonly TraceEvent[], ind
     case "heal":
       return `repaired: ${event.groups?.map((group) => group.join(" ")).join(" ‖ ") ?? linksText(event.links)}`;
     case "invoke":
-      return `calls ${called(event.operation, maxLineLength)}`;
+      return `calls ${formatOperation(event.operation, maxLineLength)}`;
     case "complete":
       return `gets the result ${formatCompactData(event.result, maxLineLength)}`;
     case "save":

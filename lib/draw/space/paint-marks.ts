@@ -18,7 +18,11 @@ export function paintMark(mark: PlacedMark, colour: Colour, left: number, right:
 }
 
 function paintViolationLine(y: number, left: number, right: number): Shape {
-  return element("path", { ...stroked("bad"), d: `M${left} ${formatCoordinate(y)}H${right}`, "stroke-dasharray": "5 3" });
+  return element("path", {
+    ...stroked("bad"),
+    d: `M${left} ${formatCoordinate(y)}H${right}`,
+    "stroke-dasharray": "5 3",
+  });
 }
 
 function shapesOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] {

@@ -58,7 +58,11 @@ export function paint(layout: Layout): Shape {
   const { width, height, title, description } = layout;
   const { ground, heads, walls, lines, cuts, bars, arrows, marks, labels, notes } = paintParts(layout);
   const parts = [...ground, ...heads, ...walls, ...lines, ...cuts, ...bars, groupArrows(arrows), ...marks];
-  return canvas({ width, height }, { title, description }, coloursOf(layout), [...parts, groupLabels(labels), ...notes]);
+  return canvas({ width, height }, { title, description }, coloursOf(layout), [
+    ...parts,
+    groupLabels(labels),
+    ...notes,
+  ]);
 }
 
 function coloursOf(layout: Layout): ReadonlySet<Colour> {
@@ -95,7 +99,8 @@ function paintGrid(layout: Layout): readonly Shape[] {
     ...ticks.map(({ y, text }) =>
       element("text", { ...filled("soft"), ...textStyles.tick, x: left - 10, y: y + 4, "text-anchor": "end" }, text),
     ),
-    bottom > top && element("path", { ...stroked("line"), d: `M${left} ${formatCoordinate(top)}V${formatCoordinate(bottom)}` }),
+    bottom > top &&
+      element("path", { ...stroked("line"), d: `M${left} ${formatCoordinate(top)}V${formatCoordinate(bottom)}` }),
   ].filter((item) => item !== false);
 }
 

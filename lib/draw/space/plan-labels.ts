@@ -1,7 +1,7 @@
 /** Collects a space-time diagram's labels and their candidate positions, and places those that fit. */
 import { truncateToWidth, textWidth } from "../measure";
 import { tenth } from "../round";
-import { formatCompactData, operation as called } from "../words";
+import { formatCompactData, operation as formatOperation } from "../words";
 import type { Box, Segment, LabelRequest, Place } from "./labels";
 import { placeLabels, touches } from "./labels";
 import type { Arrow, Label, Line, PlacedBar, PlacedMark, PlacedWall } from "./layout";
@@ -186,7 +186,9 @@ function barLabels(plan: ScaledPlan, { bars }: PlacedShapes): readonly PendingLa
   const byEvent = new Map(plan.story.bars.map((bar) => [bar.event, bar]));
   return bars.map((bar) => {
     const { operation, result } = byEvent.get(bar.event)!;
-    const text = bar.open ? called(operation, 24) : `${called(operation, 24)} → ${formatCompactData(result ?? null, 16)}`;
+    const text = bar.open
+      ? formatOperation(operation, 24)
+      : `${formatOperation(operation, 24)} → ${formatCompactData(result ?? null, 16)}`;
     const outerSide = bar.x < plan.lanes[bar.lane]!.x ? -1 : 1;
     const middle = (bar.y1 + bar.y2) / 2 - lineHeight / 2;
     const tops = [middle, bar.y1, bar.y2 - lineHeight, bar.y1 - lineHeight, bar.y2];
@@ -249,7 +251,13 @@ function messageLabels(plan: ScaledPlan, { arrows }: PlacedShapes): readonly Pen
       pendingLabels.push({
         request: { places, importance: importance.message },
         label,
-        fallbackDot: { kind: "more", event: sent, lane: from, ...middleOf(batch[0]!), title: `${shortText} · ${title}` },
+        fallbackDot: {
+          kind: "more",
+          event: sent,
+          lane: from,
+          ...middleOf(batch[0]!),
+          title: `${shortText} · ${title}`,
+        },
       });
     }
   }

@@ -5,7 +5,7 @@
 import type { NodeId } from "../../protocol";
 import { truncateToWidth, wrapped } from "../measure";
 import { tenth } from "../round";
-import { operation as called, formatCompactData, number, formatKindAndFields, timeText } from "../words";
+import { operation as formatOperation, formatCompactData, number, formatKindAndFields, timeText } from "../words";
 import type { Arrow, Layout, Line, Note, PlacedBar, PlacedMark } from "./layout";
 import { planLabels, writtenText } from "./plan-labels";
 import type { Scale } from "./scale";
@@ -185,7 +185,7 @@ function barsOf({ story, laneOf, lanes, scale, from, to }: ScaledPlan): readonly
         y1: scale.y(Math.max(from, bar.from)),
         y2: scale.y(Math.min(to, bar.to ?? to)),
         open: bar.to === undefined,
-        title: `${bar.client}: ${called(bar.operation, 60)}, ${end}`,
+        title: `${bar.client}: ${formatOperation(bar.operation, 60)}, ${end}`,
       };
     });
 }

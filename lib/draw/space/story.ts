@@ -286,7 +286,8 @@ class StoryBuilder {
     const { node, view } = change;
     const previous = this.views.get(node);
     this.views.set(node, view);
-    if (this.currentStretches.get(node)?.weight !== "paused") this.startStretch(node, weightOf(view.role), view.role, at);
+    if (this.currentStretches.get(node)?.weight !== "paused")
+      this.startStretch(node, weightOf(view.role), view.role, at);
     if (view.role !== undefined && view.role !== previous?.role && weightOf(view.role) === "thick") {
       this.addMark("role", at, index, node, roleText(view));
     }

@@ -3,7 +3,7 @@
  * is drawn where a message arrives or is lost; sends are described in text.
  */
 import { padEnd, padStart } from "../measure";
-import { operation as called, formatCompactData, list, number, formatKindAndFields } from "../words";
+import { operation as formatOperation, formatCompactData, list, number, formatKindAndFields } from "../words";
 import type { Plan } from "./plan";
 import { describe } from "./sentence";
 import type { Copy, Mark, Message, Story, Weight } from "./story";
@@ -201,10 +201,10 @@ function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, 
   const callLine = {
     at: bar.from,
     event: bar.event,
-    description: `${bar.client} calls ${called(bar.operation, 50)}`,
+    description: `${bar.client} calls ${formatOperation(bar.operation, 50)}`,
     sign: { lane, sign: "┌" },
   };
   if (bar.to === undefined) return [callLine];
-  const description = `${bar.client} gets ${formatCompactData(bar.result ?? null, 40)} for ${called(bar.operation, 40)}`;
+  const description = `${bar.client} gets ${formatCompactData(bar.result ?? null, 40)} for ${formatOperation(bar.operation, 40)}`;
   return [callLine, { at: bar.to, event: bar.event + 0.5, description, sign: { lane, sign: "└" } }];
 }

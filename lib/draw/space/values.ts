@@ -65,7 +65,9 @@ export function withValues(story: Story, run: Traced, names: true | readonly str
     const hasChanged = ([field, value]: [string, Data]): boolean =>
       ownField(previousFields, field) === undefined || !sameData(previousFields[field], value);
     const fieldsToShow = at <= from ? fields : fields.filter(hasChanged);
-    const text = fieldsToShow.map(([field, value]) => `${splitCamelCase(field)} = ${formatCompactData(value, 40) || "–"}`).join(", ");
+    const text = fieldsToShow
+      .map(([field, value]) => `${splitCamelCase(field)} = ${formatCompactData(value, 40) || "–"}`)
+      .join(", ");
     const mark: Mark = { kind: "value", at: Math.max(at, from), event, node, text };
     if (at <= from) initialMarks.set(node, mark);
     else laterMarks.push(mark);

@@ -89,7 +89,9 @@ function paintAxis({ plan: { rows, width, unit }, left, bottom, x }: PlotArea): 
   for (let tick = Math.ceil(rows.from / step - 1e-9); tick * step <= rows.to * (1 + 1e-12); tick++)
     ticks.push(tick * step);
   return [
-    ...ticks.map((at) => element("path", { ...stroked("line"), d: `M${formatCoordinate(x(at))} ${sizes.top - 6}V${bottom}` })),
+    ...ticks.map((at) =>
+      element("path", { ...stroked("line"), d: `M${formatCoordinate(x(at))} ${sizes.top - 6}V${bottom}` }),
+    ),
     ...ticks.map((at) =>
       element(
         "text",
@@ -118,7 +120,10 @@ function paintClientNames({ plan: { rows, width }, left, y }: PlotArea): readonl
         truncateToWidth(name, 150, sizes.name, true),
       ),
       client < rows.clients.length - 1 &&
-        element("path", { ...stroked("line"), d: `M${left - 12} ${formatCoordinate(dividerY)}H${width - sizes.right}` }),
+        element("path", {
+          ...stroked("line"),
+          d: `M${left - 12} ${formatCoordinate(dividerY)}H${width - sizes.right}`,
+        }),
     ].filter((shape) => shape !== false);
   });
 }

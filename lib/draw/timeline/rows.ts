@@ -3,7 +3,7 @@
  * operations overlap because one never returned.
  */
 import type { Operation } from "../../protocol";
-import { formatCompactData, operation as called } from "../words";
+import { formatCompactData, operation as formatOperation } from "../words";
 
 export interface TimelineBar {
   /** Index into the history. */
@@ -30,7 +30,7 @@ export interface TimelineRows {
 
 /** The default label of an operation: `write 3 → ok`. */
 export function operationText({ operation, result, returned }: Operation): string {
-  const call = called(operation, 32);
+  const call = formatOperation(operation, 32);
   return returned === undefined ? call : `${call} → ${formatCompactData(result ?? null, 24)}`;
 }
 

@@ -88,12 +88,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       }
       const coverage = `wrong for ${wrongCount} of ${count} generated inputs`;
       const shrunk = shrinkInput(best, judge);
-      const {
-        args,
-        reference,
-        actual,
-        calls,
-      } = steps === undefined ? shrunk : shrinkSteps(shrunk, judgeInput);
+      const { args, reference, actual, calls } = steps === undefined ? shrunk : shrinkSteps(shrunk, judgeInput);
       const failure = { passed: false, coverage, ...(needsOddNames(shrunk, judge) ? { note: oddNamesNote } : {}) };
       log?.restart(calls);
       if ("fault" in actual) {
@@ -278,7 +273,8 @@ function shrinkInput<Args>(
   for (let before: FailingInput<Args> | undefined; before !== best;) {
     before = best;
     for (const length of [8, 4, 2, 1]) {
-      for (let from = best.randoms.length - length; from >= 0; from--) tryCandidate(best.randoms.toSpliced(from, length));
+      for (let from = best.randoms.length - length; from >= 0; from--)
+        tryCandidate(best.randoms.toSpliced(from, length));
     }
     for (const name of new Set(best.picks.map(({ item }) => item))) renameCandidates(best, name).some(tryCandidate);
     for (let index = 0; index < best.randoms.length; index++) {
@@ -316,10 +312,7 @@ function shrinkSteps<Args extends readonly Argument[]>(
 }
 
 /** Shrinking candidates: sequences of random numbers that replace every pick of `name` by an earlier list item. */
-function renameCandidates(
-  { randoms, picks }: FailingInput<unknown>,
-  name: unknown,
-): readonly (readonly number[])[] {
+function renameCandidates({ randoms, picks }: FailingInput<unknown>, name: unknown): readonly (readonly number[])[] {
   const namePicks = picks.filter(({ item }) => item === name);
   const list = typeof name === "string" ? (namePicks[0]?.list ?? []) : [];
   return [...new Set(list.slice(0, list.indexOf(name)))].map((simplerName) => {

@@ -65,7 +65,11 @@ export interface PurityCallbacks {
 }
 
 /** Wraps an answer so that every call of the functions named in `pure` is checked for mutated arguments. */
-export function withPurityChecks(answer: Answer, pure: readonly string[], { onCall, onFault }: PurityCallbacks): Answer {
+export function withPurityChecks(
+  answer: Answer,
+  pure: readonly string[],
+  { onCall, onFault }: PurityCallbacks,
+): Answer {
   const trackUse = (): Answer => {
     onCall();
     return answer;

@@ -55,7 +55,11 @@ export function breaks({ exported = "schedule", wrong, correct, par, missed, ...
         note: "Your moves do not need the mistake. The run below shows them on the correct protocol.",
         ...(correctRun ? { happened: correctRun.sentence, run: toFailingRun(correctRun) } : {}),
       });
-      return { passed: true, message: `yours ${formatEventCount(playedRun.size)}, par ${par}`, run: toFailingRun(playedRun) };
+      return {
+        passed: true,
+        message: `yours ${formatEventCount(playedRun.size)}, par ${par}`,
+        run: toFailingRun(playedRun),
+      };
     },
   };
 }

@@ -67,7 +67,10 @@ class LineTracker {
       if (typescript.isExpressionStatement(statement) && typescript.isStringLiteral(statement.expression))
         return [statement];
       const line = this.lineOf(statement) ?? fallbackLine;
-      return [factory.createExpressionStatement(this.setLine(line)), this.visitChildren(statement, line) as ts.Statement];
+      return [
+        factory.createExpressionStatement(this.setLine(line)),
+        this.visitChildren(statement, line) as ts.Statement,
+      ];
     });
   }
 

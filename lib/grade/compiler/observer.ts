@@ -41,7 +41,11 @@ export const observerSource = `const ${observerName} = (${makeObserver.toString(
   const __ran = ${observerName}.ran;`;
 
 /** Instruments an answer's source. Line numbers are preserved. */
-export function instrumentAnswer(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, namesOf: NameFinders): InstrumentedCode {
+export function instrumentAnswer(
+  typescript: Compiler,
+  file: Pick<CodeFile, "name" | "text">,
+  namesOf: NameFinders,
+): InstrumentedCode {
   const instrumented = withCounters(typescript, file, "0");
   const tree = typescript.createSourceFile("answer.ts", instrumented.code, typescript.ScriptTarget.ES2022, true);
   const variables = ({ statements }: Pick<ts.Block, "statements">): readonly string[] =>

@@ -240,7 +240,9 @@ function withPlainNames(outcome: CaseOutcome, calls: readonly Call[], copyKind: 
 const maxSequences = 12;
 
 /** The feedback for an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
-export function detectHiddenState({ first }: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
+export function detectHiddenState({
+  first,
+}: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
   const sequences = sequencesOf(first);
   const stride = Math.ceil(sequences.length / maxSequences);
   // Replay backwards and twice, so that each call has different predecessors than it had in the check.

@@ -15,7 +15,8 @@ const memoryPollMs = 50;
 const killSelf = (): void => void process.kill(process.pid, "SIGKILL");
 
 function serve(memoryMbMax: number): void {
-  const send = (message: JudgeMessage, onSent?: () => void): void => void process.send!(message, undefined, undefined, onSent);
+  const send = (message: JudgeMessage, onSent?: () => void): void =>
+    void process.send!(message, undefined, undefined, onSent);
   const resourceLimits = { maxOldGenerationSizeMb: memoryMbMax };
   const worker = new Worker(join(__dirname, "worker.js"), { resourceLimits, stdout: true, stderr: true });
   let memoryTimer: ReturnType<typeof setInterval> | undefined;

@@ -6,7 +6,14 @@ import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
-import { recordJudgeMessage, emptyJudgeReport, saysOutOfMemory, tookLonger, tookMemory, checkStoppedMessage } from "./messages";
+import {
+  recordJudgeMessage,
+  emptyJudgeReport,
+  saysOutOfMemory,
+  tookLonger,
+  tookMemory,
+  checkStoppedMessage,
+} from "./messages";
 import type { JudgeReport, JudgeLimits, Task, JudgeMessage, CheckProgressOptions } from "./messages";
 
 /** A process that judges one answer after the other. */
@@ -28,7 +35,12 @@ export function prepareJudge(root: string, memoryMbMax: number): void {
 }
 
 /** Judges an answer in a process of its own. @param root the course's folder, with the built library */
-export function judgeInChildProcess(task: Task, limits: JudgeLimits, root: string, options: CheckProgressOptions = {}): Promise<JudgeReport> {
+export function judgeInChildProcess(
+  task: Task,
+  limits: JudgeLimits,
+  root: string,
+  options: CheckProgressOptions = {},
+): Promise<JudgeReport> {
   const { timeMsMax, memoryMbMax } = limits;
   const poolKey = poolKeyOf(root, memoryMbMax);
   const judge = takeIdle(poolKey) ?? spawnJudge(poolKey);

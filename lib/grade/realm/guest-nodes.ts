@@ -290,11 +290,7 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
 }
 
 /** The `out` that all handlers receive: it serialises each effect at once, and records queries for the host. */
-function makeOut(
-  { Fault, HostQuery }: DataTools,
-  { textOf }: ValueTools,
-  writer: ReturnType<typeof makeSaveWriter>,
-) {
+function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer: ReturnType<typeof makeSaveWriter>) {
   const newStep = (limits: NodeLimits | undefined, hostInputs: HostInputs) => ({
     limits,
     hostInputs,
@@ -357,7 +353,15 @@ function makeLifecycle(
   { out, checkBuiltins }: StepOut & { readonly checkBuiltins: () => void },
 ) {
   const { parse } = JSON;
-  const initialFields = { state: null, view: undefined, steps: 0, budgetSpent: 0, serialiseSave: undefined, validateAt: 0, size: 0 };
+  const initialFields = {
+    state: null,
+    view: undefined,
+    steps: 0,
+    budgetSpent: 0,
+    serialiseSave: undefined,
+    validateAt: 0,
+    size: 0,
+  };
   let sharedExports: object | undefined;
   const getFunction = (owner: Fields, name: string, ownerName: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;

@@ -53,7 +53,8 @@ export function challengeRules(
   calmAtMs?: Millis,
 ): { readonly safety: Rule; readonly liveness: Rule } {
   const audits = new WeakMap<World, HistoryAudit>();
-  const historyOf = (world: World): readonly RequestOperation<CallRequest>[] => world.history as readonly RequestOperation<CallRequest>[];
+  const historyOf = (world: World): readonly RequestOperation<CallRequest>[] =>
+    world.history as readonly RequestOperation<CallRequest>[];
   const updatedAuditOf = (world: World): HistoryAudit => {
     let audit = audits.get(world);
     if (audit === undefined) audits.set(world, (audit = new HistoryAudit(challenge.auditor(nodes))));

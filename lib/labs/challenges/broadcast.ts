@@ -29,7 +29,8 @@ function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
       if (listedValues.size < result.length)
         return `${server} lists ${formatForError(result.find((item, index) => result.indexOf(item) < index))} twice`;
       for (const value of listedValues)
-        if (!broadcastValues.has(value)) return `${server} lists ${formatForError(value)}, which no client has broadcast`;
+        if (!broadcastValues.has(value))
+          return `${server} lists ${formatForError(value)}, which no client has broadcast`;
       for (const value of previousValues)
         if (!listedValues.has(value))
           return {

@@ -110,7 +110,8 @@ export const settleMs = 5000;
 export const afterTheDeadline = (unmetGoal: string): string =>
   `${settleMs / 1000} s after the last fault, ${unmetGoal}`;
 
-export const serverOf = ({ servers, clients }: ChallengeNodes, client: NodeId): NodeId => servers[clients.indexOf(client)]!;
+export const serverOf = ({ servers, clients }: ChallengeNodes, client: NodeId): NodeId =>
+  servers[clients.indexOf(client)]!;
 
 export const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 

@@ -42,7 +42,10 @@ class PartitionAuditor {
     if (!this.commits.has(offset)) return `${claim}, which no client has committed`;
     if (request.kind === "committed" && (offset as number) < atRequest.committed)
       return `${claim}, although it was already ${atRequest.committed}`;
-    this.observedOffsets = { ...this.observedOffsets, committed: Math.max(this.observedOffsets.committed, offset as number) };
+    this.observedOffsets = {
+      ...this.observedOffsets,
+      committed: Math.max(this.observedOffsets.committed, offset as number),
+    };
     return undefined;
   }
 
@@ -71,7 +74,8 @@ class PartitionAuditor {
   private assignOffset(record: Data, offset: number): string | undefined {
     const [existingRecord, existingOffset = offset] = [this.records.get(offset) ?? record, this.offsets.get(record)];
     const claim = `says that ${formatForError(record)} is at offset ${offset} of ${this.name}`;
-    if (existingRecord !== record) return `${claim}, but a client was told that ${formatForError(existingRecord)} is there`;
+    if (existingRecord !== record)
+      return `${claim}, but a client was told that ${formatForError(existingRecord)} is there`;
     if (existingOffset !== offset) return `${claim}, but a client was told that it is at offset ${existingOffset}`;
     this.records.set(offset, record);
     this.offsets.set(record, offset);
@@ -214,7 +218,12 @@ export const log: Challenge<Request> = {
           score: ({ messages, characters, operations }, history) => [
             createScore("messages per operation", messages / operations, "messages", 5),
             createScore("characters per operation", Math.round(characters / operations), "characters", 300),
-            createScore("records not yet read", unreadPercentage(history as readonly RequestOperation<Request>[]), "%", 25),
+            createScore(
+              "records not yet read",
+              unreadPercentage(history as readonly RequestOperation<Request>[]),
+              "%",
+              25,
+            ),
           ],
         },
       ],

@@ -9,7 +9,11 @@ import { fieldsOf, gainsOf, occurrences } from "../story/story";
 import type { LabNote, LabStep, LabStory } from "../story/story";
 import type { ChallengeNodes } from "./challenge";
 
-export function challengeStory({ about }: LabProblem, steps: readonly LabStep[], { servers, clients }: ChallengeNodes): LabStory {
+export function challengeStory(
+  { about }: LabProblem,
+  steps: readonly LabStep[],
+  { servers, clients }: ChallengeNodes,
+): LabStory {
   const { value, server } = (about ?? {}) as { readonly value?: Data; readonly server?: NodeId };
   const nodes = server === undefined ? servers : [server];
   const replyNotesOf = ({ sent }: LabStep): readonly (LabNote & { readonly result: Data })[] =>

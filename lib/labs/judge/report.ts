@@ -77,7 +77,11 @@ export function briefFailure(
 }
 
 /** A failing verdict with the run and its storyboard. */
-export function failureWithStoryboard(preparedRun: PreparedRun, replay: ReplayedFailure, isShrunk: boolean): LabVerdict {
+export function failureWithStoryboard(
+  preparedRun: PreparedRun,
+  replay: ReplayedFailure,
+  isShrunk: boolean,
+): LabVerdict {
   const { scene } = preparedRun;
   const { steps, traced, clients } = readRun(preparedRun, replay.traced);
   const error = steps.at(-1)?.error;

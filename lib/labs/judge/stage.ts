@@ -6,11 +6,18 @@ import { simulate } from "../../sim";
 import type { Run } from "../../sim";
 import { counted } from "../../verify/explore/limits";
 import type { LabScore, LabSystem, LabSystems, LabTrial } from "../scene";
-import { eventsMaxOf, play, scoreText, prepareRun as staged } from "./play";
+import { eventsMaxOf, play, scoreText, prepareRun } from "./play";
 import type { JudgedRun } from "./play";
 import { briefFailure, failureWithStoryboard, passWithRun } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
-import { replayOptionsOf, replaySchedule, similarFailures, withFewerFaults, withFewerSteps, withLessWork } from "./shrink";
+import {
+  replayOptionsOf,
+  replaySchedule,
+  similarFailures,
+  withFewerFaults,
+  withFewerSteps,
+  withLessWork,
+} from "./shrink";
 
 export const stageOptions = {
   /** Whether to try about fifteen times as many runs. Default false. */
@@ -128,7 +135,7 @@ export function replayFailure(
     const judgedRun = play(setup);
     return judgedRun.finding && reportFailure(judgedRun, true);
   }
-  const preparedRun = staged(setup);
+  const preparedRun = prepareRun(setup);
   const replay = replaySchedule(preparedRun, schedule, stall);
   return replay && { ...failureWithStoryboard(preparedRun, replay, true), kept: storedFailure };
 }
@@ -152,14 +159,25 @@ function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: numb
   const { stall } = judgedRun.finding!;
   const replay = schedule && replaySchedule(judgedRun, schedule, stall);
   if (replay)
-    return { ...failureWithStoryboard(judgedRun, replay, true), kept: { seed, omitted, schedule, ...(stall && { stall }) } };
+    return {
+      ...failureWithStoryboard(judgedRun, replay, true),
+      kept: { seed, omitted, schedule, ...(stall && { stall }) },
+    };
   return {
-    ...failureWithStoryboard(judgedRun, { traced: replayWithStates(judgedRun), finding: judgedRun.finding! }, isReduced),
+    ...failureWithStoryboard(
+      judgedRun,
+      { traced: replayWithStates(judgedRun), finding: judgedRun.finding! },
+      isReduced,
+    ),
     kept: { seed },
   };
 }
 
-function shrinkFailure(original: JudgedRun): { played: JudgedRun; schedule: StoredFailure["schedule"]; isReduced: boolean } {
+function shrinkFailure(original: JudgedRun): {
+  played: JudgedRun;
+  schedule: StoredFailure["schedule"];
+  isReduced: boolean;
+} {
   const judgedRun = withFewerFaults(withLessWork(original));
   return { played: judgedRun, schedule: withFewerSteps(judgedRun), isReduced: judgedRun !== original };
 }

@@ -90,7 +90,12 @@ function* expectReplies(director: Director, connected: readonly NodeId[], sinceM
   const isPending = ({ returned }: Operation): boolean => returned === undefined;
   const hasReturned = (operation: Operation, matches: (operation: StoreOperation) => boolean): boolean =>
     !isPending(operation) && matches(operation.operation as StoreOperation);
-  yield* expectRepliesUntil(director, connected, sinceMs, () => !director.history.slice(0, initialCount).some(isPending));
+  yield* expectRepliesUntil(
+    director,
+    connected,
+    sinceMs,
+    () => !director.history.slice(0, initialCount).some(isPending),
+  );
   const firstNewIndex = director.history.length;
   yield* expectRepliesUntil(director, connected, sinceMs, () => {
     const newOperations = director.history.slice(firstNewIndex);

@@ -29,7 +29,8 @@ export interface Dispute {
 }
 
 const emptyView: StoreView = { leads: null, compacted: 0, committed: [] };
-export const asView = (view: unknown): StoreView => (viewShapeProblem(view) === undefined ? (view as StoreView) : emptyView);
+export const asView = (view: unknown): StoreView =>
+  viewShapeProblem(view) === undefined ? (view as StoreView) : emptyView;
 /** The highest committed log position in a view. */
 export const commitIndexOf = ({ compacted, committed }: StoreView): number => compacted + committed.length;
 
@@ -46,7 +47,9 @@ export function entryAt(
 ): { readonly name: string; readonly epoch?: number } | undefined {
   if (position <= view.compacted) return undefined;
   if (position <= commitIndexOf(view)) return { name: nameOf(view.committed[position - view.compacted - 1]) };
-  const entry = Array.isArray(view.uncommitted) ? (view.uncommitted[position - commitIndexOf(view) - 1] as unknown) : undefined;
+  const entry = Array.isArray(view.uncommitted)
+    ? (view.uncommitted[position - commitIndexOf(view) - 1] as unknown)
+    : undefined;
   if (typeof entry !== "object" || entry === null) return undefined;
   const { command, epoch } = entry as { readonly command?: unknown; readonly epoch?: unknown };
   return { name: nameOf(command), ...(typeof epoch === "number" && { epoch }) };

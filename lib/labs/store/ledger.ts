@@ -126,7 +126,8 @@ export class Ledger {
     candidate: unknown,
     history: readonly Operation[],
   ): Breach | undefined {
-    const command = candidate === null ? null : this.findSentCommand(candidate as Partial<StoreCommand> | undefined, history);
+    const command =
+      candidate === null ? null : this.findSentCommand(candidate as Partial<StoreCommand> | undefined, history);
     if (command === undefined) {
       const sentence = `${server} shows ${truncatedJson(candidate)} at position ${position}, which is neither null nor a command that a client sent`;
       return { rule: rules.view, sentence };

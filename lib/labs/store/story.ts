@@ -158,7 +158,11 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
         field: `state.${field}${gain > 0 ? "+" : ""}`,
       });
     }
-    for (let index = Math.max(commitIndexOf(oldView), newView.compacted) + 1; index <= commitIndexOf(newView); index++) {
+    for (
+      let index = Math.max(commitIndexOf(oldView), newView.compacted) + 1;
+      index <= commitIndexOf(newView);
+      index++
+    ) {
       if (index !== position && entryAt(newView, index)?.name === name)
         notes.push({ text: `commits ${name}`, field: "view.committed+" });
     }

@@ -70,9 +70,11 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (val
 
 /** Validates a view's shape, apart from its commands. Returns the problem, if there is one. */
 export function viewShapeProblem(view: unknown): string | undefined {
-  if (typeof view !== "object" || view === null) return `is ${truncatedJson(view)}; it must be { leads, compacted, committed }`;
+  if (typeof view !== "object" || view === null)
+    return `is ${truncatedJson(view)}; it must be { leads, compacted, committed }`;
   const { leads, compacted, committed } = view as Partial<StoreView>;
-  if (leads !== null && !isCount(leads)) return `has leads: ${truncatedJson(leads)}; it must be null, or a whole number from 0`;
+  if (leads !== null && !isCount(leads))
+    return `has leads: ${truncatedJson(leads)}; it must be null, or a whole number from 0`;
   if (!isCount(compacted)) return `has compacted: ${truncatedJson(compacted)}; it must be a whole number from 0`;
   return Array.isArray(committed) ? undefined : `has committed: ${truncatedJson(committed)}; it must be a list`;
 }

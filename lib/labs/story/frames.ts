@@ -153,7 +153,9 @@ export function hasDecreased(before: Data | undefined, after: Data | undefined):
   if (after === undefined || after === null) return true;
   if (typeof before === "number" && typeof after === "number") return after < before;
   if (typeof before !== "object" || typeof after !== "object") return false;
-  return Object.entries(before).some(([field, part]) => hasDecreased(part, (after as { [field: string]: Data })[field]));
+  return Object.entries(before).some(([field, part]) =>
+    hasDecreased(part, (after as { [field: string]: Data })[field]),
+  );
 }
 
 /**

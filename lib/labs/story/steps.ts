@@ -55,10 +55,15 @@ class StepReader {
     const { kind } = event;
     if (kind === "send") this.senders.set(event.id, { step: this.lastStepOf(event.node), message: event.message });
     else if (kind === "lose" || kind === "duplicate") this.add(event, event.to, this.envelope(event));
-    else if (kind === "crash" && this.lastStepOf(event.node)?.effectsKept === undefined) this.add(event, event.node, {});
+    else if (kind === "crash" && this.lastStepOf(event.node)?.effectsKept === undefined)
+      this.add(event, event.node, {});
     else if (kind === "start" || kind === "timer") this.add(event, event.node, this.rerunHandler(event));
     else if (kind === "deliver") {
-      this.add(event, event.node, { ...this.envelope(event), arrival: this.arrivalOf(event), ...this.rerunHandler(event) });
+      this.add(event, event.node, {
+        ...this.envelope(event),
+        arrival: this.arrivalOf(event),
+        ...this.rerunHandler(event),
+      });
     }
   }
 

@@ -25,7 +25,11 @@ export interface OriginalTiming {
 const maxInsertedMoves = 2000;
 
 /** @param referee decides whether a run has the original failure; it must have no timing constraints */
-export function failsInTime(referee: Referee, { lines }: FailingSchedule, { timing, isLossy, isPinned }: OriginalTiming): boolean {
+export function failsInTime(
+  referee: Referee,
+  { lines }: FailingSchedule,
+  { timing, isLossy, isPinned }: OriginalTiming,
+): boolean {
   const trial = referee.begin();
   const { replay, played } = trial;
   const isUsedBySchedule = (sent: SentMessage): boolean =>

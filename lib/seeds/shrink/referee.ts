@@ -47,7 +47,11 @@ export class Referee {
   ) {}
 
   /** Replays the recorded moves, skipping impossible ones, and judges the result. */
-  try(lines: readonly TranscriptLine[], maxWeight: number, orphanPolicy: OrphanPolicy = "alike"): FailingSchedule | undefined {
+  try(
+    lines: readonly TranscriptLine[],
+    maxWeight: number,
+    orphanPolicy: OrphanPolicy = "alike",
+  ): FailingSchedule | undefined {
     const trial = this.begin();
     for (const line of lines) {
       if (trial.replay.wrong) break;

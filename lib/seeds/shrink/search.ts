@@ -49,8 +49,17 @@ export class Search {
       this.deliverOtherMessage,
       this.resampleChoices,
     ];
-    const otherMutations = [this.moveRange, this.insertWildcard, this.replaceRange, this.swapNodes, this.replacePrefix, this.moveCrash];
-    this.mutations = [...timePreservingMutations, ...(isPinned ? [] : otherMutations)].map((mutate) => mutate.bind(this));
+    const otherMutations = [
+      this.moveRange,
+      this.insertWildcard,
+      this.replaceRange,
+      this.swapNodes,
+      this.replacePrefix,
+      this.moveCrash,
+    ];
+    this.mutations = [...timePreservingMutations, ...(isPinned ? [] : otherMutations)].map((mutate) =>
+      mutate.bind(this),
+    );
   }
 
   /** Searches from a failing run, and returns the smallest found. It gives up sooner on a short run. */
@@ -156,7 +165,11 @@ export class Search {
     );
   }
 
-  private mutateOne(plan: readonly PlannedMove[], isEligible: (line: TranscriptLine) => boolean, mutate: (line: TranscriptLine) => TranscriptLine) {
+  private mutateOne(
+    plan: readonly PlannedMove[],
+    isEligible: (line: TranscriptLine) => boolean,
+    mutate: (line: TranscriptLine) => TranscriptLine,
+  ) {
     const candidates = linesIn(plan).filter(isEligible);
     if (candidates.length === 0) return plan;
     const line = this.random.pick(candidates);

@@ -138,7 +138,10 @@ export class Shrinker {
 }
 
 /** Whether a remaining move refers to a message whose sending step was removed. */
-function hasOrphans(lines: readonly TranscriptLine[], remainingOrigins: ReadonlySet<TranscriptLine | undefined>): boolean {
+function hasOrphans(
+  lines: readonly TranscriptLine[],
+  remainingOrigins: ReadonlySet<TranscriptLine | undefined>,
+): boolean {
   return lines.some(({ sentBy }) => sentBy && !remainingOrigins.has(sentBy));
 }
 

@@ -50,7 +50,11 @@ export class Trial {
   }
 
   /** The in-flight message that the line refers to in this replay. */
-  messageOf({ message, sentBy }: TranscriptLine, messageRef: Which, orphanPolicy: OrphanPolicy): SentMessage | undefined {
+  messageOf(
+    { message, sentBy }: TranscriptLine,
+    messageRef: Which,
+    orphanPolicy: OrphanPolicy,
+  ): SentMessage | undefined {
     const { inFlight } = this.replay;
     if (message === undefined) return inFlight.find(messageRef);
     const kind = kindOf(message);
@@ -90,7 +94,11 @@ export class Trial {
 }
 
 /** Plays lines, skipping impossible ones. Undefined unless the run fails and meets its timing constraints, if any. */
-export function reproduceFailure(participants: Participants, start: Beginning, lines: readonly TranscriptLine[]): FailingSchedule | undefined {
+export function reproduceFailure(
+  participants: Participants,
+  start: Beginning,
+  lines: readonly TranscriptLine[],
+): FailingSchedule | undefined {
   const trial = new Trial(participants, start);
   const { replay } = trial;
   for (const line of lines) if (!replay.wrong) trial.follow(line);

@@ -57,7 +57,12 @@ export function stallAfter(
  * Shrinks the run's stall. Undefined if the run does not stall.
  * @param respectsTiming whether the moves before the calm must respect the simulation's latencies and timers
  */
-export function shrinkStall(run: Run, setting: StallSetting, budget: ShrinkBudget, respectsTiming: boolean): Stall | undefined {
+export function shrinkStall(
+  run: Run,
+  setting: StallSetting,
+  budget: ShrinkBudget,
+  respectsTiming: boolean,
+): Stall | undefined {
   const originalStall = recordedStall(run, setting);
   if (!originalStall) return undefined;
   const { start, lines, fromMs } = originalStall;
@@ -82,7 +87,12 @@ export function shrinkStall(run: Run, setting: StallSetting, budget: ShrinkBudge
   return minimiseStall(confirmedStall ?? reproducedStall, { ...setting, participants }, clients, budget);
 }
 
-function minimiseStall(reproducedStall: Stall, setting: StallSetting, clients: readonly NodeId[], budget: ShrinkBudget): Stall {
+function minimiseStall(
+  reproducedStall: Stall,
+  setting: StallSetting,
+  clients: readonly NodeId[],
+  budget: ShrinkBudget,
+): Stall {
   const { participants, stall, network } = setting;
   let best = reproducedStall;
   for (let previousBest; best !== previousBest && !budget.isSpent;) {

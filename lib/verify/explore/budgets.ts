@@ -55,7 +55,8 @@ export class Budgets {
   }
 
   private boundOf(fault: BoundedEvent, node: number): number {
-    if (node >= this.crashableNodeCount && (fault === "crashes" || fault === "restarts" || fault === "lostSaves")) return 0;
+    if (node >= this.crashableNodeCount && (fault === "crashes" || fault === "restarts" || fault === "lostSaves"))
+      return 0;
     const bound = this.bounds[fault] ?? (fault === "firings" ? Infinity : 0);
     return typeof bound === "number" ? bound : (ownField(bound, this.nodes[node]!) ?? 0);
   }

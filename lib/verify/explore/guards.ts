@@ -93,7 +93,9 @@ export const allLibraryGuardNames: ReadonlySet<string> = new Set([...libraryGuar
  */
 export function typoFor(guard: string, knockedOut: Iterable<string>): string | undefined {
   if (!libraryGuards.has(guard) || guard === "save") return undefined;
-  const typo = [...knockedOut].find((name) => !allLibraryGuardNames.has(name) && nearest(name, [...libraryGuards]) === guard);
+  const typo = [...knockedOut].find(
+    (name) => !allLibraryGuardNames.has(name) && nearest(name, [...libraryGuards]) === guard,
+  );
   return typo === undefined ? undefined : `"${typo}"; did you mean "${guard}"?`;
 }
 

@@ -221,7 +221,11 @@ export class Handlers {
     );
   }
 
-  private areSameOutcomes(left: readonly Outcome[], right: readonly Outcome[], orderMatters = this.orderMatters): boolean {
+  private areSameOutcomes(
+    left: readonly Outcome[],
+    right: readonly Outcome[],
+    orderMatters = this.orderMatters,
+  ): boolean {
     return (
       left.length === right.length &&
       left.every((outcome, index) => {

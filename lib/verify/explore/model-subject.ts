@@ -73,7 +73,9 @@ export class ModelSubject extends Subject {
     this.row = this.fields.map(() => -1);
     // `States` needs at least two columns. If the model has only one field, the second column is padding.
     this.states = new States(Math.max(2, this.fields.length));
-    this.properties = properties.map((property) => checkedProperty(property, () => property.holds(this.currentState())));
+    this.properties = properties.map((property) =>
+      checkedProperty(property, () => property.holds(this.currentState())),
+    );
     this.remarks = () => remarksOnProperties(properties);
     this.within = within && (() => within(this.currentState()));
     this.text = [this.name, ...symmetry.map((group) => `${group.join(", ")} interchangeable`)].join("; ");

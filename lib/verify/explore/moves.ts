@@ -154,7 +154,8 @@ export class NodeMoves {
 
   private movesWhileUp(cell: number): Move[] {
     const moves: Move[] = [];
-    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell))) this.addMessageMoves(cell, message, moves);
+    for (const message of this.catalogue.inboxes.next(this.cells.inbox(cell)))
+      this.addMessageMoves(cell, message, moves);
     if (this.catalogue.setting.time === "asynchronous") {
       for (const { name } of this.cells.timers(cell)) moves.push(...this.firings(cell, name));
     }
@@ -335,7 +336,12 @@ class Reactions {
     const nullId = values.intern(null);
     return crashPoints(outcome.effects).flatMap((effectsKept) => {
       const effectsBeforeCrash = outcome.effects.slice(0, effectsKept);
-      const crashed = this.buildReaction(call, { ...before, state: down }, { ...outcome, effectsKept }, effectsBeforeCrash);
+      const crashed = this.buildReaction(
+        call,
+        { ...before, state: down },
+        { ...outcome, effectsKept },
+        effectsBeforeCrash,
+      );
       const parts = this.cells.parts(crashed.slot);
       if (!budgets.allows("lostSaves", this.node) || parts.saved === nullId) return [crashed];
       const slot = this.cells.slot({ ...parts, saved: nullId });

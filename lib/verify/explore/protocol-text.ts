@@ -79,10 +79,16 @@ export function buildCounterexample(
   return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, bootLines);
 }
 
-const crashesMidStep = ({ action }: NodeAction): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
+const crashesMidStep = ({ action }: NodeAction): boolean =>
+  "outcome" in action && action.outcome.effectsKept !== undefined;
 
 /** Explains why a node is stuck in the loaded state: what can still happen to it, and which messages it missed. */
-function explainStuckNode(subject: ProtocolRows, nodeIndex: number, builder: TraceBuilder, end: RunContinuation["end"]): string {
+function explainStuckNode(
+  subject: ProtocolRows,
+  nodeIndex: number,
+  builder: TraceBuilder,
+  end: RunContinuation["end"],
+): string {
   const { setting, catalogue, states } = subject;
   const name = setting.nodes[nodeIndex]!;
   const { cells } = subject.nodes[nodeIndex]!;

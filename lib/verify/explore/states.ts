@@ -92,7 +92,9 @@ export class States {
 
   /** Adds the current row, and returns its state id. New states get consecutive ids. */
   add(): number {
-    return this.changedColumns.size === 1 ? this.addWithOneChange(this.changedColumns.at(0)) : this.addWithManyChanges();
+    return this.changedColumns.size === 1
+      ? this.addWithOneChange(this.changedColumns.at(0))
+      : this.addWithManyChanges();
   }
 
   /** The fast path for one changed column: only its ancestors are interned again. */

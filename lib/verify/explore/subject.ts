@@ -79,7 +79,11 @@ export abstract class Subject {
    * @param getConclusion called while the path's last state is the current row, so that it uses this run's node names
    * @param continuation further states, which show what can still happen after the path
    */
-  abstract run(path: readonly number[], getConclusion: () => Conclusion, continuation?: RunContinuation): Counterexample;
+  abstract run(
+    path: readonly number[],
+    getConclusion: () => Conclusion,
+    continuation?: RunContinuation,
+  ): Counterexample;
 
   /** Whether the step that led to the current row typically happens after all others, as a timeout does. */
   protected isSlow(): boolean {

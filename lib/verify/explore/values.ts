@@ -102,7 +102,9 @@ export class Values {
       case "object":
         if (value === null) return this.internPrimitive(null);
         if (depth > 200) throw notPlainError;
-        return Array.isArray(value) ? this.internArray(value, depth) : this.internObject(value as Record<string, unknown>, depth);
+        return Array.isArray(value)
+          ? this.internArray(value, depth)
+          : this.internObject(value as Record<string, unknown>, depth);
       case "number":
         if (!Number.isFinite(value)) throw notPlainError;
         return this.internPrimitive(value === 0 ? 0 : value);

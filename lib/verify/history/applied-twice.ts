@@ -19,7 +19,11 @@ const maxResultLength = 10_000;
  * concatenation of written values.
  * @param operations all operations on the read's key
  */
-export function appliedTwice(model: AnyModel, operations: readonly Operation[], read: Operation): RepeatedAppend | undefined {
+export function appliedTwice(
+  model: AnyModel,
+  operations: readonly Operation[],
+  read: Operation,
+): RepeatedAppend | undefined {
   const readValue = read.result;
   if (!isRegister(model) || typeof readValue !== "string" || readValue.length > maxResultLength) return undefined;
   const writtenValues = operations.map(({ operation, invoked }) => {

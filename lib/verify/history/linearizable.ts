@@ -84,7 +84,11 @@ function beamWidths(configurationsMax: number): readonly number[] {
 }
 
 /** Searches every part for a linearization, then retries the undecided parts with increasing beam widths. */
-export function searchParts(parts: readonly HistoryPartition[], configurationsMax: number, deadlineMs: number): PartsSearch {
+export function searchParts(
+  parts: readonly HistoryPartition[],
+  configurationsMax: number,
+  deadlineMs: number,
+): PartsSearch {
   const orders = new Map<HistoryPartition, readonly number[]>();
   let explored = 0;
   let outOfTime = false;

@@ -54,7 +54,9 @@ function counter(options: { readonly initial?: number } = {}): NondeterministicM
     describe(operation, result) {
       const { kind, by } = operation as Fields;
       const resultText = result === undefined || result === null ? "" : ` to ${formatReportValue(result)}`;
-      return kind === "increment" ? `added ${formatReportValue(by ?? 1)}${resultText}` : `read ${formatReportValue(result)}`;
+      return kind === "increment"
+        ? `added ${formatReportValue(by ?? 1)}${resultText}`
+        : `read ${formatReportValue(result)}`;
     },
     readOnly: changesNothing,
   };
@@ -105,7 +107,9 @@ function describeSet(operation: Data, result: Data | undefined): string {
         : `${result === true ? "found" : "did not find"} ${formatReportValue(value)}`;
     default:
       if (result === false)
-        return kind === "add" ? `found ${formatReportValue(value)} already in the set` : `found no ${formatReportValue(value)} to remove`;
+        return kind === "add"
+          ? `found ${formatReportValue(value)} already in the set`
+          : `found no ${formatReportValue(value)} to remove`;
       return `${kind === "add" ? "added" : "removed"} ${formatReportValue(value)}`;
   }
 }

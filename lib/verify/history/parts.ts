@@ -17,7 +17,11 @@ export interface HistoryPartition {
 }
 
 /** Splits the operations by the model's `partition`. If any operation touches all partitions, there is one part. */
-export function partsOf(history: readonly Operation[], indices: readonly number[], model: AnyModel): readonly HistoryPartition[] {
+export function partsOf(
+  history: readonly Operation[],
+  indices: readonly number[],
+  model: AnyModel,
+): readonly HistoryPartition[] {
   return groupsByPart(history, indices, model).map((group) => buildPart(history, group, model));
 }
 

@@ -62,7 +62,8 @@ export function describePossibleResults(context: ViolationContext, width: number
     if (found === "an order") possibleResults.push(candidate);
   }
   const unreadResults = findUnreadResults(context, candidates, width, effort);
-  if (unreadResults === undefined || possibleResults.length + unreadResults.length > maxListedAlternatives + 1) return "";
+  if (unreadResults === undefined || possibleResults.length + unreadResults.length > maxListedAlternatives + 1)
+    return "";
   const resultTexts = [...possibleResults, ...unreadResults].map((candidate) =>
     candidate === null ? "nothing" : typeof candidate === "string" ? candidate : canonical(candidate),
   );
@@ -70,7 +71,10 @@ export function describePossibleResults(context: ViolationContext, width: number
 }
 
 /** The results that the operation would return in the states that the search reached, by their canonical text. */
-function candidateResultsOf({ problem: { space, kinds } }: HistoryPartition, operation: number): ReadonlyMap<string, Data> {
+function candidateResultsOf(
+  { problem: { space, kinds } }: HistoryPartition,
+  operation: number,
+): ReadonlyMap<string, Data> {
   const candidates = new Map<string, Data>();
   for (const state of space.states.keys()) {
     if (state >= maxStatesTried) break;

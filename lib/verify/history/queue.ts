@@ -101,7 +101,9 @@ function prepare(operations: readonly Operation[]): PreparedModel {
     answers: (items, { item }) =>
       item === undefined ? (items.length === 0 ? [null] : possibleHeads(items).map(valueOf)) : [],
     describeState: (items) =>
-      items.length === 0 ? "been empty" : `held ${items.map((queuedItem) => formatReportValue(valueOf(queuedItem))).join(", ")}`,
+      items.length === 0
+        ? "been empty"
+        : `held ${items.map((queuedItem) => formatReportValue(valueOf(queuedItem))).join(", ")}`,
   };
   const restore = (order: readonly number[]): readonly number[] => {
     const itemByDequeue = takenBy(order, (items, operation) =>

@@ -146,7 +146,8 @@ function prepare(
       const { result } = applyToRegister(name, kinds, value, operation);
       return result === undefined ? [] : [result];
     },
-    describeState: ({ value }) => (value === undefined ? "held a value that no client read" : `held ${formatReportValue(value)}`),
+    describeState: ({ value }) =>
+      value === undefined ? "held a value that no client read" : `held ${formatReportValue(value)}`,
     readOnly: changesNothing,
     overwrites,
     values: registerValues,

@@ -46,7 +46,13 @@ const maxAttemptSteps = 1_200_000;
  */
 export function shrinkViolation(problem: Problem, stuckAt: number, limits: Limits): Wrong {
   const eventIndices = eventIndicesOf(problem);
-  const context = { problem, eventIndices: eventIndices, stuckAt, end: windowEndOf(problem, eventIndices, stuckAt), limits };
+  const context = {
+    problem,
+    eventIndices: eventIndices,
+    stuckAt,
+    end: windowEndOf(problem, eventIndices, stuckAt),
+    limits,
+  };
   const windowStarts = windowLengths(stuckAt).map((length) => stuckAt + 1 - length);
   const possibleStates = recordPossibleStates(problem, windowStarts, limits);
   const smallestConflict =

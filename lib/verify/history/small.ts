@@ -95,13 +95,20 @@ class QuickSearch {
         this.isReadOnly[position]! || (eventIndex < nextReturn && codes[eventIndex]! + 1 === codes[nextReturn])
           ? undefined
           : this.valueAfter(position, value);
-      if (nextValue !== undefined && this.tryOperation(position, firstPendingCall, nextReturn, nextValue, hash)) return true;
+      if (nextValue !== undefined && this.tryOperation(position, firstPendingCall, nextReturn, nextValue, hash))
+        return true;
     }
     this.deadEnds.set(value, (this.deadEnds.get(value) ?? new Set<number>()).add(hash));
     return false;
   }
 
-  private tryOperation(position: number, callCursor: number, returnCursor: number, nextValue: Data, hash: number): boolean {
+  private tryOperation(
+    position: number,
+    callCursor: number,
+    returnCursor: number,
+    nextValue: Data,
+    hash: number,
+  ): boolean {
     this.isDone[position] = true;
     this.order.push(this.indices[position]!);
     const mixed = Math.imul(position + 1, 0x9e3779b1);

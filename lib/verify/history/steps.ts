@@ -11,7 +11,11 @@ export const overwrittenFlag = 0x4000_0000;
  * `i`. Flagged writes are inserted before the write that overwrote them, in the order of their calls
  * @param groups the groups of interchangeable operations that never return
  */
-export function orderOf(steps: readonly number[], problem: Problem, groups: readonly UnreturnedGroup[]): readonly number[] {
+export function orderOf(
+  steps: readonly number[],
+  problem: Problem,
+  groups: readonly UnreturnedGroup[],
+): readonly number[] {
   const order: number[] = [];
   const usedCounts = groups.map(() => 0);
   const overwrittenBy = new Map<number, number[]>();

@@ -25,7 +25,9 @@ export function whyWrong(context: ViolationContext, width: number): string {
 }
 
 /** Explains a read that shows a repeated append: the sentence, and the history indices of both operations. */
-export function explainRepeatedAppend(context: ViolationContext): { readonly why: string; readonly operations: readonly number[] } | undefined {
+export function explainRepeatedAppend(
+  context: ViolationContext,
+): { readonly why: string; readonly operations: readonly number[] } | undefined {
   const { history, model, part, wrong, unit } = context;
   const last = part.indices[wrong.conflict.at(-1)!]!;
   const read = history[last]!;
@@ -108,7 +110,10 @@ function explainConflict({ model, unit }: ViolationContext, earlierOperations: r
 }
 
 /** Explains a conflict that depends on the object's prior states. */
-function explainByPriorStates({ model, part, wrong }: ViolationContext, earlierOperations: readonly Operation[]): string {
+function explainByPriorStates(
+  { model, part, wrong }: ViolationContext,
+  earlierOperations: readonly Operation[],
+): string {
   const { space } = part.problem;
   const states = wrong.given!.map((state) => {
     const data = space.states[state]!;
@@ -117,6 +122,8 @@ function explainByPriorStates({ model, part, wrong }: ViolationContext, earlierO
   const verb = space.model.describeState ? "" : "been ";
   const statesText =
     states.length > maxListedAlternatives ? `been in one of ${states.length} states` : `${verb}${states.join(" or ")}`;
-  const descriptions = earlierOperations.map((operation) => `${operation.client} ${describeWithModel(model, operation)}`);
+  const descriptions = earlierOperations.map(
+    (operation) => `${operation.client} ${describeWithModel(model, operation)}`,
+  );
   return `but before that the ${model.name ?? "object"} must have ${[statesText, ...descriptions].join(", and then ")}`;
 }

@@ -40,7 +40,13 @@ export class Window {
   readonly #codes: readonly number[];
 
   /** The events from index `from` to index `to`, inclusive. */
-  constructor(problem: Problem, { called, returned }: EventIndices, from: number, to: number, starts: readonly number[]) {
+  constructor(
+    problem: Problem,
+    { called, returned }: EventIndices,
+    from: number,
+    to: number,
+    starts: readonly number[],
+  ) {
     this.#problem = problem;
     this.starts = starts;
     const pendingAtStart: number[] = [];
@@ -74,7 +80,11 @@ export class Window {
 }
 
 /** A problem with only these operations, starting from the initial state. */
-export function subproblemOf(problem: Problem, { called, returned }: EventIndices, operations: readonly number[]): Problem {
+export function subproblemOf(
+  problem: Problem,
+  { called, returned }: EventIndices,
+  operations: readonly number[],
+): Problem {
   const codes: number[] = [];
   const eventIndexOf = (code: number): number => (code & 1 ? returned : called)[code >>> 1]!;
   for (const operation of operations) codes.push(2 * operation, 2 * operation + 1);

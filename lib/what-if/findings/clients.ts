@@ -175,7 +175,12 @@ class ExchangeComparison {
 
   findings(): readonly Finding[] {
     const { original, changed, missingReply, addedReply } = this;
-    const clause = this.describeNewExchange() ?? this.describeDuplicateReply() ?? this.describeUnanswered() ?? this.describeReplyCount() ?? this.describeChangedReply();
+    const clause =
+      this.describeNewExchange() ??
+      this.describeDuplicateReply() ??
+      this.describeUnanswered() ??
+      this.describeReplyCount() ??
+      this.describeChangedReply();
     if (clause === undefined) return this.delayFindings();
     const [oldFact, newFact] =
       missingReply || addedReply ? [missingReply, addedReply] : [original.requests.at(-1), changed.requests.at(-1)];
@@ -184,7 +189,9 @@ class ExchangeComparison {
 
   private describeNewExchange(): string | undefined {
     const { client, server, requests } = this.changed;
-    return this.original.requests.length === 0 ? `${client} now also sends “${requests[0]!.kind}” to ${server}` : undefined;
+    return this.original.requests.length === 0
+      ? `${client} now also sends “${requests[0]!.kind}” to ${server}`
+      : undefined;
   }
 
   private describeDuplicateReply(): string | undefined {

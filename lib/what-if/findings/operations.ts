@@ -1,6 +1,6 @@
 /** Compares clients' operations in an original and a changed run: those in the history, and `sequential` calls. */
 import { canonical } from "../../model/data";
-import { count, formatCompactData, list, operation as called, formatKindAndFields } from "../../draw/words";
+import { count, formatCompactData, list, operation as formatOperation, formatKindAndFields } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
 import { groupsOf, isNoticeable, formatNodeList } from "./finding";
 import type { Fact, Finding, ComparedRun } from "./finding";
@@ -44,7 +44,7 @@ export function historyIn(run: ComparedRun, clients: readonly NodeId[]): Operati
       continue;
     if (traceEvent.kind === "complete") recordAnswer(run, event, byNumber.get(traceEvent.op)!, traceEvent.result);
     if (traceEvent.kind !== "invoke") continue;
-    const label = called(traceEvent.operation, 30).replace(/^\{(.*)\}$/, "$1");
+    const label = formatOperation(traceEvent.operation, 30).replace(/^\{(.*)\}$/, "$1");
     byNumber.set(traceEvent.op, operations.begin(run, event, traceEvent.node, traceEvent.operation, label));
   }
   return operations;
@@ -123,9 +123,7 @@ export function operationFindings(
   const unanswered = pairs.filter(
     ({ original, changed }) => changed && !changed.answer && (!original || original.answer),
   );
-  const newlyAnswered = pairs.filter(
-    ({ original, changed }) => changed?.answer && original && !original.answer,
-  );
+  const newlyAnswered = pairs.filter(({ original, changed }) => changed?.answer && original && !original.answer);
   const added = pairs.filter(({ original, changed }) => changed?.answer && !original);
   const omitted = pairs.filter(({ original, changed }) => original && !changed);
   const answeredInBoth = pairs.filter(({ original, changed }) => original?.answer && changed?.answer);
@@ -148,10 +146,15 @@ export function operationFindings(
 
 function resultFindings(pairs: readonly OperationPair[], noun: string): readonly Finding[] {
   return groupsOf(pairs, ({ either }) => either.client).map(([first, ...laterPairs]) => {
-    const [original, changed] = [first!.original!, first!.changed!].map(({ answer: reply }) => formatResult(reply!.result));
+    const [original, changed] = [first!.original!, first!.changed!].map(({ answer: reply }) =>
+      formatResult(reply!.result),
+    );
     const suffix =
       laterPairs.length === 0 ? "" : ` (${count(laterPairs.length, `later ${noun}`)} also with another result)`;
-    return createFinding(`${labelWithClient(first!.either)} returns ${changed} instead of ${original}${suffix}`, first!);
+    return createFinding(
+      `${labelWithClient(first!.either)} returns ${changed} instead of ${original}${suffix}`,
+      first!,
+    );
   });
 }
 

@@ -85,7 +85,11 @@ function decisionsIn(side: ComparedRun): ReadonlyMap<NodeId, Decision> {
 }
 
 /** Compares decisions. Nodes with the same outcome share a finding; stopped nodes have lower priority. */
-export function decisionFindings(before: ComparedRun, after: ComparedRun, clients: readonly NodeId[]): readonly Finding[] {
+export function decisionFindings(
+  before: ComparedRun,
+  after: ComparedRun,
+  clients: readonly NodeId[],
+): readonly Finding[] {
   const [oldDecisions, newDecisions] = [decisionsIn(before), decisionsIn(after)];
   const entries = after.run.trace.nodes.map((node) => {
     const isStopped = after.absent.has(node) && !before.absent.has(node);

@@ -110,7 +110,9 @@ function agreementPrefix(replicas: readonly NodeId[], field: string, before: Com
   const [agreed, agree] = [before, after].map(
     (side) => new Set(replicas.map((node) => canonical(side.views.get(node)?.fields?.[field] ?? null))).size === 1,
   );
-  return agreed === agree ? "" : `${formatNodeList(replicas)} ${agree ? "now" : "no longer"} agree on “${splitCamelCase(field)}”: `;
+  return agreed === agree
+    ? ""
+    : `${formatNodeList(replicas)} ${agree ? "now" : "no longer"} agree on “${splitCamelCase(field)}”: `;
 }
 
 /** Compares final states. A service's data ranks first, and a client's last, since its results are compared apart. */
@@ -166,7 +168,9 @@ export function stateFindings(before: ComparedRun, after: ComparedRun, clients: 
     .map(({ node, field, was, is }): Finding => {
       const when = `at ${after.time(is!.at)} instead of ${after.time(was!.at)}`;
       const value = formatValue(is!.value);
-      const valueText = value.endsWith("…") ? `its last “${splitCamelCase(field)}”` : `${splitCamelCase(field)} = ${value}`;
+      const valueText = value.endsWith("…")
+        ? `its last “${splitCamelCase(field)}”`
+        : `${splitCamelCase(field)} = ${value}`;
       return {
         subject: clients.all.length > 0 ? "detail" : "delay",
         clause: `${node} reaches ${valueText} ${when}`,

@@ -298,7 +298,10 @@ describe("a file of saved work, from the course in a browser", () => {
       0,
       expect.stringContaining("Progress: 2 cells run, 1 prediction, points of 1 ex"),
     ]);
-    const known = await readBackups(new DiskStore({ course, learner }), "exercises/05-two-generals/find-disagreement.ts");
+    const known = await readBackups(
+      new DiskStore({ course, learner }),
+      "exercises/05-two-generals/find-disagreement.ts",
+    );
     expect(known.map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
     expect(mine("exercises/05-two-generals/find-disagreement.ts")).toBe("export const second = 2;\n");
     expect(mine("notebooks/my-notes.ipynb")).toContain("'my own'");

@@ -1,6 +1,14 @@
 /** The terminal's helpers: widths, columns, times, the line that is written over. */
 import { describe, expect, test } from "vitest";
-import { formatProgressBar, alignColumns, formatCount, formatDuration, StatusLine, truncate, Writer } from "../../../app/cli/terminal";
+import {
+  formatProgressBar,
+  alignColumns,
+  formatCount,
+  formatDuration,
+  StatusLine,
+  truncate,
+  Writer,
+} from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 
 test.each([
@@ -34,7 +42,11 @@ test("truncate keeps short texts as they are and cuts by letters", () => {
 });
 
 test("counted says one or many", () => {
-  expect([formatCount(1, "cell"), formatCount(2, "cell"), formatCount(0, "cell")]).toEqual(["1 cell", "2 cells", "0 cells"]);
+  expect([formatCount(1, "cell"), formatCount(2, "cell"), formatCount(0, "cell")]).toEqual([
+    "1 cell",
+    "2 cells",
+    "0 cells",
+  ]);
 });
 
 describe("the status line", () => {

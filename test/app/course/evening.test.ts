@@ -38,13 +38,16 @@ test.each(eveningTour.stops.filter(({ endHeading: until }) => until !== null))(
   },
 );
 
-test.each(exercises)("$title: it exists, and has the time that teachers allow", ({ chapter, target: place, minutes }) => {
-  const { cells } = notebookOf(chapter);
-  const task = cells.findIndex(({ id }) => place !== null && "cell" in place && id === place.cell);
-  const exercise = exerciseOf(cells[task + 1]!);
-  expect(exerciseIds(root)).toContain(exercise);
-  expect(read("docs/instructor.md")).toContain(`\`${exercise!.split("/")[1]}\` ${minutes},`);
-});
+test.each(exercises)(
+  "$title: it exists, and has the time that teachers allow",
+  ({ chapter, target: place, minutes }) => {
+    const { cells } = notebookOf(chapter);
+    const task = cells.findIndex(({ id }) => place !== null && "cell" in place && id === place.cell);
+    const exercise = exerciseOf(cells[task + 1]!);
+    expect(exerciseIds(root)).toContain(exercise);
+    expect(read("docs/instructor.md")).toContain(`\`${exercise!.split("/")[1]}\` ${minutes},`);
+  },
+);
 
 test("it takes two and a half hours, with two exercises", () => {
   const minutes = eveningTour.stops.reduce((sum, stop) => sum + stop.minutes, 0);

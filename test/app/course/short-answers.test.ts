@@ -52,7 +52,12 @@ test.each(chapters)(
 );
 
 test("reading one does not move the reader's place in the course", () => {
-  const inChapter = applyProgressChange({ chapters: {}, leftOff: null }, "05-two-generals", { cell: "bob" }, "2026-01-01");
+  const inChapter = applyProgressChange(
+    { chapters: {}, leftOff: null },
+    "05-two-generals",
+    { cell: "bob" },
+    "2026-01-01",
+  );
   expect(applyProgressChange(inChapter, "q-canary", { cell: "why" }, "2026-01-02").leftOff).toEqual(inChapter.leftOff);
 });
 

@@ -73,7 +73,8 @@ describe("the gateway", () => {
   afterAll(() => new Promise((resolve) => void server.close(resolve)));
 
   test("says keys and values in base64, and gives what the key-value model calls a result", async () => {
-    const ask = (operation: Parameters<typeof executeOperation>[1]) => executeOperation(address, operation, "linearizable", 5000);
+    const ask = (operation: Parameters<typeof executeOperation>[1]) =>
+      executeOperation(address, operation, "linearizable", 5000);
     expect(await ask({ kind: "get", key: "k" })).toBe("ä");
     expect(await ask({ kind: "put", key: "k", value: "ä" })).toBe(null);
     expect(await ask({ kind: "compareAndSet", key: "k", expected: "a", value: "b" })).toBe(true);

@@ -5,7 +5,13 @@
 import MarkdownIt from "markdown-it";
 import { describe, expect, test } from "vitest";
 import { grading } from "distlab";
-import { classroom50Report, classroomRun, gradescopeReport, junitReport, withoutPictures } from "../../../app/grade/reports/formats";
+import {
+  classroom50Report,
+  classroomRun,
+  gradescopeReport,
+  junitReport,
+  withoutPictures,
+} from "../../../app/grade/reports/formats";
 import { feedbackHtml, feedbackMarkdown } from "../../../app/grade/reports/feedback";
 import { classSummary } from "../../../app/grade/reports/summary";
 import { summaryHtml, summaryMarkdown } from "../../../app/grade/reports/summary-pages";
@@ -72,7 +78,8 @@ test("Gradescope's scores add up, and Classroom 50's tests have names of their o
   for (const result of results) {
     const { score, tests } = gradescopeReport(result) as { score: number; tests: { score: number }[] };
     expect(tests.reduce((sum, one) => sum + one.score, 0)).toBe(score);
-    const names = (classroom50Report(result, classroomRun({}, new Date(0))) as { tests: { "test-name": string }[] }).tests;
+    const names = (classroom50Report(result, classroomRun({}, new Date(0))) as { tests: { "test-name": string }[] })
+      .tests;
     expect(new Set(names.map((one) => one["test-name"])).size).toBe(names.length);
   }
 });

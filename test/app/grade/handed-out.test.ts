@@ -26,7 +26,11 @@ test("it gives an answer the same points", async () => {
   mkdirSync(join(folder, "class"));
   writeFileSync(join(folder, "class/Ann.ts"), readMutant(root, id, "even-only").source);
   const given = { paths: [join(folder, "class")], exercises: [id], jobs: 1, allowWeakSandbox: true };
-  const { results, knownMistakes: resemblance } = await gradeBatch({ ...given, root: course, out: join(folder, "out") });
+  const { results, knownMistakes: resemblance } = await gradeBatch({
+    ...given,
+    root: course,
+    out: join(folder, "out"),
+  });
   expect(results).toMatchObject([{ learner: "Ann", score: 5, maxScore: 11, problems: [] }]);
   expect(resemblance.get(id)).toEqual([]);
   await expect(grading.checkFile({ root: course, id, path: join(folder, "class/Ann.ts") })).resolves.toMatchObject({

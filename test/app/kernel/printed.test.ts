@@ -1,6 +1,11 @@
 /** The bound on what a cell prints: what is kept, what is said about the rest, and that everything stays responsive. */
 import { describe, expect, test } from "vitest";
-import { PrintBuffer, truncateToBytes, formatMegabytes, readOutputLimit } from "../../../app/kernel/runtime/print-buffer";
+import {
+  PrintBuffer,
+  truncateToBytes,
+  formatMegabytes,
+  readOutputLimit,
+} from "../../../app/kernel/runtime/print-buffer";
 import { printed, useKernel, valueText, whenReady } from "./support";
 
 function collect(bytesMax: number) {

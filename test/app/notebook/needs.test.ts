@@ -177,9 +177,13 @@ test("a cell of which only an import is needed does not run for it", () => {
     'import * as os from "node:os";',
     'import type { Stats } from "node:fs";',
   ];
-  expect(planOf(cells, emptyKernelValues, ["C"])).toEqual({ imports: imports.join("\n"), cells: ["C"], gone: [] });
-  expect(planOf(cells, emptyKernelValues, ["D"])).toEqual({ imports: "", cells: ["B", "D"], gone: [] });
-  expect(planOf(cells, kernel(cells, "AB"), ["C"])).toEqual({ imports: "", cells: ["C"], gone: [] });
+  expect(planOf(cells, emptyKernelValues, ["C"])).toEqual({
+    imports: imports.join("\n"),
+    cells: ["C"],
+    namesToForget: [],
+  });
+  expect(planOf(cells, emptyKernelValues, ["D"])).toEqual({ imports: "", cells: ["B", "D"], namesToForget: [] });
+  expect(planOf(cells, kernel(cells, "AB"), ["C"])).toEqual({ imports: "", cells: ["C"], namesToForget: [] });
 });
 
 test("a function's names must exist where it is declared, though their values count only where it is called", () => {
@@ -191,7 +195,7 @@ test("a function's names must exist where it is declared, though their values co
   expect(planOf(imports, emptyKernelValues, ["B"])).toEqual({
     imports: 'import { join } from "node:path";',
     cells: ["B"],
-    gone: [],
+    namesToForget: [],
   });
 });
 
@@ -243,7 +247,10 @@ test("a mark says why", () => {
   ]);
   const early = notebook("late", "const late = 1");
   const snapshot = simulateCell(kernel(early, "B"), early[0]!);
-  expect(outdatedReasonOf(fingerprintsOf(snapshot), snapshots(early).get("A")!)).toEqual({ kind: "not above", name: "late" });
+  expect(outdatedReasonOf(fingerprintsOf(snapshot), snapshots(early).get("A")!)).toEqual({
+    kind: "not above",
+    name: "late",
+  });
 });
 
 test("a cell that failed has declared nothing, and may have changed what it uses", () => {
@@ -300,13 +307,17 @@ test("a name that nobody declares any more is gone, with what uses it; others st
   const cells = notebook("const a = 1", "const f = () => a", "const g = () => 2", "f() + g()", "const below = 3");
   const held = kernel(cells);
   const plan = (now: CellCode[], id: string) => planOf(now, held, [id]);
-  expect(plan(cells, "D")).toEqual({ imports: "", cells: ["D"], gone: [] });
+  expect(plan(cells, "D")).toEqual({ imports: "", cells: ["D"], namesToForget: [] });
   const renamed = edited(cells, "A", "const z = 1");
   // B must run again: it would not compile.
-  expect(plan(renamed, "D")).toEqual({ imports: "", cells: ["B", "D"], gone: ["f", "a"] });
-  expect(plan(edited(renamed, "D", "g()"), "D")).toEqual({ imports: "", cells: ["D"], gone: [] });
+  expect(plan(renamed, "D")).toEqual({ imports: "", cells: ["B", "D"], namesToForget: ["f", "a"] });
+  expect(plan(edited(renamed, "D", "g()"), "D")).toEqual({ imports: "", cells: ["D"], namesToForget: [] });
   // What a cell below declares is not there yet.
-  expect(plan(edited(cells, "A", "const a = below"), "A")).toEqual({ imports: "", cells: ["A"], gone: ["below"] });
+  expect(plan(edited(cells, "A", "const a = below"), "A")).toEqual({
+    imports: "",
+    cells: ["A"],
+    namesToForget: ["below"],
+  });
 });
 
 test("a value that was changed through another name still needs the cell that declares it", () => {

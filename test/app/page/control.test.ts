@@ -1,6 +1,12 @@
 /** Controls in a chapter: what their outputs hold, what stays while a cell is redrawn, and how many redraws there are. */
 import { describe, expect, test, vi } from "vitest";
-import { controlAt, controlsIn, mergeRerunOutputs, mergeControlChanges, withControlValue } from "../../../app/page/model/control";
+import {
+  controlAt,
+  controlsIn,
+  mergeRerunOutputs,
+  mergeControlChanges,
+  withControlValue,
+} from "../../../app/page/model/control";
 import { controlMime } from "../../../app/notebook/display";
 import { merge } from "../../../app/notebook/merge";
 import type { Cell, Output } from "../../../app/notebook/notebook";
@@ -44,7 +50,9 @@ describe("a merge of two tabs' results", () => {
     ["keeps my value where both have moved one control", cell(4, 3, "mine"), cell(5, 3, "theirs"), cell(4, 3, "mine")],
     ["keeps a move beside an edit", cell(4, 3, "mine"), cell(3, 3, "theirs", "new"), cell(4, 3, "theirs", "new")],
   ])("%s", (_what, mine, theirs, merged) => {
-    expect(merge([cell(3, 3, "old")], notebook(mine), notebook(theirs), mergeControlChanges).notebook.cells).toEqual([merged]);
+    expect(merge([cell(3, 3, "old")], notebook(mine), notebook(theirs), mergeControlChanges).notebook.cells).toEqual([
+      merged,
+    ]);
   });
 });
 
@@ -90,7 +98,12 @@ describe("redraws", () => {
       ends.at(-1)!();
       await new Promise((resolve) => setTimeout(resolve));
     };
-    return { redraw: new RedrawScheduler(document, { run, abortDependent: end, onSettled: () => undefined }), seen, next, end };
+    return {
+      redraw: new RedrawScheduler(document, { run, abortDependent: end, onSettled: () => undefined }),
+      seen,
+      next,
+      end,
+    };
   };
 
   test("at most one waits, and it has the newest value", async () => {

@@ -44,7 +44,10 @@ describe("cells", () => {
   });
 
   test("that become text lose their outputs", () => {
-    const ran = updateCell(notebook, "a", { outputs: [{ kind: "stream", name: "stdout", text: "x" }], executionCount: 1 });
+    const ran = updateCell(notebook, "a", {
+      outputs: [{ kind: "stream", name: "stdout", text: "x" }],
+      executionCount: 1,
+    });
     expect(changeKind(ran, "a", "markdown").cells[0]).toMatchObject({
       kind: "markdown",
       outputs: [],

@@ -58,7 +58,12 @@ describe("a prediction is settled", () => {
   const asks = (id: string): Cell => ({ ...code(id, id), metadata: { distlab: { prediction: settlement } } });
   test("in today's words, also where the answer was given in older ones", () => {
     const known = predictionSolutionOf(asks("ask"));
-    expect(["a", "b", "bee", "gone"].map((answer) => currentChoiceText(answer, known))).toEqual(["a", "b", "b", "gone"]);
+    expect(["a", "b", "bee", "gone"].map((answer) => currentChoiceText(answer, known))).toEqual([
+      "a",
+      "b",
+      "b",
+      "gone",
+    ]);
   });
 
   test("whether the answer or the reader's copy of the chapter says 20% or 20 %", () => {

@@ -45,7 +45,7 @@ describe("what lies under a click", () => {
       cuts: [{ id: 0, ids: [0], text: "A B ‖ C", words: "between A B and C" }],
     };
     expect(interventionFor(model, cut, "are repaired", possible)).toEqual({ kind: "heal", cut: 0 });
-    const links = { thing: { kind: "links", lane: 0 }, index: 0 } as const;
+    const links = { target: { kind: "links", lane: 0 }, index: 0 } as const;
     expect(interventionFor(model, links, "lose what goes left", possible)).toEqual({
       kind: "cut",
       from: ["B", "C"],
@@ -147,8 +147,8 @@ test("a narrow drawing has all its lanes, and its labels lie neither on each oth
 test("the moves of an answer are read from its file, if they are plain data", () => {
   const file = (list: string): string => `// a: [\nexport const schedule: Move[] = ${list};\n`;
   expect(parseAnswerMoves(file("[]"))).toEqual([]);
-  expect(parseAnswerMoves(file(`[\n  { kind: 'timer', node: "A", timer: "a: //" }, // A's timer: it fires\n]`))).toEqual([
-    { kind: "timer", node: "A", timer: "a: //" },
-  ]);
+  expect(
+    parseAnswerMoves(file(`[\n  { kind: 'timer', node: "A", timer: "a: //" }, // A's timer: it fires\n]`)),
+  ).toEqual([{ kind: "timer", node: "A", timer: "a: //" }]);
   expect(parseAnswerMoves(file('[fire("A")]'))).toBeNull();
 });

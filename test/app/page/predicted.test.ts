@@ -19,7 +19,9 @@ test("each prediction of the course has buttons, and its solution is the right c
   for (const id of predictions) {
     const { choices = [], right } = loadExercise(root, id);
     expect(parsePredictionAnswer(stubOf(id)), id).toEqual({ prediction: "", confidence: 0, because: "" });
-    expect(parsePredictionAnswer(readFileSync(exerciseFiles(root, id).solution, "utf8"))?.prediction ?? right, id).toBe(right);
+    expect(parsePredictionAnswer(readFileSync(exerciseFiles(root, id).solution, "utf8"))?.prediction ?? right, id).toBe(
+      right,
+    );
     expect(choices, id).toContain(right);
     const task = taskForButtons(taskOf(stubOf(id))!);
     expect(task, id).toContain("?");

@@ -29,7 +29,7 @@ test.each<[string, QueueEvent[], string]>([
 });
 
 test("the kernel gets its imports before the first cell that is added", () => {
-  const imports = { imports: "import", gone: [] };
+  const imports = { imports: "import", namesToForget: [] };
   const { waiting } = after(add("A"), add("ABC", imports));
   expect(waiting.map(({ preamble: beforehand }) => beforehand)).toEqual([emptyPreamble, imports, emptyPreamble]);
 });

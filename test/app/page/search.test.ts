@@ -44,7 +44,9 @@ test("a typo is forgiven, and nothing is found for nonsense", () => {
 
 test("an unknown word is named, and the others are found", () => {
   expect(names("quorum giraffe")).toEqual(names("quorum"));
-  expect(formatSearchNote(search(all, "quorum giraffe"))).toMatch(/“giraffe”\. These results are for the other words\.$/);
+  expect(formatSearchNote(search(all, "quorum giraffe"))).toMatch(
+    /“giraffe”\. These results are for the other words\.$/,
+  );
 });
 
 test("with nothing typed yet one sees the chapters", () => {

@@ -4,7 +4,12 @@ import type { Notebook } from "../../../app/notebook/notebook";
 import { encodeLink, decodeLink } from "../../../app/page/model/link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
 import { codeCellsOf } from "../../../app/page/model/cell-code";
-import { buildLinkPayload, unshareableDependencies, rebuildNotebook, sourceVersionsOf } from "../../../app/page/model/shared-cells";
+import {
+  buildLinkPayload,
+  unshareableDependencies,
+  rebuildNotebook,
+  sourceVersionsOf,
+} from "../../../app/page/model/shared-cells";
 import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/analysis";
 
 const notebookOf = (code: Record<string, string>): Notebook => ({
@@ -20,7 +25,9 @@ const course = notebookOf({ seed, twice, other, shown });
 
 /** What the receiver's cells hand to `result`, and the code that the link has brought. */
 async function received(chapter: Notebook | null, mine: Notebook, id: string) {
-  const linked = await decodeLink(parseLinkAddress(await encodeLink(buildLinkPayload(chapter, mine, id)))!, (one) => sourceVersionsOf(chapter, one));
+  const linked = await decodeLink(parseLinkAddress(await encodeLink(buildLinkPayload(chapter, mine, id)))!, (one) =>
+    sourceVersionsOf(chapter, one),
+  );
   const { notebook, id: target } = rebuildNotebook(chapter, linked);
   const { cells } = planOf(codeCellsOf(notebook), emptyKernelValues, [target]);
   const code = notebook.cells.flatMap((cell) => (cells.includes(cell.id) ? cell.source : []));
@@ -51,5 +58,7 @@ test.each([
   ['import { seed } from "./mine";', ["files or programs on your computer"]],
   ['const seed = await check("05-two-generals/x");', ["your answer to an exercise"]],
 ])("of %s a link cannot carry %j", (first, missing) => {
-  expect(unshareableDependencies(notebookOf({ first, unused: "const now = new Date();", shown }), "shown")).toEqual(missing);
+  expect(unshareableDependencies(notebookOf({ first, unused: "const now = new Date();", shown }), "shown")).toEqual(
+    missing,
+  );
 });

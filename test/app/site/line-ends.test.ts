@@ -31,7 +31,9 @@ function courseWith(lineEnd: string): string {
 }
 
 test("stubs, tasks and solutions have the line ends of a browser", async () => {
-  const [unix, windows] = await Promise.all(["\n", "\r\n"].map((lineEnd) => collectCourseData(courseWith(lineEnd), true)));
+  const [unix, windows] = await Promise.all(
+    ["\n", "\r\n"].map((lineEnd) => collectCourseData(courseWith(lineEnd), true)),
+  );
   expect(Object.keys(unix!.exercises).length).toBeGreaterThan(2);
   expect(windows!.exercises).toEqual(unix!.exercises);
 });

@@ -64,7 +64,7 @@ export const course = (changes: { readonly maxScore?: number; readonly solution?
   const { maxScore = 4, solution = "the solution" } = changes;
   const result = { id, title: "One", maxScore, checks: [], typeErrors: [], problems: [], printed: [], milliseconds: 1 };
   return {
-    about: async () => ({ kind: "write" as const, maxScore, hints: ["Look.", "Look again."], difference: "None." }),
+    metadata: async () => ({ kind: "write" as const, maxScore, hints: ["Look.", "Look again."], difference: "None." }),
     solution: async () => solution,
     /** An answer gets as many points as it has exclamation marks. */
     check: async (_id: string, answer: string): Promise<ExerciseResult> => {
@@ -76,5 +76,9 @@ export const course = (changes: { readonly maxScore?: number; readonly solution?
 
 export function workIn(store: Store, checks = course(), unsaved?: SaveErrorHandler) {
   const answers = new Answers(store, async (which) => (which === id ? stub : null));
-  return { answers, attempts: new Attempts(store, answers, checks, unsaved), records: new ProgressRecords(store, unsaved) };
+  return {
+    answers,
+    attempts: new Attempts(store, answers, checks, unsaved),
+    records: new ProgressRecords(store, unsaved),
+  };
 }

@@ -117,7 +117,7 @@ describe("an extension stops a part of the page", () => {
   });
 
   test("the search", async () => {
-    await page.route(/\/parts\/search-\w+\.js/, stops);
+    await page.route(/\/parts\/search-dialog-\w+\.js/, stops);
     await page.goto(`${server.address}05-two-generals.html`);
     await isLive();
     await page.keyboard.press("/");

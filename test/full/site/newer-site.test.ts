@@ -88,8 +88,9 @@ async function openChapter(): Promise<Page> {
 const kept = (page: Page): Promise<readonly string[]> =>
   page.evaluate(`caches.keys().then((names) => Promise.all(names.map((name) => caches.open(name).then((one) => one.keys()))))
     .then((kept) => kept.flat().map(({ url }) => url.slice(url.lastIndexOf("/") + 1)))`);
-const isKept = (page: Page, name: string): Promise<void> =>
-  expect.poll(() => kept(page), { timeout: 60_000 }).toContain(name);
+async function isKept(page: Page, name: string): Promise<void> {
+  await expect.poll(() => kept(page), { timeout: 60_000 }).toContain(name);
+}
 const partOf = (version: string, name: string): string => {
   const [, list = ""] =
     /content="parts\/(list-\w+\.json)"/.exec(readFileSync(join(version, "index.html"), "utf8")) ?? [];

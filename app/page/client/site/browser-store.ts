@@ -59,7 +59,9 @@ class BrowserStore extends TextStore {
   /** Serializes changes across all tabs. Web Locks are available only in a secure context. */
   override withLock<Result>(change: () => Promise<Result>): Promise<Result> {
     const locks = navigator.locks as LockManager | undefined;
-    return super.withLock(async () => (locks === undefined ? change() : await locks.request("distlab:changes", change)));
+    return super.withLock(async () =>
+      locks === undefined ? change() : await locks.request("distlab:changes", change),
+    );
   }
 }
 

@@ -3,7 +3,13 @@
  * it was made from, with which later changes to the course are merged into the copy.
  */
 import type { JsonFields } from "../../../work/json-fields";
-import { updateChapterCopy, parseMergeSide, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../../../work/update-copy";
+import {
+  updateChapterCopy,
+  parseMergeSide,
+  type ChapterText,
+  type CopyBase,
+  type ChapterCopyStorage,
+} from "../../../work/update-copy";
 import type { TextFile } from "../../../work/text-store";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { mergeBasesPath, backUpNotebook } from "./notebook-backups";

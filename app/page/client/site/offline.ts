@@ -50,7 +50,8 @@ async function filesUsedByOpenTabs(cache: Cache): Promise<readonly string[]> {
   );
   const filesPerVersion = lists.map(async (list) => {
     const response = await cache.match(list);
-    const { files, page } = response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteManifest);
+    const { files, page } =
+      response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteManifest);
     return [list, ...page, ...Object.values(files)];
   });
   return (await Promise.all(filesPerVersion)).flat();

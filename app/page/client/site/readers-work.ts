@@ -1,6 +1,12 @@
 /** A static site's backend: implements the API for progress, answers and notebooks over browser storage. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
-import type { CheckRequest, CourseMap, ExerciseResult, ChapterHydrationData, AnswerTypeError } from "../../../course/contract";
+import type {
+  CheckRequest,
+  CourseMap,
+  ExerciseResult,
+  ChapterHydrationData,
+  AnswerTypeError,
+} from "../../../course/contract";
 import type { SiteCourse, SiteExercise } from "../../../site/formats";
 import { Answers, exercisePath } from "../../../work/answers";
 import { Attempts, type ExerciseChecker } from "../../../work/attempts";
@@ -13,7 +19,16 @@ import { hasUnsavedRecords } from "../../state/saving/unsaved-records";
 import { checkInTab } from "../grader";
 import { chapterCompiler } from "./compiler";
 import { backUpNotebook, tryParseNotebook, ownNotebooks, titleOf } from "./notebook-backups";
-import { requestPersistentStorage, once, readersStore, siteCourse, siteExercise, siteFiles, loadSiteSearchEntries, siteText } from "./site";
+import {
+  requestPersistentStorage,
+  once,
+  readersStore,
+  siteCourse,
+  siteExercise,
+  siteFiles,
+  loadSiteSearchEntries,
+  siteText,
+} from "./site";
 
 async function requireExercise(id: string): Promise<SiteExercise> {
   const entry = await siteExercise(id);
@@ -103,7 +118,9 @@ async function loadNotebook(path: string): Promise<NotebookModel> {
   const [store, storePath] = [await readersStore(), await storePathOf(path)];
   if (storePath !== path && (await store.read(storePath)) !== null) {
     // Without a connection the copy is shown as it is.
-    await store.withLock(async () => (await import("./chapters")).updateBrowserCopy(fileNameOf(path))).catch(() => undefined);
+    await store
+      .withLock(async () => (await import("./chapters")).updateBrowserCopy(fileNameOf(path)))
+      .catch(() => undefined);
   }
   return modelOf(await readNotebookFile(path));
 }
@@ -119,7 +136,9 @@ async function saveNotebook(
     if (base !== undefined && base !== (before?.version ?? null)) return null;
     if (storePath !== path && (await store.read(storePath)) === null) {
       // Save even if recording the merge base fails: a copy without one can still be updated.
-      await import("./chapters").then(({ recordMergeBase }) => recordMergeBase(fileNameOf(path))).catch(() => undefined);
+      await import("./chapters")
+        .then(({ recordMergeBase }) => recordMergeBase(fileNameOf(path)))
+        .catch(() => undefined);
     }
     await store.write(storePath, JSON.stringify(content));
     return modelOf(await readNotebookFile(path));
@@ -178,7 +197,10 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     async originalChapter(id) {
       const path = `notebooks/${id}.ipynb`;
       const [notebook, readerCopy] = [await courseText(id), await store.read(await storePathOf(path))];
-      return { notebook, kept: readerCopy === null ? null : await store.withLock(() => backUpNotebook(path, readerCopy)) };
+      return {
+        notebook,
+        kept: readerCopy === null ? null : await store.withLock(() => backUpNotebook(path, readerCopy)),
+      };
     },
     courseText,
     loadNotebook,

@@ -137,5 +137,7 @@ export const writeFields = async (path: string, fields: object): Promise<void> =
  */
 export function compiledCells(path: string): PrecompiledCells {
   const name = path.replace(/\.ipynb$/, ".cells.json");
-  return createPrecompiledLookup(async () => JSON.parse(await loadText(name).catch(() => '{"cells":[]}')) as CompiledChapter);
+  return createPrecompiledLookup(
+    async () => JSON.parse(await loadText(name).catch(() => '{"cells":[]}')) as CompiledChapter,
+  );
 }

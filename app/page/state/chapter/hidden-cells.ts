@@ -12,7 +12,11 @@ import { awaitsPrediction, skipQuestion, pausesPresentation } from "../course/pr
 export class HiddenCells {
   /** The hidden cells as JSON, so that `hiddenBy` does not change on every keystroke. */
   readonly #hiddenJson = computed(() =>
-    JSON.stringify(this.isCourse ? [...findHiddenCells(this.document.notebook.value.cells, awaitsPrediction, pausesPresentation)] : []),
+    JSON.stringify(
+      this.isCourse
+        ? [...findHiddenCells(this.document.notebook.value.cells, awaitsPrediction, pausesPresentation)]
+        : [],
+    ),
   );
   /** Maps each hidden cell's id to the id of the cell whose question hides it. */
   readonly hiddenBy: ReadonlySignal<ReadonlyMap<string, string>> = computed(

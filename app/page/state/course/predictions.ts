@@ -54,4 +54,5 @@ export function awaitsPrediction({ id, mine: answerInCell }: Question): boolean 
  * Whether a text cell that ends with a question hides the cells after it. It does so only in presentation mode, until
  * its cell id is passed to `skipQuestion`.
  */
-export const pausesPresentation = ({ id }: { readonly id: string }): boolean => presenting.value && !skippedQuestions.value.has(id);
+export const pausesPresentation = ({ id }: { readonly id: string }): boolean =>
+  presenting.value && !skippedQuestions.value.has(id);

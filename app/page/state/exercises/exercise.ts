@@ -177,7 +177,8 @@ export class OpenExercise {
       const stub = await course.resetExercise(this.id);
       // Include text typed meanwhile. A second reset must not overwrite the first one's undo text.
       const replacedText = this.text.peek();
-      if (replacedText !== stub.content || this.textBeforeReset.peek() === null) this.textBeforeReset.value = replacedText;
+      if (replacedText !== stub.content || this.textBeforeReset.peek() === null)
+        this.textBeforeReset.value = replacedText;
       this.#syncedFile.setBase(stub);
       this.errorMessage.value = null;
       if (replacedText !== previousText) await this.#backUpText(replacedText);

@@ -44,7 +44,10 @@ export class ExerciseGrading {
   readonly state: Signal<course.ExerciseState | null>;
   readonly solution = signal<course.ReferenceSolution | null>(null);
   /** The type errors, and the text that was checked. */
-  readonly typeErrors = signal<{ readonly text: string; readonly marks: readonly ErrorMark[] }>({ text: "", marks: [] });
+  readonly typeErrors = signal<{ readonly text: string; readonly marks: readonly ErrorMark[] }>({
+    text: "",
+    marks: [],
+  });
   /** The error message if a hint or the solution failed to load. */
   readonly errorMessage = signal<string | null>(null);
 

@@ -29,7 +29,9 @@ export interface Route {
 }
 
 /** A link's target within a chapter: a section, or a cell and optionally some words in it. */
-export type ChapterAnchor = { readonly section: string } | { readonly cell: string; readonly text?: string | undefined };
+export type ChapterAnchor =
+  | { readonly section: string }
+  | { readonly cell: string; readonly text?: string | undefined };
 
 const cellPrefix = "cell:";
 const workbenchPrefix = "workbench:";
@@ -123,7 +125,9 @@ function parseIndexRoute(hash: string): Route {
   const sharedLink = parseLinkAddress(hash);
   if (sharedLink !== null && standaloneChapterId !== null)
     return { ...emptyRouteFields, view: "chapter", chapter: standaloneChapterId, cell: sharedLink.cell };
-  const [first = "", second = "", third = ""] = (hash || `#/${standaloneChapterId ?? ""}`).replace(/^#\/?/, "").split("/");
+  const [first = "", second = "", third = ""] = (hash || `#/${standaloneChapterId ?? ""}`)
+    .replace(/^#\/?/, "")
+    .split("/");
   const chapter = decode(first);
   if (chapter === null) return { view: "home", ...emptyRouteFields };
   const anchor = decode(second);
@@ -161,7 +165,8 @@ export function parseRoute(hash: string, chapter: string | null = pageChapterId)
 /** The URL to redirect to if a fragment belongs to another page; otherwise null. */
 export function redirectUrlFor(hash: string): string | null {
   // A chapter's page was given a fragment of index.html.
-  if (pageChapterId !== null) return hash.startsWith("#/") || namedViewOf(hash) !== undefined ? `${indexPage}${hash}` : null;
+  if (pageChapterId !== null)
+    return hash.startsWith("#/") || namedViewOf(hash) !== undefined ? `${indexPage}${hash}` : null;
   const { chapter, section, cell, text, workbench } = parseRoute(hash);
   // The reader's notebook "Q and A" has an id like a short answer's. index.html can show either kind.
   if (chapter === null || !hasChapterPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;

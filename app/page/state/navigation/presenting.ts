@@ -43,7 +43,10 @@ export type PresentationMessage =
   | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: ChapterAnchor };
 
 /** Opens the browser-wide channel between the presenting tab and the notes window. */
-export function openPresentationChannel(onMessage: (message: PresentationMessage) => void): { send(message: PresentationMessage): void; close(): void } {
+export function openPresentationChannel(onMessage: (message: PresentationMessage) => void): {
+  send(message: PresentationMessage): void;
+  close(): void;
+} {
   const channel = new BroadcastChannel("distlab:presenting");
   channel.addEventListener("message", ({ data }) => onMessage(data as PresentationMessage));
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel is no window

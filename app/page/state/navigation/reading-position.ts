@@ -62,7 +62,8 @@ interface HistoryState {
 }
 
 /** Saves the reading position in the current history entry, before an in-page jump. */
-export const savePositionInHistory = (): void => history.replaceState({ left: currentReadingPosition() } satisfies HistoryState, "");
+export const savePositionInHistory = (): void =>
+  history.replaceState({ left: currentReadingPosition() } satisfies HistoryState, "");
 
 /** Reads and clears the reading position of the current history entry. */
 export function takePositionFromHistory(): ReadingPosition | null {

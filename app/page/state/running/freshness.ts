@@ -4,7 +4,14 @@
  * survive a reload and two tabs agree.
  */
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals";
-import type { CellCode, MutableKernelValues, Plan, OutdatedReason, RunFingerprints, Snapshot } from "../../../notebook/dependencies/analysis";
+import type {
+  CellCode,
+  MutableKernelValues,
+  Plan,
+  OutdatedReason,
+  RunFingerprints,
+  Snapshot,
+} from "../../../notebook/dependencies/analysis";
 import type { ChapterKernel, RunOutcome } from "../../client/kernel";
 import { codeCellsOf, controlValuesOf } from "../../model/cell-code";
 import type { Cell, Notebook, Output } from "../../../notebook/notebook";
@@ -137,7 +144,10 @@ export class Freshness {
    * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
    * gained a line, or a control has changed), or else is assumed to come from the current code.
    */
-  #provenanceOf(notebook: Notebook, before: ReadonlyMap<string, RunFingerprints>): ReadonlyMap<string, RunFingerprints> {
+  #provenanceOf(
+    notebook: Notebook,
+    before: ReadonlyMap<string, RunFingerprints>,
+  ): ReadonlyMap<string, RunFingerprints> {
     const { fingerprintsOf } = this.#analysis!;
     const recordedInputs = new Map(before);
     const unrecorded: [Cell, RunFingerprints][] = [];
@@ -242,7 +252,9 @@ export class Freshness {
     for (const id of changedIds.flatMap((changedId) => dependents(cells, changedId))) {
       const recordedInputs = this.#recordedInputs.peek().get(id);
       const isOutdated =
-        recordedInputs !== undefined && this.hasResult(id) && outdatedReasonOf(recordedInputs, currentInputs.get(id)!) !== null;
+        recordedInputs !== undefined &&
+        this.hasResult(id) &&
+        outdatedReasonOf(recordedInputs, currentInputs.get(id)!) !== null;
       if (isOutdated || pending.includes(id)) rerunIds.add(id);
     }
     this.#rerunningIds.value = rerunIds;
@@ -271,7 +283,9 @@ export class Freshness {
     const sourceSnapshots = snapshots(codeCellsOf(from));
     this.#updateProvenance();
     this.#recordResults(
-      cells.filter(({ id }) => sourceSnapshots.has(id)).map((cell) => [cell, fingerprintsOf(sourceSnapshots.get(cell.id)!)]),
+      cells
+        .filter(({ id }) => sourceSnapshots.has(id))
+        .map((cell) => [cell, fingerprintsOf(sourceSnapshots.get(cell.id)!)]),
     );
     await this.#update();
   }

@@ -217,7 +217,12 @@ export class Runner {
    * Executes a cell. An interrupt is delayed until the run's first kernel message, since earlier it would be lost or
    * hit another tab's cell. The method awaits the interrupt, so that it cannot hit the next cell either.
    */
-  async #execute(id: string, execution: Execution, code: string, inputs: RunInputs): ReturnType<ChapterKernel["execute"]> {
+  async #execute(
+    id: string,
+    execution: Execution,
+    code: string,
+    inputs: RunInputs,
+  ): ReturnType<ChapterKernel["execute"]> {
     const abortSignal = execution.abortController.signal;
     if (abortSignal.aborted) return { outcome: "aborted", executionCount: null };
     let interrupting: Promise<void> | undefined;
@@ -250,20 +255,16 @@ export class Runner {
     void this.#recordEnd(id, hasFailed ? "error" : "ok");
   }
 
-  async #sendPreamble({ imports, gone: namesToUndeclare }: Preamble): Promise<void> {
-    if (namesToUndeclare.length > 0) {
-      await this.kernel.ask(forgetTarget, { names: namesToUndeclare });
-      this.freshness?.recordUndeclared(namesToUndeclare);
+  async #sendPreamble({ imports, namesToForget }: Preamble): Promise<void> {
+    if (namesToForget.length > 0) {
+      await this.kernel.ask(forgetTarget, { names: namesToForget });
+      this.freshness?.recordUndeclared(namesToForget);
     }
     if (imports !== "" && (await this.kernel.executeSilently(imports))) this.freshness?.recordImports(imports);
   }
 
   /** Shows a run's outputs so far. A control keeps the value that the reader has given it meanwhile. */
-  #showOutputs(
-    id: string,
-    { state: { outputs }, initialOutputs }: Execution,
-    executionCount?: number | null,
-  ): void {
+  #showOutputs(id: string, { state: { outputs }, initialOutputs }: Execution, executionCount?: number | null): void {
     const mergedOutputs = mergeRerunOutputs(this.document.cell(id)?.outputs ?? [], outputs, initialOutputs ?? outputs);
     const { running } = this.#queue.peek();
     const dropsOldOutputs = running?.id !== id || !running.isRedraw || executionCount !== undefined;
@@ -297,7 +298,9 @@ export class Runner {
     if (this.#closed) return;
     for (const [id, execution] of this.#executions) {
       const before = execution.state;
-      execution.state = execution.bufferedMessages.splice(0).reduce((state, message) => applyOutputMessage(state, message), before);
+      execution.state = execution.bufferedMessages
+        .splice(0)
+        .reduce((state, message) => applyOutputMessage(state, message), before);
       if (execution.state.outputs !== before.outputs) this.#showOutputs(id, execution);
     }
   }

@@ -35,7 +35,8 @@ interface LinkTarget {
 
 /** The course's public URL: its configured home page, or else this static site unless it is on localhost. */
 export function publicAddress(): string | null {
-  const isPublic = isSite && standaloneChapterId === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
+  const isPublic =
+    isSite && standaloneChapterId === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
   return currentCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }
 

@@ -150,12 +150,19 @@ export async function openLinkedCode(chapter: string | null, address: LinkAddres
   const code = link.title === undefined ? new LinkedCode(chapter, course, link) : new LinkedCode(null, null, link);
   if (link.legacyVersion && chapter !== null && currentChapter !== null)
     code.anchorCellId =
-      (await import("../../model/earlier-chapters")).resolveLegacyAnchor(chapter, `cell-${code.anchorCellId}`, currentChapter) ?? "";
+      (await import("../../model/earlier-chapters")).resolveLegacyAnchor(
+        chapter,
+        `cell-${code.anchorCellId}`,
+        currentChapter,
+      ) ?? "";
   return code;
 }
 
 /** Wraps an unchanged cell of the course as if it came from a link. */
 export function linkedCourseCell(chapter: string, course: Notebook, cell: string): LinkedCode {
   const [source = ""] = sourceVersionsOf(course, cell);
-  return new LinkedCode(chapter, course, { cells: [{ cell, original: source, source, controls: [] }], appliesCleanly: true });
+  return new LinkedCode(chapter, course, {
+    cells: [{ cell, original: source, source, controls: [] }],
+    appliesCleanly: true,
+  });
 }

@@ -30,7 +30,8 @@ export class Stage {
     const { chapter, course, link, changedCells, id } = code;
     const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(course?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
-    code.onShare = (run) => void withClipboard((copy) => shareLink(this, copy, chapter, course, { ...code.payload, run }));
+    code.onShare = (run) =>
+      void withClipboard((copy) => shareLink(this, copy, chapter, course, { ...code.payload, run }));
     if (link.appliesCleanly && changedCells.length === 0) void this.start();
   }
 
@@ -77,7 +78,8 @@ export class Stage {
     const changedRun = runName === undefined ? null : await this.whatIf.show(runName, changes, at);
     const explanation =
       "The course may have changed since the link was made, or the code depends on more than a link holds.";
-    if (changedRun === null) this.mismatchWarning.value = `The changes that were sent do not fit this run. ${explanation}`;
+    if (changedRun === null)
+      this.mismatchWarning.value = `The changes that were sent do not fit this run. ${explanation}`;
     else if (checksumOf(changedRun) !== checksum)
       this.mismatchWarning.value = `This run does not go as it did for the sender. ${explanation}`;
   }

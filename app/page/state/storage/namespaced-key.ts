@@ -6,4 +6,5 @@ const siteName = document.querySelector<HTMLMetaElement>('meta[name="distlab-sit
 /** The site's name, or else the JupyterHub user's: the users of a hub share one origin, and may share a browser. */
 const keyNamespace = siteName ?? /\/user\/([^/]+)\//.exec(document.URL?.split(/[?#]/)[0] ?? "")?.[1];
 
-export const namespacedKey = (key: string): string => `distlab${keyNamespace === undefined ? "" : `-${keyNamespace}`}:${key}`;
+export const namespacedKey = (key: string): string =>
+  `distlab${keyNamespace === undefined ? "" : `-${keyNamespace}`}:${key}`;

@@ -88,7 +88,11 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
         { label: "Move up", keys: "Alt ↑", act: withCellSelected(() => document.move(-1)) },
         { label: "Move down", keys: "Alt ↓", act: withCellSelected(() => document.move(1)) },
         { label: "Delete", keys: "D D", act: withCellSelected(() => void chapter.perform("delete")) },
-        { label: "Something wrong here?", act: () => (chapter.reportSubject.value = { cell: cell.id }), hasSeparator: true },
+        {
+          label: "Something wrong here?",
+          act: () => (chapter.reportSubject.value = { cell: cell.id }),
+          hasSeparator: true,
+        },
         ...(cell.kind === "code" && chapter.isCourse
           ? [{ label: "Copy a link to this cell", act: withCellSelected(() => void chapter.copyLink(cell.id)) }]
           : []),

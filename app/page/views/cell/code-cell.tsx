@@ -45,7 +45,8 @@ function RunStatus({ run }: { run: CellRunStatus | undefined }): JSX.Element | n
       );
     case "done":
       if (run.outcome === "ok") return <span class="run-note">ran in {formatRunDuration(run.milliseconds)}</span>;
-      if (run.outcome === "error") return <span class="run-note bad">failed after {formatRunDuration(run.milliseconds)}</span>;
+      if (run.outcome === "error")
+        return <span class="run-note bad">failed after {formatRunDuration(run.milliseconds)}</span>;
       return <span class="run-note bad">{run.outcome === "lost" ? "crashed" : "stopped"}</span>;
   }
 }
@@ -96,7 +97,11 @@ function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Eleme
       <span class="grow" />
       {isOutdated ? <OutdatedNote chapter={chapter} reason={outdatedReason} /> : <RunStatus run={run} />}
       {running ? (
-        <button type="button" class="small" onClick={guardDoubleClick(cell.id, "stop", () => void chapter.runner.interrupt())}>
+        <button
+          type="button"
+          class="small"
+          onClick={guardDoubleClick(cell.id, "stop", () => void chapter.runner.interrupt())}
+        >
           <Icon name="stop" /> Interrupt
         </button>
       ) : (
@@ -147,7 +152,11 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
       summary === null || isAlwaysOpen ? (
         <span class="cell-language">{summary ?? "TypeScript"}</span>
       ) : (
-        <FoldButton summary={summary} open={isCodeShown} onToggle={() => document.showSource(id, !isUnfoldedByReader)} />
+        <FoldButton
+          summary={summary}
+          open={isCodeShown}
+          onToggle={() => document.showSource(id, !isUnfoldedByReader)}
+        />
       ),
   };
 }
@@ -193,7 +202,11 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
           {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}
           {cell.outputs.some(({ kind }) => kind === "error") && !running ? (
             <p class="report-line">
-              <button type="button" class="link report-link" onClick={() => (chapter.reportSubject.value = { cell: id })}>
+              <button
+                type="button"
+                class="link report-link"
+                onClick={() => (chapter.reportSubject.value = { cell: id })}
+              >
                 Something wrong here?
               </button>
             </p>

@@ -22,7 +22,8 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
   useEffect(() => {
     const link = parseLinkAddress(currentHash());
     if (link?.kind !== "code") return;
-    const open = async (): Promise<LinkedCode> => (await import("../../state/sharing/linked")).openLinkedCode(chapter.id, link);
+    const open = async (): Promise<LinkedCode> =>
+      (await import("../../state/sharing/linked")).openLinkedCode(chapter.id, link);
     open().then(setCode, (error: unknown) =>
       chapter.notify(`The code in this link cannot be shown: ${reasonOf(error)}.`),
     );
@@ -31,7 +32,10 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
     if (code === null) return;
     code.onShare = (run) =>
       withClipboard(async (copy) =>
-        (await import("../../state/sharing/copy-link")).shareLink(chapter, copy, code.chapter, code.course, { ...code.payload, run }),
+        (await import("../../state/sharing/copy-link")).shareLink(chapter, copy, code.chapter, code.course, {
+          ...code.payload,
+          run,
+        }),
       );
     return () => code.close();
   }, [chapter, code]);

@@ -12,13 +12,17 @@ export function MergeConflict({ chapter, cell }: { chapter: OpenChapter; cell: C
   const { document } = chapter;
   const originalId = otherVersionOf(cell) ?? "";
   const keepBoth = (): void =>
-    document.change((notebook) => updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata }), true);
+    document.change(
+      (notebook) => updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata }),
+      true,
+    );
   /** Removes this cell, and stores the rejected text in the metadata of the cell above. */
   const resolveConflict = (chosenFields: Partial<Cell>, rejectedSource: string): void =>
     document.change((notebook) => {
       const originalCell = document.cell(originalId);
       // If the cell above was deleted, this version stays.
-      if (originalCell === undefined) return updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata });
+      if (originalCell === undefined)
+        return updateCell(notebook, cell.id, { metadata: withoutConflictMark(cell).metadata });
       return remove(
         updateCell(notebook, originalId, {
           ...chosenFields,

@@ -33,7 +33,8 @@ export function StaticCell({ id, onHydrate }: { id: string; onHydrate: () => voi
       const cell = findCellElement(id);
       if (cell === null) return;
       if (hasFocus) restoreFocusTo(findCounterpart(activeElement!, staticElement, cell) ?? cell);
-      const target = clickEvent?.target instanceof Element ? findCounterpart(clickEvent.target, staticElement, cell) : null;
+      const target =
+        clickEvent?.target instanceof Element ? findCounterpart(clickEvent.target, staticElement, cell) : null;
       if (target !== null) replayClick(target, clickEvent!);
     });
   };

@@ -106,7 +106,8 @@ function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): v
     const updateDiagnostics = async (): Promise<void> => {
       checkedSource.current = cell.source;
       const marks = await fetchDiagnostics(chapter, cell).catch(() => null);
-      if (marks !== null && editor.current?.state.doc.toString() === cell.source) underlineErrors(editor.current, marks);
+      if (marks !== null && editor.current?.state.doc.toString() === cell.source)
+        underlineErrors(editor.current, marks);
     };
     const timer = setTimeout(() => void updateDiagnostics(), diagnosticsDelayMs);
     return () => clearTimeout(timer);

@@ -38,7 +38,9 @@ const EndOfStep = lazyComponent(async () => (await import("../pages/evening")).E
  */
 function eveningStepEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
   if (!isOnEveningRoute(id) || presenting.value) return [];
-  return eveningTour.stops.map((stop) => (stop.chapter === id ? cellAfterStop(stop, document.notebook.peek()) : undefined));
+  return eveningTour.stops.map((stop) =>
+    stop.chapter === id ? cellAfterStop(stop, document.notebook.peek()) : undefined,
+  );
 }
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
@@ -217,7 +219,9 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         ) : null}
         {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
         {ready ? <ChapterPager id={id} /> : null}
-        {chapter.isShortcutHelpOpen.value ? <ShortcutsDialog onClose={() => (chapter.isShortcutHelpOpen.value = false)} /> : null}
+        {chapter.isShortcutHelpOpen.value ? (
+          <ShortcutsDialog onClose={() => (chapter.isShortcutHelpOpen.value = false)} />
+        ) : null}
         {reportTarget === null ? null : <ReportDialog chapter={chapter} target={reportTarget} />}
       </main>
       {ready ? <LabWorkbench chapter={chapter} /> : null}

@@ -20,10 +20,10 @@ function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: 
   const unansweredIds = new Set(predictions.filter(({ answered }) => !answered).map(({ id }) => id));
   return cells.flatMap((cell) => {
     const question = questionOf(cell);
-    if (question !== null && unansweredIds.has(question.id)) return [{ cell: cell.id, words: question.question }];
+    if (question !== null && unansweredIds.has(question.id)) return [{ cell: cell.id, title: question.question }];
     const exercise = exercises.find(({ id }) => id === exerciseOf(cell));
     if (exercise === undefined || exercise.points === null || exercise.best >= exercise.points) return [];
-    return [{ cell: cell.id, words: exercise.title }];
+    return [{ cell: cell.id, title: exercise.title }];
   });
 }
 

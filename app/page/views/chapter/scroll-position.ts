@@ -6,7 +6,13 @@ import { useEffect } from "preact/hooks";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { layOutTo } from "../../state/hydration/deferred-layout";
 import type { Route } from "../../state/navigation/address";
-import { findCellElement, scrollBelowToolbar, findSectionHeading, takePositionFromHistory, currentReadingPosition } from "../../state/navigation/reading-position";
+import {
+  findCellElement,
+  scrollBelowToolbar,
+  findSectionHeading,
+  takePositionFromHistory,
+  currentReadingPosition,
+} from "../../state/navigation/reading-position";
 import { presenting } from "../../state/navigation/presenting";
 import { route } from "../../state/navigation/route";
 

@@ -21,7 +21,12 @@ export function Prose({
 }): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const options = { cellId, folder, base: pageEnvironment.base, ...(attachments === undefined ? {} : { attachments }) };
+    const options = {
+      cellId,
+      folder,
+      base: pageEnvironment.base,
+      ...(attachments === undefined ? {} : { attachments }),
+    };
     const fragment = renderProse(source, options);
     if (hideFacts) {
       for (const paragraph of fragment.querySelectorAll<HTMLElement>("p")) {

@@ -78,7 +78,8 @@ export function useEditor(
     // No dependencies: the editor is created once, and the effects below apply later changes of the text.
   }, []);
   useLayoutEffect(() => {
-    if (editor.current === null) container.current?.replaceChildren(createEditorPlaceholder({ ...latestOptions.current, text }));
+    if (editor.current === null)
+      container.current?.replaceChildren(createEditorPlaceholder({ ...latestOptions.current, text }));
   }, [text, options.task]);
   useEffect(() => {
     if (editor.current !== null) replaceText(editor.current, getLatestText());

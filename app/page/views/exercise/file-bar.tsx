@@ -71,12 +71,7 @@ interface VersionPickerProperties {
 }
 
 /** A picker for earlier versions: those replaced by a reset or a conflict and, in a lab, those that were checked. */
-function VersionPicker({
-  exercise,
-  versions,
-  initialIndex,
-  onClose,
-}: VersionPickerProperties): JSX.Element {
+function VersionPicker({ exercise, versions, initialIndex, onClose }: VersionPickerProperties): JSX.Element {
   const [selectedIndex, setSelectedIndex] = useState(initialIndex);
   const selectedVersion = versions[selectedIndex];
   return (

@@ -80,7 +80,13 @@ function runTitle(eventCount: number, kind: Check["kind"]): string {
 }
 
 /** A failing case as text. */
-export function FailingCaseText({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
+export function FailingCaseText({
+  title,
+  lines,
+}: {
+  readonly title: string;
+  readonly lines: readonly string[];
+}): JSX.Element {
   return (
     <div class="failing-calls" role="group" aria-label={title}>
       <p class="kicker">{title}</p>
@@ -127,7 +133,10 @@ export function CheckFailure({ check, chapter, cellId }: CellContext & { readonl
         <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
       )}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
-        <FailingCaseText title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)} />
+        <FailingCaseText
+          title={runTitle(run.size, kind)}
+          lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)}
+        />
       )}
       {hint === undefined ? null : (
         <p class="soft">
@@ -312,7 +321,13 @@ function ConfirmSolution({ onNo, onYes }: { onNo: () => void; onYes: () => void 
   );
 }
 
-export function HintsAndHelp({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
+export function HintsAndHelp({
+  grading,
+  onReport,
+}: {
+  grading: ExerciseGrading;
+  onReport: () => void;
+}): JSX.Element | null {
   const [isConfirming, setConfirming] = useState(false);
   // The number of hints opened in presentation mode, which hides those that the teacher opened earlier.
   const [presentedHintCount, setPresentedHintCount] = useState(0);

@@ -12,7 +12,10 @@ const typeCheckDelayMs = 400;
 export type AnswerEditorContext = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
 
 /** Underlines type errors, shortly after the last keystroke. */
-function useTypeDiagnostics(editor: { readonly current: EditorView | null }, { exercise, grading }: AnswerEditorContext): void {
+function useTypeDiagnostics(
+  editor: { readonly current: EditorView | null },
+  { exercise, grading }: AnswerEditorContext,
+): void {
   const text = exercise.text.value;
   useEffect(() => {
     const timer = setTimeout(() => void grading.checkTypes(text), typeCheckDelayMs);

@@ -20,7 +20,13 @@ import {
   shortAnswersOf,
   currentCourse,
 } from "../../state/course/course";
-import { addressOf, standaloneChapterId, eveningAddress, questionsAddress, summariesAddress } from "../../state/navigation/address";
+import {
+  addressOf,
+  standaloneChapterId,
+  eveningAddress,
+  questionsAddress,
+  summariesAddress,
+} from "../../state/navigation/address";
 import { eveningProgress } from "../../state/course/evening";
 import { LoadErrorBanner } from "../chapter/banners";
 import { PreviousPortBanner } from "../common/previous-port-banner";
@@ -36,7 +42,9 @@ function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Eleme
   if (chapter === undefined) return null;
   return (
     <a class="continue" href={addressOf(chapter.id)}>
-      {!isNumberedChapter(chapter.id) ? null : <ProgressRing fraction={fractionDone(chapter)} size={44} label={progressLabel(chapter)} />}
+      {!isNumberedChapter(chapter.id) ? null : (
+        <ProgressRing fraction={fractionDone(chapter)} size={44} label={progressLabel(chapter)} />
+      )}
       <span class="continue-words">
         <small>{lastChapter === undefined ? "Start here" : "Continue where you left off"}</small>
         <strong>
@@ -63,7 +71,11 @@ function Prerequisites({
     <span class="needs" onMouseEnter={() => onHover(chapter.id)} onMouseLeave={() => onHover(null)}>
       needs{" "}
       {prerequisites.map((id) => (
-        <a key={id} href={addressOf(id)} aria-label={`needs chapter ${Number(chapterNumberOf(id))}, ${titleFromId(id)}`}>
+        <a
+          key={id}
+          href={addressOf(id)}
+          aria-label={`needs chapter ${Number(chapterNumberOf(id))}, ${titleFromId(id)}`}
+        >
           {chapterNumberOf(id)}
         </a>
       ))}

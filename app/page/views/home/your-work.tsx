@@ -3,7 +3,14 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { reasonOf } from "../../model/errors";
 import { loadCourse } from "../../state/course/course";
-import { canShare, loadWorkState, exportWorkFile, reportWorkFileStatus, workFileStatus, workState } from "../../state/saving/work-file";
+import {
+  canShare,
+  loadWorkState,
+  exportWorkFile,
+  reportWorkFileStatus,
+  workFileStatus,
+  workState,
+} from "../../state/saving/work-file";
 
 /** By how long the browser stores the work: for good, until space runs out, for a week, or until the tab closes. */
 const warningByRetention = {

@@ -3,7 +3,13 @@
  * table and, if there are enough answers, as a curve.
  */
 import type { JSX } from "preact";
-import { describeCalibration, calibrationOf, confidenceLevels, type Calibration, type ConfidenceLevel } from "../../../course/calibration";
+import {
+  describeCalibration,
+  calibrationOf,
+  confidenceLevels,
+  type Calibration,
+  type ConfidenceLevel,
+} from "../../../course/calibration";
 import type { SettledPrediction } from "../../client/course";
 
 const formatPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`;

@@ -27,10 +27,15 @@ function StepCard({
 }): JSX.Element {
   const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
     .size;
-  const { title = "Finish the evening", description: why = "See what you have learned, and where to go on." } = stops[step] ?? {};
+  const { title = "Finish the evening", description: why = "See what you have learned, and where to go on." } =
+    stops[step] ?? {};
   return (
     <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
-      <ProgressRing fraction={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
+      <ProgressRing
+        fraction={doneCount / stops.length}
+        size={44}
+        label={`${doneCount} of ${stops.length} steps done`}
+      />
       <span class="continue-words">
         <small>{children}</small>
         <strong>{title}</strong>
@@ -85,7 +90,8 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
             </a>
             . {stop.description}
             <small>
-              Chapter {chapterNumberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
+              Chapter {chapterNumberOf(stop.chapter)} · {stop.minutes} min{" "}
+              {doneSteps.includes(step) ? <b>✓ done</b> : null}
             </small>
           </li>
         ))}

@@ -96,7 +96,9 @@ function SharedCode({ stage }: { stage: Stage }): JSX.Element {
   const state = stage.state.value;
   const saveAsNotebook = async (): Promise<void> => {
     try {
-      navigateTo(addressOf(await createOwnNotebook(titleOf(stage), selfContainedCells(code.document.notebook.peek(), code.id))));
+      navigateTo(
+        addressOf(await createOwnNotebook(titleOf(stage), selfContainedCells(code.document.notebook.peek(), code.id))),
+      );
     } catch (error) {
       stage.notify(`The notebook could not be made: ${reasonOf(error)}.`);
     }
@@ -177,7 +179,9 @@ function RunSection({ stage }: { stage: Stage }): JSX.Element {
           </button>
         </p>
       ) : null}
-      {state === "shown" ? <LinkedOutputs code={code} outputIndex={hasFailed ? undefined : code.link.run?.output} /> : null}
+      {state === "shown" ? (
+        <LinkedOutputs code={code} outputIndex={hasFailed ? undefined : code.link.run?.output} />
+      ) : null}
     </section>
   );
 }

@@ -122,7 +122,11 @@ export function Notes(): JSX.Element {
         <p>Nothing is being presented. Open a chapter, and choose Present in its menu (⋯).</p>
       ) : (
         <>
-          <LessonPlan currentPart={partAt(presentation.chapter, presentation.reached)} minutes={seconds / 60} onGo={goTo} />
+          <LessonPlan
+            currentPart={partAt(presentation.chapter, presentation.reached)}
+            minutes={seconds / 60}
+            onGo={goTo}
+          />
           {presentation.answers.map(({ question, right, why }) => (
             <section key={question}>
               <p>

@@ -7,7 +7,12 @@ import { presentationStepsOf, type PresentationStep } from "../../model/presenta
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { notesAddress } from "../../state/navigation/address";
 import { findCellElement } from "../../state/navigation/reading-position";
-import { presentationAddress, openPresentationChannel, setPresenting, type PresentationState } from "../../state/navigation/presenting";
+import {
+  presentationAddress,
+  openPresentationChannel,
+  setPresenting,
+  type PresentationState,
+} from "../../state/navigation/presenting";
 import { navigateTo, setSectionInUrl, route } from "../../state/navigation/route";
 import { lazyComponent } from "../common/lazy-component";
 
@@ -110,7 +115,11 @@ function reachedAnchors(steps: readonly PresentationStep[], stepIndex: number): 
     );
 }
 
-function presentationStateOf(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): PresentationState {
+function presentationStateOf(
+  chapter: OpenChapter,
+  steps: readonly PresentationStep[],
+  stepIndex: number,
+): PresentationState {
   const cells = (steps[stepIndex]?.cells ?? []).flatMap((id) => chapter.document.cell(id) ?? []);
   return {
     wall: tabId,
@@ -135,7 +144,8 @@ function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[
     };
     const channel = openPresentationChannel((message) => {
       if (message.kind === "notes") sendState();
-      if (message.kind === "go" && message.wall === tabId) navigateTo(presentationAddress(message.chapter, message.place));
+      if (message.kind === "go" && message.wall === tabId)
+        navigateTo(presentationAddress(message.chapter, message.place));
     });
     const events = ["scroll", "focus", "visibilitychange"];
     for (const event of events) addEventListener(event, sendState);

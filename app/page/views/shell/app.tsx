@@ -35,7 +35,9 @@ export function App(): JSX.Element {
   useEffect(() => {
     if (!isMainRendered) return;
     // After navigation, move the focus to the main content rather than the side bar.
-    const hasNavigated = isFirstRender.current ? takeLinkFollowedFlag() && document.activeElement === document.body : true;
+    const hasNavigated = isFirstRender.current
+      ? takeLinkFollowedFlag() && document.activeElement === document.body
+      : true;
     if (hasNavigated) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
     isFirstRender.current = false;
   }, [view, chapter, isMainRendered]);

@@ -88,14 +88,7 @@ interface SearchInputProperties {
   readonly onChoose: (entry: SearchIndexEntry | undefined) => void;
 }
 
-function SearchInput({
-  query,
-  results,
-  selectedIndex,
-  onType,
-  onMove,
-  onChoose,
-}: SearchInputProperties): JSX.Element {
+function SearchInput({ query, results, selectedIndex, onType, onMove, onChoose }: SearchInputProperties): JSX.Element {
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step !== undefined) onMove((selectedIndex + step + results.length) % Math.max(1, results.length));
@@ -167,7 +160,9 @@ export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element 
     if (entry === undefined) return;
     dialog.current?.close();
     if (entry.kind !== "protocol") return navigateTo(addressOfEntry(entry));
-    void import("../../lines/protocol-dialog").then(({ openProtocolByName }) => openProtocolByName(entry.name.slice(protocolPrefix.length)));
+    void import("../../lines/protocol-dialog").then(({ openProtocolByName }) =>
+      openProtocolByName(entry.name.slice(protocolPrefix.length)),
+    );
   };
   const changeQuery = (text: string): void => {
     setQuery(text);

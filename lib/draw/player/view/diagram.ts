@@ -103,7 +103,10 @@ export class Diagram {
     const { bottom } = this.layout;
     // The veil starts a little lower, because the current step's labels and marks extend below the playhead.
     this.veil.setAttribute("y", formatCoordinate(y + veilOffset));
-    this.veil.setAttribute("height", formatCoordinate(whole ? 0 : Math.max(0, bottom + bottomPadding - y - veilOffset)));
+    this.veil.setAttribute(
+      "height",
+      formatCoordinate(whole ? 0 : Math.max(0, bottom + bottomPadding - y - veilOffset)),
+    );
     const veiledLanes = whole || this.model.whole ? [] : this.layout.lanes;
     this.lanes.setAttribute(
       "d",

@@ -21,7 +21,12 @@ export function* smallDisk(director: Director): Steps {
   yield* expectRepliesUntil(director, servers, 0, () => director.history.length >= 200);
   const crashedServer = random.pick(director.others(director.leader() ?? ""));
   director.crash(crashedServer);
-  yield* expectRepliesUntil(director, director.others(crashedServer), director.nowMs, () => director.history.length >= 800);
+  yield* expectRepliesUntil(
+    director,
+    director.others(crashedServer),
+    director.nowMs,
+    () => director.history.length >= 800,
+  );
   yield* healAndCheckLiveness(director);
   yield* expectRepliesUntil(director, servers, director.nowMs, () => director.history.length >= 1000);
 }

@@ -24,7 +24,7 @@ const store = "24-build-a-store/store";
 const files = gradescopeFiles(root, [id, store], node, 1);
 
 beforeAll(() => {
-  for (const { name, bytes, isExecutable: isExecutable } of files) {
+  for (const { name, bytes, isExecutable } of files) {
     mkdirSync(dirname(at("source", name)), { recursive: true });
     writeFileSync(at("source", name), bytes, { mode: isExecutable ? 0o755 : 0o644 });
   }

@@ -71,7 +71,9 @@ test("a rehearsal is found, also after a commit, and the course's chapters show 
   commit("rehearsed");
   save("a", 9, cell("scratch", {}));
   const found = "notebooks/01-x.ipynb: an answered prediction (cell ask), points for an exercise (cell check)";
-  expect(await findChapterLeftovers(at("rehearsed"))).toEqual([`${found}, an edit that is not committed (cell scratch)`]);
+  expect(await findChapterLeftovers(at("rehearsed"))).toEqual([
+    `${found}, an edit that is not committed (cell scratch)`,
+  ]);
   commit("rehearsed");
   expect(await findChapterLeftovers(at("rehearsed"))).toEqual([found]);
   cpSync(join(root, "notebooks"), at("clean/notebooks"), { recursive: true });

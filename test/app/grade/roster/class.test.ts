@@ -37,7 +37,10 @@ const batchOf = (...results: grading.SubmissionResult[]): Batch => ({
 const roster = readRoster(Buffer.from("name,id\nAda Lovelace,1\nBob,2\nCy Young,3\n"));
 
 test("the class is complete: also those who handed in nothing, and nobody who only was not graded yet", () => {
-  const { results, remarks } = applyTeacherInputs(batchOf(result("ada lovelace", 8), result("Dan", 3)), { roster, marks: [] });
+  const { results, remarks } = applyTeacherInputs(batchOf(result("ada lovelace", 8), result("Dan", 3)), {
+    roster,
+    marks: [],
+  });
   const rows = results.map(({ learner, name, id, score, exercises }) => [
     learner,
     name,
@@ -120,7 +123,10 @@ test("points by hand that fit nobody are named, and ids that lost their zeros ar
   expect(results.map(({ byHand }) => byHand?.points)).toEqual([2, undefined]);
   // Bob was not graded yet.
   expect(remarks).toEqual([expect.stringMatching(/^Not used from by-hand.csv: Zoe\. /)]);
-  const twice = applyTeacherInputs(batchOf(result("ada lovelace", 8)), { roster, marks: ["1", "ada lovelace"].map(mark) });
+  const twice = applyTeacherInputs(batchOf(result("ada lovelace", 8)), {
+    roster,
+    marks: ["1", "ada lovelace"].map(mark),
+  });
   expect(twice.remarks[0]).toMatch(/^Not used from by-hand.csv: 1\. /);
 });
 
@@ -178,7 +184,10 @@ test("a learner whose id lost its zeros in a spreadsheet gets no second row", as
 
 test("the time zone of the deadline is named, and how long after it something came is exact", () => {
   for (const deadline of [Date.UTC(2026, 0, 15, 17), Date.UTC(2026, 6, 15, 17)]) {
-    const { results, remarks } = applyTeacherInputs(batchOf(result("a", 1, deadline + 90 * 60_000)), { marks: [], deadline });
+    const { results, remarks } = applyTeacherInputs(batchOf(result("a", 1, deadline + 90 * 60_000)), {
+      marks: [],
+      deadline,
+    });
     expect(results[0]!.late).toBe("1 h 30 min");
     const [, day, hour, zone] = /^The deadline is (\S+) (\S+) \([A-Za-z/_]+, UTC([+-]\d\d:\d\d)\)/.exec(remarks[0]!)!;
     expect(Date.parse(`${day}T${hour}${zone}`)).toBe(deadline);
@@ -245,7 +254,10 @@ test("an extension moves one learner's deadline, also past a platform's mark, an
 test.each(["name,id\nAda,1002.0", "name;id\nAda;1002,00", "```csv\nname,id\nAda,1002\n```\n", "~~~\nAda,1002\n~~~"])(
   "the class list %j has one learner, with the id 1002",
   (text) => {
-    const { results } = applyTeacherInputs(batchOf(result("1002", 8)), { roster: readRoster(Buffer.from(text)), marks: [] });
+    const { results } = applyTeacherInputs(batchOf(result("1002", 8)), {
+      roster: readRoster(Buffer.from(text)),
+      marks: [],
+    });
     expect(results.map(({ name, score }) => [name, score])).toEqual([["Ada", 8]]);
   },
 );

@@ -103,7 +103,9 @@ test("Canvas names a group and one member; its list of groups names the others",
   const out = folder();
   const paths = ["team3_11_458_x.ts", "rothina_12_459_x.ts"].map((name) => join(out, name));
   for (const path of paths) writeFileSync(path, "");
-  const remarks = await writeForUpload(out, applyTeacherInputs(batchOf({ team3_11: 8, rothina_12: 5 }), known), { paths });
+  const remarks = await writeForUpload(out, applyTeacherInputs(batchOf({ team3_11: 8, rothina_12: 5 }), known), {
+    paths,
+  });
   const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
   // Canvas gives the comment to the whole group.
   expect([remarks, files.map(({ name }) => name).toSorted()]).toEqual([

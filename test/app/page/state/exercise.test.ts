@@ -31,7 +31,7 @@ vi.mock("../../../../app/page/client/course", () => {
     keepText: (_id: string, text: string) => served(() => (server.kept.push(text), server.kept)),
   };
 });
-vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ ownKey: (key: string) => key }));
+vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ namespacedKey: (key: string) => key }));
 vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {
     write = (draft: object) => Boolean((server.draft = draft));

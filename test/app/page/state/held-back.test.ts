@@ -9,7 +9,7 @@ import { loadPredictions, recordPrediction, predictionsMade } from "../../../../
 
 vi.hoisted(() => vi.stubGlobal("localStorage", { getItem: () => null }));
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
-vi.mock("../../../../app/page/state/navigation/address", () => ({ ownIds: new Set() }));
+vi.mock("../../../../app/page/state/navigation/address", () => ({ ownNotebookIds: new Set() }));
 vi.mock("../../../../app/page/state/navigation/presenting", () => ({ presenting: signal(false) }));
 vi.mock("../../../../app/page/client/course", () => ({
   predictions: async () => [],
@@ -35,7 +35,9 @@ function opened(name: string) {
 
 test("the keys walk past what is held back, and it stays so", () => {
   const { document, held, hidden } = opened("walk");
-  const stops = ([1, 1, 1, -1, -1, -1] as const).map((step) => [held.selectAdjacent(step), document.selected.value].join(" "));
+  const stops = ([1, 1, 1, -1, -1, -1] as const).map((step) =>
+    [held.selectAdjacent(step), document.selected.value].join(" "),
+  );
   expect(stops).toEqual(["true heading", "true third", "true third", "true heading", "true first", "false first"]);
   expect(hidden()).toEqual(["one", "second", "two", "three"]);
 });

@@ -77,7 +77,7 @@ const moments = [true, false].flatMap((isShared) => [10, 110, 210].map((wait) =>
 test.each(moments)("an interrupt $wait ms after Run ends an endless cell (shared: $isShared)", async (moment) => {
   beginAnew();
   const chapter = await openTab(new StubKernel(moment.isShared, () => 1e9, 100));
-  void chapter.runner.run(["other", "ofA"], { imports: 'import { slider } from "distlab";', gone: [] });
+  void chapter.runner.run(["other", "ofA"], { imports: 'import { slider } from "distlab";', namesToForget: [] });
   await vi.advanceTimersByTimeAsync(moment.wait);
   expect(chapter.runner.runs.peek().get("other")?.kind).toBe("running");
   void chapter.runner.interrupt();
@@ -93,7 +93,7 @@ test("the cells behind a queued cell that is deleted still get their imports", a
   const kernel = new StubKernel(true, () => 100);
   const [chapter, prepare] = [await openTab(kernel), vi.spyOn(kernel, "prepare")];
   void chapter.runner.run(["base"]);
-  void chapter.runner.run(["a", "b"], { imports: "the imports", gone: [] });
+  void chapter.runner.run(["a", "b"], { imports: "the imports", namesToForget: [] });
   chapter.deleteCell("a");
   await settle();
   expect(prepare).toHaveBeenCalledWith("the imports");

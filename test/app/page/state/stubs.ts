@@ -38,11 +38,11 @@ vi.mock("../../../../app/page/client/backend", () => {
   return { readersWork: async () => work };
 });
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
-vi.mock("../../../../app/page/lazy-render", () => ({ comesFirst() {} }));
+vi.mock("../../../../app/page/lazy-render", () => ({ suspendIdleWorkDuring() {} }));
 vi.mock("../../../../app/page/client/site/site", () => ({ isSite: false }));
-vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ ownKey: (key: string) => key }));
+vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ namespacedKey: (key: string) => key }));
 vi.mock("../../../../app/page/state/navigation/leave", () => ({ beforeLeaving: () => () => {} }));
-vi.mock("../../../../app/page/state/settings/auto-rerun", () => ({ rerunsByItself: { peek: () => false } }));
+vi.mock("../../../../app/page/state/settings/auto-rerun", () => ({ isAutoRerunOn: { peek: () => false } }));
 vi.mock("../../../../app/page/state/running/tab-crash", () => ({}));
 vi.mock("../../../../app/page/state/course/predictions", () => ({}));
 vi.mock("../../../../app/page/state/running/recover", () => ({}));
@@ -51,16 +51,16 @@ vi.mock("../../../../app/page/state/navigation/route", () => ({}));
 vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {
     write = () => true;
-    left = async () => [];
+    findOrphans = async () => [];
     clear() {}
     release() {}
   },
 }));
 vi.mock("../../../../app/page/state/course/progress", () => ({
   Progress: class {
-    begin() {}
-    place() {}
-    noteRun() {}
+    markOpened() {}
+    readingPosition() {}
+    recordRun() {}
     send() {}
   },
 }));
@@ -236,7 +236,9 @@ export class StubKernel {
 }
 
 export async function openTab(kernel: StubKernel): Promise<OpenChapter> {
-  setPageEnvironment({ openKernel: () => kernel as unknown as ChapterKernel } as Partial<PageEnvironment> as PageEnvironment);
+  setPageEnvironment({
+    openKernel: () => kernel as unknown as ChapterKernel,
+  } as Partial<PageEnvironment> as PageEnvironment);
   const chapter = new OpenChapter("x", "x.ipynb", false);
   await awaited(chapter.open());
   await chapter.freshness.load();

@@ -58,15 +58,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
         log?.restart();
         const actual = tryCall(() => callAnswer(answer, args));
         if (!("fault" in actual) && isNear(actual.value, reference, tolerance)) return undefined;
-        return {
-          randoms,
-          picks,
-          args,
-          reference,
-          actual,
-          calls: log?.calls ?? [],
-          size: sizeOf(args),
-        };
+        return { randoms, picks, args, reference, actual, calls: log?.calls ?? [], size: sizeOf(args) };
       };
       const judge = (next: () => number): FailingInput<Args> | undefined => {
         const randoms: number[] = [];

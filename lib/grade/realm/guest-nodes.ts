@@ -353,15 +353,7 @@ function makeLifecycle(
   { out, checkBuiltins }: StepOut & { readonly checkBuiltins: () => void },
 ) {
   const { parse } = JSON;
-  const initialFields = {
-    state: null,
-    view: undefined,
-    steps: 0,
-    budgetSpent: 0,
-    serialiseSave: undefined,
-    validateAt: 0,
-    size: 0,
-  };
+  const counters = { steps: 0, budgetSpent: 0, validateAt: 0, size: 0 };
   let sharedExports: object | undefined;
   const getFunction = (owner: Fields, name: string, ownerName: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;
@@ -374,7 +366,7 @@ function makeLifecycle(
     const protocol = getFunction(exported, name, "the answer")(...args);
     if (!isObject(protocol)) throw new Fault("missing", `${name} must return a protocol, with start and onMessage`);
     const viewOf = view === null ? undefined : getFunction(exported, view, "the answer");
-    return { protocol, viewOf, limits, ...initialFields };
+    return { protocol, viewOf, limits, state: null, view: undefined, serialiseSave: undefined, ...counters };
   };
   const handle = (node: NodeInstance, input: NodeStepInput): void => {
     const { protocol, state } = node;

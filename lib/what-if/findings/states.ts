@@ -115,6 +115,11 @@ function agreementPrefix(replicas: readonly NodeId[], field: string, before: Com
     : `${formatNodeList(replicas)} ${agree ? "now" : "no longer"} agree on “${splitCamelCase(field)}”: `;
 }
 
+/** Names a field with its formatted final value, or without it if the value was truncated. */
+function describeFinalValue(field: string, value: string): string {
+  return value.endsWith("…") ? `its last “${splitCamelCase(field)}”` : `${splitCamelCase(field)} = ${value}`;
+}
+
 /** Compares final states. A service's data ranks first, and a client's last, since its results are compared apart. */
 export function stateFindings(before: ComparedRun, after: ComparedRun, clients: Clients): readonly Finding[] {
   const [oldFields, newFields] = [finalFieldsOf(before), finalFieldsOf(after)];
@@ -167,16 +172,8 @@ export function stateFindings(before: ComparedRun, after: ComparedRun, clients: 
     .slice(0, 1)
     .map(({ node, field, was, is }): Finding => {
       const when = `at ${after.time(is!.at)} instead of ${after.time(was!.at)}`;
-      const value = formatValue(is!.value);
-      const valueText = value.endsWith("…")
-        ? `its last “${splitCamelCase(field)}”`
-        : `${splitCamelCase(field)} = ${value}`;
-      return {
-        subject: clients.all.length > 0 ? "detail" : "delay",
-        clause: `${node} reaches ${valueText} ${when}`,
-        was,
-        is,
-      };
+      const clause = `${node} reaches ${describeFinalValue(field, formatValue(is!.value))} ${when}`;
+      return { subject: clients.all.length > 0 ? "detail" : "delay", clause, was, is };
     });
   return [...findings, ...delayFindings];
 }

@@ -89,20 +89,11 @@ export async function examine(root: string, id: string, fullFeedback = false): P
   );
   if (otherSeedsProblem !== undefined) right[0] = { ...right[0]!, problem: `with other seeds ${otherSeedsProblem}` };
   const plausibleCount = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
-  const uncommentedVariants = variants
+  const commentProblems = variants
     .filter((path) => !startsWithComment(readFileSync(path, "utf8")))
-    .map((path) => relative(root, path));
-  const commentProblems = uncommentedVariants.map(
-    (path) => `${path} must begin with a comment that says what is different`,
-  );
-  return {
-    id,
-    wrong,
-    right,
-    stub,
-    readErrors,
-    otherProblems: [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems],
-  };
+    .map((path) => `${relative(root, path)} must begin with a comment that says what is different`);
+  const otherProblems = [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems];
+  return { id, wrong, right, stub, readErrors, otherProblems };
 }
 
 const optionalProblem = (problem: string | undefined): { readonly problem?: string } =>

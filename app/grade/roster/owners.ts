@@ -35,14 +35,20 @@ const memberSeparatorPattern = /[+&;,]|\s(?:and|und|et|y|e|en|i|a)\s/iu;
 /** Separators that may also occur inside a name. */
 const ambiguousSeparatorPattern = /[\s_-]/;
 
-export function createOwnerFinder(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
-  const { corrected = () => undefined, ids = [] } = options;
-  const { find } = createPersonFinder(people);
+/** The members of each team, by its normalised name. */
+function teamsOf(people: readonly Person[]): ReadonlyMap<string, readonly Person[]> {
   const teams = new Map<string, Person[]>();
   for (const person of people) {
     const team = normaliseName(person.group ?? "");
     if (team !== "") teams.set(team, [...(teams.get(team) ?? []), person]);
   }
+  return teams;
+}
+
+export function createOwnerFinder(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
+  const { corrected = () => undefined, ids = [] } = options;
+  const { find } = createPersonFinder(people);
+  const teams = teamsOf(people);
   /** Adds these people's team mates. */
   const withTeamMates = (learners: readonly Person[]): readonly Person[] => [
     ...new Set(

@@ -39,16 +39,9 @@ export async function submissionOf(
   { root, requiredExports: exportsOf }: GatherContext,
   programCache: ProgramCache,
 ): Promise<Submission> {
-  const {
-    learner,
-    possible: allCandidates,
-    unnamed: unmatchedPrograms,
-    problems,
-    group,
-    downloaded,
-    isLate = false,
-  } = files;
+  const { learner, possible: allCandidates, unnamed: unmatchedPrograms, problems, isLate = false } = files;
   const remarks = [...files.remarks];
+  const { group, downloaded } = files;
   const platform = { ...(group === undefined ? {} : { group }), ...(downloaded === undefined ? {} : { downloaded }) };
   const answers: Candidate[] = [];
   const unchanged: string[] = [];

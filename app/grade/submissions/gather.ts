@@ -131,6 +131,31 @@ async function addFiles(
 
 const describeSkipped = ({ path, why }: SkippedEntry): string => `${path || "the folder"} ${why}`;
 
+async function addArchive(
+  accumulator: Accumulator,
+  { path, open }: SubmittedFile,
+  context: GatherContext,
+  depth: number,
+): Promise<void> {
+  if (depth > 1) throw new Unreadable("is an archive in an archive in an archive");
+  accumulator.archives += 1;
+  if (accumulator.archives > limits.archives)
+    throw new Unreadable(`is one archive more than the ${limits.archives} allowed`);
+  const { bytes, modified } = await open(limits.archiveBytes);
+  if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
+  const { files, leftOut } = await listRecursively(withoutJunk(await archiveSource(bytes), context.junkCounts));
+  const withArchivePath = <Listed extends { readonly path: string }>(entry: Listed): Listed => ({
+    ...entry,
+    path: joinPath(path, entry.path),
+  });
+  await addFiles(
+    accumulator,
+    { files: files.map(withArchivePath), leftOut: leftOut.map(withArchivePath) },
+    context,
+    depth + 1,
+  );
+}
+
 async function addFile(
   accumulator: Accumulator,
   { path, open }: SubmittedFile,
@@ -144,26 +169,7 @@ async function addFile(
     accumulator.others.push(path);
     return;
   }
-  if (kind === "archive") {
-    if (depth > 1) throw new Unreadable("is an archive in an archive in an archive");
-    accumulator.archives += 1;
-    if (accumulator.archives > limits.archives)
-      throw new Unreadable(`is one archive more than the ${limits.archives} allowed`);
-    const { bytes, modified } = await open(limits.archiveBytes);
-    if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
-    const { files, leftOut } = await listRecursively(withoutJunk(await archiveSource(bytes), context.junkCounts));
-    const withArchivePath = <Listed extends { readonly path: string }>(entry: Listed): Listed => ({
-      ...entry,
-      path: joinPath(path, entry.path),
-    });
-    await addFiles(
-      accumulator,
-      { files: files.map(withArchivePath), leftOut: leftOut.map(withArchivePath) },
-      context,
-      depth + 1,
-    );
-    return;
-  }
+  if (kind === "archive") return addArchive(accumulator, { path, open }, context, depth);
   const { bytes, modified } = await open(limits.fileBytes);
   if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
   accumulator.bytes += bytes.length;

@@ -2,7 +2,7 @@
  * The panel that shows the code of one step of a run: the key lines (those with an effect, and their conditions), each
  * rule (named function) that ran, and the state fields that changed. It appears beside players and failing checks.
  */
-import type { JSX } from "preact";
+import type { JSX, RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
 import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
@@ -222,10 +222,8 @@ function LineExecutions({
   onGoToEvent,
   onClose,
 }: LineExecutionsProperties): JSX.Element {
-  const [previous, next] = [
-    executions.findLast((otherStep) => otherStep.event < event),
-    executions.find((otherStep) => otherStep.event > event),
-  ];
+  const previous = executions.findLast((otherStep) => otherStep.event < event);
+  const next = executions.find((otherStep) => otherStep.event > event);
   const currentIndex = executions.findLastIndex((otherStep) => otherStep.event <= event);
   const pageStart = Math.floor(Math.max(0, currentIndex) / maxListedSteps) * maxListedSteps;
   const runLabel = coveredRange ? `this part of the run (events ${coveredRange[0]} to ${coveredRange[1]})` : "this run";
@@ -335,28 +333,31 @@ function useLineExecutions(
   return executions;
 }
 
-export function LinesPanel(properties: LinesProperties): JSX.Element {
-  const {
-    lines,
-    step,
-    event = step?.event ?? 0,
-    simultaneousSteps = [],
-    onGoToEvent,
-    onGuard,
-    onOpenFile,
-  } = properties;
-  const { files } = lines;
-  const [selectedLine, setSelectedLine] = useState<SelectedLine | null>(null);
+/** A ref for the container of the code lines, which scrolls to each step's key line. */
+function useCodeElement(step: LinesProperties["step"]): RefObject<HTMLDivElement | null> {
   const codeElement = useRef<HTMLDivElement>(null);
-  const executions = useLineExecutions(properties, selectedLine);
   // If the focused line disappears in the next step, focus its container, so that the keyboard still works.
   const hadFocus = codeElement.current?.parentElement?.contains(document.activeElement) === true;
   useLayoutEffect(() => {
     if (hadFocus && document.activeElement === document.body) codeElement.current!.focus({ preventScroll: true });
   });
   useLayoutEffect(() => scrollToKeyLine(codeElement.current!), [step]);
+  return codeElement;
+}
+
+const effectLinesOf = (keyLines: ReturnType<typeof keyLinesOf>, file: number): number[] =>
+  keyLines.filter((keyLine) => keyLine.isEffect && keyLine.file === file).map((keyLine) => keyLine.line.number);
+
+export function LinesPanel(properties: LinesProperties): JSX.Element {
+  const { lines, step, simultaneousSteps = [], onGoToEvent, onGuard, onOpenFile } = properties;
+  const event = properties.event ?? step?.event ?? 0;
+  const { files } = lines;
+  const [selectedLine, setSelectedLine] = useState<SelectedLine | null>(null);
+  const executions = useLineExecutions(properties, selectedLine);
+  const codeElement = useCodeElement(step);
   const rules = step ? rulesOf(files, step) : [];
   const keyLines = step ? keyLinesOf(files, step) : [];
+  const onClose = (): void => setSelectedLine(null);
   const firstFile = rules[0] && files[rules[0].file]!;
   const onKeyDown = (keyEvent: KeyboardEvent): void => {
     if (keyEvent.key !== "Escape" || selectedLine === null) return moveLineFocus(keyEvent);
@@ -388,28 +389,19 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
           return (
             <RuleView
               key={`${run.file} ${run.rule}`}
-              run={run}
+              {...{ run, file, onGuard }}
               isFirst={index === 0}
-              file={file}
               outcomes={outcomesOf(step!.hits, run.file)}
-              effectLines={keyLines
-                .filter((keyLine) => keyLine.isEffect && keyLine.file === run.file)
-                .map((keyLine) => keyLine.line.number)}
+              effectLines={effectLinesOf(keyLines, run.file)}
               selectedLine={line}
               onLine={(number) => setSelectedLine(number === line ? null : { file, line: number })}
-              onGuard={onGuard}
             />
           );
         })}
       </div>
       {step && (step.node !== "" || step.changes.length > 0) ? <FieldChanges {...step} /> : null}
       {step ? <StepValues {...step} /> : null}
-      {selectedLine ? (
-        <LineExecutions
-          {...{ lines, selectedLine, executions, event, onGoToEvent }}
-          onClose={() => setSelectedLine(null)}
-        />
-      ) : null}
+      {selectedLine ? <LineExecutions {...{ lines, selectedLine, executions, event, onGoToEvent, onClose }} /> : null}
     </div>
   );
 }

@@ -44,6 +44,7 @@ function ProtocolDialog({
   const [title, relatedFiles] = dialogOptions.relatedGroup ?? ["In this run", lines?.files ?? []];
   const listedFiles = [...relatedFiles, ...protocolFiles.filter((codeFile) => !relatedFiles.includes(codeFile))];
   const [file, setFile] = useState(initialFile ?? listedFiles[0]!);
+  const fileIndex = listedFiles.indexOf(file);
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current!.showModal(), []);
   const coverage = useMemo(() => coverageOf(file, lines), [file]);
@@ -69,7 +70,7 @@ function ProtocolDialog({
       <div class="code-head">
         <select
           aria-label="File"
-          value={listedFiles.indexOf(file)}
+          value={fileIndex}
           onChange={({ currentTarget: { value } }) => setFile(listedFiles[Number(value)]!)}
         >
           {relatedFiles.length > 0 ? <optgroup label={title}>{renderOptions(relatedFiles)}</optgroup> : null}
@@ -85,14 +86,7 @@ function ProtocolDialog({
           </p>
         ) : null}
       </div>
-      <div
-        key={listedFiles.indexOf(file)}
-        class="code-lines"
-        tabIndex={0}
-        role="group"
-        aria-label={file.name}
-        translate={false}
-      >
+      <div key={fileIndex} class="code-lines" tabIndex={0} role="group" aria-label={file.name} translate={false}>
         <CodeFileView file={file} {...coverage} onLine={selectLine} />
       </div>
     </dialog>

@@ -89,6 +89,7 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
   const mime = preferredMime(data);
   if (mime === null) return <UnsupportedOutput kinds={Object.keys(data)} />;
   const value = data[mime] ?? null;
+  const { onMove } = context;
   const label = (textOf(data) ?? "").split("\n", 1)[0]!.slice(0, 200);
   const renderWithout = (...mimes: string[]): JSX.Element => (
     <MimeBundleOutput data={omitMimeTypes(data, ...mimes)} context={context} outputIndex={outputIndex} />
@@ -110,15 +111,13 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
           {renderWithout(predictMime)}
         </PredictOutput>
       );
-    case controlMime: {
-      const { onMove } = context;
+    case controlMime:
       if (onMove === undefined) return renderWithout(controlMime);
       return (
         <ControlOutput value={value} onMove={(...change) => onMove(outputIndex, ...change)}>
           {renderWithout(controlMime)}
         </ControlOutput>
       );
-    }
     case vegaLiteMime:
     case vegaMime:
       if (!isObject(value)) return <TextOutput text={JSON.stringify(value)} />;
@@ -135,14 +134,8 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
     case "image/svg+xml": {
       const [source, name] = [joinMultiline(value), label || "Drawing"];
       if (data[runMime] === undefined) return <Svg source={source} label={name} />;
-      return (
-        <StaticRun
-          source={source}
-          label={name}
-          size={svgSizeOf(source)}
-          run={editableRunOf(data, context, outputIndex)}
-        />
-      );
+      const run = editableRunOf(data, context, outputIndex);
+      return <StaticRun source={source} label={name} size={svgSizeOf(source)} run={run} />;
     }
     case "application/json":
       return <TextOutput text={JSON.stringify(value, null, 2)} />;

@@ -181,11 +181,7 @@ function withFold(model: PlayerModel, { first, last, from, to }: Fold, label: st
       walls: mapEvents(mapSpans(layout.walls)),
       bars: mapEvents(mapSpans(layout.bars)),
       arrows: mapSpans(layout.arrows.filter(({ sent, ended }) => sent < first || ended > last || ended < 0)).map(
-        (arrow) => ({
-          ...arrow,
-          sent: mapIndex(arrow.sent),
-          ended: arrow.ended < 0 ? -1 : mapIndex(arrow.ended),
-        }),
+        (arrow) => ({ ...arrow, sent: mapIndex(arrow.sent), ended: arrow.ended < 0 ? -1 : mapIndex(arrow.ended) }),
       ),
       marks: mapPoints(layout.marks),
       labels: [

@@ -91,6 +91,17 @@ function revealIfPresenting(container: HTMLElement, player: PagePlayer): void {
   if (document.querySelector("[data-presenting]")) scrollPlayerIntoView(container, player, "bottom");
 }
 
+/** Reads a run's model, and imports the modules that play it. */
+async function loadPlayer(value: Properties["value"]) {
+  const [playerModule, { readModel }] = await Promise.all([
+    import("./page-player"),
+    import("../../../lib/draw/player/model"),
+  ]);
+  const model = readModel(value);
+  if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachinesView();
+  return [playerModule, model] as const;
+}
+
 /** Mounts the player, and replaces it when the run changes. */
 function usePlayer(
   { value, run }: Properties,
@@ -116,12 +127,7 @@ function usePlayer(
       onClick({ hit, model, x: clientX - box.left, y: clientY - box.top });
     };
     const mount = async (): Promise<void> => {
-      const [playerModule, { readModel }] = await Promise.all([
-        import("./page-player"),
-        import("../../../lib/draw/player/model"),
-      ]);
-      const model = readModel(value);
-      if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachinesView();
+      const [playerModule, model] = await loadPlayer(value);
       const element = host.current;
       if (cancelled || element === null) return;
       if (typeof model === "string") return setPlayerOrStatus("failed");

@@ -38,21 +38,17 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
     document.selectFocused(cell.id, "command");
     action();
   };
+  const runAlone = withCellSelected(() => chapter.run(cell.id, true));
+  const openOtherVersion = withCellSelected(() =>
+    document.change((notebook) => reopenRejected(notebook, cell.id), true),
+  );
   return (
     <Menu
       label="Cell actions"
       icon="more"
       items={[
         // There is no plain "Run" item: the cell's own button runs it together with its dependencies.
-        ...(cell.kind === "code"
-          ? [
-              {
-                label: "Run only this cell",
-                keys: "Ctrl ⇧ Enter",
-                act: withCellSelected(() => chapter.run(cell.id, true)),
-              },
-            ]
-          : []),
+        ...(cell.kind === "code" ? [{ label: "Run only this cell", keys: "Ctrl ⇧ Enter", act: runAlone }] : []),
         { label: "Run all above", keys: "⇧A", act: withCellSelected(() => void chapter.runAbove()) },
         {
           label: cell.kind === "code" ? "Edit code" : "Edit text",
@@ -63,14 +59,7 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
         ...(cell.outputs.length === 0
           ? []
           : [{ label: "Clear output", keys: "O", act: withCellSelected(() => void chapter.perform("clear-output")) }]),
-        ...(rejectedTextOf(cell) === null
-          ? []
-          : [
-              {
-                label: "Open the other version",
-                act: withCellSelected(() => document.change((notebook) => reopenRejected(notebook, cell.id), true)),
-              },
-            ]),
+        ...(rejectedTextOf(cell) === null ? [] : [{ label: "Open the other version", act: openOtherVersion }]),
         ...(isChapterOfCourse(chapter)
           ? (["cell", "section"] as const).map((extent) => ({
               label: `Restore this ${extent}`,

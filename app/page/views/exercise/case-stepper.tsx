@@ -63,6 +63,8 @@ function scrollToSelectedStep(list: HTMLElement): void {
   list.scrollTop += Math.min(buttonBox.top - listBox.top, Math.max(0, buttonBox.bottom - listBox.bottom));
 }
 
+const offsetByKey: { readonly [key: string]: number } = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
+
 export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: string }): JSX.Element {
   const { steps, opening: initialIndex, isPart: isTruncated } = stepped;
   const [index, setIndex] = useState(initialIndex);
@@ -75,7 +77,6 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
   const previousIndex = steps.findLastIndex(({ hits }, position) => position < index && hits.length > 0);
   const nextIndex = steps.findIndex(({ hits }, position) => position > index && hits.length > 0);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const offsetByKey: { readonly [key: string]: number } = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
     const target = { Home: 0, End: Infinity }[event.key] ?? index + (offsetByKey[event.key] ?? NaN);
     if (Number.isNaN(target) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -93,6 +94,7 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
       {label}
     </button>
   );
+  const goToEvent = (event: number): void => goToStep(steps.findIndex((caseStep) => caseStep.event === event));
   const step = steps[index]!;
   return (
     <div class="stepped-case" role="group" aria-label={title}>
@@ -111,11 +113,7 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
         ))}
       </ol>
       <div class="step-code" style={{ "--lines": height }}>
-        <LinesPanel
-          lines={lines}
-          step={step}
-          onGoToEvent={(event) => goToStep(steps.findIndex((caseStep) => caseStep.event === event))}
-        />
+        <LinesPanel lines={lines} step={step} onGoToEvent={goToEvent} />
         {step.given.length === 0 ? null : (
           <p class="step-given" tabIndex={0}>
             <b>Before this step:</b> {step.given.join("\n")}

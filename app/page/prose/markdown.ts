@@ -7,7 +7,7 @@ import { hasPage } from "../../course/notebook-ids";
 import { codeHighlightStyle } from "../editor/theme";
 import { joinMultiline } from "../../notebook/notebook";
 import { slug } from "../../notebook/outline";
-import { addressOf } from "../state/navigation/address";
+import { addressOf, decodeUrlPart } from "../state/navigation/address";
 import { mathRules, renderMath } from "./math";
 import { pageEnvironment } from "../environment";
 import { isObject, type JsonObject } from "../../notebook/json";
@@ -29,6 +29,8 @@ export interface ProseOptions {
   readonly folder: string;
   /** The page's base URL. */
   readonly base: string;
+  /** Whether the course lacks this chapter, as a site with only some chapters does. A link to it becomes plain text. */
+  readonly isMissing: (chapter: string) => boolean;
 }
 
 /** Highlights a block of TypeScript with the editor's grammar. */
@@ -50,18 +52,19 @@ function highlightBlock(code: HTMLElement): void {
 
 /** Resolves `attachment:plot.png` to a data URL of the cell's attachment; null if there is no such image. */
 function attachmentDataUrl(source: string, attachments: JsonObject | undefined): string | null {
-  const bundle = attachments?.[decodeURIComponent(source.slice("attachment:".length))];
+  const bundle = attachments?.[decodeUrlPart(source.slice("attachment:".length)) ?? ""];
   if (!isObject(bundle)) return null;
   const imageEntry = Object.entries(bundle).find(([mime]) => /^image\/(png|jpeg|gif|webp)$/.test(mime));
   return imageEntry === undefined ? null : `data:${imageEntry[0]};base64,${joinMultiline(imageEntry[1]).trim()}`;
 }
 
 /** Points links to notebooks at their chapter pages, and opens external links in a new tab. */
-function rewriteLink(link: HTMLAnchorElement): void {
+function rewriteLink(link: HTMLAnchorElement, { isMissing }: ProseOptions): void {
   const target = link.getAttribute("href") ?? "";
   const chapter = /^(?:\.\/)?([a-z0-9-]+)\.ipynb(?:#(.*))?$/.exec(target);
   if (chapter !== null && hasPage(chapter[1]!)) {
-    const section = chapter[2] === undefined ? null : { section: slug(decodeURIComponent(chapter[2])) };
+    if (isMissing(chapter[1]!)) return link.replaceWith(...link.childNodes);
+    const section = chapter[2] === undefined ? null : { section: slug(decodeUrlPart(chapter[2]) ?? "") };
     link.setAttribute("href", addressOf(chapter[1]!, section));
   } else if (/^https?:/i.test(target)) {
     link.target = "_blank";
@@ -132,7 +135,7 @@ export function renderProse(source: string, options: ProseOptions): DocumentFrag
     rewriteImage(image, options);
   }
   for (const link of fragment.querySelectorAll("a")) {
-    rewriteLink(link);
+    rewriteLink(link, options);
     if (link.getAttribute("href")?.startsWith("#fn") === true) setUpFootnoteLink(link, fragment);
   }
   for (const table of fragment.querySelectorAll("table")) wrapTable(table);

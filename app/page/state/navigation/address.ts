@@ -105,7 +105,7 @@ export const failureAddress = (id: string, section: string): string =>
   hasChapterPages ? `${failurePageName(id)}.html` : addressOf(galleryId, { section });
 
 /** Decodes a URL component; null if it is empty. One with invalid escapes is taken literally. */
-function decode(part: string): string | null {
+export function decodeUrlPart(part: string): string | null {
   try {
     return part === "" ? null : decodeURIComponent(part);
   } catch {
@@ -128,9 +128,9 @@ function parseIndexRoute(hash: string): Route {
   const [first = "", second = "", third = ""] = (hash || `#/${standaloneChapterId ?? ""}`)
     .replace(/^#\/?/, "")
     .split("/");
-  const chapter = decode(first);
+  const chapter = decodeUrlPart(first);
   if (chapter === null) return { view: "home", ...emptyRouteFields };
-  const anchor = decode(second);
+  const anchor = decodeUrlPart(second);
   if (anchor?.startsWith(workbenchPrefix) === true)
     return { ...emptyRouteFields, view: "chapter", chapter, workbench: anchor.slice(workbenchPrefix.length) };
   const isCell = anchor?.startsWith(cellPrefix) === true;
@@ -139,7 +139,7 @@ function parseIndexRoute(hash: string): Route {
     chapter,
     section: isCell ? null : anchor,
     cell: isCell ? anchor.slice(cellPrefix.length) : null,
-    text: isCell ? decode(third) : null,
+    text: isCell ? decodeUrlPart(third) : null,
   };
 }
 
@@ -151,13 +151,13 @@ export function parseRoute(hash: string, chapter: string | null = pageChapterId)
   if (chapter === null) return parseIndexRoute(hash);
   if (sharedLink !== null) return { ...emptyRouteFields, view: "chapter", chapter, cell: sharedLink.cell };
   const [, kind, name = "", text = ""] = /^#(section|cell|workbench)-([^/]*)\/?(.*)$/.exec(hash) ?? [];
-  const anchor = decode(name);
+  const anchor = decodeUrlPart(name);
   return {
     view: "chapter",
     chapter,
     section: kind === "section" ? anchor : null,
     cell: kind === "cell" ? anchor : null,
-    text: kind === "cell" ? decode(text) : null,
+    text: kind === "cell" ? decodeUrlPart(text) : null,
     ...(kind === "workbench" && anchor !== null && { workbench: anchor }),
   };
 }

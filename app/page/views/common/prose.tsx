@@ -3,7 +3,11 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { pageEnvironment } from "../../environment";
 import { renderProse } from "../../prose/markdown";
+import { currentCourse } from "../../state/course/course";
 import type { JsonObject } from "../../../notebook/json";
+
+const isMissing = (chapter: string): boolean =>
+  currentCourse.peek()?.map.chapters.every(({ id }) => id !== chapter) ?? false;
 
 export function Prose({
   source,
@@ -25,6 +29,7 @@ export function Prose({
       cellId,
       folder,
       base: pageEnvironment.base,
+      isMissing,
       ...(attachments === undefined ? {} : { attachments }),
     };
     const fragment = renderProse(source, options);

@@ -67,7 +67,7 @@ function findAsNobody(course: string, cwd: string): string {
   const where = JSON.stringify({ course, cwd, environment: {}, home: join(base, "home") });
   buildSync({
     stdin: {
-      contents: `import { findPlaces } from ${JSON.stringify(source)}; console.log(findPlaces(${where}).learner);`,
+      contents: `import { findCourseFolders } from ${JSON.stringify(source)}; console.log(findCourseFolders(${where}).learner);`,
       resolveDir: base,
     },
     bundle: true,

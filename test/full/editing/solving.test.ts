@@ -28,7 +28,7 @@ let context: BrowserContext;
 
 beforeAll(async () => {
   browser = await launch();
-  course = copyOfTheCourse("committed");
+  course = copyOfTheCourse("committed", [chapter]);
   server = await serve(course, true);
 });
 afterAll(async () => {

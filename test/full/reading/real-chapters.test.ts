@@ -2,19 +2,7 @@
 import type { Browser, BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
-import {
-  cellOf,
-  editorOf,
-  ended,
-  launch,
-  newContext,
-  open,
-  poll,
-  run,
-  savedIs,
-  serve,
-  textOf,
-} from "../../browser/harness";
+import { cellOf, editorOf, launch, newContext, open, poll, run, savedIs, serve, textOf } from "../../browser/harness";
 import { keepsWork, type CourseServer } from "../../browser/place";
 import { touchPlayer } from "../../browser/player-parts";
 import { runsWhole } from "../../browser/run-all";
@@ -26,7 +14,7 @@ let context: BrowserContext;
 
 beforeAll(async () => {
   browser = await launch();
-  course = copyOfTheCourse();
+  course = copyOfTheCourse("cleared", ["05-two-generals", election]);
   server = await serve(course);
 });
 afterAll(async () => {
@@ -52,8 +40,7 @@ test("Run all of a chapter: every cell ends well, and nothing goes wrong in the 
 describe("in the chapter on elections", () => {
   test("figure 16 is drawn as a chart", async () => {
     const { page } = await open(context, server, election);
-    await page.getByRole("button", { name: "Run all" }).click();
-    await ended(page, "figure-16");
+    await run(page, "figure-16");
     await cellOf(page, "figure-16").locator(".chart-place svg").waitFor();
     const lines = cellOf(page, "figure-16").locator(".chart-place svg .mark-line path[stroke]");
     // Four lines are drawn, one for each range of timeouts, over the width of the plot.

@@ -87,18 +87,32 @@ export function splitAt(notebook: Notebook, id: string, offset: number): Noteboo
   return insertAt(above, indexOf(notebook, id) + 1, [below]);
 }
 
-/** A snapshot for undo: the cells, their order and their kinds. */
-export type CellsSnapshot = readonly Cell[];
+/** A snapshot for undo: the cells before and after an operation. */
+export type CellsSnapshot = readonly [before: readonly Cell[], after: readonly Cell[]];
 
-/** Restores a snapshot's cells and order. Cells that still exist keep their current text and outputs. */
-export function restore(notebook: Notebook, snapshot: CellsSnapshot): Notebook {
-  const currentCells = new Map(notebook.cells.map((cell) => [cell.id, cell]));
-  return {
-    ...notebook,
-    cells: snapshot.map((oldCell) => {
-      const current = currentCells.get(oldCell.id);
-      if (current === undefined) return oldCell;
-      return current.kind === oldCell.kind ? current : { ...oldCell, source: current.source };
-    }),
-  };
+/**
+ * Reverts an operation without losing text typed since: an added cell stays if it was edited, and so does a whole
+ * split or merge if one of its cells was. Cells that keep their kind keep their current outputs.
+ */
+export function restore(notebook: Notebook, [before, after]: CellsSnapshot): Notebook {
+  const byId = (cells: readonly Cell[]) => new Map(cells.map((cell) => [cell.id, cell]));
+  const [oldCells, newCells, currentCells] = [byId(before), byId(after), byId(notebook.cells)];
+  const isEdited = ({ id }: Cell): boolean => currentCells.get(id)?.source !== newCells.get(id)?.source;
+  const writtenCells = after.filter(({ id, source }) => oldCells.get(id)?.source !== source);
+  const hasMovedText = writtenCells.some(({ id }) => oldCells.has(id));
+  if (hasMovedText && writtenCells.some(isEdited)) return notebook;
+  const cells = before.flatMap((oldCell) => {
+    const current = currentCells.get(oldCell.id);
+    if (current === undefined) return newCells.has(oldCell.id) ? [] : oldCell;
+    const { source } = isEdited(current) ? current : oldCell;
+    const cell = current.kind === oldCell.kind ? current : oldCell;
+    return cell.source === source ? cell : { ...cell, source };
+  });
+  // An added cell that stays follows the cell that is now above it.
+  let position = 0;
+  for (const cell of notebook.cells) {
+    if (oldCells.has(cell.id)) position = cells.findIndex(({ id }) => id === cell.id) + 1;
+    else if (isEdited(cell)) cells.splice(position++, 0, cell);
+  }
+  return { ...notebook, cells };
 }

@@ -1,5 +1,6 @@
 /** Undo and redo of cell operations: a bounded list of snapshots of the notebook's cells. */
-import type { CellsSnapshot } from "./operations";
+import type { Notebook } from "../../notebook/notebook";
+import { restore, type CellsSnapshot } from "./operations";
 
 export interface UndoHistory {
   readonly past: readonly CellsSnapshot[];
@@ -9,25 +10,27 @@ export interface UndoHistory {
 export const emptyHistory: UndoHistory = { past: [], future: [] };
 const maxUndoSteps = 100;
 
-/** Records the cells from before an operation, and clears the redo stack. */
-export function pushSnapshot(history: UndoHistory, before: CellsSnapshot): UndoHistory {
-  return { past: [...history.past, before].slice(-maxUndoSteps), future: [] };
+/** Records the cells from before and after an operation, and clears the redo stack. */
+export function pushSnapshot(history: UndoHistory, snapshot: CellsSnapshot): UndoHistory {
+  return { past: [...history.past, snapshot].slice(-maxUndoSteps), future: [] };
 }
 
-export function undo(
-  history: UndoHistory,
-  current: CellsSnapshot,
-): { history: UndoHistory; snapshot: CellsSnapshot } | null {
+export function undo(history: UndoHistory, current: Notebook): { history: UndoHistory; notebook: Notebook } | null {
   const snapshot = history.past.at(-1);
   if (snapshot === undefined) return null;
-  return { snapshot, history: { past: history.past.slice(0, -1), future: [...history.future, current] } };
+  const notebook = restore(current, snapshot);
+  return {
+    notebook,
+    history: { past: history.past.slice(0, -1), future: [...history.future, [current.cells, notebook.cells]] },
+  };
 }
 
-export function redo(
-  history: UndoHistory,
-  current: CellsSnapshot,
-): { history: UndoHistory; snapshot: CellsSnapshot } | null {
+export function redo(history: UndoHistory, current: Notebook): { history: UndoHistory; notebook: Notebook } | null {
   const snapshot = history.future.at(-1);
   if (snapshot === undefined) return null;
-  return { snapshot, history: { past: [...history.past, current], future: history.future.slice(0, -1) } };
+  const notebook = restore(current, snapshot);
+  return {
+    notebook,
+    history: { past: [...history.past, [current.cells, notebook.cells]], future: history.future.slice(0, -1) },
+  };
 }

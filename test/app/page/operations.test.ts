@@ -9,10 +9,10 @@ import {
   insertAt,
   moveBy,
   remove,
-  restore,
   setSource,
   splitAt,
 } from "../../../app/page/model/operations";
+import { ChapterDocument } from "../../../app/page/state/chapter/document";
 
 const cell = (id: string, source = id): Cell => ({
   id,
@@ -65,31 +65,62 @@ describe("cells", () => {
 
 describe("undo", () => {
   test("brings a deleted cell back, with what was typed elsewhere since", () => {
-    const history = pushSnapshot(emptyHistory, notebook.cells);
+    const history = pushSnapshot(emptyHistory, [notebook.cells, remove(notebook, "b").cells]);
     const deleted = setSource(remove(notebook, "b"), "a", "typed since");
-    const back = undo(history, deleted.cells)!;
-    const restored = restore(deleted, back.snapshot);
+    const back = undo(history, deleted)!;
+    const restored = back.notebook;
     expect(restored.cells.map(({ source }) => source)).toEqual(["typed since", "b", "c"]);
-    const forward = redo(back.history, restored.cells)!;
-    expect(ids(restore(restored, forward.snapshot))).toBe("a c");
+    const forward = redo(back.history, restored)!;
+    expect(ids(forward.notebook)).toBe("a c");
   });
 
   test("brings back the order and the kind", () => {
-    const history = pushSnapshot(emptyHistory, notebook.cells);
     const changed = changeKind(moveBy(notebook, "a", 1), "b", "markdown");
-    const restored = restore(changed, undo(history, changed.cells)!.snapshot);
+    const restored = undo(pushSnapshot(emptyHistory, [notebook.cells, changed.cells]), changed)!.notebook;
     expect(restored).toEqual(notebook);
   });
 
   test("has an end, and forgets what was undone once something new is done", () => {
-    expect(undo(emptyHistory, notebook.cells)).toBeNull();
-    const undone = undo(pushSnapshot(emptyHistory, notebook.cells), [])!.history;
-    expect(redo(pushSnapshot(undone, notebook.cells), [])).toBeNull();
+    expect(undo(emptyHistory, notebook)).toBeNull();
+    const undone = undo(pushSnapshot(emptyHistory, [[], notebook.cells]), notebook)!.history;
+    expect(redo(pushSnapshot(undone, [[], notebook.cells]), notebook)).toBeNull();
   });
 
   test("keeps a hundred steps", () => {
     let history = emptyHistory;
-    for (let step = 0; step < 150; step += 1) history = pushSnapshot(history, notebook.cells);
+    for (let step = 0; step < 150; step += 1) history = pushSnapshot(history, [[], notebook.cells]);
     expect(history.past).toHaveLength(100);
   });
+});
+
+test.each([
+  ["split undo", "a|1\n2|c"],
+  ["split undo redo", "a|1|2|c"],
+  ["merge undo", "a|1\n2|c"],
+  ["merge undo redo", "a|1\n2\nc"],
+  ["split a undo", "a!|1\n2|c"],
+  ["split b undo", "a|1!|2|c"],
+  ["split b-2 undo", "a|1|2!|c"],
+  ["split undo b redo", "a|1\n2!|c"],
+  ["merge b undo", "a|1\n2\nc!"],
+  ["move split b undo undo", "a|1!|2|c"],
+  ["insert new undo", "new!|a|1\n2|c"],
+])("text is neither lost nor duplicated by: %s", (steps, expected) => {
+  const document = new ChapterDocument();
+  document.change(() => setSource(notebook, "b", "1\n2"));
+  document.select("b");
+  const actions: Record<string, () => unknown> = {
+    split: () => document.split("b", 2),
+    merge: () => document.mergeBelow(),
+    move: () => document.move(-1),
+    insert: () => document.change((before) => insertAt(before, 0, [cell("new")]), true),
+    undo: () => document.undo(),
+    redo: () => document.redo(),
+  };
+  // Any other step is the id of a cell to type in.
+  for (const step of steps.split(" ")) {
+    if (actions[step]) actions[step]();
+    else document.change((before) => setSource(before, step, `${document.cell(step)!.source}!`));
+  }
+  expect(document.cells.map(({ source }) => source).join("|")).toBe(expected);
 });

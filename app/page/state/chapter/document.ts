@@ -55,7 +55,7 @@ export class ChapterDocument {
     const before = this.notebook.peek();
     const after = operation(before);
     if (after === before) return;
-    if (isStructural) this.#history = pushSnapshot(this.#history, before.cells);
+    if (isStructural) this.#history = pushSnapshot(this.#history, [before.cells, after.cells]);
     this.notebook.value = after;
     this.#repairSelection(before);
   }
@@ -195,11 +195,11 @@ export class ChapterDocument {
   }
 
   #stepHistory(step: typeof undo): boolean {
-    const result = step(this.#history, this.cells);
+    const result = step(this.#history, this.notebook.peek());
     if (result === null) return false;
     this.#history = result.history;
     const before = this.cells;
-    this.change((notebook) => operations.restore(notebook, result.snapshot));
+    this.change(() => result.notebook);
     const restoredCell = this.cells.find((cell) => !before.some((old) => old.id === cell.id));
     if (restoredCell === undefined) this.#refocus();
     else this.select(restoredCell.id);

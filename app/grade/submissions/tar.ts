@@ -32,6 +32,7 @@ export async function readTar(archive: Buffer): Promise<readonly ArchiveEntry[]>
     const content = bytes.subarray(offset + blockBytes, offset + blockBytes + size);
     offset += blockBytes * (1 + Math.ceil(size / blockBytes));
     if (!isHeader(header) || !(offset <= bytes.length)) throw new Unreadable("it is cut off");
+    if (size < 0) throw new Unreadable(`an entry has the negative size ${size}`);
     const type = header.toString("latin1", 156, 157);
     if (type === "L") longName = textAt(content, 0, size);
     if (type === "x") longName = paxPathOf(content) ?? longName;

@@ -1,6 +1,7 @@
 /** Whose a file is, which of several counts, and that everything else is named. Nothing is judged here. */
 import { chmodSync, mkdirSync, readFileSync, utimesSync } from "node:fs";
 import { basename, join } from "node:path";
+import { runInNewContext } from "node:vm";
 import { gzipSync } from "node:zlib";
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
@@ -10,6 +11,7 @@ import type { ClassSubmissions } from "../../../../app/grade/submissions/read";
 import { tar } from "../../../hostile/tar";
 import { half, handedIn, id, notebookOf, right, root, stub, zipOf } from "./class";
 import type { Files } from "./class";
+import { readTar } from "../../../../app/grade/submissions/tar";
 
 const other = "05-two-generals/idempotent-receiver";
 const read = (paths: readonly string[], exercises?: readonly string[]): Promise<ClassSubmissions> =>
@@ -408,4 +410,15 @@ test("an e-mail whose attachment is named for a place outside is refused", async
   const found = await read([handedIn({ "ada/Homework.eml": text, [`bob/${file}`]: half })], [id]);
   expect(answersOf(found)).toEqual({ ada: "none", bob: "half" });
   expect(wordsOf(found)).toContain("was refused");
+});
+
+test.each(["-1", "-1000"])("a tar header with the negative size %s is refused", async (size) => {
+  const archive = tar({ [file]: "" }, "g");
+  archive.write(size.padEnd(12), 124);
+  archive.fill(" ", 148, 156);
+  const checksum = archive.reduce((sum, byte) => sum + byte, 0);
+  archive.write(checksum.toString(8), 148);
+  // The test's own timeout cannot stop a synchronous loop.
+  const entries: unknown = runInNewContext("readTar(archive)", { readTar, archive }, { timeout: 2000 });
+  await expect(entries).rejects.toThrow("negative size");
 });

@@ -166,7 +166,9 @@ function formatLateness(
 export function parseDeadline(text: string): number | undefined {
   const [, date = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];
   const parsed = Date.parse(`${date}T${time.replaceAll(" ", "")}`);
-  return date === "" || Number.isNaN(parsed) ? undefined : parsed;
+  // Date.parse accepts up to 31 days in any month, and rolls over into the next.
+  const isCalendarDay = new Date(date).getUTCDate() === Number(date.slice(-2));
+  return isCalendarDay && !Number.isNaN(parsed) ? parsed : undefined;
 }
 
 /** The grade: the score plus manual points, at least 0. */

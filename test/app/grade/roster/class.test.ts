@@ -261,3 +261,9 @@ test.each(["name,id\nAda,1002.0", "name;id\nAda;1002,00", "```csv\nname,id\nAda,
     expect(results.map(({ name, score }) => [name, score])).toEqual([["Ada", 8]]);
   },
 );
+
+test("a deadline must be a day of the calendar", () => {
+  for (const text of ["2026-02-31", "2026-02-29 12:00", "2026-04-31T12:00Z", "2026-13-01"])
+    expect(parseDeadline(text)).toBeUndefined();
+  expect(parseDeadline("2028-02-29 23:00 -05:00")).toBe(Date.UTC(2028, 2, 1, 4));
+});

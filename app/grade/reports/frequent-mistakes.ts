@@ -26,6 +26,8 @@ interface Answer {
 /** The maximum number of mistakes listed per exercise: enough for one lesson. */
 const maxMistakes = 3;
 
+const isFailure = ({ passed, unjudged }: CheckResult): boolean => !passed && !unjudged;
+
 /** @param matchMistakes returns the known mistakes that an answer resembles, best first */
 export function frequentMistakes(
   answers: readonly Answer[],
@@ -35,11 +37,12 @@ export function frequentMistakes(
   // Answers that match no known mistake are grouped by their first failing check. This maps each group to that check.
   const checkByGroup = new Map<string, string>();
   for (const answer of answers) {
-    const firstFailure = answer.exercise.checks.find(({ passed }) => !passed);
+    const firstFailure = answer.exercise.checks.find(isFailure);
     // An unchanged stub is not a mistake.
     if (firstFailure === undefined || answer.exercise.problems.includes(unchangedStubMessage)) continue;
-    // An answer with no points cannot be matched to a particular mistake.
-    const knownMistake = answer.exercise.score === 0 ? undefined : matchMistakes(answer.exercise)[0];
+    // An answer with no points or with unjudged checks cannot be matched to a particular mistake.
+    const knownMistake =
+      answer.exercise.score === 0 || answer.exercise.unjudged ? undefined : matchMistakes(answer.exercise)[0];
     const mistake = knownMistake ?? `“${firstFailure.name}” fails`;
     if (knownMistake === undefined) checkByGroup.set(mistake, firstFailure.name);
     groups.set(mistake, [...(groups.get(mistake) ?? []), answer]);
@@ -55,7 +58,7 @@ export function frequentMistakes(
 /** Picks the failure that best illustrates a group's mistake. @param checkName considers only this check */
 function exampleOf(members: readonly Answer[], checkName?: string): Omit<FrequentMistake, "mistake" | "learners"> {
   const failedChecks = members.flatMap(({ exercise }) =>
-    exercise.checks.filter(({ name, passed }) => !passed && (checkName === undefined || name === checkName)),
+    exercise.checks.filter((check) => isFailure(check) && (checkName === undefined || check.name === checkName)),
   );
   // Prefer a run with a diagram, then the shortest.
   const size = ({ run }: CheckResult): number =>

@@ -20,3 +20,13 @@ test("a file that was handed in as it was handed out is no mistake to talk about
   const exercise = grading.exerciseResult(greeter, [], { problems: [unchangedStubMessage] });
   expect(frequentMistakes([{ learner: "ada", exercise }], () => [])).toEqual([]);
 });
+
+test("an unjudged check is no mistake, but a failure beside it is", () => {
+  const exercise = grading.exerciseResult(greeter, [], { unjudged: true });
+  expect(frequentMistakes([{ learner: "ada", exercise }], () => [])).toEqual([]);
+  const { unjudged: _unjudged, ...failed } = exercise.checks[1]!;
+  const partlyJudged = { ...exercise, score: 1, checks: exercise.checks.with(1, failed) };
+  expect(frequentMistakes([{ learner: "ada", exercise: partlyJudged }], () => ["a known mistake"])).toMatchObject([
+    { mistake: `“${failed.name}” fails`, check: failed.name },
+  ]);
+});

@@ -18,7 +18,8 @@ export function textFromHtml(html: string): string {
 
 /** Removes all elements of this name, with their content. */
 function removeElements(html: string, name: string): string {
-  const lower = html.toLowerCase();
+  // Only ASCII is lower-cased: "İ" would grow, and shift the offsets.
+  const lower = html.replaceAll(/[A-Z]+/g, (letters) => letters.toLowerCase());
   const [open, close] = [`<${name}>`, `</${name}>`];
   let [text, offset] = ["", 0];
   for (;;) {

@@ -12,6 +12,7 @@ import { tar } from "../../../hostile/tar";
 import { half, handedIn, id, notebookOf, right, root, stub, zipOf } from "./class";
 import type { Files } from "./class";
 import { readTar } from "../../../../app/grade/submissions/tar";
+import { textFromHtml } from "../../../../app/grade/submissions/extract-code";
 
 const other = "05-two-generals/idempotent-receiver";
 const read = (paths: readonly string[], exercises?: readonly string[]): Promise<ClassSubmissions> =>
@@ -421,4 +422,8 @@ test.each(["-1", "-1000"])("a tar header with the negative size %s is refused", 
   // The test's own timeout cannot stop a synchronous loop.
   const entries: unknown = runInNewContext("readTar(archive)", { readTar, archive }, { timeout: 2000 });
   await expect(entries).rejects.toThrow("negative size");
+});
+
+test("letters that grow in lower case do not shift the text of a page", () => {
+  expect(textFromHtml("<HEAD>İ</HEAD>export İ<style>a</style>b")).toBe("export İb");
 });

@@ -32,7 +32,7 @@ function parseCell(code: string): readonly LocatedStatement[] {
       if (name === "LineComment" || name === "BlockComment") comments.push([from, to]);
     },
   });
-  const nodes = childrenOf(tree.topNode).filter(({ name }) => !name.endsWith("Comment"));
+  const nodes = childrenOf(tree.topNode);
   const isFunction = nodes.map(({ name }) => name === "FunctionDeclaration");
   // Function declarations are hoisted.
   const orderedNodes = [

@@ -322,7 +322,7 @@ export class StatementAnalyser {
   }
 
   #visitCall(node: SyntaxNode): void {
-    const callee = node.name === "NewExpression" ? node.firstChild!.nextSibling! : node.firstChild!;
+    const callee = node.name === "NewExpression" ? childrenOf(node)[1]! : node.firstChild!;
     const list = node.getChild("ArgList");
     const method = this.#aliasAnalyser.methodOf(callee);
     const outer = this.#isInCall;
@@ -351,7 +351,7 @@ export class StatementAnalyser {
     }
     const owner = callee.firstChild?.name === "VariableName" ? this.#resolve(callee.firstChild) : null;
     if (typeof owner === "string" && builtinObjects.has(owner)) {
-      if (mutatingFunctions.has(method)) this.#recordMutation(list?.firstChild?.nextSibling ?? null);
+      if (mutatingFunctions.has(method)) this.#recordMutation((list && childrenOf(list)[1]) ?? null);
       return;
     }
     this.#recordMutation(callee.firstChild);

@@ -1,9 +1,11 @@
 /** Helpers for Lezer's syntax tree of TypeScript, used to analyse the dependencies between cells. */
 import type { SyntaxNode } from "@lezer/common";
 
+/** A node's children, without comments. */
 export function childrenOf(node: SyntaxNode): SyntaxNode[] {
   const children: SyntaxNode[] = [];
-  for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child);
+  for (let child = node.firstChild; child !== null; child = child.nextSibling)
+    if (!child.name.endsWith("Comment")) children.push(child);
   return children;
 }
 

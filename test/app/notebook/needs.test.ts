@@ -324,3 +324,17 @@ test("a value that was changed through another name still needs the cell that de
   const cells = notebook("const list = [1];", "const holder = { list };", "list.push(2);", "console.log(holder);");
   expect(planOf(cells, emptyKernelValues, ["D"]).cells).toEqual(["A", "B", "C", "D"]);
 });
+
+test.each([
+  "const b = /* c */ a",
+  "const b = // c\n a",
+  "for (const b of /* c */ a) {}",
+  "new /* c */ a()",
+  "const b = { a /* c */ }",
+])("a comment hides no dependency: %s", (source) => {
+  expect(runs(notebook("const a = []", source), "B")).toBe("AB");
+});
+
+test("a comment hides no mutation", () => {
+  expect(runs(notebook("const a = {}", "Object.assign(/* c */ a, { x: 1 })", "a"), "C")).toBe("ABC");
+});

@@ -15,7 +15,11 @@ export const promisify = Object.assign(
   { custom: Symbol.for("nodejs.util.promisify.custom") },
 );
 
+const inspectFully = (value: unknown, customInspect: boolean): string =>
+  inspect(value, { depth: null, sorted: true, maxArrayLength: null, maxStringLength: null, customInspect });
+
+/** Compares with and without custom inspectors, which may show private state but may also truncate, as Buffer's does. */
 export const isDeepStrictEqual = (left: unknown, right: unknown): boolean =>
-  inspect(left, { depth: null, sorted: true }) === inspect(right, { depth: null, sorted: true });
+  [true, false].every((customInspect) => inspectFully(left, customInspect) === inspectFully(right, customInspect));
 
 export const types = { isNativeError: (value: unknown) => Object.prototype.toString.call(value) === "[object Error]" };

@@ -8,6 +8,7 @@ import { checkInTab } from "../../../app/page/client/grader";
 import { TabKernel } from "../../../app/page/client/tab-kernel";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { builtFiles } from "./workers";
+import { isDeepStrictEqual } from "../../../app/browser-kernel/node/util";
 
 const compiler = new TabCompiler(builtFiles);
 const kernel = new TabKernel(builtFiles, { compiler });
@@ -206,4 +207,14 @@ test("TypeScript's objections to an answer are told, but not those that a newer 
     expect.stringMatching(/^4 Cannot find name 'texd'/),
   ]);
   expect(await faultsIn("[1, null].filter((one) => one !== null).map((one) => one.toFixed());")).toEqual([]);
+});
+
+test.each<[string, (text: string) => unknown]>([
+  ["strings", (text) => text],
+  ["arrays", (text) => text.split("").slice(-200)],
+  ["buffers", (text) => Buffer.from(text.slice(-200))],
+])("isDeepStrictEqual compares long %s to their end", (_, create) => {
+  const endingIn = (last: string) => create("x".repeat(10_000) + last);
+  expect(isDeepStrictEqual(endingIn("a"), endingIn("b"))).toBe(false);
+  expect(isDeepStrictEqual(endingIn("a"), endingIn("a"))).toBe(true);
 });

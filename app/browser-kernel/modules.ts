@@ -36,8 +36,13 @@ export class CellModules implements ModuleLoader {
     const module = { exports: {} };
     // Cache the module before running it, to allow circular imports.
     this.#moduleCache.set(path, module);
-    const moduleFunction = evaluate(`(function (exports, require, module) {${this.#sources.get(path)!}\n})`, path);
-    (moduleFunction as ModuleFunction)(module.exports, this.require, module);
+    try {
+      const moduleFunction = evaluate(`(function (exports, require, module) {${this.#sources.get(path)!}\n})`, path);
+      (moduleFunction as ModuleFunction)(module.exports, this.require, module);
+    } catch (error) {
+      this.#moduleCache.delete(path);
+      throw error;
+    }
     return module.exports;
   }
 }

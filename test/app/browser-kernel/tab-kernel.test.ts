@@ -9,6 +9,7 @@ import { TabKernel } from "../../../app/page/client/tab-kernel";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { builtFiles } from "./workers";
 import { isDeepStrictEqual } from "../../../app/browser-kernel/node/util";
+import { CellModules } from "../../../app/browser-kernel/modules";
 
 const compiler = new TabCompiler(builtFiles);
 const kernel = new TabKernel(builtFiles, { compiler });
@@ -217,4 +218,11 @@ test.each<[string, (text: string) => unknown]>([
   const endingIn = (last: string) => create("x".repeat(10_000) + last);
   expect(isDeepStrictEqual(endingIn("a"), endingIn("b"))).toBe(false);
   expect(isDeepStrictEqual(endingIn("a"), endingIn("a"))).toBe(true);
+});
+
+test("a module that throws does so at every import", () => {
+  const modules = new CellModules(() => {});
+  modules.update([{ path: "/broken.js", data: 'exports.a = 1; throw new Error("halfway");' }]);
+  expect(() => modules.require("./broken")).toThrow("halfway");
+  expect(() => modules.require("./broken")).toThrow("halfway");
 });

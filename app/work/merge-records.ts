@@ -83,8 +83,8 @@ function mergeAttempts(myFields: JsonFields, theirFields: JsonFields, isImported
 export interface MergedRecords {
   /** The numbers of run cells, predictions and exercises in the other copy's records. */
   readonly counts: { readonly ran: number; readonly predictions: number; readonly exercises: number };
-  /** How many predictions lost to a newer answer, and the path of their backup. */
-  readonly superseded: { readonly count: number; readonly backupPath: string } | null;
+  /** How many predictions lost to a newer answer, how many of those were theirs, and the path of their backup. */
+  readonly superseded: { readonly count: number; readonly theirCount: number; readonly backupPath: string } | null;
   /** The paths of the other copy's record files that cannot be parsed. */
   readonly damagedPaths: readonly string[];
 }
@@ -112,6 +112,7 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
     const merged = mergePredictions(mine, predictions);
     return { next: merged.next, result: merged.superseded };
   });
+  const theirCount = superseded.filter((prediction) => prediction === predictions[prediction.id]).length;
   const text = `${JSON.stringify(superseded, null, 2)}\n`;
   const backupPath =
     superseded.length === 0 ? null : await to.withLock(() => backUpText(to, "predictions/older.json", text));
@@ -124,7 +125,7 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   );
   return {
     counts: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length },
-    superseded: backupPath === null ? null : { count: superseded.length, backupPath },
+    superseded: backupPath === null ? null : { count: superseded.length, theirCount, backupPath },
     damagedPaths,
   };
 }

@@ -40,12 +40,12 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
     superseded,
     damagedPaths,
   } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
-  if (superseded !== null)
-    report.conflicts.push({
-      path: `${superseded.count} predictions`,
-      winner: "other",
-      backupPath: superseded.backupPath,
-    });
+  if (superseded !== null) {
+    const { count, theirCount, backupPath } = superseded;
+    const wins = { this: theirCount, other: count - theirCount };
+    for (const winner of ["this", "other"] as const)
+      if (wins[winner] > 0) report.conflicts.push({ path: `${wins[winner]} predictions`, winner, backupPath });
+  }
   for (const path of await listFilesBelow(from, ".distlab/kept")) {
     const targetPath = join(folders.learner, ...path.split("/"));
     if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());

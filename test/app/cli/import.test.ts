@@ -134,6 +134,21 @@ describe("where both copies have something", () => {
     expect(kept(out)).toBe(counts === "ours" ? "theirs" : "ours");
   });
 
+  test("the report says whose predictions count", async () => {
+    const predictions = (answer: string, ...times: Date[]) =>
+      JSON.stringify(
+        Object.fromEntries(
+          times.map((at, index) => [`05-x/q${index}`, { id: `05-x/q${index}`, answer, confidence: 0.5, at }]),
+        ),
+      );
+    write("mine/.distlab/predictions.json", predictions("ours", late, late, early), late);
+    write("other/.distlab/predictions.json", predictions("theirs", early, early, late), late);
+    write(`other/${path}`, "theirs", late);
+    const { out } = await type("import", "other");
+    expect(out).toContain("2 predictions: both copies had one; the one here is newer");
+    expect(out).toMatch(/1 predictions?: both copies had one; the imported one is newer/);
+  });
+
   test("an unedited stub here gives way to an older answer", async () => {
     write(`mine/${path}`, readFileSync(join(repository, "test", path), "utf8"), late);
     write(`other/${path}`, "theirs", early);

@@ -45,11 +45,30 @@ interface ParsedQuestion {
 /** Reads the question from the call of `predict`, in case the outputs were cleared. */
 function questionInCode({ source }: Cell): ParsedQuestion | null {
   const id = /\bid:\s*"([^"]+)"/.exec(source)?.[1];
-  const expression = /\bquestion:((?:\s*\+?\s*"(?:[^"\\]|\\.)*")+)/.exec(source)?.[1];
+  const expression = /\bquestion:((?:\s*\+?\s*"(?:[^"\\]|\\.)*")+)/s.exec(source)?.[1];
   if (id === undefined || expression === undefined) return null;
-  const literals = expression.match(/"(?:[^"\\]|\\.)*"/g) ?? [];
-  return { id, question: literals.map((text) => String(JSON.parse(text))).join("") };
+  const literals = expression.match(/"(?:[^"\\]|\\.)*"/gs) ?? [];
+  return { id, question: literals.map(parseStringLiteral).join("") };
 }
+
+const escapes: Readonly<Record<string, string>> = {
+  0: "\0",
+  b: "\b",
+  f: "\f",
+  n: "\n",
+  r: "\r",
+  t: "\t",
+  v: "\v",
+  "\n": "",
+};
+
+/** The value of a JavaScript string literal, which has more escapes than JSON. Never throws on an invalid one. */
+const parseStringLiteral = (literal: string): string =>
+  literal.slice(1, -1).replaceAll(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|u\{[\da-fA-F]+\}|.)/gs, (escape, body: string) => {
+    if (body.length === 1) return escapes[body] ?? body;
+    const codePoint = Number.parseInt(body.replace(/^.\{?/, ""), 16);
+    return codePoint > 0x10ffff ? escape : String.fromCodePoint(codePoint);
+  });
 
 /** A chapter's questions, with the answers that the reader has written into the cells of a copy. */
 export function withAnswersOf(

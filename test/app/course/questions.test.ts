@@ -67,3 +67,13 @@ test("a question is also known when its cell has no output", () => {
   const [question] = questionsIn(notebook({ ...cell(), outputs: [] }));
   expect(question).toMatchObject({ id: "05-two-generals/one", question: 'Is "one" enough?', mine: null });
 });
+
+test.each([
+  [String.raw`Isn\'t it?`, "Isn't it?"],
+  [String.raw`\x41\u0042\u{1F600}\n\v\0\\n\"`, 'AB😀\n\v\0\\n"'],
+  ["a\tb\\\nc", "a\tbc"],
+  [String.raw`\u{110000}`, String.raw`\u{110000}`],
+])("a question in code is read with JavaScript's escapes: %j", (literal, question) => {
+  const cleared = { ...cell(), outputs: [], source: `predict({ id: "05-x/one", question: "${literal}" })` };
+  expect(questionsIn(notebook(cleared))).toMatchObject([{ question }]);
+});

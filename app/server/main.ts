@@ -163,9 +163,9 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const spareTimer = setTimeout(() => kernels.startSpare(), firstSpareDelayMs);
   const stop = async (): Promise<void> => {
     clearTimeout(spareTimer);
-    removeSignalHandlers();
     closePreviousPorts();
-    await Promise.all([kernels.close(), app.close()]);
+    // The handlers stay until the end: an unhandled second signal would skip the exit hook.
+    await Promise.all([kernels.close(), app.close()]).finally(removeSignalHandlers);
     process.off("exit", processes.killAll);
   };
   const close = (): Promise<void> => (closePromise ??= stop());

@@ -323,3 +323,12 @@ describe("the page's files", () => {
     await soon();
   });
 });
+
+it("handles a second Ctrl-C until it has closed", async () => {
+  const before = process.listenerCount("SIGINT");
+  const server = await startServer({ root: course.root, port: 0, spareKernel: false, quiet: true });
+  const closed = server.close();
+  const whileClosing = process.listenerCount("SIGINT");
+  await closed;
+  expect([whileClosing, process.listenerCount("SIGINT")]).toEqual([before + 1, before]);
+});

@@ -4,10 +4,11 @@
  */
 import { sameData } from "../model/data";
 import { OptionError } from "../options/errors";
-import type { Millis } from "../protocol";
+import type { Millis, NodeId } from "../protocol";
 import { simulate } from "../sim";
 import { defaultUntilMs } from "../sim/options";
 import type { Fault, Run } from "../sim";
+import type { CrashFault, PauseFault } from "../sim/faults";
 import type {
   Intervention,
   LinkIntervention,
@@ -95,8 +96,22 @@ const requiredConditions = {
   clock: ["up", "paused"],
 };
 
+/** Whether this fault crashed or paused the node. A fault may name a role instead of a node. */
+function hasHit({ options, trace, nodes }: Run, fault: CrashFault | PauseFault, node: NodeId): boolean {
+  const { kind, atMs } = fault;
+  const hitNodes = trace.events.flatMap((event) => (event.kind === kind && event.at === atMs ? [event.node] : []));
+  if (!hitNodes.includes(node)) return false;
+  if (nodes.includes(fault.node)) return fault.node === node;
+  const simultaneous = (options.faults ?? []).filter(
+    (other): other is typeof fault => other.kind === kind && other.atMs === atMs,
+  );
+  // Simultaneous faults happen in list order, so they pair up with their events, unless one had no effect.
+  if (simultaneous.length === hitNodes.length) return hitNodes[simultaneous.indexOf(fault)] === node;
+  return !simultaneous.some((other) => other.node === node);
+}
+
 function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { conditions }: Moment): readonly Fault[] {
-  const { options, trace, nodes } = run;
+  const { options, nodes } = run;
   const faults = options.faults ?? [];
   const { node } = change;
   const condition = conditions.get(node);
@@ -105,12 +120,6 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
   if (!requiredConditions[change.kind].includes(condition)) {
     throw new OptionError("node", node, `a node that is ${requiredConditions[change.kind].join(" or ")} at ${atMs} ms`);
   }
-  /**
-   * Whether this fault crashed or paused the node. It is matched by time, since a fault may name a role, not a node.
-   */
-  const isCause = (fault: Fault, kind: "crash" | "pause"): boolean =>
-    fault.kind === kind &&
-    trace.events.some((event) => event.kind === kind && event.node === node && event.at === fault.atMs);
   switch (change.kind) {
     case "crash": {
       // The node stays down until the reader restarts it, so its later scheduled crashes and restarts are removed.
@@ -123,7 +132,9 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
       const otherFaults = faults.filter(
         (fault) => !(fault.kind === "restart" && fault.node === node && fault.atMs >= atMs),
       );
-      const cause = otherFaults.findLast((fault) => isCause(fault, "crash") && (fault as { atMs: Millis }).atMs < atMs);
+      const cause = otherFaults.findLast(
+        (fault) => fault.kind === "crash" && fault.atMs < atMs && hasHit(run, fault, node),
+      );
       if (cause === undefined) return [...otherFaults, { kind: "restart", node, atMs }];
       return otherFaults.map((fault) => (fault === cause ? ({ ...cause, restartAtMs: atMs } as Fault) : fault));
     }
@@ -135,7 +146,7 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
     }
     case "resume":
       return faults.map((fault) =>
-        isCause(fault, "pause") && "untilMs" in fault && fault.atMs < atMs && fault.untilMs > atMs
+        fault.kind === "pause" && fault.atMs < atMs && fault.untilMs > atMs && hasHit(run, fault, node)
           ? { ...fault, untilMs: atMs }
           : fault,
       );

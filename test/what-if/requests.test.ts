@@ -216,3 +216,34 @@ describe("a protocol without a view: a client, a primary and a backup", () => {
     expect(refused(null)).toThrow(/changes\[0\] is null/);
   });
 });
+
+test.each([
+  ["crash", "restart"],
+  ["pause", "resume"],
+] as const)("after a simultaneous %s, only the chosen node will %s", (kind, undo) => {
+  for (const targets of [
+    ["A", "B"],
+    ["A", "follower"],
+    ["leader", "follower"],
+  ]) {
+    const protocol: Protocol<string, null> = {
+      name: "roles",
+      start: (self) => self,
+      onMessage: () => undefined,
+      view: (self) => ({ role: self === "A" ? "leader" : "follower" }),
+    };
+    const faults = targets.map((node) =>
+      kind === "crash" ? { kind, node, atMs: 5 } : { kind, node, atMs: 5, untilMs: 200 },
+    );
+    const original = simulate({
+      protocol,
+      nodes: 3,
+      untilMs: 100,
+      faults: [...faults, { kind: "crash", node: "C", atMs: 90 }],
+    });
+    for (const node of ["A", "B"]) {
+      const { events } = withChanges(original, [{ at: 50, kind: undo, node }]).run.trace;
+      expect(events.filter(({ at }) => at === 50)).toMatchObject([{ node }]);
+    }
+  }
+});

@@ -201,3 +201,13 @@ inCheck("each save is what the data was at that moment, however it has changed s
   expect(new Set(saves(native)).size).toBeGreaterThan(100);
   expect(saves(system.withStates)).toEqual(saves(native));
 });
+
+inCheck("a change inside a shallowly frozen object is saved, viewed and made only once", () => {
+  const change = "state.told.box.log.push(state.rounds); out.save(state.told.box);";
+  const { native, nativeView } = load(gossip(`state.told.box ??= { log: [] }; ${change}`));
+  const { system } = load(gossip(`state.told.box ??= Object.freeze({ log: [] }); ${change}`));
+  const [expected, actual] = [run(native), run(system.withStates)];
+  expect(expected.failure).toBeUndefined();
+  expect(actual.trace.events).toEqual(expected.trace.events);
+  expect(system.viewOf(actual.states["A"]!)).toEqual(nativeView(expected.states["A"]!));
+});

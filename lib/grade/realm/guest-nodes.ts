@@ -109,7 +109,7 @@ interface NodeInstance {
 
 /** Creates the request handler for nodes in the caller's realm. */
 export function createLocalNodes(program: Program, textTools: TextTools, data: DataTools): (request: string) => string {
-  const values = makeValueTools(data);
+  const values = makeValueTools(data, makeCopier());
   const out = makeOut(data, values, makeSaveWriter(values));
   const lifecycle = makeLifecycle(program, data, values, makeViewDiffer(values), {
     ...out,
@@ -120,7 +120,7 @@ export function createLocalNodes(program: Program, textTools: TextTools, data: D
 
 /** The source text of the same handler, for a sandbox. */
 export const nodesSource: string = `((program, words, data) => {
-  const values = (${makeValueTools.toString()})(data);
+  const values = (${makeValueTools.toString()})(data, (${makeCopier.toString()})());
   const out = (${makeOut.toString()})(data, values, (${makeSaveWriter.toString()})(values));
   const checkBuiltins = (${watchBuiltins.toString()})([["out", out.out]], data.Fault);
   const lives = (${makeLifecycle.toString()})(program, data, values, (${makeViewDiffer.toString()})(values), { ...out, checkBuiltins });
@@ -130,13 +130,44 @@ export const nodesSource: string = `((program, words, data) => {
 type ValueTools = ReturnType<typeof makeValueTools>;
 type StepOut = ReturnType<typeof makeOut>;
 
+/** Copies plain data, and recognises the parts that need no copy. */
+function makeCopier() {
+  const { freeze, isFrozen } = Object;
+  const { isArray } = Array;
+  const NativeMap = Map;
+  /** Whether the value is a primitive or deeply frozen. */
+  const isImmutable = (value: unknown, depth = 0): boolean => {
+    if (typeof value !== "object" || value === null) return true;
+    if (depth > 200 || !isFrozen(value)) return false;
+    if (isArray(value)) return value.every((item) => isImmutable(item, depth + 1));
+    for (const field in value) if (!isImmutable((value as Fields)[field], depth + 1)) return false;
+    return true;
+  };
+  /**
+   * A deep copy that shares immutable parts, and preserves aliasing and freezing.
+   * @param earlier an earlier copy that the answer has never held: the parts that it shares are known to be immutable
+   */
+  const deepCopy = (value: unknown, earlier: unknown, copies: Map<unknown, unknown> = new NativeMap()): unknown => {
+    if (value === earlier || typeof value !== "object" || value === null) return value;
+    const wasFrozen = isFrozen(value);
+    if (wasFrozen && isImmutable(value)) return value;
+    if (copies.has(value)) return copies.get(value);
+    const copy = (isArray(value) ? value.slice() : { ...value }) as Fields;
+    const parts = earlier as Fields | undefined;
+    copies.set(value, copy);
+    if (isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], parts?.[at], copies);
+    else for (const field in copy) copy[field] = deepCopy(copy[field], parts?.[field], copies);
+    return wasFrozen ? freeze(copy) : copy;
+  };
+  return { isImmutable, deepCopy };
+}
+
 /** Fast helpers for plain data: error paths are built only for invalid values. */
-function makeValueTools({ Fault, expectPlain }: DataTools) {
-  const { freeze, getPrototypeOf, isFrozen, keys, prototype } = Object;
+function makeValueTools({ Fault, expectPlain }: DataTools, copier: ReturnType<typeof makeCopier>) {
+  const { freeze, getPrototypeOf, keys, prototype } = Object;
   const { isArray } = Array;
   const { isFinite } = Number;
   const { stringify } = JSON;
-  const NativeMap = Map;
   const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
   const notPlain = -Infinity;
   /** Subtracts a value's approximate JSON length from `max`, and stops once the result is negative. */
@@ -176,22 +207,12 @@ function makeValueTools({ Fault, expectPlain }: DataTools) {
     else for (const field in value) deepFreeze(value[field]);
     return freeze(value);
   };
-  /** A deep copy that shares frozen parts and preserves aliasing. */
-  const deepCopy = (value: unknown, copies: Map<unknown, unknown> = new NativeMap()): unknown => {
-    if (!isObject(value) || isFrozen(value)) return value;
-    if (copies.has(value)) return copies.get(value);
-    const copy = (isArray(value) ? value.slice() : { ...value }) as Fields;
-    copies.set(value, copy);
-    if (isArray(copy)) for (let index = 0; index < copy.length; index++) copy[index] = deepCopy(copy[index], copies);
-    else for (const field in copy) copy[field] = deepCopy(copy[field], copies);
-    return copy;
-  };
-  return { isObject, isArray, keys, check, textOf, deepFreeze, deepCopy };
+  return { isObject, isArray, keys, check, textOf, deepFreeze, ...copier };
 }
 
 /** The cached JSON of the last save, as a tree. */
 interface JsonCache {
-  /** The value itself, if it is immutable: a primitive or a frozen object. */
+  /** The value itself, if it is immutable: a primitive or a deeply frozen object. */
   value: unknown;
   text: string;
   /** An object's keys; undefined for an array. */
@@ -203,8 +224,8 @@ interface JsonCache {
 }
 
 /** Serialises saved data incrementally: parts that are unchanged since the previous save reuse their JSON. */
-function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
-  const { getPrototypeOf, isFrozen, prototype } = Object;
+function makeSaveWriter({ isObject, isArray, isImmutable, textOf }: ValueTools) {
+  const { getPrototypeOf, prototype } = Object;
   const { stringify } = JSON;
   /** Stands in the cache for a mutable object, whose parts must be compared again at each save. */
   const mutableMarker = {};
@@ -212,9 +233,10 @@ function makeSaveWriter({ isObject, isArray, textOf }: ValueTools) {
   /** @returns whether the text has changed */
   const write = (value: unknown, cache: JsonCache, max: number, depth: number): boolean => {
     if (value === cache.value) return false;
-    if (!isObject(value) || depth > 6 || isFrozen(value) || !(isArray(value) || getPrototypeOf(value) === prototype)) {
+    const isConstant = isImmutable(value);
+    if (!isObject(value) || depth > 6 || isConstant || !(isArray(value) || getPrototypeOf(value) === prototype)) {
       cache.text = textOf(value, "saved", max);
-      cache.value = isObject(value) && !isFrozen(value) ? cache : value;
+      cache.value = isConstant ? value : cache;
       return true;
     }
     const fields = isArray(value) ? undefined : (cache.fields ?? []);
@@ -396,7 +418,7 @@ function makeLifecycle(
     if (node.view !== undefined && isSame(node.view, view)) return undefined;
     check(view, "the view", node.limits.data);
     const patch = patchOf(node.view, view);
-    node.view = deepCopy(view);
+    node.view = deepCopy(view, node.view);
     return patch;
   };
   return { createNode, handle, validateState, viewChange, deepCopy };
@@ -471,6 +493,8 @@ function makeNodeHandler(
 ): (request: string) => string {
   const { parse, stringify } = JSON;
   const nodes: NodeInstance[] = [];
+  /** Each node's last backup, unless it was restored. It speeds up the next one. */
+  const backups: unknown[] = [];
   /**
    * The message kinds and timers whose handlers have queried the host. A query reruns the handler, so for these inputs
    * the state is backed up first.
@@ -480,7 +504,10 @@ function makeNodeHandler(
     const limits = recipe?.[3] ?? nodes[slot]!.limits;
     const step = begin(limits, input[0]);
     const inputKey = input[1] === "onMessage" ? (input[3] as Fields | null)?.["kind"] : input[2];
-    const backup = recipe === undefined && queryingInputs.has(inputKey) ? deepCopy(nodes[slot]!.state) : undefined;
+    const backup =
+      recipe === undefined && queryingInputs.has(inputKey)
+        ? (backups[slot] = deepCopy(nodes[slot]!.state, backups[slot]))
+        : undefined;
     const feedback = detail >= 2 ? { printed: [], seen: null } : undefined;
     let fields: string;
     program.grant(limits.stepsInCall);
@@ -499,6 +526,7 @@ function makeNodeHandler(
       if (step.asks !== undefined) {
         if (queryingInputs.size < 100) queryingInputs.add(inputKey);
         if (backup !== undefined) nodes[slot]!.state = backup;
+        backups[slot] = undefined;
         return `{"asks":${step.asks},"isIntact":${backup !== undefined || recipe !== undefined}}`;
       }
       fields = `,"fault":${stringify(reasonOf(error, limits) + (program.locate?.(error) ?? ""))}`;

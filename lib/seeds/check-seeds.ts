@@ -115,7 +115,8 @@ type ShrinkResult = Pick<SeedsFound, "smallest" | "shrinking" | "fewestFaults" |
 function shrinkFailures(options: CheckSeedsOptions, failing: readonly FailingSeed[], maxMoves: number): ShrinkResult {
   const [first] = failing;
   if (!first) return { replay: "// There is nothing to replay: all seeds passed." };
-  const unshrunkResult = { replay: `simulate({ ...run(${first.seed}), seed: ${first.seed}, properties });` };
+  const simulatedSeed = JSON.stringify(simulationOf(options, first.seed).seed);
+  const unshrunkResult = { replay: `simulate({ ...run(${first.seed}), seed: ${simulatedSeed}, properties });` };
   if (options.shrink === false || first.property === timePropertyName) return unshrunkResult;
   if (first.property === checkPropertyName) return withFewestFaults(withoutDefaultProperties(options), first);
   const similarFailures = failing.filter(({ property }) => property === first.property).slice(0, maxRunsToShrink);

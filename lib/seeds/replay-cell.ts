@@ -39,7 +39,7 @@ export function replayCell(smallest: ScheduledRun, seed: number): string {
   const startLines = isDefaultStart(start) ? [] : [`  ...${toLiteral(start)},`];
   return [
     `// Seed ${seed}, shrunk to ${smallest.size} events. ${smallest.sentence}`,
-    `playSchedule({ ...run(${seed}), properties }, {`,
+    `playSchedule({ ...run(${seed}), seed: ${toLiteral(smallest.participants.seed)}, properties }, {`,
     ...startLines,
     "  moves: [",
     ...lines,

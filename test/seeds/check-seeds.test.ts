@@ -99,7 +99,7 @@ describe("the replay cell", () => {
   it("is TypeScript that plays the smallest run", () => {
     const report = checkBroken();
     const { seed } = report.shrinking!;
-    expect(report.replay).toContain(`playSchedule({ ...run(${seed}), properties }, {`);
+    expect(report.replay).toContain(`playSchedule({ ...run(${seed}), seed: ${seed}, properties }, {`);
     for (const line of report.smallest!.lines) expect(report.replay).toContain(`// ${line}`);
   });
 
@@ -246,4 +246,14 @@ it("a smaller run does not leave out a timer that was due before it was set agai
   const properties = [always<{ rounds: number }>("no round ends", (world) => world.state("A")?.rounds === 0)];
   const { smallest } = checkSeeds({ seeds: 1, run: (seed) => ({ protocol, seed }), properties });
   expect(smallest!.headlines).toEqual(["A's timer soon fires", "A's timer round fires"]);
+});
+
+it.each([{}, { seed: 99 }])("replays with the seed that was simulated, given %j", (own) => {
+  const run = (): SimulateOptions => ({ protocol: changRoberts({ members: 3 }), ...own });
+  const properties = [always("never holds", () => false)];
+  const seedOf = ({ seed }: SimulateOptions) => seed;
+  for (const shrink of [true, false]) {
+    const { replay } = checkSeeds({ seeds: [7], run, properties, shrink });
+    expect(runInNewContext(replay, { playSchedule: seedOf, simulate: seedOf, run, properties })).toBe(own.seed ?? 7);
+  }
 });

@@ -139,6 +139,8 @@ function survivingValues(model: AnyModel, operations: readonly Operation[], last
   );
   const lastOverwriteTime = Math.max(-Infinity, ...completedWrites.map(({ invoked }) => invoked));
   const survivingOperations = operations.filter(({ returned }) => (returned ?? Infinity) >= lastOverwriteTime);
-  const writtenValues = survivingOperations.flatMap(({ operation }) => values.leaves(operation) ?? []);
+  const writtenValues = survivingOperations
+    .map(({ operation }) => values.leaves(operation))
+    .filter((value) => value !== undefined);
   return isRegister(model) && completedWrites.length === 0 ? [model.initial, ...writtenValues] : writtenValues;
 }

@@ -31,3 +31,18 @@ test("a result that could have been there instead may be a value that nobody rea
   );
   expect(checkLinearizable(swapped, models.compareAndSet()).why).not.toContain("the only possible result was true");
 });
+
+test.each([
+  [[7, 8], "[7,8]"],
+  [null, "nothing"],
+])("the unread value %j is a possible result", (value, text) => {
+  const pending = [0, value, 2].map((written, invoked) => ({
+    client: `w${invoked}`,
+    operation: { kind: "write", value: written },
+    invoked,
+  }));
+  const reads = historyOf(["r", read(), 0, 10, 11], ["r", read(), 2, 20, 21], ["r", read(), 0, 30, 31]);
+  expect(checkLinearizable([...pending, ...reads], models.register({ initial: 5 })).why).toContain(
+    `the only possible result was 2 or ${text}`,
+  );
+});

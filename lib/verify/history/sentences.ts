@@ -39,7 +39,8 @@ export function describeWithModel(model: AnyModel, { operation, result }: Operat
 
 /** `push(1)` for `{ kind: "push", value: 1 }`. */
 function formatCall(operation: Data): string {
-  const { kind, ...others } = typeof operation === "object" ? (operation as { readonly [field: string]: Data }) : {};
+  const { kind, ...others } =
+    typeof operation === "object" && operation !== null ? (operation as { readonly [field: string]: Data }) : {};
   if (typeof kind !== "string") return canonical(operation);
   return `${kind}(${Object.values(others)
     .map((value) => canonical(value))

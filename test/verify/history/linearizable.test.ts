@@ -387,3 +387,9 @@ describe("limits", () => {
     );
   });
 });
+
+test("a null operation is described in a violation", () => {
+  const model: HistoryModel = { name: "constant", initial: 0, apply: (state) => ({ state, result: 0 }) };
+  const history = [{ client: "A", operation: null, result: 1, invoked: 0, returned: 1 }];
+  expect(checkLinearizable(history, model).why).toContain("called null and got 1");
+});

@@ -172,3 +172,14 @@ test("a link is tried again after 20 ms at most at first, and never after more t
     ),
   );
 });
+
+test("frames stay within frameBytesMax, and only an oversized message is lost", async () => {
+  const got: number[] = [];
+  const address = await listen(reader(got, []));
+  const { link, lost } = linkTo(() => address, { frameBytesMax: 1000 });
+  const ids = Array.from({ length: 20 }, (_, index) => index);
+  link.send(parcel(99, "x".repeat(1000)));
+  for (const id of ids) link.send(parcel(id, "x".repeat(100)));
+  await until(() => got.includes(19));
+  expect([got, lost]).toEqual([ids, [{ id: 99, why: "loss" }]]);
+});

@@ -27,6 +27,8 @@ export interface LinkOptions {
   readonly process: string;
   readonly random: () => number;
   readonly limits?: OutboxLimits;
+  /** The maximum length of a frame, in bytes. A message that exceeds it alone is lost. Default 16 MiB. */
+  readonly frameBytesMax?: number;
   /** A connection that does not drain for this long is closed, and queued messages are lost. Default 5,000 ms. */
   readonly stalledMs?: number;
   /** Called before anything is sent. */
@@ -121,7 +123,7 @@ export class Link {
    */
   private write(socket: Socket, parcels: readonly Parcel[]): boolean {
     try {
-      return socket.write(encodeFrame(encodeParcels(parcels)));
+      return socket.write(encodeFrame(encodeParcels(parcels), this.options.frameBytesMax));
     } catch {
       if (parcels.length === 1) {
         this.options.onLoss(parcels, "loss");

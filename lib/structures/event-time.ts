@@ -50,9 +50,9 @@ const windowOptions = {
   /** An early pane comes this long after the first value that no pane contains yet. Default: no early panes. */
   earlyAfter: option.that<number>((after) => after > 0, "a number above 0").optional(),
   /** Whether late values give late panes (`emit`) or are ignored (`drop`). Default `drop`. */
-  late: option.any<"emit" | "drop">().optional(),
+  late: option.oneOf("emit", "drop").optional(),
   /** Whether a pane sums all values so far (`accumulate`) or only the new ones (`discard`). Default `accumulate`. */
-  panes: option.any<"accumulate" | "discard">().optional(),
+  panes: option.oneOf("accumulate", "discard").optional(),
 };
 
 /** How values are collected, and when sums are emitted. */

@@ -6,7 +6,7 @@
  * "Release it!", 2007, chapter 5 (circuit breaker); Turner, "New directions in communications", IEEE
  * Communications 24(10), 1986 (leaky and token buckets).
  */
-import { checkCount, checkPositive, OptionError } from "../options/errors";
+import { checkCount, checkOneOf, checkPositive, OptionError } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 
@@ -116,8 +116,8 @@ const backoffOptions = {
 export interface BackoffOptions extends OptionsOf<typeof backoffOptions> {}
 
 /**
- * How long to wait before the next try, in ms. Throws a RangeError for an attempt that is no whole number from 1, a
- * base that is not above 0, or a cap below the base.
+ * How long to wait before the next try, in ms. Throws a RangeError for an unknown kind, an attempt that is no whole
+ * number from 1, a base that is not above 0, or a cap below the base.
  * @param attempt how many tries have failed: 1 or more
  * @param previousMs the previous wait, or `baseMs` at first; only "decorrelated" uses it
  * @example
@@ -127,6 +127,7 @@ export interface BackoffOptions extends OptionsOf<typeof backoffOptions> {}
  */
 export function backoffMs(kind: Backoff, attempt: number, previousMs: number, options: BackoffOptions): number {
   const { baseMs, capMs, random } = readOptions(backoffOptions, options);
+  checkOneOf("kind", kind, ["none", "exponential", "full jitter", "equal jitter", "decorrelated"]);
   checkCount("attempt", attempt, 1);
   if (!(capMs >= baseMs)) throw new RangeError(`capMs is ${capMs}; it must not be less than baseMs, ${baseMs}`);
   const exponential = Math.min(capMs, baseMs * powerOfTwo(attempt));

@@ -49,3 +49,7 @@ test.each([
 test("a negative delay is refused", () => {
   expect(() => watermarkBehind(values, -1)).toThrow("delay is -1; it must be 0 or more");
 });
+
+test.each(["late", "panes"])("a misspelt choice for %s is refused", (name) => {
+  expect(() => windowSums([], { length: 10, watermark: [], [name]: "emitt" })).toThrow(`${name} is "emitt"`);
+});

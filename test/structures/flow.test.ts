@@ -173,3 +173,9 @@ describe("a circuit breaker (Nygard 2007, chapter 5)", () => {
     );
   });
 });
+
+test("a misspelt kind of backoff is refused", () => {
+  expect(() => backoffMs("jitter" as Backoff, 1, 5, { baseMs: 5, capMs: 50, random: () => 0 })).toThrow(
+    /kind is "jitter".*"full jitter"/,
+  );
+});

@@ -14,7 +14,7 @@ export function number(value: number, digits = 4): string {
   const magnitude = Math.abs(value);
   if (Number.isInteger(value) && magnitude < 1e15) return groupDigits(String(value));
   if (magnitude >= 1e15 || magnitude < 1e-4)
-    return Number(value.toPrecision(digits - 1))
+    return Number(value.toPrecision(Math.max(1, digits - 1)))
       .toString()
       .replace("-", "−")
       .replace("e+", "e");

@@ -102,3 +102,8 @@ describe("a table of verdicts", () => {
     expect(() => verdict(false, { run: {} as never })).toThrow(/run is .*a run of simulate/);
   });
 });
+
+test("tiny and huge numbers can have one significant digit", () => {
+  const text = String(table([{ p: 1.2e-5 }, { p: 3.4e30 }], { columns: [{ name: "p", digits: 1 }] }));
+  expect(text).toMatch(/0\.00001\s+3e30/);
+});

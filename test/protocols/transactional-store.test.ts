@@ -114,3 +114,17 @@ describe("options", () => {
     expect(() => transactionalStore({ ...good, ...wrong } as unknown as TransactionalStoreOptions)).toThrow(message);
   });
 });
+
+test.each<[string, Step[], number, number]>([
+  ["a read finds no row", [lock("x"), read("x"), remove("x"), read("x")], 0, 1],
+  ["a lock finds no row", [lock("x"), read("x"), remove("x"), lock("x")], 5, 0],
+])("seen and locked each give their latest result when %s", (_name, steps, value, held) => {
+  const report: Step[] = [
+    (seen) => write("value", seen("x")),
+    (_seen, locked) => write("held", locked("x") === null ? 0 : 1),
+  ];
+  expect(end({ isolation: "serializable", rows: { x: 5 }, transactions: { T1: [...steps, ...report] } })).toEqual({
+    value,
+    held,
+  });
+});

@@ -36,14 +36,23 @@ export type Progress = {
 
 /** The next statement: steps that yield none are skipped, and a commit follows the last one. */
 export function nextStatement(steps: readonly Step[], state: Progress): Statement {
-  const resultsFor = (rows: string): (number | string | null)[] =>
-    state.found.flatMap(({ by, value }) => (by === rows ? [value] : []));
-  const seen: Seen = (rows) => resultsFor(rows).findLast((value) => typeof value === "number") ?? 0;
-  const locked: Locked = (rows) => resultsFor(rows).findLast((value) => typeof value === "string") ?? null;
+  const values = new Map<string, number>();
+  const locks = new Map<string, string | null>();
+  const seen: Seen = (rows) => values.get(rows) ?? 0;
+  const locked: Locked = (rows) => locks.get(rows) ?? null;
+  const statementOf = (step: Step): Statement | null => (typeof step === "function" ? step(seen, locked) : step);
+  // A null result may come from a read or from a lock, so the earlier steps are replayed to find its statement.
+  const earlierSteps = steps.slice(0, state.steps).toReversed();
+  for (const { by, value } of state.found) {
+    let kind = "";
+    while (earlierSteps.length > 0 && !["Read", "Count", "Lock"].includes(kind))
+      kind = statementOf(earlierSteps.pop()!)?.kind ?? "";
+    if (typeof value === "string" || (value === null && kind === "Lock")) locks.set(by, value);
+    else values.set(by, value ?? 0);
+  }
   while (state.steps < steps.length) {
-    const step = steps[state.steps]!;
+    const statement = statementOf(steps[state.steps]!);
     state.steps += 1;
-    const statement = typeof step === "function" ? step(seen, locked) : step;
     if (statement !== null) return statement;
   }
   return { kind: "Commit" };

@@ -35,7 +35,10 @@ const timelineOptions = {
   title: option.any<string>().optional(),
 };
 
-/** Options of `timeline`. `wrong`, `origins`, `why` and `linearization` can come from `checkLinearizable`. */
+/** The fields of a history check's result that are not drawn. */
+const undrawnFields = new Set(["checked", "verdict", "remarks", "operations", "explored", "ms"]);
+
+/** Options of `timeline`. The result of `checkLinearizable` can be passed as it is. */
 export interface TimelineOptions extends OptionsOf<typeof timelineOptions> {}
 
 /**
@@ -46,7 +49,8 @@ export function timeline(
   history: readonly Operation[] | { readonly history: readonly Operation[] },
   options: TimelineOptions = {},
 ): Picture {
-  readOptions(timelineOptions, options);
+  const drawnEntries = Object.entries(options).filter(([name]) => !undrawnFields.has(name));
+  readOptions(timelineOptions, "verdict" in options ? Object.fromEntries(drawnEntries) : options);
   const operations = "history" in history ? history.history : history;
   checkArguments(operations, options);
   const plan = planOf(operations, options);

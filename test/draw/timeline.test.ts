@@ -4,6 +4,7 @@ import { timeline } from "../../lib/draw/timeline";
 import { colourValue } from "../../lib/draw/theme";
 import { effectTimes } from "../../lib/draw/timeline/rows";
 import type { Operation } from "../../lib/protocol";
+import { checkLinearizable } from "../../lib/verify/history/linearizable";
 import { allOf, readMarkup } from "./markup";
 import { numbers } from "./scenes";
 
@@ -104,4 +105,13 @@ describe("moments of effect", () => {
       }
     }
   });
+});
+
+test.each([2, 5])("a whole verdict on %i operations serves as options", (length) => {
+  const operations = history.slice(0, length);
+  const verdict = checkLinearizable(operations);
+  const drawn = Object.entries(verdict).filter(([name]) => ["wrong", "origins", "why", "linearization"].includes(name));
+  expect(String(timeline(operations, verdict))).toBe(String(timeline(operations, Object.fromEntries(drawn))));
+  const misspelt = { ...verdict, widht: 400 };
+  expect(() => timeline(operations, misspelt)).toThrow("unknown option `widht`");
 });

@@ -71,7 +71,7 @@ const onSources: TestSet[] = [
     name: "seeds",
     include: [
       ...files("protocols/under-attack", "protocols/raft-hour"),
-      ...files("app/page/state/exercises/exercise", "app/page/state/runs", "app/page/state/tabs"),
+      ...files("app/page/state/exercise", "app/page/state/runs", "app/page/state/tabs"),
     ],
     env: { DISTLAB_SOAK: "1" },
     testTimeout: 600_000,

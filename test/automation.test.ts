@@ -1,6 +1,6 @@
 /** Every test runs somewhere, and CI counts what ran. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -42,6 +42,12 @@ test("every test file belongs to a set that .ci/run runs", () => {
   const tests = ownFiles(root).filter((path) => /\.(?:test|spec)\.\w+$/.test(path) && isOurs(path));
   expect(tests.length).toBeGreaterThan(300);
   expect(tests.filter((path) => !isRun(path))).toEqual([]);
+});
+
+test("every file that a set names exists", () => {
+  const paths = testSets.flatMap(({ include }) => include.filter((pattern) => !pattern.includes("*")));
+  expect(paths).not.toEqual([]);
+  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
 test.each([

@@ -7,7 +7,7 @@ const files = {
   hostile: () => import("./hostile.test"),
   progress: () => import("./progress.test"),
   "real chapters": () => import("../full/reading/real-chapters.test"),
-  solving: () => import("../full/editing/solving.test"),
+  solving: () => import("../full/solving/solving.test"),
 };
 
 /** Registers them. A test file can do this once. */

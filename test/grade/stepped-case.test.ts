@@ -1,4 +1,4 @@
-/** The lines of a learner's answer in its failing case. What the page makes of them is in test/full/editing/answer-lines.test.ts. */
+/** The lines of a learner's answer in its failing case. What the page makes of them is in test/full/solving/answer-lines.test.ts. */
 import { describe, expect, test } from "vitest";
 import { readMutant } from "../../app/grade/mutants/read";
 import { steppedCase } from "../../lib/grade/feedback/stepped-case";

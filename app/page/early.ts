@@ -57,6 +57,7 @@ function recordClick(event: MouseEvent, target: Element): void {
 
 /** Records an event, until the main script has loaded and replayed the earlier ones. */
 function recordEvent(event: MouseEvent | KeyboardEvent): void {
+  // `live` is set once the main script handles events itself, and `stuck` if that script failed to start.
   const { live, stuck } = document.documentElement.dataset;
   if (live !== undefined || replayedEvents.has(event) || !(event.target instanceof Element)) return;
   // The browser follows the link itself.

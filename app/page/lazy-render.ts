@@ -3,6 +3,7 @@
  * is built when the browser is idle, so that find-in-page sees all text.
  */
 
+/** The function that renders each element that has not been rendered yet. */
 const pendingActions = new Map<Element, () => void>();
 /** Elements near the viewport that await rendering. Each gets its own task, so that input is not blocked. */
 const dueElements: Element[] = [];
@@ -39,7 +40,7 @@ function renderElement(element: Element): void {
 
 let isIdleLoopScheduled = false;
 
-/** The number of priority tasks in progress. Idle work waits in `deferredActions` until they are done. */
+/** The number of `suspendIdleWorkDuring` calls in progress. Idle work waits in `deferredActions` until they end. */
 let priorityTaskCount = 0;
 let hasRunPriorityTask = false;
 const deferredActions: (() => void)[] = [];

@@ -15,6 +15,7 @@ interface PendingRequest {
 
 export class TabCompiler {
   readonly #files: KernelFiles;
+  /** The requests that await the worker's reply, by request number. */
   readonly #pendingRequests = new Map<number, PendingRequest>();
   #worker: Promise<RunningWorker> | null = null;
   #requestCount = 0;
@@ -72,6 +73,7 @@ export class TabCompiler {
     this.#worker = null;
   }
 
+  /** Sends a request to the worker, starting it if necessary, and resolves with the reply. */
   async ask(question: CompilerRequest): Promise<unknown> {
     const worker = await this.start();
     this.#requestCount += 1;

@@ -24,6 +24,7 @@ export interface StoredNotebook {
 
 export type SaveResult =
   | { readonly kind: "saved"; readonly version: Version }
+  /** A conflict: nothing was saved, because the file has changed. `stored` is its current content. */
   | { readonly kind: "newer"; readonly stored: StoredNotebook };
 
 const versionOf = ({ hash, last_modified: lastModified }: NotebookModel): Version => ({

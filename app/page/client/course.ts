@@ -35,13 +35,17 @@ const delegate = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name]
     return (work[name] as (...args: readonly unknown[]) => unknown)(...args);
   }) as ReadersWork[Name];
 
+/** Loads the list of chapters with the reader's progress. */
 export const loadMap = delegate("loadMap");
 export const loadSearchEntries = delegate("findables");
+/** Loads the summaries of all chapters. */
 export const summaries = delegate("summaries");
 export const changeProgress = delegate("changeProgress");
+/** Loads the reader's predictions: answers to questions about what a cell will show. */
 export const predictions = delegate("predictions");
 /** Loads the reader's predictions together with the correct answers. */
 export const settledPredictions = delegate("settledPredictions");
+/** Saves a prediction. */
 export const predict = delegate("predict");
 export const loadExercise = delegate("loadExercise");
 export const saveExercise = delegate("saveExercise");
@@ -50,6 +54,7 @@ export const resetExercise = delegate("resetExercise");
 export const loadAnswerBackups = delegate("keptTexts");
 /** Backs up a text as an earlier version of an answer. */
 export const backUpAnswer = delegate("keepText");
+/** Loads an exercise's points, opened hints and stage. */
 export const exerciseState = delegate("exerciseState");
 export const checkExercise = delegate("checkExercise");
 export const openHint = delegate("openHint");

@@ -49,9 +49,9 @@ export const createGraderSteps = (files: KernelFiles, compiler: TabCompiler): Ch
     })) as AnswerCompileResult;
   },
   typeFaults: (file) => compiler.findTypeErrors(file).catch(() => []),
-  async judge(task, { timeMsMax }, _root, watchOptions = {}) {
+  async judge(task, { timeMsMax }, _root, progressOptions = {}) {
     const program = await Promise.all(["library.js", "cells.js"].map((name) => files.text(name)));
-    return judgeInWorker(program.join(""), task, timeMsMax, watchOptions, files.startJudge ?? files.start);
+    return judgeInWorker(program.join(""), task, timeMsMax, progressOptions, files.startJudge ?? files.start);
   },
 });
 
@@ -63,42 +63,43 @@ function judgeInWorker(
   program: string,
   task: Task,
   timeoutMs: number,
-  watchOptions: CheckProgressOptions,
+  progressOptions: CheckProgressOptions,
   start: StartWorker = startWorker,
 ): Promise<JudgeReport> {
-  const findings = emptyJudgeReport();
+  const report = emptyJudgeReport();
   return new Promise((resolve) => {
     const finish = (): void => {
       clearTimeout(timer);
-      watchOptions.signal?.removeEventListener("abort", onAbort);
+      progressOptions.signal?.removeEventListener("abort", onAbort);
       worker.end();
-      resolve(findings);
+      resolve(report);
     };
     const onAbort = (): void => {
-      findings.problems.push(checkStoppedMessage);
+      report.problems.push(checkStoppedMessage);
       finish();
     };
-    watchOptions.signal?.addEventListener("abort", onAbort);
+    progressOptions.signal?.addEventListener("abort", onAbort);
     const timer = setTimeout(() => {
-      findings.unfinished.push(`the answer ${tookLonger(timeoutMs)}`);
+      report.unfinished.push(`the answer ${tookLonger(timeoutMs)}`);
       finish();
     }, timeoutMs);
     const worker = start(
       program,
       (data) => {
         const message = data as FromCellsWorker;
+        // A "told" message wraps a report from the judge, the code that runs the checks.
         if (message.kind !== "told") return;
         if (message.told.kind === "done") finish();
-        else recordJudgeMessage(findings, message.told, watchOptions);
+        else recordJudgeMessage(report, message.told, progressOptions);
       },
       (reason) => {
-        if (reason === outOfMemoryReason) findings.unfinished.push(`the answer was stopped, because ${reason}`);
-        else findings.problems.push(`the answer could not be checked: ${reason}`);
+        if (reason === outOfMemoryReason) report.unfinished.push(`the answer was stopped, because ${reason}`);
+        else report.problems.push(`the answer could not be checked: ${reason}`);
         finish();
       },
     );
     const message: ToCellsWorker = { kind: "judge", task };
-    if (watchOptions.signal?.aborted === true) onAbort();
+    if (progressOptions.signal?.aborted === true) onAbort();
     else worker.send(message);
   });
 }

@@ -19,12 +19,13 @@ export type KernelState =
 /** "lost" means that the kernel died or could not be reached. */
 export type RunOutcome = "ok" | "error" | "aborted" | "lost";
 
+/** A message in Jupyter's protocol. `type` is its `msg_type`, such as "stream" or "error". */
 export interface Message {
   readonly type: string;
   readonly content: unknown;
 }
 
-/** A kernel message, with the id of its parent request. */
+/** A kernel message with its own `id`, and the id of the `request` that caused it. */
 export interface BroadcastMessage extends Message {
   readonly id: string;
   readonly request: string;
@@ -84,7 +85,10 @@ export interface ChapterKernel {
   complete(code: string, position: number): Promise<Completions | null>;
   /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   inspect(code: string, position: number): Promise<string | null>;
-  /** Sends a request to the library, outside any cell. Returns null if there is no reply. */
+  /**
+   * Sends a request to the library, outside any cell. `target` names the handler, such as "distlab.what-if". Returns
+   * null if there is no reply.
+   */
   ask(target: string, question: object): Promise<unknown>;
   close(): void;
 }

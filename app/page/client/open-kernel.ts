@@ -48,7 +48,7 @@ function createTabKernel(path: string): TabKernel {
 }
 
 /**
- * Starts a static site's kernel on another core while the page's script is still being parsed.
+ * Starts a static site's kernel in its worker thread while the page's script is still being parsed.
  * @param path the chapter's notebook
  */
 export function prestartKernel(path: string): void {

@@ -59,6 +59,7 @@ async function checkExercise(
   }
 }
 
+/** Builds the course map (the list of chapters) from a Jupyter server's listing of notebooks/. */
 async function mapFromContents(): Promise<CourseMap> {
   const model = await requestJson("api/contents/notebooks?type=directory&content=1");
   const entries = isObject(model) && Array.isArray(model["content"]) ? model["content"] : [];
@@ -87,6 +88,7 @@ export const serverWork: ReadersWork = {
     return { map: map ?? (await mapFromContents()), isCourse: map !== null };
   },
   summaries: () => requestJson("course/summaries"),
+  // The entries of the search index.
   findables: () => requestJson("course/search"),
   changeProgress: (chapter, body) =>
     requestJson(`course/progress/${encodeURIComponent(chapter)}`, "PATCH", { body, keepalive: true }),
@@ -105,6 +107,7 @@ export const serverWork: ReadersWork = {
     }
   },
   resetExercise: (id) => requestJson(`${exerciseUrl(id)}/reset`, "POST"),
+  // `keptTexts` lists the backups of an answer, and `keepText` adds one.
   keptTexts: (id) => requestJson(`${exerciseUrl(id)}/kept`),
   keepText: (id, content) => requestJson(`${exerciseUrl(id)}/kept`, "POST", { body: { content } }),
 

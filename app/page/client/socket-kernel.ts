@@ -39,6 +39,7 @@ export class SocketKernel implements ChapterKernel {
   /** Counts the kernels that this chapter has had: a change means that all variables are gone. */
   readonly #generation = signal(0);
   readonly generation: ReadonlySignal<number> = this.#generation;
+  /** Jupyter's handle on each cell's last run, by cell id. It delivers output until it is disposed of. */
   readonly #futures = new Map<string, ExecuteFuture>();
   #connection: KernelConnection | null = null;
   #watchdogTimer: ReturnType<typeof setTimeout> | null = null;
@@ -102,6 +103,7 @@ export class SocketKernel implements ChapterKernel {
     if (!connection.isDisposed && connection.connectionStatus !== "connected") this.#scheduleWatchdog(connection);
   }
 
+  /** Maps the connection's status to a kernel state; null leaves the current state unchanged. */
   #stateOf(connection: KernelConnection): KernelState | null {
     if (connection.status === "dead" || connection.isDisposed) return { kind: "dead" };
     if (connection.connectionStatus !== "connected") {

@@ -54,17 +54,19 @@ export interface TabKernelOptions {
   readonly published?: PrecompiledCells;
   /** The reader's answers to exercises, by their paths: cells can check them. */
   readonly answers?: () => Promise<FileContents>;
-  /** Checks one of these answers and records its points. */
+  /** Checks the reader's answer to the exercise `id`, and records its points. */
   readonly recordedCheck?: (id: string, isQuick: boolean) => Promise<PageReply>;
   /** A shared compiler. By default the kernel creates its own, and closes it at the end. */
   readonly compiler?: TabCompiler | undefined;
 }
 
+/** One execution of a cell's code. */
 interface Run {
   readonly id: string;
   readonly onMessage: (message: Message) => void;
+  /** Finishes the run, and resolves its promise with this outcome. */
   readonly end: (outcome: RunOutcome) => void;
-  /** The declarations that apply if this run succeeds. */
+  /** The TypeScript declarations of the kernel's variables, which take effect if this run succeeds. */
   declarations: string;
   /** Whether the run was sent to the worker. Until then it waits for the compiler or a library part. */
   isSent: boolean;
@@ -78,6 +80,7 @@ export class TabKernel implements ChapterKernel {
   readonly state: ReadonlySignal<KernelState> = this.#state;
   readonly #generation = signal(1);
   readonly generation: ReadonlySignal<number> = this.#generation;
+  /** How many workers have been started so far. */
   #workerCount = 0;
   readonly #files: KernelFiles;
   readonly #options: TabKernelOptions;
@@ -94,12 +97,16 @@ export class TabKernel implements ChapterKernel {
   /** The callbacks of pending library requests, by request number. */
   readonly #pendingRequests = new Map<number, (answer: unknown) => void>();
   #requestCount = 0;
+  /** The TypeScript declarations of the kernel's variables, against which the next cell is compiled. */
   #declarations = "";
   /** Whether names were undeclared. Precompiled cells are then bypassed, since they would still see those names. */
   #hasUndeclared = false;
+  /** The last number shown beside a cell. Silent runs and repeats for a changed control do not count. */
   #executionCount = 0;
+  /** The number of runs of any kind, from which run ids are made. */
   #runCount = 0;
   #closed = false;
+  /** Interrupts a cell whose check of an answer exceeds its time limit. */
   #limitTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(files: KernelFiles, options: TabKernelOptions = {}) {
@@ -150,6 +157,7 @@ export class TabKernel implements ChapterKernel {
       return;
     }
     if (message.kind === "request") return void this.#serveRequest(message);
+    // A "told" message is a report from a worker that judges an answer (see grader.ts).
     if (message.kind === "told") return;
     if (message.kind === "limit") return this.#setTimeLimit(message.limitMs);
     const run = [...this.#runs.values(), this.#currentRun].find((candidate) => candidate?.id === message.run);
@@ -301,6 +309,7 @@ export class TabKernel implements ChapterKernel {
     return (await this.#compiler.ask({ kind: "prepare", code, declarations, repeats: isRepeat })) as PreparedCell;
   }
 
+  /** Sends the worker the answers, solutions and `lazyParts` that this code needs. */
   async #sendParts(worker: RunningWorker, text: string): Promise<void> {
     const code = text.replaceAll(plainImportPattern, "");
     if (answersPattern.test(code)) sendFiles(worker, (await this.#options.answers?.()) ?? {});
@@ -311,6 +320,7 @@ export class TabKernel implements ChapterKernel {
     await Promise.all(neededParts.map(([name]) => this.#sendPart(worker, name)));
   }
 
+  /** Sends the worker the library bundles whose exports this code mentions. */
   async #sendLibrary(worker: RunningWorker, code: string): Promise<void> {
     const neededParts = partsNamedIn(code, JSON.parse(await this.#files.text("library-parts.json")) as LibraryParts);
     // "library" holds every other part.

@@ -22,6 +22,7 @@ interface WorkerGlobals {
 
 export interface RunningWorker {
   send(message: unknown): void;
+  /** Terminates the worker. */
   end(): void;
 }
 

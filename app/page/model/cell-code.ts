@@ -17,6 +17,7 @@ export function controlValuesOf(outputs: readonly Output[]): string {
   return values.every((value) => value === null) ? "" : JSON.stringify(values);
 }
 
+/** Each code cell, with its declared dependencies (`needs`) and its sliders' and choices' values (`given`). */
 export const codeCellsOf = ({ cells }: Notebook): readonly CellCode[] =>
   cells
     .filter(({ kind }) => kind === "code")

@@ -1,7 +1,13 @@
-/** Reads a lab's check history: which version to compare with, and whether a stage was just passed. */
+/**
+ * Reads a lab's check history: which version to compare with, and whether a stage was just passed. A lab is an exercise
+ * that is solved in stages.
+ */
 import type { CheckedVersion } from "../../course/contract";
 
-/** After a regression, the last version that passed more stages. Otherwise, the first that passed as many as now. */
+/**
+ * The version of the answer to compare the latest with. After a regression, that is the last version that passed more
+ * stages; otherwise, the first that passed as many as the latest.
+ */
 export function milestoneOf(versions: readonly CheckedVersion[]): CheckedVersion | undefined {
   const latest = versions.at(-1);
   if (latest === undefined) return undefined;

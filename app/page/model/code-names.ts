@@ -12,7 +12,7 @@ const ancestorsOf = ({ parent }: SyntaxNode): readonly SyntaxNode[] => (parent ?
 export const nameAt = (tree: Tree, offset: number): SyntaxNode | undefined =>
   [tree.resolveInner(offset, 1), tree.resolveInner(offset, -1)].find(({ name }) => /(?:Name|Definition)$/.test(name));
 
-/** `{ term }`, in an object or a pattern, names a variable. */
+/** Whether a name is a shorthand property, like `{ term }`, within a syntax node of the type `parent`. */
 const isShorthand = (node: SyntaxNode, parent: string): boolean =>
   node.parent?.name === parent && (node.nextSibling === null || node.nextSibling.name === "Equals");
 const declaresVariable = (node: SyntaxNode): boolean =>
@@ -107,6 +107,10 @@ function enclosingFunctionName(code: string, node: SyntaxNode): string | undefin
 const valuesAfterPrefix = (lines: readonly string[], prefix: string): readonly string[] =>
   lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
 
+/**
+ * What the grader recorded in one step of a run: local variables, the node's state before the step, its changes, and
+ * the variables that refer to the state (`stateNames`, each as "function: variable").
+ */
 export type StepValues = Pick<
   NonNullable<CheckResult["stepped"]>["steps"][number],
   "locals" | "changes" | "state" | "stateNames"

@@ -12,6 +12,7 @@ import type { LegacyLinkVersion } from "./link";
 interface LegacyChapter {
   /** The chapter's anchors in page order, separated by spaces: "cell-title section-two-generals …". */
   readonly places: string;
+  /** The chapter's code cells. `distlab` is a cell's course-specific metadata. */
   readonly code: readonly { readonly id: string; readonly source: string; readonly distlab?: object }[];
 }
 

@@ -19,6 +19,7 @@ export interface DemoMessage {
 
 export interface DemoRun {
   readonly faults: readonly Fault[];
+  /** The simulated time at which the run ends. */
   readonly untilMs: number;
   /** For each server "leader", "candidate", "follower" or "down". */
   rolesAt(atMs: number): readonly string[];

@@ -24,6 +24,7 @@ export interface SharedCell {
   readonly cell: string;
   /** The course's code; empty for a cell that the course does not have. */
   readonly original: string;
+  /** The sender's code. */
   readonly source: string;
   /** The cell's sliders and choices, as its outputs hold them; empty if none was changed. */
   readonly controls: readonly JsonObject[];
@@ -62,12 +63,12 @@ export interface LinkPayload {
 /** A diff hunk: `lines` replaces the original's lines from `from` up to, but not including, `to`. */
 type DiffHunk = readonly [from: number, to: number, lines: readonly string[]];
 type EncodedControl = readonly [control: string, label: string | null, initial: unknown, value: unknown];
-/** An encoded cell. `mark` is the hash of the course's code that `changes` apply to; null if that code is unchanged. */
+/** An encoded cell. `hash` identifies the course's code that `changes` apply to; null if that code is unchanged. */
 type EncodedCell = readonly [
   cell: string,
-  mark: string | null,
+  hash: string | null,
   changes: readonly DiffHunk[],
-  moved?: readonly EncodedControl[],
+  controls?: readonly EncodedControl[],
 ];
 
 const shortHashOf = (original: string): string => (original === "" ? "" : fingerprintOf(original).slice(0, hashLength));

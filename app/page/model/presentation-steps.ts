@@ -6,6 +6,7 @@ export interface PresentationStep {
   readonly title: string;
   /** The section's slug in the URL; empty for the chapter's beginning. */
   readonly slug: string;
+  /** The ids of the section's cells. */
   readonly cells: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 /** The queue of cell runs, and its reducer. */
 
-/** The preamble that is sent to the kernel before the first cell of a batch. */
+/** The setup that the kernel needs before the first of several cells that are queued together. */
 export interface Preamble {
   /** The imports that the batch needs from cells that do not run. */
   readonly imports: string;
@@ -12,8 +12,9 @@ export const emptyPreamble: Preamble = { imports: "", namesToForget: [] };
 
 /** One run of one cell, from the queue to its end. */
 export interface Job {
+  /** The cell's id. */
   readonly id: string;
-  /** Whether a changed control triggered the run, rather than a Run command. */
+  /** Whether the run is a redraw: triggered by a changed slider or choice, rather than a Run command. */
   readonly isRedraw: boolean;
   readonly preamble: Preamble;
 }
@@ -35,6 +36,7 @@ export type QueueEvent =
   | { readonly kind: "end"; readonly outcome: "ok" | "error" | "aborted" | "lost" }
   /** Puts the running job back at the front of the queue, because a control has a newer value. */
   | { readonly kind: "supersede" }
+  /** Drops the waiting jobs. The running job continues. */
   | { readonly kind: "cancel" };
 
 function addJobs(waiting: readonly Job[], event: Extract<QueueEvent, { kind: "add" }>): readonly Job[] {

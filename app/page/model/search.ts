@@ -63,9 +63,11 @@ const phraseOf = (words: readonly string[]): string => ` ${withoutStopWords(word
 
 /** An entry's fields, each as a phrase. A paragraph has a heading instead of a name. */
 interface IndexedDocument {
+  /** The entry's index in the list of search entries. */
   readonly id: number;
   readonly name: string;
   readonly heading: string;
+  /** The entry's description, or a paragraph's text. */
   readonly detail: string;
   readonly chapter: string;
 }

@@ -56,7 +56,7 @@ export function selfContainedCells(notebook: Notebook, id: string): readonly Sha
   return withImports.map((entry) => ({ cell: "", original: "", ...entry }));
 }
 
-/** The needed cells that differ from the course's, and the cell itself. */
+/** The cell `id`, and those of its dependencies whose code or controls differ from the course's. */
 function cellsDifferingFrom(course: Notebook, notebook: Notebook, id: string): readonly SharedCell[] {
   const { cells } = planOf(codeCellsOf(notebook), emptyKernelValues, [id]);
   let courseCellAbove = "";

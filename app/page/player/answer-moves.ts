@@ -7,7 +7,7 @@ import type { RunChange } from "../../../lib/what-if/intervention";
 /** Matches `export const name: Move[] = […];`, and captures the text before the list. */
 const schedulePattern = /(export const \w+: (?:readonly )?Move\[\] = )\[[^]*?\n?\](?: as const)?;/;
 
-/** Whether the answer in this file is one list of moves. */
+/** Whether an answer's source code exports exactly one list of moves (a schedule). */
 export const isSchedule = (text: string): boolean => text.match(new RegExp(schedulePattern, "g"))?.length === 1;
 
 /** Replaces the list of moves in an answer's text. `code` is a run's moves, in the form `moves: […]`. */

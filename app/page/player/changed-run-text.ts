@@ -1,6 +1,7 @@
 /**
  * Formats the title and the result of a run that the reader has changed in the player. `next` is set if the reader
- * plays the run by hand, step by step, and `before` if there is an original run to compare with.
+ * plays the run by hand, step by step, and `before` if there is an original run to compare with. `story` has one phrase
+ * per change, such as "A crashes at 161 ms", and `next.standings` says whether each property holds.
  */
 import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 

@@ -1,6 +1,6 @@
 /**
  * Components for a run that the reader has changed ("What if …"): a header with the result above the player, and the
- * details in the player's menu.
+ * details in the player's menu. `Future` is the type of such a run, and `WhatIf` holds the reader's changes.
  */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -10,26 +10,27 @@ import { generateChangedCell } from "./generate-cell";
 import { describeFirstDifference, leadingDifference, formatRunOutcome, changedRunTitle } from "./changed-run-text";
 import type { PagePlayer } from "./page-player";
 
+/** Says when the changed run first departs from the original (`partsAt`). */
 function describeDivergence({ partsAt, model }: Future): string {
   return `Both runs are the same until ${model.time === "ms" ? `${partsAt} ms` : `step ${partsAt}`}.`;
 }
 
 /** Buttons that export the changed run, at the current time, as a link or a new cell. */
 function ExportButtons({ changedRun, whatIf }: { changedRun: Future; whatIf: WhatIf }): JSX.Element | null {
-  const { host: home } = whatIf;
-  if (home === undefined) return null;
-  const cellSource = (): string | null => generateChangedCell(home.source?.() ?? "", changedRun, whatIf.at);
+  const { host } = whatIf;
+  if (host === undefined) return null;
+  const cellSource = (): string | null => generateChangedCell(host.source?.() ?? "", changedRun, whatIf.at);
   const addCell = (): void => {
     // The reader may have removed the `player` call from the cell since this button was rendered.
     const source = cellSource();
-    if (source !== null) home.addCell?.(source);
+    if (source !== null) host.addCell?.(source);
   };
   return (
     <>
-      <button type="button" class="small" onClick={() => home.copyLink(whatIf)}>
+      <button type="button" class="small" onClick={() => host.copyLink(whatIf)}>
         Copy link
       </button>
-      {home.addCell && cellSource() !== null ? (
+      {host.addCell && cellSource() !== null ? (
         <button type="button" class="small" onClick={addCell}>
           Add as a cell
         </button>
@@ -84,6 +85,7 @@ interface Properties {
   readonly children?: ComponentChildren;
 }
 
+/** Whether there is an original run (`before`) to compare with. A run played by hand (`next`) may have none. */
 const hasComparison = ({ before, next }: Future): boolean => before !== undefined || !next;
 
 /** Shows the result from the cell's `outcome` option, or else the most important difference from the original run. */

@@ -1,6 +1,7 @@
 /**
  * Computes the entries of the player's context menu: the changes, such as a crash, a lost message or a cut link, that
- * the reader can make to a clicked node, message or link.
+ * the reader can make to a clicked node, message or link. A lane is a node's vertical line in the diagram, and a
+ * choice's `verb` is its label, such as "is cut".
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { statesAt } from "../../../lib/draw/player/playback";

@@ -17,6 +17,7 @@ const maxMoves = 8;
 
 /** A click on a node, message or link. */
 export interface TargetClick {
+  /** The clicked item, and the step at which it was clicked. */
   readonly hit: TargetHit;
   readonly model: PlayerModel;
   /** The click's position, in pixels from the player's top left corner. */
@@ -32,6 +33,7 @@ interface Properties {
   readonly onKey: (event: KeyboardEvent) => void;
 }
 
+/** The faults that can be injected into a timed run, or the next moves of a run that is played step by step. */
 type AvailableChoices = Possibilities | NextStep | null;
 
 /** The choices at the clicked time; null until the kernel replies. */

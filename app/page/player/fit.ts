@@ -42,6 +42,7 @@ export function fitModelToWidth(model: PlayerModel, availableWidth: number): Pla
         : mapX(label.x + labelWidth / 2) - label.x - labelWidth / 2;
     return { ...label, x: Math.max(left - 6, Math.min(label.x + shift, width - labelWidth - 2)) };
   });
+  // `walls` are network partitions, `bars` are clients' operations, and `marks` are symbols such as a crash.
   const resizedLayout: Layout = {
     ...layout,
     width,

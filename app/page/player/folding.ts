@@ -20,6 +20,7 @@ export interface Band {
   readonly step: number;
   /** A time within the band, which identifies it when the reader expands it. */
   readonly at: number;
+  /** The y coordinate of the band's top edge; `y2` is that of its bottom edge. */
   readonly y1: number;
   readonly y2: number;
 }
@@ -171,6 +172,7 @@ function withFold(model: PlayerModel, { first, last, from, to }: Fold, label: st
       height: layout.height - removedHeight,
       bottom: layout.bottom - removedHeight,
       ticks: layout.ticks.flatMap((tick) => (isInFold(tick.y) ? [] : [{ ...tick, y: mapY(tick.y) }])),
+      // `cuts` are gaps in the time axis, `walls` are network partitions, and `bars` are clients' operations.
       cuts: [
         ...layout.cuts
           .filter(({ y1, y2 }) => !isInFold((y1 + y2) / 2))

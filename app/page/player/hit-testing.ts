@@ -19,7 +19,7 @@ export interface TargetHit {
   readonly index: number;
 }
 
-/** The hit tolerance, in diagram pixels. */
+/** How far a click may be from a node's line or a message's arrow, in diagram pixels. */
 const hitTolerances = { mouse: { line: 9, arrow: 9 }, finger: { line: 12, arrow: 18 } } as const;
 
 /** How far a point is from an arrow's line. */

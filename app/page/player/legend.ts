@@ -1,4 +1,7 @@
-/** The legend in a player's menu: explains each symbol that occurs in the diagram, and has buttons to save an image. */
+/**
+ * The legend in a player's menu: explains each symbol that occurs in the diagram, and has buttons to save an image. In
+ * a layout, `walls` are network partitions, `bars` are clients' operations, and `cuts` are gaps in the time axis.
+ */
 import { groupArrows } from "../../../lib/draw/canvas";
 import { element, type Shape } from "../../../lib/draw/element";
 import type { Arrow, Layout, Line, PlacedMark, PlacedWall } from "../../../lib/draw/space/layout";

@@ -25,6 +25,7 @@ import type { ClickTarget, TargetHit } from "./hit-testing";
 export interface MachinesActions {
   pause(): void;
   readonly onTargetClick?: ((hit: TargetHit, point: { clientX: number; clientY: number }) => void) | undefined;
+  /** Called when the reader moves the load or latency slider. */
   readonly onScale?: OnScale | undefined;
 }
 
@@ -51,10 +52,11 @@ export class MachinesView {
   readonly #machineLayer = svgElement(element("g"));
   readonly #messageLayer = svgElement(element("g"));
   readonly #drawing = svgElement(element("svg", { ...fontStyles.label, "aria-hidden": "true" }));
+  /** The container of the SVG and of the HTML overlays on it. */
   readonly #stage = html("div", { class: "dlm-stage" }, this.#drawing);
-  readonly #boxes = html("ul", { "aria-label": "Machines" });
-  readonly #messages = html("ul", { "aria-label": "Messages" });
-  readonly #cuts = html("ul", { "aria-label": "Cut links", class: "dlm-words" });
+  readonly #machineOverlayList = html("ul", { "aria-label": "Machines" });
+  readonly #messageOverlayList = html("ul", { "aria-label": "Messages" });
+  readonly #cutLinkList = html("ul", { "aria-label": "Cut links", class: "dlm-words" });
   /** Each message's button, reused across frames so that it retains the focus. */
   readonly #buttons = new Map<Arrow, HTMLElement>();
   /** The original run's typical latency. It sets the pace of changed runs too, so that higher latency looks slower. */
@@ -62,8 +64,9 @@ export class MachinesView {
   #model!: MachinesModel;
   #layout!: MachinesLayout;
   #wasCompact = false;
+  /** The state of the machines and links at the current step. */
   #moment!: MachinesMoment;
-  #arrows: ReadonlySet<Arrow> = new Set();
+  #visibleArrows: ReadonlySet<Arrow> = new Set();
   #position: Position = { index: -1, at: 0, isMoving: false };
   /** The last playback position with its exact time, since the y coordinate is too coarse to recover the time. */
   #lastPlayback: (PlaybackPosition & { readonly at: number }) | undefined;
@@ -76,7 +79,7 @@ export class MachinesView {
     this.sliders = new ScaleSliders(actions.onScale);
     this.#drawing.append(this.#machineLayer, this.#messageLayer);
     this.#drawing.addEventListener("click", (event) => this.#handleLinkClick(event));
-    this.#stage.append(this.#boxes, this.#messages, this.#cuts);
+    this.#stage.append(this.#machineOverlayList, this.#messageOverlayList, this.#cutLinkList);
     const caption = html(
       "p",
       { class: "dlm-key" },
@@ -116,7 +119,7 @@ export class MachinesView {
     this.element.toggleAttribute("data-large", zoom > 1);
     if (model !== this.#model) this.#lastPlayback = undefined;
     this.#model = model;
-    this.#arrows = new Set(arrows);
+    this.#visibleArrows = new Set(arrows);
     this.#wasCompact = this.#isCompact;
     this.#layout = layOutMachines(model, Math.max(280, availableWidth), {
       order: this.original.machines,
@@ -126,10 +129,10 @@ export class MachinesView {
     const { width, height, boxes } = this.#layout;
     this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);
     this.#stage.style.setProperty("--ratio", String(width / height));
-    if (this.#boxes.childElementCount === 0)
-      this.#boxes.append(...boxes.map((_, lane) => this.#createOverlay({ kind: "node", lane })));
+    if (this.#machineOverlayList.childElementCount === 0)
+      this.#machineOverlayList.append(...boxes.map((_, lane) => this.#createOverlay({ kind: "node", lane })));
     for (const [lane, box] of boxes.entries()) {
-      const item = this.#boxes.children[lane] as HTMLElement;
+      const item = this.#machineOverlayList.children[lane] as HTMLElement;
       this.#moveElement(item, box);
       [item.style.width, item.style.height] = [formatPercent(box.width / width), formatPercent(box.height / height)];
     }
@@ -141,16 +144,16 @@ export class MachinesView {
     this.#position = this.#positionOf(playback);
     if (isNewStep) this.#moment = machinesMoment(model, this.#position);
     const { machines, links } = this.#moment;
-    const points = pointsAt(model, this.#position).filter(({ arrow }) => this.#arrows.has(arrow));
+    const points = pointsAt(model, this.#position).filter(({ arrow }) => this.#visibleArrows.has(arrow));
     this.#messageLayer.replaceChildren(...paintPoints(points, machines, layout).map((shape) => svgElement(shape)));
     this.#showMessages(points);
     if (!isNewStep) return;
     const boxes = machines.map((machine, lane) => paintMachine(machine, layout.boxes[lane]!));
     this.#machineLayer.replaceChildren(...[...paintLinks(links, layout), ...boxes].map((shape) => svgElement(shape)));
     for (const [lane, machine] of machines.entries())
-      setAccessibleLabel(this.#boxes.children[lane]!, describeMachine(machine));
-    this.#cuts.replaceChildren(...describeCutLinks(this.#moment).map((text) => html("li", {}, text)));
-    this.#cuts.hidden = this.#cuts.childElementCount === 0;
+      setAccessibleLabel(this.#machineOverlayList.children[lane]!, describeMachine(machine));
+    this.#cutLinkList.replaceChildren(...describeCutLinks(this.#moment).map((text) => html("li", {}, text)));
+    this.#cutLinkList.hidden = this.#cutLinkList.childElementCount === 0;
     const { at } = model.steps[index]!;
     this.sliders.show(model.machines.scalings, model.steps.find((step) => step.at > at)?.at ?? Math.floor(at) + 2);
   }
@@ -192,6 +195,7 @@ export class MachinesView {
     return { index, at: step.at + fraction * (next.at - step.at), isMoving: fraction > 0 };
   }
 
+  /** Updates the overlays of the messages in flight. A `Point` is a message's dot. */
   #showMessages(points: readonly Point[]): void {
     for (const [arrow, item] of this.#buttons) {
       if (points.some((point) => point.arrow === arrow)) continue;
@@ -203,12 +207,13 @@ export class MachinesView {
     for (const point of points) {
       const { arrow } = point;
       const item =
-        this.#buttons.get(arrow) ?? this.#messages.appendChild(this.#createOverlay({ kind: "message", arrow }));
+        this.#buttons.get(arrow) ??
+        this.#messageOverlayList.appendChild(this.#createOverlay({ kind: "message", arrow }));
       this.#buttons.set(arrow, item);
       this.#moveElement(item, spotOf(point, this.#layout));
       setAccessibleLabel(item, describeMessageDot(point, this.#moment.machines));
     }
-    this.#messages.hidden = points.length === 0;
+    this.#messageOverlayList.hidden = points.length === 0;
   }
 
   #moveElement({ style }: HTMLElement, { x, y }: Spot): void {

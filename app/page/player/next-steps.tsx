@@ -14,7 +14,9 @@ function describeOutlook({ steps, tried: searchDepth }: Outlook): string {
 }
 
 interface Properties {
+  /** The possible moves, and each property's status (`standings`). A move's `impossible` says why it is disabled. */
   readonly next: NextStep;
+  /** The result of a search for a continuation in which a property fails; undefined until the reader asks. */
   readonly outlook: Outlook | undefined;
   readonly whatIf: WhatIf;
 }

@@ -81,6 +81,7 @@ function createLongRunSource(whatIf: WhatIf, events: LongRunSource["eventCounts"
   };
 }
 
+/** Converts a changed run (a `Future`) to the player's input: both runs, and where they differ. */
 function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): PlayerRuns {
   const comparison = { divergesAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
   return { models: { before, after: model }, comparison, longRunSource: createLongRunSource(whatIf, events) };
@@ -238,6 +239,7 @@ interface CodePanelState {
   readonly isShown: boolean;
   /** The callbacks through which the player updates the code panel. */
   readonly hooks: PlayerHooks;
+  /** Opens or closes the player's slot for the panel, to match `isShown`. */
   readonly updateSlot: (player: PagePlayer | null) => void;
   readonly render: (player: PagePlayer | null) => JSX.Element | null;
 }
@@ -310,6 +312,7 @@ function WholeRunButton({ onClick }: { onClick: () => void }): JSX.Element {
 /** A player, with the result of the reader's changes above it. */
 export function PlayerOutput({ value, run, lines, onEvent, actions, children }: Properties): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
+  // The element whose shadow root holds the player.
   const host = useRef<HTMLDivElement>(null);
   const [click, setClick] = useState<TargetClick | null>(null);
   const whatIf = run?.whatIf;

@@ -37,11 +37,13 @@ function createButton(text: string, onPress: () => void, title?: string): HTMLBu
 }
 
 export class PageControls extends Controls {
+  /** The reader's filters: the message kinds, and the indexes of the nodes' lanes, that the diagram leaves out. */
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
   /** The controls other than play and step. A click does not close the menu, since its buttons are used repeatedly. */
   readonly menu = html("div", { class: "dlp-menu", role: "group", "aria-label": "More controls" });
   readonly menuButton = createButton("More", () => this.setMenuOpen(this.menu.hidden === true));
   private readonly landmarkLayer = html("div", { class: "dlp-marks", "aria-hidden": "true" });
+  /** Holds the slider's marks for the moments at which the selected line of code ran. */
   private readonly lineMarkLayer = html("div", { class: "dlp-moments", "aria-hidden": "true" });
   private readonly backToInitialButton = createButton("", () => this.actions.goToInitialStep());
   private readonly previousButton = createButton("‹", () => this.jump(-1));
@@ -67,6 +69,7 @@ export class PageControls extends Controls {
     this.filters,
   );
   private landmarks: readonly Landmark[] = [];
+  /** The result of the search; undefined while the query is empty. */
   private matches: StepMatches | undefined;
 
   constructor(

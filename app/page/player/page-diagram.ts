@@ -77,6 +77,7 @@ export class PageDiagram extends Diagram {
     this.stepMarkLayer.replaceChildren(...diamonds);
   }
 
+  /** Shows the run up to a moment. With `follow`, scrolls to that moment. */
   override show(moment: Moment, follow: boolean): void {
     super.show(moment, follow);
     const { index, y, whole } = moment;

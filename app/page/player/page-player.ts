@@ -2,7 +2,9 @@
  * The page's subclass of the library's player. It tracks which run and step are shown, and navigates between them. A
  * "side" is the original run ("before") or the run with the reader's changes ("after"). A "band" is a range of
  * repetitive steps, folded into one. A long run is loaded from the kernel one "part" at a time (part-loader.ts). The
- * drawing is in panes.ts, and the elements around it are in shell.ts.
+ * drawing is in panes.ts, and the elements around it are in shell.ts. A model's `beyond` says whether the run has
+ * earlier or later steps than the loaded part. The inherited `untouched` shows the whole run, until the reader first
+ * plays or steps.
  */
 import { find, searchableStepsOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
@@ -38,6 +40,7 @@ export class PagePlayer extends Player {
   private markedEvents: readonly MarkedEvent[] = [];
   private readonly panes: Panes;
   private readonly shell: PlayerShell;
+  /** The cell's custom figure for the current step. */
   private readonly figure = new StepFigure();
   private readonly partLoader = new PartLoader({
     source: () => this.runs.longRunSource,
@@ -241,7 +244,7 @@ export class PagePlayer extends Player {
     if (this.root.isConnected && isResized) this.redraw(true);
   }
 
-  /** Redraws without changing the current time. */
+  /** Redraws without changing the current time. With `follow`, scrolls the diagram to that time. */
   private redraw(follow = false): void {
     const { event, y } = this;
     const [top, stepY] = [this.diagram.element.scrollTop, this.model.steps[this.index]!.y];
@@ -296,7 +299,10 @@ export class PagePlayer extends Player {
     this.hooks.onTargetClick!(hit, this.unfoldedModel, point);
   }
 
-  /** Changes the load or latency from the current time on, or from the start if playback has ended. */
+  /**
+   * Changes the load or latency from the current time on, or from the start if playback has ended. `top` is the moved
+   * slider's top edge in the viewport.
+   */
   private applyScaling(change: ScaleChange["change"], top: number): Promise<void> {
     const hasEnded = this.index === this.model.steps.length - 1 && !this.model.beyond?.later;
     const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.viewSwitch.machines!.currentTime };
@@ -392,6 +398,7 @@ export class PagePlayer extends Player {
     this.hooks.onEvent?.(event, at);
   }
 
+  /** The slider's value for the step at `index`. */
   protected override placeOf(index: number): number {
     return sliderValue(index, this.model, this.eventCount);
   }
@@ -461,6 +468,7 @@ export class PagePlayer extends Player {
     this.moveToStep(offset === 0 ? stepIndexOfEvent(this.model, event) : offset > 0 ? nextIndex : previousIndex, true);
   }
 
+  /** Switches between playing and paused. */
   protected override toggle(): void {
     if (this.partLoader.pendingRequest?.autoplay) this.pause();
     else super.toggle();

@@ -50,6 +50,7 @@ export class Panes {
     return this.drawnSizeKey !== `${this.element.clientWidth} ${this.zoom}`;
   }
 
+  /** The band that the step at `index` stands for, if any. */
   bandAt(index: number): Band | undefined {
     return this.bands.find(({ step }) => step === index);
   }

@@ -8,7 +8,9 @@ import type { LongRunSource } from "./runs";
 
 /** A request to show an event's step (`offset` 0), or the step before (-1) or after (1) it. */
 export interface StepRequest {
+  /** The original run ("before") or the one with the reader's changes ("after"). */
   readonly side: RunSide;
+  /** The event's index in the run's trace. */
   readonly event: number;
   readonly offset: -1 | 0 | 1;
   readonly autoplay: boolean;
@@ -17,9 +19,12 @@ export interface StepRequest {
 /** How many events to skip when a part has no step of the visible nodes. */
 const eventsToSkip = 100;
 
+/** The loader's callbacks to its player. */
 interface PartViewer {
+  /** The object that fetches parts from the kernel; undefined if none is available. */
   source(): LongRunSource | undefined;
   showPart(part: OtherPart, request: StepRequest): void;
+  /** Sets the state of the play/pause button. */
   showPlaying(isPlaying: boolean): void;
   play(): void;
 }

@@ -17,6 +17,7 @@ const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(mo
 
 /** The run that the reader of an exercise plays by hand. */
 export class ExercisePlaySession {
+  /** The state of the reader's moves. Its `future` is the run that they have produced so far. */
   readonly whatIf = new WhatIf(async (request) => {
     const sendRequest = async (): Promise<WhatIfAnswer> =>
       ((await this.chapter.kernel.ask("distlab.what-if", request)) as WhatIfAnswer | null) ?? { kind: "unknown" };

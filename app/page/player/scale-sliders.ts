@@ -98,7 +98,7 @@ export class ScaleSliders {
     this.element.append(html("span", { "aria-hidden": "true" }, "From this moment on:"), ...sliders);
   }
 
-  /** @param nextAt the time of the next step; the sliders show the last change before it */
+  /** Shows the factors in force before `nextAt`, the next step's time. `scalings` lists [time, factor] pairs. */
   show(scalings: Scalings | undefined, nextAt: number): void {
     for (const [kind, slider] of this.#sliders) {
       slider.element.hidden = scalings?.[kind] === undefined;

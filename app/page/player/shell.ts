@@ -30,6 +30,7 @@ export class PlayerShell {
 
   constructor(
     private readonly root: HTMLElement,
+    /** The container of the drawing area (`panes`) and the slots beside it. */
     private readonly body: HTMLElement,
     private readonly panes: HTMLElement,
     controls: PageControls,
@@ -88,6 +89,7 @@ export class PlayerShell {
     this.heightButton.hidden = !isTall && scrollHeight <= clientHeight + 8;
   }
 
+  /** The bottom edge of the drawing and its slots, in viewport coordinates. */
   get bottom(): number {
     return Math.max(
       ...[this.panes, this.whatIfSlot, this.codeSlot].map((element) => element.getBoundingClientRect().bottom),

@@ -1,6 +1,7 @@
 /**
  * Maps steps and events to positions on a player's slider. The slider normally counts steps, and `eventCount` is
- * undefined. If only a part of a long run is drawn, the slider counts all `eventCount` events of the run.
+ * undefined. If only a part of a long run is drawn, the slider counts all `eventCount` events of the run. A model's
+ * `beyond` then says whether the run has earlier or later steps.
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepIndexOfEvent } from "./runs";
@@ -11,6 +12,7 @@ export interface MarkedEvent {
   readonly node: string;
 }
 
+/** The slider's value for the step at `index`. */
 export function sliderValue(index: number, { steps, beyond }: PlayerModel, eventCount: number | undefined): number {
   if (eventCount === undefined) return index;
   return index >= steps.length - 1 && beyond?.later !== true ? eventCount - 1 : steps[index]!.event;

@@ -91,7 +91,9 @@ function createPicture(source: string): Node | null {
 }
 
 interface Properties {
+  /** The diagram's SVG markup. */
   readonly source: string;
+  /** The diagram's accessible name. */
   readonly label: string;
   readonly size: Size | null;
   /** The kernel's run that the picture shows. Undefined without a kernel. */

@@ -13,8 +13,11 @@ interface PlayableRun {
 }
 
 interface VerdictTableData {
+  /** The column headers. */
   readonly heads: readonly string[];
+  /** For each column, whether it holds numbers. */
   readonly numeric: readonly boolean[];
+  /** The text of each table cell, row by row. */
   readonly cells: readonly (readonly string[])[];
   readonly caption: string;
   readonly runs: readonly PlayableRun[];
@@ -39,6 +42,7 @@ function isVerdictTableData(value: unknown): value is VerdictTableData {
 const classBySymbol: { readonly [sign: string]: string } = { "✓": "holds", "✗": "fails" };
 
 interface Properties {
+  /** The output's data: a `VerdictTableData` that is not validated yet. */
   readonly value: Json;
   /** The state through which runs are loaded from the kernel and changed. Undefined without a kernel. */
   readonly whatIf: WhatIf | undefined;

@@ -13,6 +13,7 @@ import { NextSteps } from "./next-steps";
 type InterventionHandler = (change: Intervention) => void;
 
 interface RowProperties {
+  /** The label of the node, message or cut link that the row's choices apply to. */
   readonly name: string;
   readonly choices: readonly Choice[];
   readonly choose: InterventionHandler;
@@ -42,7 +43,9 @@ function ChoiceRow({ name, choices, choose, prepare }: RowProperties): JSX.Eleme
 }
 
 interface ChoicesProperties {
+  /** The nodes, messages in flight and cut links at the current moment. */
   readonly possibilities: Possibilities;
+  /** The link to preselect in the form that cuts one, as the indexes of two nodes. */
   readonly link: OfferedChoices["link"];
   readonly choose: InterventionHandler;
 }
@@ -104,6 +107,7 @@ function CutLinkForm({
   );
 }
 
+/** Lists the faults to inject, with a field for their duration. `refuse` shows an error message. */
 function Choices(
   properties: ChoicesProperties & { readonly refuse: (reason: string) => void; readonly prepare: InterventionHandler },
 ): JSX.Element {
@@ -166,6 +170,7 @@ function Choices(
 }
 
 interface Properties {
+  /** The changes that are possible at the player's current moment. */
   readonly offer: OfferedChoices;
   readonly whatIf: WhatIf;
   readonly onClose: () => void;

@@ -24,6 +24,7 @@ let sharedParser: MarkdownIt | null = null;
 export interface ProseOptions {
   /** Keeps the footnotes of one cell apart from those of another. */
   readonly cellId: string;
+  /** The images embedded in the cell, as MIME bundles by file name. */
   readonly attachments?: JsonObject;
   /** The notebook's folder, against which relative image paths are resolved. */
   readonly folder: string;
@@ -122,6 +123,7 @@ function wrapTable(table: HTMLTableElement): void {
 }
 
 const attachmentPattern = /(!\[[^\]]*\]\()attachment:/g;
+/** Stands in for the `attachment:` scheme during sanitizing, which would remove such URLs. */
 const attachmentPath = "./attachment%3A";
 
 export function renderProse(source: string, options: ProseOptions): DocumentFragment {

@@ -17,6 +17,7 @@ import { readersStore, readFields, siteFileList, siteText, writeFields } from ".
 
 const copyPathOf = (name: string): string => `.distlab/notebooks/${name}`;
 
+/** Stores the merge base of a copy. Here and below, `name` is a file name such as "05-two-generals.ipynb". */
 async function writeBase(name: string, base: CopyBase): Promise<void> {
   await writeFields(mergeBasesPath, { ...(await readFields(mergeBasesPath)), [`notebooks/${name}`]: base });
 }

@@ -1,4 +1,7 @@
-/** A chapter's cells as they were compiled when the site was made: an unedited cell runs without the compiler. */
+/**
+ * A chapter's cells as they were compiled when the site was made: an unedited cell runs without the compiler.
+ * "Declarations" are the TypeScript declarations of the earlier cells' variables, against which a cell is compiled.
+ */
 import type { CompiledChapter, PrecompiledCells } from "../../../site/formats";
 
 /** @param load reads the chapter's compiled cells; it is called once */
@@ -9,6 +12,7 @@ export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): P
     const declarationsAfter = [""];
     for (const { declarations } of cells) {
       const previous = declarationsAfter.at(-1)!;
+      // A diff: `text` goes between the first `head` and the last `tail` characters of the previous declarations.
       const { head, text, tail } = declarations;
       declarationsAfter.push(previous.slice(0, head) + text + previous.slice(previous.length - tail));
     }
@@ -27,6 +31,7 @@ export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): P
       const stateIndex = indexByDeclarations.get(declarations);
       const index = cells.findIndex((candidate) => candidate.code === code);
       if (stateIndex === undefined || index < 0) return undefined;
+      // `recorded` is the saved output of a cell that cannot run in a browser.
       const { cell, recorded } = cells[index]!;
       if (cell.kind !== "code") return { cell };
       return { cell: { ...cell, declarations: declarationsAfter[Math.max(stateIndex, index + 1)]! }, recorded };

@@ -36,7 +36,7 @@ async function requireExercise(id: string): Promise<SiteExercise> {
   return entry;
 }
 
-const checks: ExerciseChecker<CheckRequest & { readonly lines?: boolean }> = {
+const exerciseChecker: ExerciseChecker<CheckRequest & { readonly lines?: boolean }> = {
   metadata: requireExercise,
   solution: async (id) => (await requireExercise(id)).solution,
   stageSolution: async (id, stage) => (await requireExercise(id)).stageSolutions?.[stage - 1] ?? null,
@@ -44,11 +44,12 @@ const checks: ExerciseChecker<CheckRequest & { readonly lines?: boolean }> = {
     checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept, ...watchOptions }),
 };
 
+/** Opens the browser's store, and the services over it for answers, check attempts and progress. */
 const openWork = once(async () => {
   const store = await readersStore();
   const answers = new Answers(store, async (id) => (await siteExercise(id))?.stub ?? null);
   const onSaveFailed = (): void => void (hasUnsavedRecords.value = true);
-  const attempts = new Attempts(store, answers, checks, onSaveFailed);
+  const attempts = new Attempts(store, answers, exerciseChecker, onSaveFailed);
   return { store, answers, attempts, records: new ProgressRecords(store, onSaveFailed) };
 });
 
@@ -106,6 +107,7 @@ async function readNotebookFile(path: string): Promise<StoredFile> {
   return { text, at: new Date(0).toISOString(), version: store.versionOf(text) };
 }
 
+/** Converts a stored file to the format of Jupyter's contents API. */
 const modelOf = ({ text, at, version }: StoredFile): NotebookModel => ({
   writable: true,
   hash: version,
@@ -125,6 +127,7 @@ async function loadNotebook(path: string): Promise<NotebookModel> {
   return modelOf(await readNotebookFile(path));
 }
 
+/** Saves a notebook if its stored version is `base` (null: no file exists; undefined: any). Otherwise returns null. */
 async function saveNotebook(
   path: string,
   content: unknown,
@@ -145,6 +148,7 @@ async function saveNotebook(
   });
 }
 
+/** Loads the course's version of a chapter, as notebook JSON. */
 const courseText = async (id: string): Promise<unknown> => JSON.parse(await siteText(`notebooks/${id}.ipynb`));
 
 /** The latest text to type-check for each exercise, so that outdated requests can be skipped. */

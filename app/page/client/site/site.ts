@@ -22,6 +22,7 @@ import { createPrecompiledLookup } from "./precompiled-cells";
 /** The URL of the site's file list; null if the page comes from a server. */
 export const fileListAddress = document.querySelector<HTMLMetaElement>('meta[name="distlab-site"]')?.content ?? null;
 
+/** Whether the page is part of a static site, with no server behind it. */
 export const isSite: boolean = fileListAddress !== null;
 
 function throwOffline(): never {
@@ -75,6 +76,7 @@ export function once<Value>(load: () => Promise<Value>): () => Promise<Value> {
 
 const asText = (response: Response): Promise<string> => response.text();
 
+/** Loads the site's manifest, which maps each file's name to its URL. */
 export const siteFileList = once(async () => JSON.parse(await fetchFile(fileListAddress!, asText)) as SiteManifest);
 
 async function loadSiteFile<Content>(name: string, read: (response: Response) => Promise<Content>): Promise<Content> {
@@ -99,19 +101,22 @@ export const siteFiles: KernelFiles = {
   startJudge: startIsolatedWorker,
 };
 
+/** Loads one of the site's text files by name. */
 export const siteText = loadText;
 
+/** Loads the site's list of chapters and their prediction questions. */
 export const siteCourse = once(async () => JSON.parse(await loadText("course.json")) as SiteCourse);
 
 export const loadSiteSearchEntries = async (): Promise<SiteSearchIndex> => JSON.parse(await loadText("findables.json"));
 
-/** Undefined for an exercise that this site does not have. */
+/** Loads an exercise's stub, solution and metadata. Undefined if this site does not have the exercise. */
 export async function siteExercise(id: string): Promise<SiteExercise | undefined> {
   const name = exercisesFile(id.replace(/\/.*/, ""));
   if ((await siteFileList()).files[name] === undefined) return undefined;
   return (JSON.parse(await loadText(name)) as SiteExercises)[id];
 }
 
+/** Opens the browser storage that holds the reader's files. */
 export const readersStore = once(async (): Promise<TextStore> => {
   const store = await openStore((await siteFileList()).id);
   // If the migration fails for lack of space, the next visit tries again.

@@ -64,7 +64,7 @@ export async function hasUnexportedWork(): Promise<boolean> {
 export interface WorkImportResult {
   /** How many answers and chapters came from the file. */
   readonly count: number;
-  /** Records in the file that are damaged, and were left out. */
+  /** The paths of the record files, such as progress or points, that were skipped because they are damaged. */
   readonly damaged: readonly string[];
 }
 

@@ -23,5 +23,6 @@ export interface ChapterContext {
   readonly freshness: Freshness;
   /** Shows a notice, which is dismissed after `durationMs` if that is given. */
   notify(text: string, action?: Notice["action"], durationMs?: number): void;
+  /** Runs the cell with this id, after the cells that it depends on. */
   run(id: string): void;
 }

@@ -33,7 +33,9 @@ import { withClipboard } from "../sharing/clipboard";
 
 /** The subject of a problem report: a cell, or the exercise below it. */
 export interface ReportSubject {
+  /** The cell's id. */
   readonly cell: string;
+  /** The exercise's id and the reader's code, if the report is about an exercise. */
   readonly answer?: { readonly id: string; readonly text: string };
 }
 
@@ -75,8 +77,10 @@ export class OpenChapter {
     }),
   );
   readonly notices = signal<readonly Notice[]>([]);
+  /** The notebook's loading state. `failed` holds the error message. */
   readonly loading = signal<"loading" | "ready" | { readonly failed: string }>("loading");
   readonly isShortcutHelpOpen = signal(false);
+  /** What the open problem report is about; null if none is open. */
   readonly reportSubject = signal<ReportSubject | null>(null);
   readonly #cleanups: (() => void)[] = [];
   #loadPromise: Promise<void> | null = null;
@@ -98,7 +102,7 @@ export class OpenChapter {
       this.freshness,
     );
     this.redraw = new RedrawScheduler(this.document, {
-      run: (cells) => this.#redraw(cells),
+      run: (cells) => this.#rerunForControls(cells),
       onSettled: () => void this.freshness.endRedraw(),
       abortDependent: (changedIds) => this.runner.supersede(this.freshness.withDependents(changedIds)),
     });
@@ -184,16 +188,17 @@ export class OpenChapter {
     await withClipboard(async (copy) => (await import("../sharing/copy-link")).copyLink(this, copy, cell, whatIf));
   }
 
+  /** Removes the notice with this id. */
   dismiss(id: number): void {
     this.notices.value = this.notices.peek().filter((notice) => notice.id !== id);
   }
 
-  async #onRunEnded({ id, run, isRedraw, skippedIds: notRun }: FinishedRun): Promise<void> {
+  async #onRunEnded({ id, run, isRedraw, skippedIds }: FinishedRun): Promise<void> {
     if (isRedraw) return;
     this.progress.recordRun(id);
     this.#announceRun(id, run);
     if (run.outcome === "ok") this.runTimes.record(id, run.milliseconds);
-    else if (run.outcome === "error" && notRun.length > 0) this.#reportSkippedCells(id, notRun.length);
+    else if (run.outcome === "error" && skippedIds.length > 0) this.#reportSkippedCells(id, skippedIds.length);
     if (run.outcome === "ok" && isAutoRerunOn.peek() && this.runner.pending.length === 0) {
       void this.#runWithDependencies(await this.freshness.findOutdated(id));
     }
@@ -228,6 +233,7 @@ export class OpenChapter {
     return this.path.split("/").slice(0, -1).join("/");
   }
 
+  /** The ids of all code cells, or of those above the cell with the id `upTo`. */
   codeCells(upTo?: string): string[] {
     const cells = this.document.cells;
     const end = upTo === undefined ? cells.length : operations.indexOf(this.document.notebook.peek(), upTo);
@@ -280,7 +286,7 @@ export class OpenChapter {
   }
 
   /** Reruns the cells whose sliders or choices have changed, and their dependents. */
-  async #redraw(changedIds: readonly string[]): Promise<void> {
+  async #rerunForControls(changedIds: readonly string[]): Promise<void> {
     const cells = await this.freshness.beginRedraw(changedIds, this.runner.pending);
     this.runner.supersede(cells);
     await this.#runWithDependencies(cells, true);

@@ -10,10 +10,12 @@ import { emptyCell } from "../../../notebook/notebook";
 import * as operations from "../../model/operations";
 import type { JsonObject } from "../../../notebook/json";
 
+/** As in Jupyter: keys are shortcuts for cell operations ("command"), or type into the cell ("edit"). */
 export type Mode = "command" | "edit";
 
 /** A request to move the keyboard's focus; each is a new object, so that the same request can be made twice. */
 export interface FocusRequest {
+  /** The id of the cell to focus. */
   readonly id: string;
   readonly target: "cell" | "editor";
   /** Where to put the caret. Default: leave it where it is. */
@@ -24,6 +26,7 @@ export interface FocusRequest {
 
 export class ChapterDocument {
   readonly notebook = signal<Notebook>({ cells: [], metadata: {}, formatMinor: 5 });
+  /** The id of the selected cell. */
   readonly selected = signal<string | null>(null);
   readonly mode = signal<Mode>("command");
   readonly focusRequest = signal<FocusRequest | null>(null);
@@ -88,6 +91,7 @@ export class ChapterDocument {
     this.select(id, canEdit ? { mode, caret } : {});
   }
 
+  /** Opens a cell's editor, and focuses it. */
   edit(id = this.selected.peek()): void {
     const cell = this.cell(id);
     if (cell === undefined) return;
@@ -152,6 +156,7 @@ export class ChapterDocument {
     return true;
   }
 
+  /** Moves the selected cell up (-1) or down (1). */
   move(step: -1 | 1): void {
     const id = this.selected.peek();
     if (id === null) return;

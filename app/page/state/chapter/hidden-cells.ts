@@ -25,19 +25,24 @@ export class HiddenCells {
 
   constructor(
     readonly document: ChapterDocument,
+    /** Whether the backend has the course's API. On a plain Jupyter server, no cells are hidden. */
     readonly isCourse: boolean,
   ) {}
 
   /** Reveals the cells that this cell's question hides. */
-  skipQuestionIn(askingId: string): void {
-    const cell = this.document.cell(askingId);
-    skipQuestion((cell === undefined ? null : questionOf(cell))?.id ?? askingId);
+  skipQuestionIn(questionCellId: string): void {
+    const cell = this.document.cell(questionCellId);
+    skipQuestion((cell === undefined ? null : questionOf(cell))?.id ?? questionCellId);
   }
 
   /** Skips all questions that hide a cell. */
   reveal(id: string): void {
-    for (let askingId = this.hiddenBy.peek().get(id); askingId !== undefined; askingId = this.hiddenBy.peek().get(id)) {
-      this.skipQuestionIn(askingId);
+    for (
+      let questionCellId = this.hiddenBy.peek().get(id);
+      questionCellId !== undefined;
+      questionCellId = this.hiddenBy.peek().get(id)
+    ) {
+      this.skipQuestionIn(questionCellId);
     }
   }
 

@@ -50,8 +50,10 @@ export const chaptersOf = (loaded: Course | null): readonly course.Chapter[] =>
 /** The notebook of famous failures. */
 export const galleryOf = (loaded: Course | null): course.Chapter | undefined =>
   loaded?.map.chapters.find(({ id, own }) => !own && id === galleryId);
+/** The course's brief notebooks that each answer one question. */
 export const shortAnswersOf = (loaded: Course | null): readonly course.Chapter[] =>
   loaded?.map.chapters.filter(({ id, own }) => !own && isShortAnswer(id)) ?? [];
+/** The notebooks that the reader has created, which the map marks as `own`. */
 export const ownNotebooksOf = (loaded: Course | null): readonly course.Chapter[] =>
   loaded?.map.chapters.filter(({ own }) => own) ?? [];
 

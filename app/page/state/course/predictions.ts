@@ -6,6 +6,7 @@ import * as course from "../../client/course";
 import type { Question } from "../../../notebook/prediction";
 import { presenting } from "../navigation/presenting";
 
+/** The reader's predictions, by question id. */
 export const predictionsMade = signal<ReadonlyMap<string, course.Prediction>>(new Map());
 
 export function recordPrediction(prediction: course.Prediction): void {
@@ -37,6 +38,7 @@ export function setAllOutcomesShown(isShown: boolean): void {
   else localStorage.removeItem(outcomesKey);
 }
 
+/** Reveals the cells that the question with this id hides, without an answer. */
 export function skipQuestion(question: string): void {
   skippedQuestions.value = new Set(skippedQuestions.peek()).add(question);
 }

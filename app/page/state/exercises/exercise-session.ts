@@ -8,6 +8,7 @@ import { OpenExercise } from "./exercise";
 import { ExerciseGrading } from "./grading";
 import { beforeLeaving } from "../navigation/leave";
 
+/** The sessions of the open chapter's exercises. */
 export const openSessions = signal<readonly ExerciseSession[]>([]);
 
 export class ExerciseSession {
@@ -67,6 +68,7 @@ export class ExerciseSession {
 
 const sessions = new WeakMap<OpenChapter, readonly ExerciseSession[]>();
 
+/** Gets or creates the session of the exercise `id`, which the cell `cellId` checks. */
 export function sessionOf(chapter: OpenChapter, cellId: string, id: string): ExerciseSession {
   const chapterSessions = sessions.get(chapter) ?? [];
   const existing = chapterSessions.find((session) => session.cellId === cellId && session.exercise.id === id);

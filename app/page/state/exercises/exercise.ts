@@ -18,7 +18,9 @@ export const preloadedExerciseFiles = new Map<string, course.ExerciseFile>();
 const legacyDraftKey = (id: string): string => namespacedKey(`exercise:${id}`);
 
 export class OpenExercise {
+  /** Whether the text is saved. The kind "newer" is a conflict with a change made elsewhere. */
   readonly state: ReadonlySignal<SaveState<course.ExerciseFile>>;
+  /** The editor's text, including unsaved changes. */
   readonly text = signal("");
   /** The file as the server has it; null while it loads, and where there is no such exercise. */
   readonly file: ReadonlySignal<course.ExerciseFile | null>;
@@ -27,8 +29,9 @@ export class OpenExercise {
   /** Why the file could not be loaded or reset, or an earlier version not read or stored. */
   readonly errorMessage = signal<string | null>(null);
   readonly #syncedFile: SyncedFile<string, course.ExerciseFile, Draft>;
-  /** Whether an orphaned draft could not be adopted yet. */
+  /** Whether a closed tab's draft (its unsaved text) could not be restored or backed up yet. */
   #hasPendingOrphans = false;
+  /** Resolves when the drafts of earlier visits have been restored, which happens once. */
   #restoredDrafts: Promise<void> | undefined;
 
   constructor(readonly id: string) {

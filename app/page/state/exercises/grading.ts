@@ -42,6 +42,7 @@ export class ExerciseGrading {
   readonly progress = signal<course.CheckProgress | null>(null);
   /** The exercise's points, opened hints and stage. Null if the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
+  /** The reference solution; null until the reader asks for it. */
   readonly solution = signal<course.ReferenceSolution | null>(null);
   /** The type errors, and the text that was checked. */
   readonly typeErrors = signal<{ readonly text: string; readonly marks: readonly ErrorMark[] }>({

@@ -20,7 +20,9 @@ export interface Route {
   readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "notes" | "chapter" | "stage";
   /** The chapter's id; null where the view belongs to none. */
   readonly chapter: string | null;
+  /** The slug of the section to scroll to. */
   readonly section: string | null;
+  /** The id of the cell to scroll to. */
   readonly cell: string | null;
   /** Words within the cell to scroll to. */
   readonly text: string | null;

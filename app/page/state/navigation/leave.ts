@@ -2,20 +2,20 @@
 import { isThisPage, internalLinkTargetOf, markLinkFollowed } from "./internal-links";
 import { savePositionInHistory } from "./reading-position";
 
-const tasks = new Set<() => Promise<void>>();
+const tasksBeforeLeaving = new Set<() => Promise<void>>();
 /** The longest that saving may delay navigation. Unsaved text remains as a draft in the browser. */
 const saveTimeoutMs = 1500;
 
 /** Registers a task to finish before the page is left. Returns a function that unregisters the task. */
 export function beforeLeaving(task: () => Promise<void>): () => void {
-  tasks.add(task);
-  return () => void tasks.delete(task);
+  tasksBeforeLeaving.add(task);
+  return () => void tasksBeforeLeaving.delete(task);
 }
 
 export async function saveAndNavigate(address: string): Promise<void> {
   markLinkFollowed();
   const timeout = new Promise((resolve) => setTimeout(resolve, saveTimeoutMs));
-  await Promise.race([Promise.allSettled([...tasks].map((task) => task())), timeout]);
+  await Promise.race([Promise.allSettled([...tasksBeforeLeaving].map((task) => task())), timeout]);
   location.assign(address);
 }
 

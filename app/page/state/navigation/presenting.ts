@@ -26,18 +26,23 @@ export interface PresentationState {
   /** The id of the presenting tab. */
   readonly wall: string;
   readonly chapter: string;
+  /** The index in `steps` of the section on screen. */
   readonly step: number;
+  /** The titles of the chapter's sections. */
   readonly steps: readonly string[];
   /** The chapter's anchors up to the current one: "section-one-row", "cell-bad-day". */
   readonly reached: readonly string[];
-  /** The section's questions with their answers, which the audience does not see. */
+  /**
+   * The section's questions, each with its correct answer (`right`) and explanation (`why`), for the presenter only.
+   */
   readonly answers: readonly { readonly question: string; readonly right: string; readonly why: string }[];
 }
 
 /** A message between the presenting tab and the notes window. */
 export type PresentationMessage =
+  /** The presenting tab reports its current state. */
   | { readonly kind: "shown"; readonly shown: PresentationState }
-  /** A notes window has opened: the presenting tab sends its state, and other notes windows close. */
+  /** A newly opened notes window requests the presenting tab's state. Other notes windows then close. */
   | { readonly kind: "notes" }
   /** Asks the presenting tab, whose id is `wall`, to show a section or cell. */
   | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: ChapterAnchor };

@@ -2,6 +2,7 @@
 import { namespacedKey } from "../storage/namespaced-key";
 
 export interface ReadingPosition {
+  /** The id of the cell at the top of the window. */
   readonly cell: string;
   /** The cell's offset below the toolbar in pixels, negative if it starts above. Omitted if unknown. */
   readonly below?: number;
@@ -48,7 +49,7 @@ export function currentReadingPosition(): Required<ReadingPosition> | null {
   return null;
 }
 
-/** Scrolls an element's top to `below` pixels below the toolbar. */
+/** Scrolls an element's top to `gap` pixels below the toolbar. */
 export function scrollBelowToolbar(element: HTMLElement, gap = 12): void {
   const { top, height } = element.getBoundingClientRect();
   const offset = Math.max(gap, minVisiblePixels - height);

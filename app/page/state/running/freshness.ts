@@ -1,7 +1,8 @@
 /**
  * Tracks which outputs are out of date, and which cells must run before a cell. Both follow from snapshots (see
- * `app/notebook/needs`) of each run's inputs and of the kernel's variables. They are stored in localStorage, so they
- * survive a reload and two tabs agree.
+ * app/notebook/dependencies) of each run's inputs and of the kernel's variables. They are stored in localStorage, so
+ * they survive a reload and two tabs agree. A run's "inputs" are the cell's code, its controls' values (`given`) and
+ * the variables that it reads.
  */
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals";
 import type {
@@ -24,7 +25,9 @@ type Analysis = typeof import("../../../notebook/dependencies/analysis");
 
 /** The kernel's variables, as recorded by this browser. */
 interface KernelRecord {
+  /** The id of the kernel that the record describes. */
   readonly kernel: string | null;
+  /** Each variable's fingerprint, by name. The actual values stay in the kernel. */
   readonly values: MutableKernelValues;
   /** The runs that no tab has recorded as ended, in order, with the code that they started with. */
   readonly running: readonly CellCode[];
@@ -58,6 +61,7 @@ export class Freshness {
   /** The notebook as it was loaded, until the analysis has read it. */
   #loadedNotebook: Notebook | null = null;
   #snapshotCache: { readonly code: string; readonly snapshots: ReadonlyMap<string, Snapshot> } | null = null;
+  /** The `codeKeyOf` the notebook at its last change, to tell edits from new outputs. */
   #codeKey = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -290,6 +294,7 @@ export class Freshness {
     await this.#update();
   }
 
+  /** Whether the cell has outputs or an execution count. */
   hasResult(id: string): boolean {
     const cell = this.document.cell(id);
     return cell !== undefined && (cell.executionCount !== null || cell.outputs.length > 0);

@@ -21,6 +21,7 @@ export interface RedrawCallbacks {
 export class RedrawScheduler {
   /** Cells whose controls have other values than their last run had. */
   readonly #changedIds = new Set<string>();
+  /** The `performance.now()` at which the current redraw began or was restarted; null if none is running. */
   #startedAt: number | null = null;
   #abortTimer: ReturnType<typeof setTimeout> | null = null;
 

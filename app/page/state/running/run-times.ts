@@ -6,6 +6,7 @@ import { namespacedKey } from "../storage/namespaced-key";
 const minTimedCells = 3;
 
 export class RunTimes {
+  /** The duration of each cell's last successful run in milliseconds, by cell id. */
   readonly #storedTimes: StoredValue<Readonly<Record<string, number>>>;
 
   constructor(path: string) {

@@ -23,6 +23,7 @@ export type CellRunStatus =
 
 /** A cell's run that has come to its end. */
 export interface FinishedRun {
+  /** The cell's id. */
   readonly id: string;
   readonly run: Extract<CellRunStatus, { kind: "done" }>;
   /** Whether the cell was rerun because a control (a slider or choice) changed. */
@@ -50,6 +51,7 @@ class Execution {
 
   /** @param initialOutputs the cell's outputs when the run began; null if another page started the run */
   constructor(
+    /** The outputs that the run has produced so far. */
     public state: OutputState,
     readonly initialOutputs: readonly Output[] | null,
   ) {}
@@ -66,10 +68,10 @@ export class Runner {
   /** Each cell's last run that has begun. */
   readonly #executions = new Map<string, Execution>();
   /** The status of each cell's last run. */
-  readonly #runs = signal<ReadonlyMap<string, CellRunStatus>>(new Map());
+  readonly #statuses = signal<ReadonlyMap<string, CellRunStatus>>(new Map());
   /** Each cell's status for display: its last run, or "queued" if the reader has requested another. */
   readonly runs: ReadonlySignal<ReadonlyMap<string, CellRunStatus>> = computed(() => {
-    const runs = this.#runs.value;
+    const runs = this.#statuses.value;
     const requestedJobs = this.#queue.value.waiting.filter(
       ({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running",
     );
@@ -80,6 +82,7 @@ export class Runner {
   /** The batch of runs that the reader has requested; null if there is none. */
   readonly batch: ReadonlySignal<Batch | null> = computed(() => batchOf(this.#queue.value));
   #flushTimer: ReturnType<typeof setTimeout> | null = null;
+  /** Resolves when the queue is empty again; null while the runner is idle. */
   #queuePromise: Promise<void> | null = null;
   /** Cells that this kernel has run for another page, or before a reload. */
   readonly #adoptedIds = new Set<string>();
@@ -97,18 +100,18 @@ export class Runner {
     this.#queue.value = reduceQueue(this.#queue.peek(), event);
   }
 
-  #setRun(id: string, run: CellRunStatus | null): void {
-    const next = new Map(this.#runs.peek());
+  #setStatus(id: string, run: CellRunStatus | null): void {
+    const next = new Map(this.#statuses.peek());
     if (run === null) next.delete(id);
     else next.set(id, run);
-    this.#runs.value = next;
+    this.#statuses.value = next;
   }
 
   /** The cell that runs now, or null. */
   get current(): string | null {
     const { running } = this.#queue.peek();
     if (running !== null) return running.id;
-    for (const [id, run] of this.#runs.value) if (run.kind === "running") return id;
+    for (const [id, run] of this.#statuses.value) if (run.kind === "running") return id;
     return null;
   }
 
@@ -120,7 +123,7 @@ export class Runner {
 
   /**
    * Queues code cells, and resolves when all have ended or an error has stopped them.
-   * @param preamble the preamble to send before the first cell
+   * @param preamble the imports to run and the names to undeclare before the first cell
    * @param isRedraw whether a changed control triggered the runs
    */
   async run(ids: readonly string[], preamble = emptyPreamble, isRedraw = false): Promise<void> {
@@ -172,12 +175,12 @@ export class Runner {
   async #runJob({ id, isRedraw, preamble }: Job): Promise<void> {
     const cell = this.document.cell(id);
     if (cell === undefined) {
-      this.#setRun(id, null);
+      this.#setStatus(id, null);
       // The cells queued after a deleted cell still need its job's imports.
       return this.#sendPreamble(preamble);
     }
     const since = performance.now();
-    const previousStatus = this.#runs.peek().get(id);
+    const previousStatus = this.#statuses.peek().get(id);
     const repeatedCount = isRedraw && previousStatus?.kind === "done" ? cell.executionCount : null;
     const inputs = { controls: controlsIn(cell.outputs), repeats: repeatedCount };
     // The old outputs stay until the first new one comes, so that the page does not jump.
@@ -186,7 +189,7 @@ export class Runner {
       cell.outputs,
     );
     this.#executions.set(id, execution);
-    const markRunning = (): void => this.#setRun(id, { kind: "running", since });
+    const markRunning = (): void => this.#setStatus(id, { kind: "running", since });
     const statusTimer = isRedraw ? setTimeout(markRunning, runningStatusDelayMs) : undefined;
     if (!isRedraw) markRunning();
     await this.#sendPreamble(preamble);
@@ -196,7 +199,7 @@ export class Runner {
     this.#flush();
     if (execution.isSuperseded) {
       // A superseded run is not reported.
-      this.#setRun(id, previousStatus?.kind === "done" ? previousStatus : null);
+      this.#setStatus(id, previousStatus?.kind === "done" ? previousStatus : null);
       await this.#recordEnd(id, outcome === "lost" ? outcome : "aborted");
       return this.#replan();
     }
@@ -207,8 +210,8 @@ export class Runner {
     if (execution.state.clearBeforeNext) execution.state = noOutputs;
     if (outcome !== "aborted") this.#showOutputs(id, execution, executionCount);
     const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
-    const currentStatus = this.#runs.peek().get(id);
-    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setRun(id, done);
+    const currentStatus = this.#statuses.peek().get(id);
+    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setStatus(id, done);
     await Promise.all([this.#recordEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, skippedIds })]);
     if (outcome !== "ok") this.#replan();
   }
@@ -319,12 +322,14 @@ export class Runner {
 
   /** Whether a cell's execution count comes from this kernel. Saved counts could duplicate current ones. */
   hasCurrentExecutionCount(id: string): boolean {
-    return this.#runs.peek().has(id) || this.#adoptedIds.has(id);
+    return this.#statuses.peek().has(id) || this.#adoptedIds.has(id);
   }
 
   /** Whether this page has run a cell, or will. */
   hasRunOrQueued(id: string): boolean {
-    return this.#runs.peek().has(id) || Boolean(this.#executions.get(id)?.initialOutputs) || this.pending.includes(id);
+    return (
+      this.#statuses.peek().has(id) || Boolean(this.#executions.get(id)?.initialOutputs) || this.pending.includes(id)
+    );
   }
 
   cancelQueued(): void {
@@ -346,7 +351,7 @@ export class Runner {
     this.cancelQueued();
     this.#adoptedIds.clear();
     await this.kernel.restart();
-    this.#runs.value = new Map([...this.#runs.peek()].filter(([, run]) => run.kind === "running"));
+    this.#statuses.value = new Map([...this.#statuses.peek()].filter(([, run]) => run.kind === "running"));
   }
 
   /** Discards the cells' run state, so that late output of their old runs is not shown. */
@@ -354,10 +359,10 @@ export class Runner {
     for (const id of ids) {
       const execution = this.#executions.get(id);
       if (execution !== undefined) execution.state = noOutputs;
-      if (this.#runs.peek().get(id)?.kind === "running") continue;
+      if (this.#statuses.peek().get(id)?.kind === "running") continue;
       this.kernel.release(id);
       execution?.bufferedMessages.splice(0);
-      this.#setRun(id, null);
+      this.#setStatus(id, null);
     }
   }
 
@@ -369,7 +374,7 @@ export class Runner {
     this.#executions.set(id, execution);
     this.#adoptedIds.add(id);
     this.#showOutputs(id, execution, executionCountOf(messages));
-    if (running) this.#setRun(id, { kind: "running", since: performance.now() });
+    if (running) this.#setStatus(id, { kind: "running", since: performance.now() });
     else this.#recordAdoptedEnd(id);
   }
 
@@ -377,7 +382,7 @@ export class Runner {
   receiveAdopted(id: string, message: Message): void {
     if (message.type === "status") {
       this.#flush();
-      this.#setRun(id, null);
+      this.#setStatus(id, null);
       this.#recordAdoptedEnd(id);
       return;
     }

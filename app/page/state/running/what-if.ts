@@ -1,6 +1,7 @@
 /**
  * The what-if state of a cell's run: the reader's changes, which are plain data, and the changed run that results,
- * called a future. None of it is saved.
+ * called a future. None of it is saved. A field or parameter named `player` holds the name by which the kernel knows
+ * the original run.
  */
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
 import type { StepMatches } from "../../../../lib/draw/player/find";
@@ -23,6 +24,7 @@ import type {
   WhatIfRequest,
 } from "../../../../lib/what-if/messages";
 
+/** The run that results from the reader's changes. */
 export type Future = ChangedRun;
 
 /** The run as the cell shows it, or with the reader's changes. */
@@ -39,12 +41,14 @@ export interface SavedPlayerState {
   readonly y: number;
   /** Whether nothing has been played or stepped yet. */
   readonly untouched: boolean;
+  /** Whether playback is running. */
   readonly plays: boolean;
   readonly speed: number;
   /** The index of the player's element that has the focus, or -1. */
   readonly focused: number;
   /** A time within each band (a collapsed stretch of the diagram) that the reader has expanded. */
   readonly opened: ReadonlySet<number>;
+  /** Whether the player shows the nodes as animated boxes, instead of the space-time diagram. */
   readonly showsMachines: boolean;
   /** Whether most of the player's controls are still hidden. */
   readonly isQuiet: boolean;
@@ -56,6 +60,7 @@ export type SendWhatIfRequest = (request: WhatIfRequest, skipsRun?: boolean) => 
 
 /** The cell that shows a run, with the actions that export a changed run as a new cell or a link. */
 export interface WhatIfHost {
+  /** Returns the cell's current code. */
   readonly source?: () => string;
   readonly addCell?: (source: string) => void;
   readonly copyLink: (whatIf: WhatIf) => void;
@@ -67,6 +72,7 @@ export type Moment = Required<Pick<WhatIfRequest, "player" | "changes" | "event"
 /** The choices available at the player's current time. */
 export interface OfferedChoices {
   readonly moment: Moment;
+  /** The faults that can be injected into a timed run, or the next moves of a run that is played step by step. */
   readonly possible: Possibilities | NextStep;
   /** The link that the reader wants to cut, as lanes of the diagram. */
   readonly link?: readonly [from: number, to: number];
@@ -85,15 +91,17 @@ export interface ScaleChange {
 
 /** A one-off command for the player's component, performed as soon as the player is mounted. */
 export type PlayerCommand =
-  /** Scrolls the result or the choices into view, and focuses them. */
+  /** Scrolls to and focuses the result ("answer") or the choices ("offer"). `playsOn` resumes playback. */
   | { readonly kind: "answer" | "offer"; readonly playsOn?: boolean }
   | { readonly kind: "go"; readonly to: SeekTarget }
+  /** Resumes playback after a change of the load or latency. */
   | ({ readonly kind: "scaled" } & ScaleChange)
   /** A click on the static diagram, in the diagram's own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
 /** A request that was sent before its answer is needed. */
 interface PrefetchedRequest {
+  /** The request as JSON, to compare with later ones. */
   readonly request: string;
   readonly answer: Promise<WhatIfAnswer>;
 }
@@ -103,16 +111,20 @@ const hoverDelayMs = 40;
 
 export class WhatIf {
   readonly #offer = signal<OfferedChoices | null>(null);
+  /** The choices in the open "What if …" panel; null while the panel is closed. */
   readonly offer: ReadonlySignal<OfferedChoices | null> = this.#offer;
   /** The undo stack, newest last. Null is the unchanged run. */
   readonly #history = signal<readonly (Future | null)[]>([null]);
   readonly #future = signal<Future | null>(null);
+  /** The changed run; null if the reader has changed nothing. */
   readonly future: ReadonlySignal<Future | null> = this.#future;
   /** Which run the player shows. */
   readonly side = signal<RunSide>("before");
   readonly #problem = signal<string | null>(null);
+  /** The error message to show, such as why the kernel refused a change. */
   readonly problem: ReadonlySignal<string | null> = this.#problem;
   readonly #pendingCount = signal(0);
+  /** The commands that the player's component has yet to perform. */
   readonly commands = signal<readonly PlayerCommand[]>([]);
   /** The player's model for a static diagram or verdict that the reader has clicked. */
   readonly activatedPlayer = signal<{ readonly player: string; readonly model: PlayerModel } | null>(null);
@@ -123,7 +135,9 @@ export class WhatIf {
   #lastRequestId = 0;
   /** The prefetched result of the last hovered change. */
   #prefetchedChange: PrefetchedRequest | undefined;
+  /** The request for the executed lines of code, sent when the code panel opens. */
   #prefetchedLines: PrefetchedRequest | undefined;
+  /** The tail of the promise chain that applies load and latency changes in order. */
   #scaleQueue = Promise.resolve();
   #prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -311,6 +325,7 @@ export class WhatIf {
     }, hoverDelayMs);
   }
 
+  /** Uses the prefetched reply if it is for this request, and otherwise asks the kernel. */
   async #answerTo(request: WhatIfRequest): Promise<WhatIfAnswer> {
     clearTimeout(this.#prefetchTimer);
     const prefetched = this.#prefetchedChange;

@@ -14,22 +14,22 @@ function removeDraft(key: string): void {
   localStorage.removeItem(key);
   if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) setDraftCookie(null);
 }
-const lockName = (tab: string): string => `distlab:tab:${tab}`;
+const lockName = (tabId: string): string => `distlab:tab:${tabId}`;
 /** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
 const locks: LockManager | undefined = globalThis.navigator?.locks;
 
 const randomId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
-const tab = randomId();
-void locks?.request(lockName(tab), () => new Promise(() => {}));
+const tabId = randomId();
+void locks?.request(lockName(tabId), () => new Promise(() => {}));
 
 async function heldLockNames(): Promise<ReadonlySet<string>> {
   const { held = [] } = (await locks?.query()) ?? {};
   return new Set(held.map((lock) => lock.name ?? ""));
 }
 
-/** The drafts of all tabs, open or closed. */
+/** The drafts of all tabs, open or closed: each file's path, and the draft's JSON (`stored`). */
 export const allDrafts = (): readonly { readonly path: string; readonly stored: string | null }[] =>
   Object.keys(localStorage)
     .filter((key) => key.startsWith(keyPrefix))
@@ -43,6 +43,7 @@ export interface OrphanedDraft<Draft> {
 
 export class DraftStore<Draft> {
   readonly #key: string;
+  /** The other tabs that this store waits to see closed, by tab id, each with the controller that cancels the wait. */
   readonly #watchedTabs = new Map<string, AbortController>();
 
   /**
@@ -53,7 +54,7 @@ export class DraftStore<Draft> {
     readonly path: string,
     readonly parse: (text: string | null) => Draft | null,
   ) {
-    this.#key = `${keyPrefix}${tab}:${path}`;
+    this.#key = `${keyPrefix}${tabId}:${path}`;
   }
 
   /** Stores the draft. Returns false if storage is full. */

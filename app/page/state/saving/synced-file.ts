@@ -20,6 +20,7 @@ export interface FileKind<Content, Stored, Draft> {
    * choose.
    */
   readonly merge: (base: Stored, mine: Content, theirs: Stored) => Content | null;
+  /** Builds the draft that holds unsaved content in the browser. `readDraft` parses a stored one. */
   readonly draftOf: (base: Stored, content: Content) => Draft;
   readonly readDraft: (text: string | null) => Draft | null;
 }
@@ -55,11 +56,13 @@ export class SyncedFile<Content, Stored, Draft> {
     return { kind: this.#isChanged.value ? "unsaved" : "saved" };
   });
   readonly #drafts: DraftStore<Draft>;
+  /** Tells other tabs that the file was saved. */
   #channel: BroadcastChannel | null = null;
   #saveTimer: ReturnType<typeof setTimeout> | undefined;
   #draftTimer: ReturnType<typeof setTimeout> | undefined;
   /** The time of the oldest unsent change. */
   #changedAt: number | null = null;
+  /** The tail of the promise chain in `enqueue`. */
   #lastRequest: Promise<unknown> = Promise.resolve();
   #stopWatching: (() => void) | null = null;
 

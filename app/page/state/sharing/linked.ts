@@ -34,12 +34,15 @@ export class LinkedCode {
   anchorCellId: string;
   /** Called when the reader wants to share a changed run. */
   onShare: (run: SharedRun) => void = () => undefined;
+  /** The reader's changes to each simulated run, by the index of the output that shows it. */
   readonly #whatIfs = new Map<number, WhatIf>();
+  /** Resolves when the latest run of the cells has ended; null before the first. */
   #running: Promise<void> | null = null;
 
   /** @param chapter null, like `course`, for a notebook that is not part of the course */
   constructor(
     readonly chapter: string | null,
+    /** The course's version of the chapter, to which the link's changes apply. */
     readonly course: Notebook | null,
     readonly link: DecodedLink,
   ) {
@@ -97,7 +100,7 @@ export class LinkedCode {
     return this.#running;
   }
 
-  /** Sets the control in output `at`, and reruns the cell. */
+  /** Sets the control in an output, and reruns the cell. */
   setControl(outputIndex: number, value: Control["value"]): void {
     const outputs = withControlValue(this.outputs, outputIndex, value);
     this.document.change((notebook) => updateCell(notebook, this.id, { outputs }));
@@ -118,7 +121,7 @@ export class LinkedCode {
     return answer ?? { kind: "unknown" };
   }
 
-  /** The what-if state of the run in output `at`. */
+  /** The what-if state of the run in an output. */
   whatIf(outputIndex: number): WhatIf {
     const host = { copyLink: (whatIf: WhatIf) => this.onShare(sharedRunOf(whatIf, this.outputs)) };
     const state =

@@ -18,7 +18,7 @@ import { isObject } from "../../../notebook/json";
 import { withClipboard } from "./clipboard";
 
 export class Stage {
-  /** Code that is not the course's is `held` until the reader wants it to run. */
+  /** "held": waiting for the reader's consent to run code that is not the course's. "shown": the run is on screen. */
   readonly state = signal<"held" | "running" | "shown">("held");
   /** A warning that the run differs from the sender's. */
   readonly mismatchWarning = signal<string | null>(null);
@@ -56,6 +56,7 @@ export class Stage {
     return typeof model === "string" ? 0 : (model.steps[model.first]?.at ?? 0);
   }
 
+  /** The state of the reader's changes to the run. */
   get whatIf(): WhatIf {
     return this.code.whatIf(this.outputIndex);
   }

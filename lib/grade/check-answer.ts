@@ -38,6 +38,7 @@ export interface BundleOptions {
 
 /** A file whose types are to be checked. */
 export interface TypedFile {
+  /** The course's folder. */
   readonly root: string;
   /** The file's absolute path. */
   readonly path: string;
@@ -67,12 +68,15 @@ export interface CheckParts {
 
 /** An answer, and the exercise that it belongs to. */
 export interface AnswerToCheck {
+  /** The course's folder. */
   readonly root: string;
   /** The path of the answer's file. */
   readonly path: string;
   /** The file's bytes, or a string that overrides its contents. */
   readonly source: string | Uint8Array;
+  /** The exercise's definition, without the code of its checks. */
   readonly exercise: Outline;
+  /** The bundled source of the exercise's checks. */
   readonly checks: ChecksModule;
 }
 

@@ -8,6 +8,7 @@ import type { ExerciseResult } from "./result";
 
 /** Options of `checkFile`. */
 export interface CheckFileOptions extends CheckAnswerOptions {
+  /** The course's folder. */
   readonly root: string;
   /** The exercise's id: `NN-slug/name`. */
   readonly id: string;

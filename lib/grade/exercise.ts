@@ -113,11 +113,13 @@ export interface Outcome {
   readonly seed?: number;
   /** Data to store, from which `Check.again` replays the failing run at the next check. */
   readonly keep?: Data;
+  /** Metrics of the answer, such as messages per operation. */
   readonly measures?: readonly Measure[];
 }
 
 /** A run that shows what is wrong. */
 export interface FailingRun {
+  /** The run's trace and protocols, from which it is drawn. */
   readonly traced: Traced;
   /** The failure in one sentence. */
   readonly sentence: string;

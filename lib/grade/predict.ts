@@ -39,7 +39,7 @@ export function predictionDrawing(prediction: Prediction): Drawing {
   if (!/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
     throw new RangeError(`id is ${JSON.stringify(id)}; it must look like NN-slug/name`);
   if (choices.length < 2) throw new RangeError(`choices has ${choices.length}; it must have two or more`);
-  const ownChoice = answerOf(prediction);
+  const ownChoice = resolveChoice(prediction);
   if (confidence !== undefined && !(confidence >= 0 && confidence <= 100)) {
     throw new RangeError(`confidence is ${confidence}; it must be from 0 to 100 (per cent)`);
   }
@@ -75,7 +75,7 @@ export function predictionDrawing(prediction: Prediction): Drawing {
   );
 }
 
-function answerOf({ mine, choices }: Prediction): string | undefined {
+function resolveChoice({ mine, choices }: Prediction): string | undefined {
   if (mine === undefined) return undefined;
   const choice =
     typeof mine === "number" ? choices[mine - 1] : choices.find((candidate) => isSameChoice(mine, candidate));

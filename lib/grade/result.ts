@@ -91,6 +91,7 @@ export interface CheckResult {
   readonly seed?: number;
   /** The data needed to replay the failing run first at the next check. */
   readonly keep?: Data;
+  /** Metrics of the answer, such as messages per operation. */
   readonly measures?: readonly Measure[];
 }
 
@@ -109,6 +110,7 @@ export interface ExerciseResult {
   readonly problems: readonly string[];
   /** The answer's console output, truncated. */
   readonly printed: readonly string[];
+  /** How long the checking took. */
   readonly milliseconds: number;
   /** A note on how the reference solution differs from other right answers. Present only with full points. */
   readonly difference?: string;
@@ -150,6 +152,7 @@ export interface SubmissionResult {
   readonly problems: readonly string[];
   /** Notes on how ambiguities were resolved, such as which of several files counted. */
   readonly remarks?: readonly string[];
+  /** How long the grading took. */
   readonly milliseconds: number;
   /** The modification time of the newest answer file, in milliseconds since 1970. */
   readonly handedIn?: number;

@@ -73,6 +73,7 @@ export function exerciseResult(
   };
 }
 
+/** A failed result from a stage before this check's, if there is one. */
 const earlierFailure = (
   { stage = 0 }: Pick<Check, "stage">,
   reportedResults: readonly CheckResult[],

@@ -37,6 +37,7 @@ export interface Storyboard {
 export interface StoryColumn {
   /** For example `A's log`. */
   readonly title: string;
+  /** The node whose data the column shows. */
   readonly node?: string;
   /** One heading per box, such as its position. */
   readonly headings?: readonly string[];

@@ -78,6 +78,7 @@ export interface LabScene {
   readonly liveness?: LabRule;
   /** A rule about the finished run, which may depend on times. */
   readonly wholeRun?: (run: Run) => LabProblem | undefined;
+  /** Computes the metrics of a run that broke no rule. */
   readonly scores?: (run: Run) => readonly LabScore[];
   /**
    * A run that exceeds these limits fails as a flood. Defaults: 5,000 messages or timers of the servers per second, and
@@ -109,6 +110,7 @@ export interface LabScript {
 
 /** A goal that a script waited for and did not reach, as plain data. */
 export interface LabStall {
+  /** The goal's name, such as "leader", which `LabScene.goalOf` interprets. */
   readonly goal: string;
   /** When the faults ended. */
   readonly sinceMs: Millis;
@@ -143,5 +145,6 @@ export interface LabTrial {
   readonly title: string;
   /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
+  /** Builds the nodes, faults and rules of the run for one seed. */
   readonly scene: (draw: LabDraw) => LabScene;
 }

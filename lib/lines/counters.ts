@@ -13,6 +13,10 @@ type TypeScript = typeof ts;
 interface SiteNode {
   readonly site: Site;
   readonly node: ts.Node;
+  /**
+   * `nothing`: the counter goes before a statement in a block. `braces`: both need a new block. `comma`: the counter
+   * joins an expression, as in `(counter, value)`. `outcome`: it records whether a condition is true.
+   */
   readonly wrap: "nothing" | "braces" | "comma" | "outcome";
 }
 
@@ -115,6 +119,7 @@ class SiteCollector {
     return { line: line + 1, column: character + 1 };
   }
 
+  /** @param rule the enclosing function's index in `rules`, or -1 outside any function */
   private visit(node: ts.Node, rule: number): void {
     if (rule >= 0) this.collectSites(node, rule);
     const innerRule = this.beginsRule(node, rule) ? this.rules.push(this.ruleOf(node)) - 1 : rule;
@@ -161,6 +166,7 @@ class SiteCollector {
     return this.ts.isBinaryExpression(node) && /^(?:[=!]==?|[<>]=?|in|instanceof)$/.test(node.operatorToken.getText());
   }
 
+  /** The name in a call of `out.guard(name, condition)`; undefined for any other node. */
   private guardOf(node: ts.Node): string | undefined {
     if (!this.ts.isCallExpression(node) || !/(?:^|\.)out\.guard$/.test(node.expression.getText())) return undefined;
     const [name] = node.arguments;
@@ -191,6 +197,7 @@ class SiteCollector {
     return ts.isIterationStatement(node, false) || ts.isLabeledStatement(node) ? node.statement.pos : node.end;
   }
 
+  /** Whether a node is a function that gets its own entry in `rules`. A callback inside another function does not. */
   private beginsRule(node: ts.Node, enclosingRule: number): boolean {
     const { ts } = this;
     if (!ts.isFunctionLike(node) || !("body" in node) || node.body === undefined) return false;
@@ -205,6 +212,7 @@ class SiteCollector {
     return isNamed ? holder.name.getText() : "a function without a name";
   }
 
+  /** Describes a function: its name, its first and last line, and its doc comment (`about`). */
   private ruleOf(node: ts.Node): Rule {
     const { ts, tree } = this;
     const { parent } = node;

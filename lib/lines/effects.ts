@@ -1,4 +1,7 @@
-/** Summarises a handler call by its key lines: those that changed state, sent or saved, and their conditions. */
+/**
+ * Summarises a handler call by its key lines: those that changed state, sent or saved, and their conditions. A rule is
+ * a function, a site is a statement or condition with a coverage counter, and a hit records that a site ran.
+ */
 import type { CodeFile, Site, StepLines } from "./model";
 import { linesOf, rulesOf, type Line } from "./reading";
 

@@ -9,6 +9,7 @@ import type { FieldChange, Hit } from "./model";
 export class Hits {
   private readonly hitsByKey = new Map<number, Hit>();
 
+  /** Records that a site ran. `file` and `site` are indexes; `outcome` is 1 or 0 for a true or false condition. */
   add(file: number, site: number, outcome?: 0 | 1): void {
     const key = (file * 1_000_000 + site) * 2 + (outcome ?? 0);
     if (outcome === undefined) return void this.hitsByKey.set(key, [file, site]);
@@ -30,6 +31,7 @@ const maxValueLength = 120;
 const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
   typeof value === "object" && value !== null;
 
+/** Recognises the library's log structure: its entries are stored in `chunks`, and begin after the index `base`. */
 const isChunkedLog = (value: unknown): value is { readonly base: number; readonly chunks: readonly unknown[] } =>
   isObject(value) && Array.isArray(value["chunks"]) && typeof value["base"] === "number" && "length" in value;
 
@@ -59,6 +61,7 @@ export function formatStateValue(value: unknown): string | null {
   return text.length > maxValueLength ? `${text.slice(0, maxValueLength)} …` : text;
 }
 
+/** Deep equality of plain data. */
 export function isSame(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return false;

@@ -26,11 +26,11 @@ export function allowCounters(): void {
   Reflect.defineProperty(Function.prototype, "toString", { value: toStringProxy });
 }
 
-/** Runs `work` with the counters switched on: each counter that is reached calls `count`. */
+/** Runs `work` with the counters switched on: each counter that is reached calls `onHit`. */
 export function runWithCounters<File, Result>(
-  count: (file: File, site: number, outcome?: 0 | 1) => void,
+  onHit: (file: File, site: number, outcome?: 0 | 1) => void,
   work: () => Result,
 ): Result {
-  defineCounter(count);
+  defineCounter(onHit);
   return withCleanUp(work, () => defineCounter(undefined));
 }

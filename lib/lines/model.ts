@@ -30,6 +30,7 @@ export interface Site {
 export interface CodeFile {
   readonly name: string;
   readonly text: string;
+  /** The file's functions. */
   readonly rules: readonly Rule[];
   /** The sites in source order; a site comes before those nested in it. */
   readonly sites: readonly Site[];

@@ -32,6 +32,7 @@ export function linesOf(file: CodeFile): readonly Line[] {
   return lines;
 }
 
+/** Computes `Line.sites` for the line at offset `start`. Blank lines and comments have none. */
 function sitesIn(
   { sites, rules }: CodeFile,
   line: number,

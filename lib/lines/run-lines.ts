@@ -22,7 +22,8 @@ export const partEvents = 5000;
 export type CountedFile = CodeFile | string;
 
 /**
- * Replays a run and returns each step's lines.
+ * Replays a run and returns each step's lines. A step in which no instrumented line ran may have an explanation in
+ * `silence`. If the replay diverges from the trace, `differsAt` is that event's index.
  * @param targetEvent for a long run, an event index in the part to cover
  */
 export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> {

@@ -17,6 +17,7 @@ export interface Attempt<State> {
   readonly timers: { readonly [timer: string]: readonly [min: number, max: number] };
   /** The timers that were cancelled and not set again. */
   readonly cancelled: readonly string[];
+  /** All of the handler's calls of `out`, in order. The fields above group them by kind. */
   readonly effects: readonly Effect[];
 }
 

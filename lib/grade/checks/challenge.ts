@@ -36,5 +36,6 @@ export function challenge(name: ChallengeName, { difference, levels }: Challenge
   return lab({ imports: ["sequential", "keyValueService"], difference, stages });
 }
 
+/** The hint for a server that does not reply in time, and so breaks the rule named `lateRule`. */
 const lateHint =
   'Does the server send { kind: "ok", id, result } with the id of the request, and what does it wait for first?';

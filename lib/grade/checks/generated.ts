@@ -177,17 +177,22 @@ function wrongPart(
 type Input<Args> = {
   /** The random numbers from which the input was made. */
   readonly randoms: readonly number[];
+  /** The items that the generator picked from lists. */
   readonly picks: readonly RecordedPick[];
   readonly args: Args;
 };
 
 type FailingInput<Args> = Input<Args> & {
+  /** The calls that the check made to the answer for this input. */
   readonly calls: readonly Call[];
+  /** The reference implementation's result. */
   readonly reference: Data;
   readonly actual: CallResult;
+  /** The input's size according to `sizeOf`. Shrinking minimises it. */
   readonly size: number;
 };
 
+/** The answer's return value or, as `fault`, a description of its error. */
 type CallResult = { readonly value: Data } | { readonly fault: string };
 
 function differingFields(reference: Data, actual: Data, isSame: (one: Data, other: Data) => boolean): readonly Data[] {

@@ -156,6 +156,7 @@ function seedsOutcome(
   return { passed: false, coverage, message, ...(run ? { run } : {}), ...ending };
 }
 
+/** The run to show: the shrunk schedule if there is one, or else the failing simulation with the fewest faults. */
 function failingRunOf(
   { smallest, fewestFaults }: SeedsReport,
   firstSentence: string,
@@ -191,6 +192,7 @@ export function toFailingRun(run: ScheduledRun | Counterexample): FailingRun {
   return { traced: run, sentence: cleanMessage(describeViolation(run)), lines: [...run.lines, ...laterLines], size };
 }
 
+/** For a counterexample that gets stuck: the lines that show how the run could continue. */
 const linesAfter = (run: ScheduledRun | Counterexample): readonly string[] => ("size" in run ? [] : run.linesAfter);
 
 /** Words the run's sentence as a violation: a property's name alone would read as if it held. */

@@ -107,6 +107,9 @@ function createStageCheck(stage: LabStage, number: number, options: LabOptions):
   };
 }
 
+/**
+ * A factory of the answer's servers. `withStates` is their protocol with readable states, for the run that is shown.
+ */
 function systemsOf(answer: Answer, { hasView = false, prepare = (systems) => systems }: LabOptions): LabSystems {
   return prepare((config) => {
     const system = systemFrom(answer, "server", [config], { peers: config.servers, ...(hasView && { view: "view" }) });
@@ -114,11 +117,13 @@ function systemsOf(answer: Answer, { hasView = false, prepare = (systems) => sys
   });
 }
 
+/** Fallback hints, by the kind of failure. */
 const generalHints: { readonly [kind: string]: string } = {
   error: "Read the error, and find the line of your code that caused it. Which value is not what that line expects?",
   flood: "Look for two messages that keep answering each other, or a timer that is set to almost no time.",
 };
 
+/** Converts the judge's verdict into a check's outcome. `kept` and `keep` are the data for replaying a failure. */
 function outcomeOf({ passed, sentence, evidence, seed, run, kept, scores = [] }: LabVerdict, stage: LabStage): Outcome {
   const hint = evidence && (stage.ruleHints?.[evidence.rule] ?? generalHints[evidence.kind]);
   return {

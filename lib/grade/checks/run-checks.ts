@@ -137,6 +137,7 @@ function startProgress(
   return report;
 }
 
+/** The code of the notebook cell that replays this check's failing run. */
 function replayCellOf({ id, exports, checks }: Exercise, check: Check, { seed }: Outcome, options: RunOptions): string {
   const { seedOffset = 0, place = "file" } = options;
   return replayText({ id, exports, number: checks.indexOf(check) + 1, seedOffset, place, seed });
@@ -205,29 +206,29 @@ function withStepBudget<Result>(answer: Answer, run: () => Result): Result {
 
 /**
  * Replays some of a check's calls, on a new step budget, to detect hidden state and explain a failure.
- * @param previousMemory whether hidden state is allowed, or was detected by an earlier check
+ * @param previousStatus whether hidden state is allowed, or was detected by an earlier check
  */
 function reviewOutcome(
   check: Check,
   outcome: Outcome,
   log: CallLog,
   answer: Answer,
-  previousMemory: HiddenStateStatus,
+  previousStatus: HiddenStateStatus,
   isBrief: boolean,
 ): readonly [Outcome, HiddenStateStatus] {
-  if (log.first.length === 0) return [outcome, previousMemory];
+  if (log.first.length === 0) return [outcome, previousStatus];
   try {
-    if (log.isCutOff) return [withStoppedCall(outcome, log), previousMemory];
+    if (log.isCutOff) return [withStoppedCall(outcome, log), previousStatus];
     return withStepBudget(answer, () => {
-      const hiddenState = previousMemory === "not seen" ? detectHiddenState(log) : undefined;
-      const memory = hiddenState === undefined ? previousMemory : "seen";
-      if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, memory];
-      if (check.kind === "example" && !isBrief) return [withCase(outcome, log, memory), memory];
-      return [memory === "seen" ? { ...hiddenState, ...outcome, note: memoryNote } : outcome, memory];
+      const hiddenState = previousStatus === "not seen" ? detectHiddenState(log) : undefined;
+      const newStatus = hiddenState === undefined ? previousStatus : "seen";
+      if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, newStatus];
+      if (check.kind === "example" && !isBrief) return [withCase(outcome, log, newStatus), newStatus];
+      return [newStatus === "seen" ? { ...hiddenState, ...outcome, note: memoryNote } : outcome, newStatus];
     });
   } catch {
     // A replayed answer may return malformed data. The verdict stands, and only the explanation is lost.
-    return [outcome, previousMemory];
+    return [outcome, previousStatus];
   }
 }
 
@@ -262,7 +263,10 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
 
 const isLimitError = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
 
-/** @param answerToDraw the answer, passed only if the run should be drawn */
+/**
+ * Converts a check's outcome into a plain-data result. `replay` is the code of the cell that replays its run.
+ * @param answerToDraw the answer, passed only if the run should be drawn
+ */
 function resultOf(check: Check, outcome: Outcome, replay: string, answerToDraw?: Answer): CheckResult {
   const { name, kind, points: maxPoints } = check;
   const { passed, message, coverage, run, calls, note, hint = check.hint, seed, keep, measures } = outcome;

@@ -229,6 +229,7 @@ function formatClientResults({ trace }: ScheduledRun): string {
   return phrases.length === 0 ? "" : `; ${phrases.slice(-6).join(", ")}`;
 }
 
+/** Plays the moves. @throws Wrong that explains why they cannot be played */
 function playOrExplain(options: SimulateOptions, moves: readonly Move[], exported: string): ScheduledRun {
   try {
     return playSchedule(options, { moves });

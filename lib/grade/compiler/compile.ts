@@ -30,7 +30,10 @@ export interface CompileOptions {
   readonly lines?: boolean;
 }
 
-/** The result of compiling an answer: a script, or the reasons why the answer was refused. */
+/**
+ * The result of compiling an answer: a script, or the reasons why the answer was refused. `unjudged` means that the
+ * compiler itself failed, so the refusal is no verdict on the answer.
+ */
 export type AnswerCompileResult =
   /** `script` is an expression that evaluates to a `Program`. `counted` is the instrumented copy, if requested. */
   | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
@@ -59,7 +62,10 @@ export interface Program {
    * @param object the answer's exports, or an object that one of its functions has created
    */
   look?(object: object): ObjectObservation;
-  /** Instrumented answers only: line hits and locals since the last call. @param hidden values to omit */
+  /**
+   * Instrumented answers only: the lines that ran since the last call, and the local variables, except those whose
+   * values are in `hidden`. With a `probe`, which samples the node, the next step's changes are traced to statements.
+   */
   lookAtStep?(hidden: readonly unknown[], probe?: Probe): StepObservation;
 }
 
@@ -151,6 +157,7 @@ interface SourceAnalysis {
   readonly isCommonJs: boolean;
   /** The modules that the answer loads with `import()` or `require`. */
   readonly dynamicImports: ReadonlySet<string>;
+  /** Error messages, in which `{rule}` is a placeholder for the sentence that lists the allowed imports. */
   readonly problems: readonly string[];
 }
 

@@ -35,6 +35,7 @@ const declarationPattern = /^export (?:declare )?(?:abstract )?(?:function|const
 const namedExportPattern = /^export (?:type )?\{([^}]*)\} from "([^"]+)"/gm;
 const starExportPattern = /^export (?:type )?\* from "([^"]+)"/gm;
 
+/** The source of a declaration file that re-exports the whole library. */
 export const wholeLibrary = 'export * from "./index";';
 
 /**
@@ -75,10 +76,13 @@ function findDeclaration(files: Files, path: string, exportName: string): Export
 
 interface Exports {
   readonly declaredNames: ReadonlySet<string>;
+  /** The origin of each `export { name } from`, by exported name. */
   readonly reexports: ReadonlyMap<string, ExportLocation>;
+  /** The paths of the files that are re-exported with `export *`. */
   readonly starModules: readonly string[];
 }
 
+/** Each declaration file's exports, by path. */
 const exportsCache = new Map<string, Exports>();
 
 function exportsOf(files: Files, path: string): Exports {

@@ -27,7 +27,7 @@ export interface ObjectObservation {
 export interface StepObservation {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
-  /** The variables that refer to the node's state, which `lookAtStep` receives as `hidden[0]`. */
+  /** The names of the variables that refer to the node's state. */
   readonly stateNames: readonly string[];
   /** The statement that caused each change and effect. */
   readonly origins: Origins;
@@ -54,14 +54,14 @@ export function instrumentAnswer(
       .flatMap((statement) => namesOf.statement(statement));
   const entryHooks = outermostBodies(typescript, tree).map((body) => ({
     at: body.getStart(tree) + 1,
-    added: `${observerName}.enter(() => ${readersOf(variables(body))});`,
+    added: `${observerName}.enter(() => ${readersSourceOf(variables(body))});`,
   }));
   const scopes = scopesIn(typescript, tree, namesOf).map(({ at, owner, bindings, block }, number) => {
     const names = [...bindings, ...variables(block)];
-    const call = `${observerName}.scope(${number}, ${JSON.stringify(owner)}, () => ${readersOf(names)});`;
+    const call = `${observerName}.scope(${number}, ${JSON.stringify(owner)}, () => ${readersSourceOf(names)});`;
     return { at, added: names.length === 0 ? "" : call };
   });
-  let code = `${instrumented.code}\n;${observerName}.top(${readersOf(variables(tree))});\n`;
+  let code = `${instrumented.code}\n;${observerName}.top(${readersSourceOf(variables(tree))});\n`;
   for (const { at, added } of [...entryHooks, ...scopes].toSorted((one, other) => other.at - one.at)) {
     code = `${code.slice(0, at)}${added}${code.slice(at)}`;
   }
@@ -74,11 +74,13 @@ interface NameFinders {
   pattern(pattern: ts.BindingName): readonly string[];
 }
 
-const readersOf = (names: readonly string[]): string =>
+/** Generates the source text of a getter for each variable: `[["count", () => count]]`. */
+const readersSourceOf = (names: readonly string[]): string =>
   `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
 
 /** A block scope. `bindings` lists its function's parameters or its loop's variables. */
 interface Scope {
+  /** The offset in the code at which the block's statements begin. */
   readonly at: number;
   /** The nearest function that has a name. */
   readonly owner: string;
@@ -123,41 +125,50 @@ function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts
   return bodies;
 }
 
+/** Variables by name, each with a getter for its current value. */
 type Readers = readonly (readonly [name: string, read: () => unknown])[];
 
-/** Embedded in the compiled answer as source text, so it must be self-contained. */
+/** Creates the observer that instrumented code reports to. Embedded as source text, so it must be self-contained. */
 function makeObserver(hits: Hits, format: (value: unknown) => string, origins: ReturnType<typeof makeOrigins>) {
   let topLevelReaders: Readers = [];
+  /** The variables of the first top-level function that was called since the last `look`. */
   let firstEntered: (() => Readers) | undefined;
+  /** For each inspected object: the variables of the function that created it. */
   const factoryReaders = new Map<unknown, Readers>();
   /** Each scope's variables, from the last time that it was entered. */
   const scopes = new Map<number, readonly [owner: string, readers: () => Readers]>();
-  const read = (readers: Readers, ...hidden: readonly unknown[]): Variables =>
+  const read = (readers: Readers, ...hiddenValues: readonly unknown[]): Variables =>
     readers.slice(0, 40).flatMap(([name, reader]) => {
       try {
         const value = reader();
-        return typeof value === "function" || hidden.includes(value) ? [] : [[name, format(value)] as const];
+        return typeof value === "function" || hiddenValues.includes(value) ? [] : [[name, format(value)] as const];
       } catch {
         // The function returned before it declared this variable.
         return [];
       }
     });
   return {
+    /** The coverage counter: records that a statement or condition ran. `site` is its index in the file. */
     ran(file: number, site: number, outcome?: 0 | 1): void {
       hits.add(file, site, outcome);
       if (outcome === undefined) origins.ran(site);
     },
+    /** `push` and `pop` are called when a function begins and ends, to track the call stack. */
     push: origins.push,
     pop: origins.pop,
+    /** Registers the file's top-level variables. */
     top: (readers: Readers): void => void (topLevelReaders = readers),
+    /** Called at the start of each top-level function, with that function's variables. */
     enter: (readers: () => Readers): void => void (firstEntered ??= readers),
+    /** Registers a block's variables when the block is entered. `owner` names the enclosing function. */
     scope: (number: number, owner: string, readers: () => Readers): void => void scopes.set(number, [owner, readers]),
-    lookAtStep(hidden: readonly unknown[], probe?: Probe): StepObservation {
+    /** Returns and clears a step's records. `hiddenValues` are not listed as locals; the first is the node's state. */
+    lookAtStep(hiddenValues: readonly unknown[], probe?: Probe): StepObservation {
       const locals = [...scopes.values()].flatMap(([owner, readers]) =>
-        read(readers(), ...hidden).map(([name, value]) => [`${owner}: ${name}`, value] as const),
+        read(readers(), ...hiddenValues).map(([name, value]) => [`${owner}: ${name}`, value] as const),
       );
       const stateNames = [...scopes.values()].flatMap(([owner, readers]) => {
-        const tests = readers().map(([name, reader]) => [name, () => reader() === hidden[0]] as const);
+        const tests = readers().map(([name, reader]) => [name, () => reader() === hiddenValues[0]] as const);
         return read(tests, false).map(([name]) => `${owner}: ${name}`);
       });
       scopes.clear();

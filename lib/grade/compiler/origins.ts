@@ -49,13 +49,15 @@ export function makeOrigins() {
   const newTracking = (probe?: Probe) => ({
     probe,
     ...counters,
+    /** The call stack: the site of each call that has not yet returned. */
     callers: [] as number[],
+    /** Each watched field's latest JSON, by a key such as `state.log`. */
     texts: new Map<string, string>(),
     origins: {} as Origins,
   });
   let tracking = newTracking();
   let isProbing = false;
-  const compare = (name: string, value: unknown, origin: Origins[string]): void => {
+  const recordFieldChanges = (name: string, value: unknown, origin: Origins[string]): void => {
     const fields = typeof value === "object" && !Array.isArray(value) ? (value ?? {}) : { state: value };
     for (const [field, fieldValue] of Object.entries(fields)) {
       const [key, text = ""] = [`${name}.${field}`, JSON.stringify(fieldValue) as string | undefined];
@@ -76,8 +78,8 @@ export function makeOrigins() {
     try {
       const { effects, state, view } = tracking.probe();
       while (tracking.effects < effects) tracking.origins[`effect ${tracking.effects++}`] = origin;
-      compare("state", state, origin);
-      compare("view", view, origin);
+      recordFieldChanges("state", state, origin);
+      recordFieldChanges("view", view, origin);
     } catch {
       // In the middle of a step, a state need not be plain data.
     }
@@ -86,9 +88,11 @@ export function makeOrigins() {
     return true;
   };
   return {
+    /** Called before each statement, with the index of its counter. */
     ran(site: number): void {
       if (recordChanges()) tracking.origins["error"] = [(tracking.site = site), tracking.callers.at(-1) ?? -1];
     },
+    /** `push` and `pop` are called when one of the answer's functions begins and ends. */
     push: (): void => void (recordChanges() && tracking.callers.push(tracking.site)),
     pop(): void {
       const caller = recordChanges() ? tracking.callers.pop()! : -1;

@@ -6,6 +6,7 @@ import type ts from "@tslab/typescript-for-tslab";
 import { reasons, timerFunctions } from "../realm/clocks";
 import type { Compiler } from "./types";
 
+/** The advice for an answer that imports another file. */
 export const oneFileRemedy = "an answer is one file, so copy that code into this one and remove the import";
 
 /** A range of the answer's text, and what is wrong there. */

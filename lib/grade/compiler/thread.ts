@@ -17,6 +17,7 @@ export type CompilerQuestion =
 
 /** The compiler thread's reply. `answer` is missing if the request failed. */
 export interface CompilerReply {
+  /** The id of the request that this reply answers. */
   readonly id: number;
   readonly answer?: unknown;
   /** The thread died while it handled this request. */
@@ -30,6 +31,7 @@ let thread: Worker | undefined;
 let lastRequestId = 0;
 /** A pending request. */
 interface PendingRequest {
+  /** The thread that the request was sent to. */
   readonly from: Worker;
   readonly onReply: (reply: CompilerReply) => void;
   /** Resends the request to a new thread. */
@@ -69,6 +71,7 @@ function settle(reply: CompilerReply): void {
 }
 
 /**
+ * Sends a request to the compiler thread, and resolves to its result.
  * @param fallback the fallback if there is no thread, or the request fails
  * @param crashFallback the fallback if the request killed the worker, so must not be retried here. Default: `fallback`
  */

@@ -15,6 +15,7 @@ const services = new Map<string, Service>();
 interface Service {
   readonly typescript: Compiler;
   readonly service: ts.LanguageService;
+  /** Adds a file to the service, or updates it. Without `content`, the file is read from disk. */
   set(path: string, content?: string): void;
 }
 
@@ -58,7 +59,9 @@ class ImportedLibrary {
   readonly #files: ts.System;
   readonly #names = new Set<string>();
   #exportsAll = false;
+  /** The declaration file's source. */
   text = "";
+  /** Increases whenever `text` is regenerated, so that the language service reads it again. */
   version = 0;
 
   constructor(root: string, files: ts.System) {
@@ -66,8 +69,9 @@ class ImportedLibrary {
     this.path = join(root, "lib", "dist", "what-answers-import.d.ts");
   }
 
-  add(answer: string): void {
-    const names = importedNames(answer);
+  /** Adds the library names that an answer imports. */
+  add(answerSource: string): void {
+    const names = importedNames(answerSource);
     const isNew = names === null ? !this.#exportsAll : names.some((name) => !this.#names.has(name));
     if (!isNew && this.version > 0) return;
     for (const name of names ?? []) this.#names.add(name);

@@ -39,6 +39,7 @@ export type CallReplayer = (call: Call, requestJson?: string) => string;
 /** The values that a check compared when it failed. */
 export interface Compared {
   readonly expected: Data;
+  /** The actual value. */
   readonly happened: Data;
   /** Whether two lists have one result for each step of a generated input. */
   readonly isStepwise?: boolean;
@@ -59,6 +60,7 @@ export class CallLog {
   from = 0;
   /** The latest simulation, unless the check has called the answer itself since then. */
   run: Run | undefined;
+  /** The expected and the actual value of the assertion that failed. */
   compared: Compared | undefined;
   /** Whether the check ran out of steps, time or memory. Its calls are then not replayed. */
   isCutOff = false;
@@ -67,6 +69,7 @@ export class CallLog {
   /** The call that created each object, by object id. */
   readonly created = new Map<number, Call>();
   private hasAssertionPassed = false;
+  /** For each state that `grading.attempt` has returned: the handler call that produced it. */
   private readonly producerByState = new WeakMap<object, Call>();
 
   private get latest(): Call | undefined {

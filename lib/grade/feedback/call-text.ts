@@ -54,6 +54,10 @@ export interface CallWriter {
   readonly written: (call: Call) => string[];
 }
 
+/**
+ * Creates a formatter for these calls. In a call's request, `draft` means that the first argument is a mutable state,
+ * and `out` is the index of the `out` argument.
+ */
 export function callWriter(calls: readonly Call[]): CallWriter {
   const objects = objectNames(calls);
   const shared = sharedArguments(calls);
@@ -78,7 +82,10 @@ export function effectsOf(call: Call): readonly string[] {
   return formatOutcome(call).slice(1).filter(Boolean);
 }
 
-/** Formats calls as numbered lines. A handler's state changes and effects are listed below its call. */
+/**
+ * Formats calls as numbered lines. A handler's state changes and effects are listed below its call. A call's `asked`
+ * and `said` are its request and reply as JSON.
+ */
 export function callLines(calls: readonly Call[], mark?: Mark): readonly string[] {
   const writer = callWriter(calls);
   const lines = writer.shared.map((line) => `${indent}${line}`);

@@ -44,6 +44,7 @@ interface PlannedStep extends Omit<CaseStep, "hits"> {
 
 /** The calls and steps to replay for a failing case. */
 export interface Plan {
+  /** Where the steps come from, such as a simulated run or the check's calls. */
   readonly kind: CaseSteps["kind"];
   /** Setup calls, which are replayed first and not shown. */
   readonly before: readonly Call[];
@@ -56,11 +57,11 @@ export interface Plan {
  * The steps of a failing case; undefined if none of the answer's lines can be shown. The answer's errors are never
  * thrown.
  */
-export function caseSteps(failure: Failure, { judged, counted }: Copies): CaseSteps | undefined {
+export function caseSteps(failure: Failure, { judged, counted: instrumented }: Copies): CaseSteps | undefined {
   for (const buildPlan of plansOf(failure, judged)) {
     const plan = ignoreErrors(buildPlan);
     if (plan === undefined) continue;
-    const steps = ignoreErrors(() => counted.inOneCheck!(() => replayPlan(plan, counted)));
+    const steps = ignoreErrors(() => instrumented.inOneCheck!(() => replayPlan(plan, instrumented)));
     const lastWithHits = steps?.findLastIndex(({ hits }) => hits.length > 0) ?? -1;
     if (steps === undefined || lastWithHits === -1) continue;
     const wrongAt = plan.kind === "run" ? failure.outcome.run?.wrongAt : undefined;
@@ -82,18 +83,22 @@ function storyEvents({ evidence }: Outcome): ReadonlySet<number> {
 }
 
 /** Finds the statements that caused a storyboard's actions, by event index. The answer's errors are never thrown. */
-export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies): { readonly [event: number]: unknown } {
+export function storyOrigins(
+  { outcome }: Failure,
+  { judged, counted: instrumented }: Copies,
+): { readonly [event: number]: unknown } {
   const storyEventIds = storyEvents(outcome);
   const origins: { [event: number]: unknown } = {};
   const states = new Map<NodeId, Data>();
   const replayRun = (run: Traced): void => {
     for (const [index, event] of run.trace.events.slice(0, Math.max(...storyEventIds) + 1).entries()) {
       const [step] = nodeStepsIn(() => handleAgain(run, event, states));
-      if (step && storyEventIds.has(index)) origins[index] = (step.seenIn(counted, true) as StepObservation).origins;
+      if (step && storyEventIds.has(index))
+        origins[index] = (step.seenIn(instrumented, true) as StepObservation).origins;
     }
   };
   if (storyEventIds.size > 0)
-    ignoreErrors(() => judged.inOneCheck!(() => counted.inOneCheck!(() => replayRun(outcome.run!.traced))));
+    ignoreErrors(() => judged.inOneCheck!(() => instrumented.inOneCheck!(() => replayRun(outcome.run!.traced))));
   return origins;
 }
 
@@ -159,6 +164,7 @@ function withCreations(plan: Plan, { created }: CallLog): Plan {
   return { ...plan, before: [...[...objects].flatMap((objectId) => created.get(objectId) ?? []), ...plan.before] };
 }
 
+/** Plans one step per call, up to the call that `mark` identifies as wrong. */
 function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected, happened }: Outcome): Plan {
   const calls = allCalls.slice(0, mark === undefined ? undefined : mark.at + 1);
   const { shared, written: formatCall } = callWriter(calls);
@@ -187,6 +193,7 @@ function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected
   return { ...lastSteps(numberedSteps), kind: "calls" };
 }
 
+/** Shows only the last `maxCaseSteps` steps. The calls of earlier steps become setup calls. */
 function lastSteps(steps: readonly PlannedStep[]): Omit<Plan, "kind"> {
   const before = steps.slice(0, -maxCaseSteps).flatMap(({ calls }) => calls);
   return { before, steps: steps.slice(-maxCaseSteps), isPart: steps.length > maxCaseSteps };
@@ -228,7 +235,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
       node: isOneNode ? node : "",
       when: timeText(run.trace.time, first.at),
       title: text,
-      ...(nodeSteps.length === 1 && { state: fieldsOf(before) }),
+      ...(nodeSteps.length === 1 && { state: formatFields(before) }),
       given: [
         ...(before === null || calls.length + nodeSteps.length === 0 ? [] : [`state = ${codeText(before)}`]),
         ...calls.slice(0, 4).flatMap((call) => formatCall(call)),
@@ -253,7 +260,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
   };
 }
 
-const fieldsOf = (state: Data): readonly string[] =>
+const formatFields = (state: Data): readonly string[] =>
   Object.entries(state ?? {}).map(([name, value]) => `${name} = ${codeText(value as Data)}`);
 
 /** The step budget of a replay. It is small, because instrumented code is many times slower. */
@@ -308,7 +315,9 @@ interface ObservedCall {
 /** Replays calls in the instrumented copy. */
 class Replay {
   constructor(
+    /** Sends a call to the instrumented copy, and returns the reply as JSON. */
     private readonly copy: CallReplayer,
+    /** A placeholder for requests that replay no recorded call, such as setting the step budget. */
     private readonly anyCall: Call,
   ) {
     this.setStepBudget(maxReplaySteps);

@@ -9,9 +9,13 @@ export { evidenceLines };
 
 /** Text styles, such as terminal colours; plain by default. */
 export interface Emphasis {
+  /** Styles a success. */
   good(text: string): string;
+  /** Styles a failure. */
   bad(text: string): string;
+  /** Styles secondary text, such as an id. */
   quiet(text: string): string;
+  /** Styles a heading. */
   strong(text: string): string;
 }
 

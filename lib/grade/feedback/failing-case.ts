@@ -1,7 +1,8 @@
 /**
  * Attaches a failing case to a check's feedback: the calls that led to the failure, which a learner can follow by hand.
  * The calls are first replayed in a fresh copy of the answer, to detect whether the failure depends on hidden state
- * that earlier calls left behind.
+ * that earlier calls left behind. A recorded call holds its request (`asked`) and reply (`said`) as JSON, and a `Mark`
+ * identifies the first call with a wrong result.
  */
 import type { Data } from "../../model/data";
 import { argumentsOf, failingCalls, replyOf } from "./call-log";
@@ -16,6 +17,7 @@ import { statesNote } from "./run-ending";
 /** The most calls that a case shows. A longer case cannot be followed by hand. */
 export const maxCaseCalls = 50;
 
+/** The note for an answer that keeps hidden state between calls. */
 export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
 
 const orderDependenceNote =
@@ -200,6 +202,7 @@ export function sameReply(one: Pick<Call, "said">, other: Pick<Call, "said">): b
   return (left.kind === "created" && right.kind === "created") || sameResult(left, right);
 }
 
+/** Names that every object inherits, which break an answer that uses a plain object as a map. */
 const inheritedNames = ["constructor", "toString", "valueOf", "hasOwnProperty", "__proto__"];
 
 /** Replaces names such as "constructor" by plain ones. If that changes the results, keeps the name and adds a note. */

@@ -14,6 +14,7 @@ import type { ShownRun } from "../result";
 /** Only this many of the last steps with output are shown. */
 const maxSteps = 200;
 
+/** The nodes' console output in a run, grouped by step. Each group's `step` is the step's time and title. */
 export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
   const { events, time } = run.trace;
   const states = new Map<NodeId, Data>();

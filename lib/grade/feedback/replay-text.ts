@@ -9,6 +9,7 @@ export interface ReplayCell {
   readonly id: string;
   /** The check's number, from 1. */
   readonly number: number;
+  /** The number that was added to all of the check's seeds. */
   readonly seedOffset: number;
   /** The failing seed, if the check can run a single seed. */
   readonly seed?: number | undefined;

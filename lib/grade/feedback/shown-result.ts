@@ -9,6 +9,7 @@ export const checkMimeType = "application/vnd.distlab.check+json";
 const thoroughCheckHint = (id: string): string =>
   `The thorough check tries more runs: await check("${id}", undefined, { thorough: true });`;
 
+/** The notebook outputs for a result, each with its representations by MIME type. */
 export function resultBundles(result: ExerciseResult): readonly MimeBundle[] {
   const { id, score, maxScore, checks } = result;
   const checkTag = { [checkMimeType]: { id, score, maxScore, ...(result.isQuick && { isQuick: true }) } };

@@ -41,6 +41,7 @@ export interface SteppedCase extends CaseSteps {
 }
 
 export const maxCaseSteps = 200;
+/** The limit on a step's hits: the records that a statement or condition ran. */
 export const maxStepHits = 1000;
 const maxLines = 16;
 const maxLocals = 60;

@@ -2,6 +2,7 @@
 import type { Storyboard, StoryAction, StoryFrame } from "../../labs/evidence";
 import type { CodeFile } from "../../lines/model";
 
+/** A storyboard's frames (one per step shown), including those of the steps that repeat at the run's end. */
 export const allFrames = ({ frames, ending }: Storyboard): readonly StoryFrame[] => [
   ...frames,
   ...(ending?.repeats ?? []),
@@ -12,7 +13,8 @@ const maxHelperLines = 5;
 
 /**
  * Adds a line number to each action. `origins` holds, by event index, the statement that caused each action
- * (compiler/origins.ts). The answer can influence `origins`, so it is untrusted.
+ * (compiler/origins.ts). The answer can influence `origins`, so it is untrusted. The file's `sites` are its statements
+ * and conditions, and its `rules` are its functions.
  */
 export function withLines(
   storyboard: Storyboard,

@@ -19,13 +19,17 @@ export type { JudgeScriptOptions, JudgeMessage } from "./messages";
 
 /** The sandbox that loads an answer, and its time limit. */
 export interface Confinement {
+  /** Loads a compiled answer. `millisecondsMax` is the timeout of each call into it. */
   load(script: string, options: { readonly millisecondsMax: number }): JudgedAnswer;
   readonly withTimeLimit: typeof withTimeLimit;
 }
 
 const realmConfinement: Confinement = { load: realmAnswer, withTimeLimit };
 
-/** Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. */
+/**
+ * Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. Among the
+ * options, `counted` is the answer's script with coverage counters, and `kept` holds earlier failures to replay.
+ */
 export function judgeScript(
   exercise: Exercise,
   judgement: JudgeScriptOptions,

@@ -7,8 +7,10 @@ import type { CheckProgress, CheckResult } from "../result";
 
 /** An exercise's checks as one module, which another thread can run as well. */
 export interface ChecksModule {
+  /** The exercise's id: `NN-slug/name`. */
   readonly id: string;
   readonly path: string;
+  /** The bundled JavaScript. */
   readonly text: string;
 }
 
@@ -39,7 +41,9 @@ export interface JudgeScriptOptions extends StageCheckOptions {
   readonly counted?: string;
   /** Whether to find source lines only for storyboards (the key steps of a lab's failing run), not for cases. */
   readonly onlyStoryboards?: boolean;
+  /** Added to all seeds. */
   readonly seedOffset: number;
+  /** Which failing runs are drawn. */
   readonly drawings: "none" | "smallest" | "all";
   /** The name of the one check that is to be run. */
   readonly only?: string;
@@ -66,6 +70,7 @@ export type JudgeMessage =
 /** A request to the judge. */
 export interface Task {
   readonly checks: ChecksModule;
+  /** The compiled answer, and the options for judging it. */
   readonly judgement: JudgeScriptOptions;
 }
 
@@ -78,7 +83,9 @@ export interface JudgeLimits {
 /** The judge's reports on one answer, accumulated. */
 export interface JudgeReport {
   readonly results: CheckResult[];
+  /** Errors outside any one check, such as an answer that does not load. */
   readonly problems: string[];
+  /** The lines of the answer's console output. */
   readonly printed: string[];
   /** A message for each exceeded time or memory limit. */
   readonly unfinished: string[];

@@ -91,7 +91,9 @@ export function judgeInChildProcess(
 /** A process that waits for work. */
 interface IdleJudge {
   readonly judge: JudgeProcess;
+  /** Calls `evict` after `idleTimeoutMs`. */
   readonly timer: ReturnType<typeof setTimeout>;
+  /** Removes the process from the pool and kills it. */
   readonly evict: () => void;
 }
 

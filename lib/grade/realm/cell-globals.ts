@@ -8,7 +8,9 @@ import type { Guest } from "./guest";
 import { withCleanUp } from "../../step/interrupt";
 
 type Callable = (...args: unknown[]) => unknown;
+/** An object whose methods are patched, such as `console` or the global object. */
 type Owner = { [name: string]: unknown };
+/** Holds the guest (the grader's code that calls the answer) while the answer's code runs. */
 type ActiveGuest = { guest: Guest | undefined };
 
 /** The forbidden APIs of Node and browsers, by their owner; "" is the global scope. */

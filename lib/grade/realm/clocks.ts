@@ -17,10 +17,12 @@ export const timerFunctions = ["setTimeout", "setInterval", "clearTimeout", "cle
 
 /** A nondeterministic built-in function. */
 export interface NondeterministicFunction {
+  /** The object that has the function as its property `name`, such as `Math`. */
   readonly owner: object;
   readonly name: string;
   /** The function's name in error messages. */
   readonly what: string;
+  /** Selects the text in `reasons` that explains why the function is forbidden. */
   readonly why: keyof typeof reasons;
 }
 

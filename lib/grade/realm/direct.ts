@@ -51,9 +51,12 @@ function uncountedProgram(implementation: object): Program {
   };
 }
 
+/** A channel to a guest in the current JavaScript context. */
 class LocalRealm implements RealmChannel {
+  /** The evaluated arguments that checks pass as source text, such as callbacks, by id. */
   private readonly codeArguments: unknown[] = [];
   private readonly guest: Guest;
+  /** The number of requests so far, which `maxCalls` limits. */
   private calls = 0;
 
   constructor(
@@ -78,6 +81,7 @@ class LocalRealm implements RealmChannel {
     }
   }
 
+  /** Evaluates an expression, and returns the id by which requests refer to its value. */
   define(source: string): number {
     return this.codeArguments.push(new Function(`return (${source});`)() as unknown) - 1;
   }

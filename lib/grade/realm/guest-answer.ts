@@ -90,6 +90,7 @@ class RpcClient {
 
   constructor(
     private readonly realm: RealmChannel,
+    /** The step budget of one check. */
     private steps: number,
   ) {}
 
@@ -160,12 +161,14 @@ class RpcClient {
     return result;
   }
 
+  /** Sends a request whose reply is a value, and returns that value. */
   value(request: GuestRequest): Data {
     const reply = this.request(request);
     if (reply.kind !== "value") throw malformedReplyError();
     return (reply.value ?? null) as Data;
   }
 
+  /** Whether an object has a function of this name. The object 0 is the answer's exports. */
   has(objectId: number, name: string): boolean {
     if (this.stopError !== undefined) throw this.stopError;
     const key = `${objectId} ${name}`;
@@ -232,6 +235,7 @@ class RpcClient {
   }
 }
 
+/** A handler's `out`, typed loosely so that its methods can be called by name. */
 type OutLike = { readonly localTime: unknown } & Readonly<Record<string, (...args: unknown[]) => unknown>>;
 
 function isOut(value: unknown): value is OutLike {

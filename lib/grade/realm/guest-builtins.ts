@@ -7,6 +7,7 @@
 type NamedValue = readonly [name: string, value: unknown];
 
 /**
+ * Takes a snapshot of all built-in objects, to compare them with later. `Fault` is the class of the error to throw.
  * @param sharedObjects other objects that all nodes share
  * @returns a function to call at each boot of a node; once it has detected a change, it always throws
  */
@@ -31,10 +32,12 @@ export function watchBuiltins(
     return contents;
   };
   const iterators = [[].keys(), new Map().keys(), new Set().keys(), ""[Symbol.iterator](), "".matchAll(/a/g)];
+  /** The objects to watch, each with its name for the error message. */
   const names = new Map<unknown, string>([[globalThis, "globalThis"]]);
   for (const [name, value] of sharedObjects) names.set(value, name);
   for (const iterator of [...iterators, function* () {}])
     names.set(getPrototypeOf(iterator), "an iterator's prototype");
+  /** Each watched object, with its initial snapshot in `was`. */
   const baselines: { readonly name: string; readonly object: object; readonly was: ReturnType<typeof snapshotOf> }[] =
     [];
   for (const [object, name] of names as Map<object, string>) {

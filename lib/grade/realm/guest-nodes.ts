@@ -17,6 +17,7 @@ interface TextTools {
 
 /** The guest's helpers for plain data. */
 interface DataTools {
+  /** The class of the answer's errors. `fault` is the kind of error, such as "missing", or empty. */
   readonly Fault: new (fault: string, message: string) => { readonly fault: string; readonly message: string };
   /** Thrown to abort a handler that needs a value from the host. */
   readonly HostQuery: new (asks: readonly unknown[]) => object;
@@ -72,6 +73,7 @@ export type Patch =
 
 /** The first line of a reply. Each further line is an effect: `[method, ...args]`, or `=` and what is saved. */
 export interface NodeReply {
+  /** The change to the node's view, if there is one. */
   readonly view?: Patch;
   readonly hasReadClock?: boolean;
   readonly state?: unknown;
@@ -99,6 +101,7 @@ interface NodeInstance {
   view: unknown;
   /** The number of handler calls so far. */
   steps: number;
+  /** The work charged against `stepsInLife` so far: loop iterations, calls, and the size of effects. */
   budgetSpent: number;
   /** Serialises the node's saves as JSON. */
   serialiseSave: ((saved: unknown) => string) | undefined;
@@ -164,6 +167,7 @@ function makeValueTools({ Fault, expectPlain }: DataTools) {
     if (left === notPlain) expectPlain(value, label);
     throw tooLongError(label, max);
   };
+  /** Validates a value and returns its JSON. `label` names the value in errors. */
   const textOf = (value: unknown, label: string, max: number): string => {
     check(value, label, max);
     const text = stringify(value);
@@ -193,10 +197,13 @@ function makeValueTools({ Fault, expectPlain }: DataTools) {
 interface JsonCache {
   /** The value itself, if it is immutable: a primitive or a frozen object. */
   value: unknown;
+  /** The value's JSON. */
   text: string;
   /** An object's keys; undefined for an array. */
   fields: string[] | undefined;
+  /** The caches of the array's items or the object's fields. */
   readonly parts: JsonCache[];
+  /** How many of `parts` are in use; the rest are left over from a longer value. */
   count: number;
   /** The `"key":` prefix, if this value is a field of an object. */
   name: string;
@@ -294,8 +301,11 @@ function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer
   const newStep = (limits: NodeLimits | undefined, hostInputs: HostInputs) => ({
     limits,
     hostInputs,
+    /** The effects so far, serialised one per line. */
     effects: "",
+    /** The number of effects so far. */
     count: 0,
+    /** The number of `out.choose` calls so far. */
     choices: 0,
     node: undefined as NodeInstance | undefined,
     hasReadClock: false,
@@ -340,6 +350,7 @@ function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer
     invoke: refuse("invoke"),
     complete: refuse("complete"),
   });
+  /** Resets `out` for a new handler call, and returns the record of that call. */
   const begin = (limits: NodeLimits, hostInputs: HostInputs) => (current.step = newStep(limits, hostInputs));
   return { out, begin };
 }
@@ -417,6 +428,7 @@ function makeAccounting(
     const isFrozen = /read.only|not extensible|(?:Cannot|Unable to) (?:delete|add)/.test(formatError(error));
     return `failed with ${formatError(error)}${isFrozen ? "; messages and saved data are frozen, so copy them first" : ""}`;
   };
+  /** Charges a handler call, and the characters of its effects, to the node's budget. Throws if that is exceeded. */
   const charge = (node: NodeInstance, characters: number): void => {
     const { stepsInCall, stepsInLife } = node.limits;
     node.steps += 1;
@@ -444,6 +456,10 @@ function makeAccounting(
       program.grant(remaining);
     }
   };
+  /**
+   * Runs a handler, and stores its console output and coverage (`seen`) in `feedback`. With `step`, whose `count` is
+   * the number of effects so far, each change is also traced to its statement.
+   */
   const runObserved = (
     node: NodeInstance,
     feedback: { printed: string[]; seen: unknown },

@@ -15,6 +15,7 @@ export interface GuestRequest {
    */
   readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant" | "look";
   readonly objectId: number;
+  /** The export or method to use; "" means the object itself. */
   readonly name: string;
   readonly args?: readonly unknown[];
   /** For `call`: whether the arguments must be left as they are. */
@@ -255,15 +256,19 @@ function makeRecorder({ Fault, HostQuery, expectPlain }: DataTools, program: Pro
 /** The table of the answer's exports and created objects, by id. */
 function makeObjectTable({ Fault, HostQuery }: DataTools, { formatError, snapshot }: TextTools) {
   const plainPrototype = Object.prototype as unknown as Fields;
+  /** The objects by id. Index 0 holds the answer's exports. */
   const objects: unknown[] = [undefined];
+  /** Looks up an object's member; the name "" gives the object itself. */
   const find = (objectId: number, name: string): unknown => {
     if (name === "") return objects[objectId];
     const member = (objects[objectId] as Fields)[name];
     // Members inherited from `Object.prototype` are not exports.
     return member === plainPrototype[name] ? undefined : member;
   };
+  /** Creates the error for a missing export or method. */
   const missing = (name: string, expected: string) =>
     new Fault("missing", `the answer has no ${name}; it should be ${expected}`);
+  /** Calls the function that a request names. */
   const run = ({ objectId, name }: GuestRequest, args: unknown[]): unknown => {
     const callee = find(objectId, name);
     if (typeof callee !== "function") throw missing(name, "a function");
@@ -371,13 +376,16 @@ function makeRequestHandlers(
   };
 }
 
-/** Creates the guest's entry point, which dispatches requests. It never throws, except on stack overflow. */
+/**
+ * Creates the guest's entry point, which dispatches requests. It never throws, except on stack overflow. Requests for a
+ * step of a lab's node go to `handleNodeRequest`.
+ */
 function makeGuest(
   textTools: TextTools,
   data: DataTools,
   handlers: RequestHandlers,
   program: Program,
-  nodes: (text: string) => string,
+  handleNodeRequest: (text: string) => string,
 ): (text: string) => string {
   const { formatError, lines, consoleMode } = textTools;
   const { Fault, HostQuery } = data;
@@ -396,7 +404,7 @@ function makeGuest(
     }
   };
   return (text) => {
-    if (text[0] === "[") return nodes(text);
+    if (text[0] === "[") return handleNodeRequest(text);
     if (text === "printed") return stringify({ kind: "printed", lines: lines() });
     const reply = replyTo(text);
     // Report an exhausted budget even if the answer caught the error.

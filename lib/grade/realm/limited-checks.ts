@@ -4,7 +4,8 @@ import type { Exercise, Outcome, SmallCase } from "../exercise";
 import { TakesTooLong } from "./realm";
 
 /**
- * The same exercise, with a time limit on each of its checks.
+ * The same exercise, with a time limit on each of its checks. The limit also applies to a check's extra tests
+ * (`smallCase`, `largeCase`) and its replay of a stored failure (`again`).
  * @param runWithTimeout runs one check under its limit
  * @param onUnfinished receives the name of an aborted check, and why: "took longer than 10 s". Discard its result
  */

@@ -87,6 +87,7 @@ export function systemFrom<View extends Data = Data>(
 /** A node's input history since its boot, and its current view. */
 interface NodeHistory {
   readonly node: NodeId;
+  /** The node's inputs since its boot, as one line of JSON per step. */
   readonly past: string;
   readonly view: Data;
 }
@@ -116,6 +117,7 @@ const messageInput = (from: NodeId, message: Data): string =>
   `"onMessage",${JSON.stringify(from)},${isObject(message) && historyField in message ? String(message[historyField]) : JSON.stringify(message)}`;
 const timerInput = (timer: string): string => `"onTimer",${JSON.stringify(timer)},null`;
 
+/** The fast protocol, whose states hold only a node's input history and view. */
 function opaqueProtocol(name: string, nodes: NodeClient): AnyProtocol {
   const runStep = (state: Fields, input: string, out: AnyOut): void => {
     const history = { node: state["node"] as NodeId, past: state[historyField] as string, view: state["view"]! };
@@ -135,6 +137,7 @@ function opaqueProtocol(name: string, nodes: NodeClient): AnyProtocol {
   };
 }
 
+/** The protocol whose states are copies of the answer's real states. */
 function transparentProtocol(name: string, nodes: NodeClient): AnyProtocol {
   const runStep = (draft: Data, input: string, out: AnyOut): void => {
     const attachedHistory = isObject(draft) ? draft[historySymbol] : undefined;
@@ -163,6 +166,7 @@ export interface NodeStep {
   seenIn(instrumented: Answer, withOrigins?: boolean): unknown;
 }
 
+/** Receives each node step while `nodeStepsIn` runs. */
 let listener: ((step: NodeStep) => void) | undefined;
 
 /** The steps that answers' nodes take while `run` runs. */
@@ -180,6 +184,7 @@ export function nodeStepsIn(run: () => void): readonly NodeStep[] {
 type Slots = Map<NodeId, { readonly number: number; recipe: string; past: string | undefined }>;
 const slotsByAnswer = new WeakMap<object, Slots>();
 
+/** How often one handler call may ask the host for the clock or a random choice. */
 const maxQueries = 1000;
 const malformedReplyError = (): Misstep => new Misstep("broke what it runs on");
 
@@ -191,6 +196,7 @@ class NodeClient {
 
   constructor(
     { askNodes }: Answer,
+    /** The JSON that tells the guest which export creates a node's protocol, with which arguments and limits. */
     private readonly recipe: string,
     private readonly peers: readonly NodeId[] = [],
   ) {

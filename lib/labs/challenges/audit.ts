@@ -10,15 +10,19 @@ import type { RequestOperation, Auditor, ChallengeNodes, Challenge, AuditViolati
 
 /** Feeds one run's growing history to an auditor: the challenge's checker of replies. */
 class HistoryAudit {
+  /** The first wrong reply that the auditor has found. */
   violation: AuditViolation | undefined;
+  /** How many operations of the history the auditor has been given. */
   private readCount = 0;
   /** The history index of each client's latest operation, until the operation is answered. */
   private readonly pendingIndices = new Map<string, number>();
+  /** When the faults ended. */
   private calmAtMs: Millis | undefined;
   private cachedLiveness: true | AuditViolation | undefined;
 
   constructor(private readonly auditor: Auditor<CallRequest>) {}
 
+  /** Passes the requests and replies since the last call to the auditor. */
   catchUp(history: readonly RequestOperation<CallRequest>[]): void {
     for (; this.readCount < history.length; this.readCount++) {
       this.auditor.invoked(history[this.readCount]!);
@@ -32,6 +36,7 @@ class HistoryAudit {
     }
   }
 
+  /** Returns the goal that is still unmet after the faults have ended, or true if there is none. */
   checkLiveness(history: readonly RequestOperation<CallRequest>[], calmAtMs?: Millis): true | AuditViolation {
     const sinceMs = (this.calmAtMs ??= calmAtMs ?? history.at(-1)?.invoked ?? -1);
     return (this.cachedLiveness ??= this.auditor.missing(history.filter(({ invoked }) => invoked > sinceMs)) ?? true);

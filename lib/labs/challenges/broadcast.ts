@@ -7,8 +7,13 @@ import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonly value: number };
 
+/**
+ * Creates the checker of a run: `invoked` records a request, `answered` checks a reply, and `missing` returns the
+ * liveness goal that is still unmet.
+ */
 function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const broadcastValues = new Set<unknown>();
+  /** For each broadcast value: the server that acknowledged it. */
   const acknowledgedBy = new Map<number, NodeId>();
   /** By client: the values that its server has acknowledged or listed. */
   const confirmedValues = new Map(nodes.clients.map((client) => [client, new Set<unknown>()]));
@@ -108,6 +113,10 @@ const efficiencyTrial = (
   },
 });
 
+/**
+ * The challenge. `next` chooses a client's request: `isBusy` holds during the main workload, and `unique` is a number
+ * that no other request has.
+ */
 export const broadcast: Challenge<Request> = {
   rule: "a read lists the right values",
   answerWithinMs: 50,

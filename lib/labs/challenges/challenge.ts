@@ -8,7 +8,8 @@ import type { LabProblem, LabScore, LabSystem } from "../scene";
 export type ChallengeConfig = { readonly servers: readonly NodeId[] };
 
 /**
- * Creates the servers' protocol in two forms: the judge searches with `protocol`, and shows a run with `withStates`.
+ * Creates the servers' protocol in two forms: `protocol` is for searching many runs, and may have opaque states;
+ * `withStates` has readable states, for the run that is shown.
  */
 export type Servers = (config: ChallengeConfig) => Pick<LabSystem, "protocol" | "withStates">;
 
@@ -16,6 +17,7 @@ export type Servers = (config: ChallengeConfig) => Pick<LabSystem, "protocol" | 
 export interface ChallengeNodes {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** The helper nodes that the challenge provides, such as a key-value store. */
   readonly services: readonly NodeId[];
 }
 
@@ -52,9 +54,12 @@ export type ChallengeScore = LabScore;
 
 /** The costs of servers and services up to `Trial.calmAtMs`. Messages of clients and to oneself do not count. */
 export interface Usage {
+  /** The number of client requests. */
   operations: number;
   messages: number;
+  /** The total size of all messages, in characters of JSON. */
   characters: number;
+  /** The size of the longest message, in characters of JSON. */
   longestMessage: number;
   saves: number;
 }
@@ -63,6 +68,7 @@ export interface Usage {
 export interface Trial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
+  /** The number of servers. */
   readonly servers: number;
   /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
@@ -76,9 +82,11 @@ export interface Trial {
   readonly calmAtMs: Millis;
   /** The latency between servers. Default 1 to 15 ms. */
   readonly latencyMs?: Millis;
+  /** Injects the scenario's faults, which must end by `calmAtMs`. */
   readonly faults?: (run: LiveRun, nodes: ChallengeNodes, calmAtMs: Millis) => void;
   /** Whether a request may go unanswered before the faults end. */
   readonly excusesSilence?: boolean;
+  /** Computes the run's metrics, each with its limit. */
   readonly score?: (usage: Usage, history: readonly Operation[]) => readonly ChallengeScore[];
 }
 
@@ -94,7 +102,9 @@ export interface Level {
 export interface Challenge<Request extends CallRequest = CallRequest> {
   /** The name of the rule that `Auditor.answered` checks. */
   readonly rule: string;
+  /** The time within which a server must reply to a request. */
   readonly answerWithinMs: Millis;
+  /** The protocols of the helper nodes that servers may call, by node name. */
   readonly services?: { readonly [node: NodeId]: AnyProtocol };
   /** Chooses a client's next request. */
   next(context: RequestContext): Request;
@@ -107,6 +117,7 @@ export interface Challenge<Request extends CallRequest = CallRequest> {
 /** The liveness deadline, counted from the end of the faults. */
 export const settleMs = 5000;
 
+/** Prefixes the description of an unmet goal with the deadline: "5 s after the last fault, …". */
 export const afterTheDeadline = (unmetGoal: string): string =>
   `${settleMs / 1000} s after the last fault, ${unmetGoal}`;
 

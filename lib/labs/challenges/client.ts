@@ -14,7 +14,8 @@ const defaultPauseMs = [20, 95] as const;
 export const clientTimeoutMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
 
 /**
- * Creates the client of the server at `serverIndex`.
+ * Creates the client of the server at `serverIndex`. `challenge.next` chooses each request from a number that is
+ * `unique` in the run, and from whether the request is part of the main workload (`isBusy`).
  * @param workloadIds the unique numbers of the workload's requests that remain after shrinking. Default: all.
  */
 export function clientOf(

@@ -8,6 +8,10 @@ import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "add"; readonly amount: number };
 
+/**
+ * Creates the checker of a run: `invoked` records a request, `answered` checks a reply, and `missing` returns the
+ * liveness goal that is still unmet.
+ */
 function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   let [requestedSum, acknowledgedSum] = [0, 0];
   /** By client: its server's last total, and what that server has acknowledged since. */
@@ -61,8 +65,13 @@ function maxStalenessMs(history: readonly Operation[]): number {
   return Math.max(0, ...ages);
 }
 
+/**
+ * Settings of the crash scenarios. `runs` counts the seeds of the quick and the thorough check. Faults end at
+ * `calmAtMs`, and `excusesSilence` allows unanswered requests until then.
+ */
 const crashTrialDefaults = { servers: 3, runs: [1, 1], requests: 15, calmAtMs: 1500, excusesSilence: true } as const;
 
+/** The challenge. `next` chooses a client's request; after the main workload (`isBusy`), clients only read. */
 export const counter: Challenge<Request> = {
   rule: "a read shows a possible total",
   answerWithinMs: 50,

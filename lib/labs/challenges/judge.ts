@@ -32,7 +32,10 @@ const challengeOptions = {
   level: option.any<number>().optional(),
   /** Whether to run all seeds, and not only the first few. Default true. */
   thorough: stageOptions.thorough,
-  /** Skips this many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
+  /**
+   * Selects other seeds: each test scenario skips this many of its seeds, and runs as many as usual. Values that are
+   * 100 or more apart share no run. Default 0.
+   */
   seedFrom: stageOptions.seedFrom,
   /** Runs only this seed, from an earlier report. The report then has a `run` even if it passes. */
   seed: stageOptions.seed,
@@ -121,6 +124,7 @@ export function judgeChallenge(
   return new ChallengeReport(reports);
 }
 
+/** Adapts the servers to the labs' judge. `withStates` is their protocol with readable states, for the run shown. */
 export const systemsOf =
   (servers: Servers): LabSystems =>
   (config) => {
@@ -137,6 +141,7 @@ export function kindOfFailure({ kind, rule }: Pick<LabEvidence, "kind" | "rule">
   return rule === lateRule ? "late" : kind === "stall" || kind === "flood" || kind === "over par" ? kind : "wrong";
 }
 
+/** Judges one stage of a challenge. `level` is the stage's number, from 1. */
 export function judgeLevel(
   challenge: Challenge,
   level: number,

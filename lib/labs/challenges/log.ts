@@ -14,6 +14,7 @@ type Request = { readonly partition: string } & (
 
 /** A partition's end and committed offset, as clients have observed them when a request begins. */
 interface ObservedOffsets {
+  /** One more than the highest offset at which a client has seen a record. */
   readonly end: number;
   readonly committed: number;
 }
@@ -22,8 +23,11 @@ interface ObservedOffsets {
 class PartitionAuditor {
   observedOffsets: ObservedOffsets = { end: 0, committed: 0 };
   private readonly appendedRecords = new Set<Data>();
+  /** The offsets that clients have asked to commit, and the initial 0. */
   private readonly commits = new Set<Data>([0]);
+  /** The record at each offset, according to the replies so far. */
   private readonly records = new Map<number, Data>();
+  /** The inverse of `records`: each record's offset. */
   private readonly offsets = new Map<Data, number>();
 
   constructor(private readonly name: string) {}
@@ -71,6 +75,7 @@ class PartitionAuditor {
     return undefined;
   }
 
+  /** Stores a record's offset, or describes how that offset contradicts an earlier reply. */
   private assignOffset(record: Data, offset: number): string | undefined {
     const [existingRecord, existingOffset = offset] = [this.records.get(offset) ?? record, this.offsets.get(record)];
     const claim = `says that ${formatForError(record)} is at offset ${offset} of ${this.name}`;
@@ -86,6 +91,10 @@ class PartitionAuditor {
 
 const partitionNames = ["lamps", "desks"];
 
+/**
+ * Creates the checker of a run: `invoked` records a request, `answered` checks a reply, and `missing` returns the
+ * liveness goal that is still unmet.
+ */
 function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const partitions = new Map(partitionNames.map((name) => [name, new PartitionAuditor(name)]));
   const offsetsAtRequest = new Map<NodeId, ObservedOffsets>();
@@ -153,6 +162,7 @@ function unreadPercentage(history: readonly RequestOperation<Request>[]): number
 }
 
 const healthyDefaults = { servers: 3, requests: 40, pauseMs: [1, 30], calmAtMs: 1500 } as const;
+/** Faults end at `calmAtMs`, and `excusesSilence` allows unanswered requests until then. */
 const faultyDefaults = { ...healthyDefaults, calmAtMs: 3000, excusesSilence: true } as const;
 
 export const log: Challenge<Request> = {
@@ -160,6 +170,7 @@ export const log: Challenge<Request> = {
   answerWithinMs: 500,
   services: { kv: keyValueService({ durable: false }) as unknown as AnyProtocol },
   next: nextRequest,
+  /** Advances the client's read offset, in its private state `notes`, after a poll. */
   note(notes, request, result) {
     if (request.kind !== "poll" || !Array.isArray(result)) return;
     notes[request.partition] = Math.max((notes[request.partition] ?? 0) as number, request.offset + result.length);

@@ -13,6 +13,7 @@ import { challengeStory } from "./story";
 
 const clientNames = ["ann", "bob", "cat", "dan", "eve"];
 
+/** The name of the rule that a late reply breaks. */
 export const lateRule = "every request is answered in time";
 
 /** A stage's plan, in which a seed's last digit selects the trial. */
@@ -31,6 +32,10 @@ export function challengeNodesOf({ services = {} }: Challenge, trial: Trial): Ch
   return { servers, clients, services: Object.keys(services) };
 }
 
+/**
+ * Builds one run's nodes, faults and rules. Faults end at `calmAtMs`, and the servers then have `settleMs` to make
+ * progress. `shrinkable` filters out the requests that shrinking has removed.
+ */
 function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
   const { calmAtMs, score } = trial;
   const { services = {} } = challenge;
@@ -82,6 +87,7 @@ function findLateReply(
   return { rule: lateRule, sentence, about: { server }, atMs: lateOperation.invoked + answerWithinMs };
 }
 
+/** Adds the run's requests, saves and messages to `usage`, up to the time at which faults end. */
 function countUsage(run: LiveRun, nodes: ChallengeNodes, trial: Trial, usage: Usage): void {
   const clients = new Set(nodes.clients);
   run.afterStep(({ node, effects }) => {

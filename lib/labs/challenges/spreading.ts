@@ -1,6 +1,7 @@
 /**
  * Test scenarios and helpers shared by the broadcast and counter challenges. In both, any server accepts a write at
- * once, and the write must eventually reach all servers.
+ * once, and the write must eventually reach all servers. In a scenario, `runs` counts the seeds of the quick and the
+ * thorough check, `requests` is per client, and `calmAtMs` is when the faults end.
  */
 import type { RequestOperation, Level, Trial } from "./challenge";
 import { noNetwork, randomFaults } from "./faults";

@@ -9,6 +9,10 @@ import { fieldsOf, gainsOf, occurrences } from "../story/story";
 import type { LabNote, LabStep, LabStory } from "../story/story";
 import type { ChallengeNodes } from "./challenge";
 
+/**
+ * Selects and annotates the key steps of a failing run. `about` holds the value and the server that the failure
+ * concerns. In the result, `notes` annotates a step, and `involves` says whether a step is relevant.
+ */
 export function challengeStory(
   { about }: LabProblem,
   steps: readonly LabStep[],

@@ -8,6 +8,7 @@ import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaul
 
 type Request = { readonly kind: "generate" };
 
+/** Creates the checker of a run: `answered` checks a reply, and `missing` returns the unmet liveness goal. */
 function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   const issuerById = new Map<number, NodeId>();
   return {
@@ -38,6 +39,10 @@ const clocksGoBack: Trial["faults"] = (run, { servers }) => {
   for (const server of servers) run.inject(clock(server, { atMs: 250, jumpMs: -200 }));
 };
 
+/**
+ * The challenge. In a scenario, `runs` counts the seeds of the quick and the thorough check. Faults end at `calmAtMs`,
+ * and `excusesSilence` allows unanswered requests until then.
+ */
 export const uniqueIds: Challenge<Request> = {
   rule: "no id is handed out twice",
   answerWithinMs: 50,

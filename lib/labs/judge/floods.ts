@@ -3,12 +3,14 @@ import type { NodeId } from "../../protocol";
 import type { LiveRun } from "../../sim";
 import type { LabProblem } from "../scene";
 
+/** The name of the rule that a flood breaks. */
 export const floodRule = "the servers do not flood the network";
 
+/** Calls `onFlood` if the servers together exceed `maxPerSecond` messages or timers in one simulated second. */
 export function watchForFloods(
   run: LiveRun,
   servers: readonly NodeId[],
-  perSecond: number,
+  maxPerSecond: number,
   onFlood: (problem: LabProblem) => void,
 ): void {
   const [messageCounts, timerCounts] = [new Map<unknown, number>(), new Map<unknown, number>()];
@@ -23,15 +25,15 @@ export function watchForFloods(
     }
     if (!servers.includes(node)) return;
     // Only the last 1,000 messages or timers before the limit are counted by kind, for the report.
-    if (input.kind === "timer" && ++firedCount > perSecond - 1000) increment(timerCounts, input.timer);
+    if (input.kind === "timer" && ++firedCount > maxPerSecond - 1000) increment(timerCounts, input.timer);
     for (const effect of effects) {
-      if (effect.kind === "send" && ++sentCount > perSecond - 1000)
+      if (effect.kind === "send" && ++sentCount > maxPerSecond - 1000)
         increment(messageCounts, (effect.message as { kind?: unknown } | null)?.kind);
     }
-    if (sentCount <= perSecond && firedCount <= perSecond) return;
+    if (sentCount <= maxPerSecond && firedCount <= maxPerSecond) return;
     const [verb, noun, counts] =
-      sentCount > perSecond ? ["send", "messages", messageCounts] : ["fire", "timers", timerCounts];
-    const sentence = `the servers ${verb} more than ${perSecond} ${noun} within one second; the last of them are ${tallyText(counts)}`;
+      sentCount > maxPerSecond ? ["send", "messages", messageCounts] : ["fire", "timers", timerCounts];
+    const sentence = `the servers ${verb} more than ${maxPerSecond} ${noun} within one second; the last of them are ${tallyText(counts)}`;
     onFlood({ rule: floodRule, sentence });
   });
 }

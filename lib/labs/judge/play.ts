@@ -14,7 +14,9 @@ import { floodRule, watchForFloods } from "./floods";
 
 /** The inputs that determine a run. */
 export interface Setup {
+  /** Creates the learner's servers for a configuration. */
   readonly systems: LabSystems;
+  /** The test scenario. */
   readonly trial: LabTrial;
   readonly seed: number;
   /** The indices of the workload items that shrinking has removed. */
@@ -34,6 +36,7 @@ export interface Finding extends LabProblem {
   readonly kind: LabEvidence["kind"];
   /** The scene's invariant that detected the problem. It detects the problem in any replay, whatever the times. */
   readonly shownBy?: "safety" | "costlySafety";
+  /** For a liveness failure of a scripted run: the goal that was not reached in time. */
   readonly stall?: LabStall;
 }
 
@@ -46,7 +49,9 @@ export interface JudgedRun extends PreparedRun {
   readonly hasReached: boolean;
 }
 
+/** The name of the rule that a handler breaks by throwing. */
 export const errorRule = "no handler fails";
+/** The milliseconds after the last fault within which the servers must make progress. */
 export const deadlineOf = ({ deadlineMs = 5000 }: LabScene): number => deadlineMs;
 
 const sceneFields = {
@@ -156,8 +161,10 @@ export function play(setup: Setup, overrides: RunOverrides = {}): JudgedRun {
 
 /** Observations collected during a run. */
 interface Observations {
+  /** The nodes' states and the clients' history, as of the latest event. */
   world?: World;
   finding?: Finding;
+  /** The running test script that injects faults, if the scene has one. Its `complaint` is a violation it found. */
   script?: LabScript | undefined;
 }
 

@@ -21,6 +21,7 @@ import type { ReplayedFailure } from "./shrink";
 export interface LabRun {
   /** The trace, for `spaceTime` and `player`. */
   readonly traced: Traced;
+  /** The verdict on the run, in one sentence. */
   readonly sentence: string;
   /** The run's steps as lines of text. */
   readonly lines: readonly string[];
@@ -35,7 +36,9 @@ export interface StoredFailure {
   readonly seed: number;
   /** The indices of the workload items that shrinking has removed. */
   readonly omitted?: readonly number[];
+  /** The moves of the shrunk run, such as deliveries and crashes. */
   readonly schedule?: KeptSchedule;
+  /** For a liveness failure: the goal that was not reached in time. */
   readonly stall?: LabStall;
 }
 
@@ -45,6 +48,7 @@ export interface LabVerdict {
   readonly passed: boolean;
   /** A summary of the runs that passed, or of the failure. */
   readonly sentence: string;
+  /** For a failure: the broken rule, and the storyboard (the key steps of the run). */
   readonly evidence?: LabEvidence;
   /** The title of the test scenario that is reported. */
   readonly situation?: string;

@@ -1,6 +1,7 @@
 /**
  * Shrinks a lab's failing run, and replays the result. Requests and faults are removed first, which gives another run
- * that the specification allows. Single steps are removed only if the broken rule does not depend on times.
+ * that the specification allows. Single steps are removed only if the broken rule does not depend on times. A stall is
+ * a failure in which a liveness goal is not reached in time.
  */
 import { always } from "../../protocol";
 import type { AnyProtocol, Property, World } from "../../protocol";
@@ -76,6 +77,7 @@ export function withLessWork(original: JudgedRun): JudgedRun {
   return best;
 }
 
+/** Removes as many injected faults as possible while the run still fails in the same way. */
 export function withFewerFaults(original: JudgedRun): JudgedRun {
   if (original.scene.script || original.scene.needsAllFaults === true) return original;
   const budget = new EventBudget(scaleBudget(50_000, original));
@@ -100,7 +102,11 @@ export function replayOptionsOf(judgedRun: JudgedRun, server: AnyProtocol): Simu
   return { ...simulationOf(judgedRun, server), faults: options.faults ?? [], untilMs };
 }
 
-/** Shrinks the run step by step. Undefined if the problem is about the whole run, or a replay does not show it. */
+/**
+ * Shrinks the run step by step. Undefined if the problem is about the whole run, or a replay does not show it.
+ * `shownBy` names the invariant that detected the problem, and a goal's `sign` is a rule whose violation predicts the
+ * stall.
+ */
 export function withFewerSteps(judgedRun: JudgedRun): KeptSchedule | undefined {
   const { scene, system, run } = judgedRun;
   const { kind, shownBy, stall } = judgedRun.finding!;
@@ -132,7 +138,9 @@ export function withFewerSteps(judgedRun: JudgedRun): KeptSchedule | undefined {
 
 /** A failing run, replayed with readable server states for display. */
 export interface ReplayedFailure {
+  /** The run's trace and protocols. */
   readonly traced: Traced;
+  /** The broken rule, with the kind of failure. */
   readonly finding: Finding;
   /** The number of events; for a stall, only those before the faults end. */
   readonly size?: number;
@@ -187,6 +195,7 @@ class ShrinkRules {
   readonly options: ShrinkOptions;
   private lastViolation: ReturnType<LabRule>;
   private unmetGoal: () => ReturnType<LabRule> = () => undefined;
+  /** The nodes' states and the clients' history, as of the last check of the rules. */
   private world: World | undefined;
 
   /** @param originalFinding the failure that a smaller run must reproduce */

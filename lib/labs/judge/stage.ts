@@ -22,7 +22,10 @@ import {
 export const stageOptions = {
   /** Whether to try about fifteen times as many runs. Default false. */
   thorough: option.any<boolean>().by(checkBoolean).optional(),
-  /** Skips this many runs of each kind. Values that are 1,000 or more apart share no run. Default 0. */
+  /**
+   * Selects other seeds: each test scenario skips this many of its seeds, and runs as many as usual. Values that are
+   * 1,000 or more apart share no run. Default 0.
+   */
   seedFrom: option.any<number>().by(checkCount, 0).optional(),
   /** Whether a failing run is shrunk and shown. Default true. */
   shrink: option.any<boolean>().by(checkBoolean).optional(),
@@ -143,7 +146,10 @@ export function replayFailure(
 /** If a shrunk schedule has more moves than this, a second failing run is shrunk, and the shorter one is shown. */
 const maxShortMoves = 20;
 
-/** @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead */
+/**
+ * Builds the verdict for a failing run. The verdict's `kept` holds the data for replaying the failure.
+ * @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead
+ */
 function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: number): LabVerdict {
   const { kind } = firstFailure.finding!;
   if (!shrink || kind === "over par" || kind === "undecided")
@@ -174,8 +180,11 @@ function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: numb
 }
 
 function shrinkFailure(original: JudgedRun): {
+  /** The run after workload and faults were removed. */
   played: JudgedRun;
+  /** That run's moves after single steps were removed too, if that was possible. */
   schedule: StoredFailure["schedule"];
+  /** Whether any workload or fault was removed. */
   isReduced: boolean;
 } {
   const judgedRun = withFewerFaults(withLessWork(original));
@@ -185,6 +194,7 @@ function shrinkFailure(original: JudgedRun): {
 /** A run that reached its event limit is shown only up to this many events. */
 const maxFloodEvents = 1000;
 
+/** Simulates the run again for display, with the protocol whose states are readable (`withStates`). */
 function replayWithStates(judgedRun: JudgedRun): Run {
   const { run, scene, system } = judgedRun;
   const maxEvents = run.events >= eventsMaxOf(scene) ? maxFloodEvents : Math.max(1, run.events);

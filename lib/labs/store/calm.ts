@@ -1,6 +1,7 @@
 /**
  * The liveness checks that end a run of the store lab: the faults stop, and within the deadline the store must elect a
- * leader, answer its clients and bring all servers up to date.
+ * leader, answer its clients and bring all servers up to date. The `Director` injects faults and reports violations
+ * (`complain`). Its `Ledger` records leaders and commits; `top` is the highest committed position.
  */
 import type { Millis, NodeId, Operation } from "../../protocol";
 import type { Director, Steps } from "./director";
@@ -9,6 +10,7 @@ import type { Breach, Ledger } from "./ledger";
 import { commandText } from "./system";
 import type { StoreOperation } from "./types";
 
+/** The time after the last fault within which the store must make progress. */
 export const deadlineMs = 5000;
 const deadlineText = `${deadlineMs / 1000} s with a healthy network`;
 
@@ -124,6 +126,10 @@ export function* expectRepliesUntil(
   }
 }
 
+/**
+ * Waits until all connected servers have committed every position that is committed now. Then checks that the clients'
+ * results follow from the log: `ledger.explains` returns a violation if they do not.
+ */
 function* expectCatchUp(director: Director, connected: readonly NodeId[], sinceMs: Millis): Steps {
   const { ledger } = director;
   const { top: commitIndex } = ledger;

@@ -31,6 +31,7 @@ export interface StoreClientOptions extends OptionsOf<typeof clientOptions> {}
 
 type State = {
   self: NodeId;
+  /** The sequence number of the latest command, from 1. */
   seq: number;
   /** The command that awaits its reply. */
   open: StoreCommand | null;
@@ -38,6 +39,7 @@ type State = {
   asked: NodeId;
   /** The round-robin index in `servers`. Redirects do not change it, so they cannot lead the client in a circle. */
   turn: number;
+  /** Whether a redirect chose the current server. A second redirect in a row is not followed. */
   wasRedirected: boolean;
 };
 type Message = StoreRequest | StoreReply;

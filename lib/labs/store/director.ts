@@ -14,6 +14,7 @@ export type Steps<Result = void> = Generator<() => boolean, Result, void>;
 
 /** A violation that a script has detected. */
 export interface Complaint extends Breach {
+  /** Set for a liveness violation: the goal that was not reached in time. */
   readonly stall?: LabStall & { readonly goal: "leader" | "answers" | "catching up" | "answers in the log" };
 }
 
@@ -33,6 +34,7 @@ export interface Scene {
   /** The record of the leaders and commits that the servers have shown. */
   readonly ledger: Ledger;
   readonly random: Random;
+  /** The size of saved data, in characters of JSON. */
   sizeOf(saved: Data): number;
 }
 
@@ -53,12 +55,15 @@ export class Director implements LabScript {
   isDone = false;
   /** Whether the run reached the situation that the script aims for. */
   hasReached = false;
+  /** The active faults that drop (`cuts`) or delay (`holds`) messages, by link: `A->B`. */
   private readonly cuts = new Map<string, CutFault>();
   private readonly holds = new Map<string, HoldFault>();
+  /** The fault that keeps each crashed server down. Ending it restarts the server. */
   private readonly crashes = new Map<NodeId, CrashFault>();
   /** The backlog's batches that are still held back. Each maps a server to the fault that holds its requests. */
   private readonly heldBatches: ReadonlyMap<NodeId, HoldFault>[] = [];
   private readonly script: Steps;
+  /** The condition on which the script resumes. */
   private condition = (): boolean => true;
 
   constructor(
@@ -114,6 +119,7 @@ export class Director implements LabScript {
     return isMet;
   }
 
+  /** Waits for a random time in this range. */
   *wait(minMs: Millis, maxMs = minMs): Steps {
     yield* this.until(() => false, this.random.between(minMs, maxMs));
   }
@@ -231,6 +237,7 @@ export class Director implements LabScript {
     }
   }
 
+  /** Drops messages on these links, in this direction only, until `heal`. */
   cut(from: Nodes, to: Nodes): void {
     this.beginLinkFaults(this.cuts, from, to, cutLinks);
   }

@@ -10,6 +10,7 @@ import type { StoreCommand, StoreRequest, StoreView } from "./types";
 
 /** The subject of a violation, as the store's rules report it in `LabProblem.about`. */
 export type ViolationSubject = {
+  /** The log position concerned, from 1. */
   readonly position?: number;
   readonly command?: StoreCommand;
   /** The servers that the violation's message names. */
@@ -18,6 +19,7 @@ export type ViolationSubject = {
   readonly connected?: readonly NodeId[];
   /** Whether the violation is that the run's last reply to a client is wrong. */
   readonly isLastAnswer?: boolean;
+  /** Whether the violation is about who leads, and not about the log. */
   readonly isElection?: boolean;
 };
 
@@ -29,6 +31,7 @@ export interface Dispute {
 }
 
 const emptyView: StoreView = { leads: null, compacted: 0, committed: [] };
+/** Validates a view, the part of a server's state that the judge can see. A malformed view counts as empty. */
 export const asView = (view: unknown): StoreView =>
   viewShapeProblem(view) === undefined ? (view as StoreView) : emptyView;
 /** The highest committed log position in a view. */
@@ -55,6 +58,7 @@ export function entryAt(
   return { name: nameOf(command), ...(typeof epoch === "number" && { epoch }) };
 }
 
+/** Completes a violation's subject with the position, commands and servers that the run's steps reveal. */
 export function disputeOf(about: ViolationSubject, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
   const requests = steps.flatMap(({ node, sent }) => (servers.includes(node) ? [] : sent));
   const sent = new Map(

@@ -14,9 +14,13 @@ import { labTrial } from "./trial";
 
 export type { StageOptions } from "../judge/stage";
 
-/** The runs of chapter 24's stages, for `grading.lab`, which adds claims, points and hints. */
+/**
+ * The runs of chapter 24's stages, for `grading.lab`, which adds claims, points and hints. A stage's `tiny` holds the
+ * bounds for model checking a tiny cluster.
+ */
 export const storeLab: {
   readonly stages: readonly (StagePlan & { readonly title: string })[];
+  /** Wraps a factory of servers, so that they are cached and diagrams show their roles and commits. */
   readonly prepare: (systems: StoreSystems) => LabSystems;
 } = {
   stages: stages.map(({ title, tiny, trials, ...conditions }, index) => ({

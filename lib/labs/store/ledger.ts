@@ -6,6 +6,7 @@ import { commandText, viewShapeProblem, truncatedJson } from "./system";
 import type { StoreSystem } from "./system";
 import type { StoreCommand, StoreConfig, StoreOperation, StoreView } from "./types";
 
+/** The names of the invariants, as failure reports show them. */
 export const rules = {
   view: "the view is true",
   epoch: "one leader per epoch",
@@ -17,7 +18,9 @@ export const rules = {
 /** A violation of one of the store's rules. */
 export interface Breach {
   readonly rule: string;
+  /** A description of what was observed. */
   readonly sentence: string;
+  /** The log position, command or servers that the violation concerns. */
   readonly about?: ViolationSubject;
 }
 
@@ -35,10 +38,14 @@ export class Ledger {
    * committed it.
    */
   readonly log: ({ readonly command: StoreCommand | null; readonly server: NodeId } | undefined)[] = [];
+  /** Each epoch's leader. */
   private readonly leaders = new Map<number, NodeId>();
-  /** The latest views of the servers that are up. */
+  /**
+   * For each server that is up: its latest view, the epoch it leads, and its highest compacted and committed positions.
+   */
   private readonly views = new Map<NodeId, { view: StoreView; leads: number | null; compacted: number; top: number }>();
   private readonly operationsByClient = new Map<NodeId, StoreOperation[]>();
+  /** How many operations of the history have been copied into `operationsByClient`. */
   private operationsRead = 0;
 
   constructor(

@@ -8,6 +8,7 @@ import { storeStory } from "./story";
 import type { StoreSystem } from "./system";
 import type { StoreConfig } from "./types";
 
+/** The sequential specification against which linearizability is checked. */
 export const model = models.keyValue();
 
 /** One `Ledger` (a record of leaders and commits) per run. A run is identified by its `world` object. */
@@ -22,6 +23,7 @@ export class Ledgers {
     return (this.pendingLedger = new Ledger(system, this.config));
   }
 
+  /** Returns the run's ledger, and creates it on first use. */
   of(world: World, system: StoreSystem): Ledger {
     let ledger = this.byWorld.get(world);
     if (ledger === undefined) this.byWorld.set(world, (ledger = this.pendingLedger ?? new Ledger(system, this.config)));
@@ -30,6 +32,10 @@ export class Ledgers {
   }
 }
 
+/**
+ * The store's rules for a run: `safety` checks the views after each event, `costlySafety` checks linearizability,
+ * `goalOf` gives the liveness goal that a run missed, and `story` annotates a failing run's steps.
+ */
 export function storeRules(
   config: StoreConfig,
   ledgers: Ledgers,
@@ -73,7 +79,9 @@ function onlyAfterReplies(rule: LabRule): LabRule {
 
 /**
  * The liveness goal that a stalled run missed. The goal is first evaluated when the faults end, and covers the commits
- * and operations up to that moment.
+ * and operations up to that moment. `missing` returns a violation while the goal is unmet, and `sign` detects that
+ * violation early. `ledger.top` is the highest committed position, and `ledger.explains` returns a violation if a
+ * client's result does not follow from the log.
  */
 function goalOf({ goal, connected }: LabStall, ledgers: Ledgers): LabGoal {
   if (goal === "answers") return { isAnswers: true, missing: ({ history }) => missingAnswer(history, connected) };

@@ -45,6 +45,7 @@ function* randomFaults(director: Director): Steps {
   yield* healAndCheckLiveness(director);
 }
 
+/** The test scripts, which inject the faults, by the title of their scenario. */
 const scripts = {
   "no faults": noFaults,
   "a leader is elected, and nothing fails": steadyLeader,
@@ -87,6 +88,7 @@ const scripts = {
   "a read is retried at a deposed leader": retriedRead,
 } satisfies Record<string, Trial["script"]>;
 
+/** Defines a test scenario. Each seed picks one of the cluster sizes and one of the workloads. */
 function trial(
   title: keyof typeof scripts,
   clusterSizes: number[],
@@ -107,8 +109,12 @@ const { none, usual, single, slow, reading, crowd, busy, writesThenReads, reader
 const mostlyThreeServers = [3, 3, 3, 5];
 const append = { kind: "append", key: "x", value: "a1;" } as const;
 const get = { kind: "get", key: "x" } as const;
+/**
+ * By default, the invariants of the servers' views are checked, and there are no restarts, clock drift or snapshots.
+ */
 const defaultConditions = { looksAtView: true, restarts: false, drifts: false, snapshotEvery: [noSnapshots] };
 
+/** In a scenario, `backlogs` lists the possible numbers of client writes that its script holds back. */
 export const stages: readonly Stage[] = [
   {
     ...defaultConditions,

@@ -11,6 +11,10 @@ import type { LabNote, LabStep, LabStory } from "../story/story";
 import { asView, disputeOf, entryAt, nameOf, commitIndexOf } from "./dispute";
 import type { ViolationSubject, Dispute } from "./dispute";
 
+/**
+ * Selects and annotates the key steps of a failing run. The dispute is the log position, commands and servers that the
+ * failure concerns. `about.connected`, the servers with a healthy network, is set only for a liveness failure.
+ */
 export function storeStory(problem: LabProblem, steps: readonly LabStep[], servers: readonly NodeId[]): LabStory {
   const about = (problem.about ?? {}) as ViolationSubject;
   const dispute = disputeOf(about, steps, servers);
@@ -83,6 +87,7 @@ function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly La
   return [{ text: `acts on a message from before it led epoch ${leads}` }];
 }
 
+/** A note if the server starts or stops leading. Elections before `recentEpoch` may be omitted for lack of room. */
 function leaderNotes({ view, viewBefore, kind }: LabStep, recentEpoch: number): readonly LabNote[] {
   const [oldEpoch, newEpoch] = [asView(viewBefore).leads, asView(view).leads];
   if (oldEpoch === newEpoch || (newEpoch === null && kind === "start")) return [];
@@ -95,6 +100,7 @@ function leaderNotes({ view, viewBefore, kind }: LabStep, recentEpoch: number): 
   ];
 }
 
+/** Notes on how a step changes or commits the entry at the disputed position. */
 function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[] {
   if (position === undefined) return [];
   const [oldView, newView] = [asView(step.viewBefore), asView(step.view)];
@@ -142,6 +148,7 @@ function snapshotNotes(
   ];
 }
 
+/** Notes on how a step stores, drops, commits or answers the disputed commands. */
 function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): readonly LabNote[] {
   const [oldView, newView] = [asView(step.viewBefore), asView(step.view)];
   return commands.flatMap((command) => {
@@ -178,6 +185,7 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
   });
 }
 
+/** A server's log entries at these positions, as boxes for one step of the storyboard. */
 function cellOf(rawView: unknown, positions: readonly number[]): StoryCell {
   if (rawView === null) return { boxes: [], caption: "down" };
   const view = asView(rawView);

@@ -7,7 +7,7 @@ import { memoiseSystems } from "../judge/stage";
 import type { LabSystem } from "../scene";
 import type { Store, StoreCommand, StoreConfig, StoreView } from "./types";
 
-/** The servers of one configuration. */
+/** The servers of one configuration. `protocol` may have opaque states; `withStates` has readable ones, for display. */
 export type StoreSystem = LabSystem;
 
 /** Makes the servers of each configuration that the judge asks for. */

@@ -20,6 +20,7 @@ import type { StoreOperation } from "./types";
 
 /** The bounds of a search. */
 export interface TinyCluster {
+  /** The number of servers. */
   readonly size: number;
   /** The operations of the only client. */
   readonly operations: readonly StoreOperation[];
@@ -36,6 +37,7 @@ const scenarioTitle = "every run of a tiny cluster";
 export interface Searched {
   readonly exploration: Exploration;
   readonly properties: readonly Property[];
+  /** The nodes and rules that were searched, with which a counterexample is replayed. */
   readonly staged: PreparedRun;
 }
 

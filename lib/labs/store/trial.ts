@@ -15,9 +15,13 @@ import type { Workload } from "./workloads";
 
 /** A stage's settings: whether views are checked, which faults occur, and the snapshot intervals. */
 export interface Conditions {
+  /** Whether the leaders and commits that the servers report through `view` are checked. */
   readonly looksAtView: boolean;
+  /** Whether crashed servers may restart. */
   readonly restarts: boolean;
+  /** Whether the servers' clocks may drift. */
   readonly drifts: boolean;
+  /** The snapshot intervals to pick from, in committed log positions. */
   readonly snapshotEvery: readonly number[];
 }
 
@@ -25,7 +29,9 @@ export interface Conditions {
 export interface Trial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
+  /** The generator that injects the scenario's faults and checks progress. */
   readonly script: (director: Director) => Steps;
+  /** The numbers of servers to pick from. */
   readonly sizes: readonly number[];
   readonly workloads: readonly Workload[];
   /** How many further clients wait with one write each, until the script lets them through. Default: none. */
@@ -45,6 +51,7 @@ export const labTrial = (trial: Trial, conditions: Conditions): LabTrial => ({
 /** Each held-back write (see `Trial.backlogs`) adds this to the deadline, and to the limit of messages per second. */
 const allowancePerWrite = { ms: 100, messages: 500 };
 
+/** Builds one seed's nodes, rules and script. `shrinkable` filters out the clients that shrinking has removed. */
 function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkable }: LabDraw): LabScene {
   const servers = nodeNames(random.pick(trial.sizes));
   const config = { servers, snapshotEvery: random.pick(trial.snapshotEvery ?? conditions.snapshotEvery) };

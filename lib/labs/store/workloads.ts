@@ -9,6 +9,7 @@ import type { StoreOperation } from "./types";
 /** The clients of a run, by name. */
 export type Workload = { readonly [client: NodeId]: Omit<StoreClientOptions, "servers"> };
 
+/** Operations to pick from, each as a kind and a key: "get x". Repeating one makes it more likely. */
 type OperationMix = readonly `${StoreOperation["kind"]} ${string}`[];
 
 /** Builds a client's `operations` option. List the simplest operation first, because shrinking prefers the first. */
@@ -32,6 +33,7 @@ const readsAndWrites = operationsFrom([
   "get y",
 ]);
 const mostlyReads = operationsFrom(["append x", "get x", "get x", "get x", "put y", "get y"]);
+/** Both keys are overwritten often, so their values stay short in a long run. */
 const shortValues = operationsFrom(["put x", "append x", "get x", "put y", "append y", "get y"]);
 const reads = operationsFrom(["get x"]);
 
@@ -39,6 +41,7 @@ function threeClients(client: Workload[NodeId]): Workload {
   return { ann: client, bob: client, cy: client };
 }
 
+/** `thinkMs` is the pause before each command. With `wanders`, a command sometimes goes to a random server first. */
 const defaultClient = { operations: readsAndWrites, thinkMs: [0, 120], wanders: true } as const;
 
 /** A client that writes only its own key. It lengthens the log, but hardly slows the linearizability check. */
@@ -54,6 +57,7 @@ export const workloads = {
   single: { ann: { operations: readsAndWrites, thinkMs: [0, 10] } },
   slow: { ann: { ...defaultClient, thinkMs: [0, 300] }, bob: { ...defaultClient, thinkMs: [0, 300] } },
   reading: threeClients({ ...defaultClient, operations: mostlyReads, thinkMs: [0, 80] }),
+  /** Eleven clients, so that many commands are pending at once. */
   crowd: {
     ann: defaultClient,
     bob: defaultClient,

@@ -3,6 +3,7 @@ import type { NodeId } from "../../protocol";
 import type { CutEvent, Trace } from "../../trace/trace";
 import type { StoryFrame } from "../evidence";
 
+/** Directed links, each as a sender and a receiver. */
 export type Links = CutEvent["links"];
 
 /** Describes the links that are cut at a frame. Empty if there are none. */

@@ -19,6 +19,7 @@ const minOccurrences = 3;
 interface RepeatedStep {
   readonly first: RunStep;
   readonly last: RunStep;
+  /** The number of steps in the group. */
   readonly times: number;
 }
 
@@ -68,6 +69,7 @@ export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Re
   ]);
 }
 
+/** Builds the summary: a frame for each repeating step, and a few servers' final states, those of `nodes` first. */
 export function endingOf(
   steps: readonly RunStep[],
   repeatedSteps: readonly RepeatedStep[],
@@ -101,6 +103,7 @@ function signatureOf({ first, message, sent }: RunStep): string {
   return [input, ...new Set(sent.map((send) => messageSignature(send.message)))].join();
 }
 
+/** Describes a server's timers and state after its steps. `effectsKept` is set if a crash interrupted a step. */
 function describeFinalState(steps: readonly RunStep[]): string {
   const last = steps.at(-1)!;
   if (last.kind === "crash" || last.effectsKept !== undefined) return "is down";

@@ -1,4 +1,8 @@
-/** Builds the frames of a lab's storyboard. A frame shows a step's input, and what its node changed, saved and sent. */
+/**
+ * Builds the frames of a lab's storyboard. A frame shows a step's input, and what its node changed, saved and sent. A
+ * step's `first` is its first trace event, `sentIn` is the step that sent its message, and `effectsKept` counts the
+ * effects that took place before a crash interrupted it.
+ */
 import { sameData } from "../../model/data";
 import type { Data } from "../../protocol";
 import { kindOf } from "../../step";
@@ -23,12 +27,14 @@ const maxEffects = 5;
 
 /** Converts the steps of one run into storyboard frames. */
 export class Frames {
+  /** The cache of `abbreviated`, by original object. */
   private readonly abbreviations = new WeakMap<object, Data>();
   private readonly eventIndices: ReadonlyMap<TraceEvent, number>;
 
   constructor(
     trace: Trace,
     private readonly steps: readonly RunStep[],
+    /** The lab's settings for the storyboard, such as its columns and abbreviations. */
     private readonly story: LabStory,
     private readonly showsTimes = trace.time === "ms",
   ) {

@@ -13,7 +13,9 @@ import type { LabStep } from "./story";
 export interface RunStep extends LabStep {
   /** The trace event that begins the step. */
   readonly first: TraceEvent;
+  /** The step that sent this step's message. */
   readonly sentIn?: RunStep;
+  /** Whether the node is one of the learner's servers, and not a client or a service. */
   readonly isAtServer: boolean;
   /** All of the handler's effects. If the node crashed in the step, only `effectsKept` of them took place. */
   readonly effects: readonly Effect[];
@@ -36,13 +38,16 @@ export function readSteps(run: Traced, servers: readonly NodeId[], system: LabSy
 
 class StepReader {
   readonly steps: RunStep[] = [];
+  /** The last step number given out. */
   private count = 0;
   /** Each node's current state, which is passed to its next handler. */
   private readonly states = new Map<NodeId, Data>();
   /** Each node's steps, with their indices in `steps`. */
   private readonly stepsByNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
+  /** By message id: the message, and the step that sent it. */
   private readonly senders = new Map<number, { readonly step: RunStep | undefined; readonly message: Data }>();
   private readonly deliveredIds = new Set<number>();
+  /** The highest message id delivered so far on each link, by a key such as `A->B`. */
   private readonly newestOnLink = new Map<string, number>();
 
   constructor(
@@ -71,6 +76,7 @@ class StepReader {
     return this.stepsByNode.get(node)?.at(-1)?.[1];
   }
 
+  /** A step's fields that describe its message: the sender, the content, and the step that sent it. */
   private envelope({ id, from }: { readonly id: number; readonly from: NodeId }): Partial<RunStep> {
     const { step, message = null } = this.senders.get(id) ?? {};
     return { from, message, ...(step && { sentIn: step }) };
@@ -100,6 +106,7 @@ class StepReader {
     }
   }
 
+  /** Appends the step that begins with the trace event `first`. */
   private add(first: TraceEvent, node: NodeId, details: Partial<RunStep>): void {
     const previousStep = this.lastStepOf(node);
     const { after = null, view = null } = previousStep ?? {};

@@ -13,6 +13,7 @@ export interface LabStep {
   readonly kind: "start" | "deliver" | "timer" | "crash" | "lose" | "duplicate";
   /** The node that takes the step; for a lost or duplicated message, its receiver. */
   readonly node: NodeId;
+  /** The sender of `message`. */
   readonly from?: NodeId;
   /** The message that is delivered, lost or duplicated; null in other steps. */
   readonly message: Data;
@@ -24,6 +25,7 @@ export interface LabStep {
   /** The `view` of a learner's server, before and after the step. */
   readonly viewBefore: unknown;
   readonly view: unknown;
+  /** The messages that the node sent in this step. */
   readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
   /** Any node's state after this step; null while it is down. */
   state(node: NodeId): Data;
@@ -57,6 +59,7 @@ export interface LabStory {
   readonly nodes?: readonly NodeId[];
   /** A short text that stands for an object in messages and states, or undefined. */
   readonly abbreviate?: (value: Data) => string | undefined;
+  /** Data shown beside every step, such as a server's log. `cell` gives a column's contents after a step. */
   readonly columns?: readonly (StoryColumn & { readonly cell: (step: LabStep) => StoryCell })[];
 }
 

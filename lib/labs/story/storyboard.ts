@@ -17,13 +17,20 @@ import { framesLines } from "./text";
 
 /** The priorities with which steps are chosen as frames. */
 const weights = {
+  /** The step in which the rule is broken or the handler fails. */
   last: 100,
+  /** The last step that made progress, in a run that then stalls or floods the network. */
   progress: 90,
+  /** A step that the lab has annotated. */
   note: 70,
   restart: 60,
+  /** A step that concerns the subject. */
   involved: 40,
+  /** A step with only minor notes, or a less relevant crash or restart. */
   minor: 35,
+  /** The minimum for a step of a long run, which a step can reach by causing a more important one. */
   linked: 20,
+  /** Any other step that changes its node's state. */
   change: 15,
   other: 5,
 };
@@ -40,8 +47,11 @@ const maxShortRunSteps = 80;
 /** The inputs of a storyboard: a failing run's steps, the kind of failure, and the lab's annotations. */
 export interface StorySource {
   readonly steps: readonly RunStep[];
+  /** The lab's settings: the subject, and which steps to annotate. */
   readonly story: LabStory;
+  /** Converts a step into a frame, the form in which the storyboard shows it. */
   readonly frames: Frames;
+  /** Describes the network links that are cut at a frame. */
   readonly cutsAt: CutsAt;
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];

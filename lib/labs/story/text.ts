@@ -1,4 +1,7 @@
-/** A lab's evidence as lines of 100 characters, for the terminal and for a notebook's cell. */
+/**
+ * Formats a lab's failure as lines of 100 characters, for the terminal and for a notebook's cell. Its storyboard lists
+ * the key steps of the failing run, each as a frame.
+ */
 import { counted } from "../../text/plural";
 import type { LabEvidence, StoryAction, Storyboard, StoryBox, StoryFrame } from "../evidence";
 

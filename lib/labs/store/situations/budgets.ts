@@ -1,10 +1,14 @@
-/** Test scripts of the store lab that check a store's costs: disk space, saves and messages. */
+/**
+ * Test scripts of the store lab that check a store's costs: disk space, saves and messages. A script sets `hasReached`
+ * once it has brought about the situation that it tests, and reports a violation with `complain`.
+ */
 import { tallyText } from "../../judge/floods";
 import { healAndCheckLiveness, deadlineMs, expectRepliesUntil } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 
 const maxDiskCharacters = 8000;
+/** The message budget is the sum of these two allowances. */
 const messagesPerCommand = 6;
 const messagesPerSecond = 150;
 
@@ -68,10 +72,10 @@ export function* fewMessages(director: Director): Steps {
   });
   const completedBefore = director.history.filter(({ returned }) => returned !== undefined).length;
   yield* director.wait(seconds * 1000);
-  const commands = director.history.length - completedBefore;
+  const commandCount = director.history.length - completedBefore;
   const sentCount = [...countsByKind.values()].reduce((sum, count) => sum + count, 0);
-  const budget = commands * messagesPerCommand + seconds * messagesPerSecond;
+  const budget = commandCount * messagesPerCommand + seconds * messagesPerSecond;
   if (sentCount <= budget) return;
-  const sentence = `for ${commands} commands in ${seconds} s, the servers send ${sentCount} messages (${tallyText(countsByKind)}); the budget is ${budget}`;
+  const sentence = `for ${commandCount} commands in ${seconds} s, the servers send ${sentCount} messages (${tallyText(countsByKind)}); the budget is ${budget}`;
   director.complain({ rule: "the servers keep to the budget of messages", sentence });
 }

@@ -1,4 +1,8 @@
-/** Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. */
+/**
+ * Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. A script sets
+ * `hasReached` once it has brought about the situation that it tests. `connect` partitions the servers into the given
+ * groups (with none, it isolates each), and `linger` waits for a time scaled to the store's timeouts.
+ */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../calm";
 import { kindOf } from "../director";

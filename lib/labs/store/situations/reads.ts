@@ -1,4 +1,8 @@
-/** Test scripts of the store lab that expose stale reads. */
+/**
+ * Test scripts of the store lab that expose stale reads. A script sets `hasReached` once it has brought about the
+ * situation that it tests. `connect` partitions the servers into the given groups, `alter` changes links for a time,
+ * and `linger` (a wait) and `paced` scale a duration to the store's timeouts.
+ */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../calm";
 import { kindOf } from "../director";

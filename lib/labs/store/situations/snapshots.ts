@@ -1,6 +1,8 @@
 /**
  * Test scripts of the store lab that expose bugs around snapshots. Each waits until a server's view shows a snapshot,
- * however late the store compacts its log.
+ * however late the store compacts its log. A script sets `hasReached` once it has brought about the situation that it
+ * tests. `linger` (a wait) and `paced` scale a duration to the store's timeouts, `letThrough` releases a backlog of
+ * held client writes, and `ledger.top` is the highest committed position.
  */
 import type { Millis, NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../calm";

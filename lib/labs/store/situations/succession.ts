@@ -10,10 +10,13 @@ import { crashBeforeSaves } from "./crashes";
 /** The probability of each kind of fault in a run. All of them at once would prevent any progress. */
 interface FaultChances {
   readonly reboots: number;
+  /** Messages to a leader are delayed until a later round. */
   readonly lateMessages: number;
+  /** Client requests are held back until the election is over. */
   readonly waitingClients: number;
 }
 
+/** Runs three to six rounds. `hasReached` records that the test was meaningful: some round had a leader. */
 export function* succession(director: Director): Steps {
   const { random, scene, servers } = director;
   const chances: FaultChances = {
@@ -35,6 +38,7 @@ export function* succession(director: Director): Steps {
   yield* healAndCheckLiveness(director, leader !== undefined && random.chance(0.7) ? [leader] : []);
 }
 
+/** Connects a random majority, lets it elect a leader, and returns that leader at the moment to cut it off. */
 function* runLeaderRound(
   director: Director,
   chances: FaultChances,

@@ -12,6 +12,7 @@ export interface PredictionOutcome {
 export interface ConfidenceLevel {
   /** The confidence, from 0 to 1. */
   readonly confidence: number;
+  /** The number of answers at this level. `right` is the number of correct ones. */
   readonly answers: number;
   readonly right: number;
   /** The 90% Wilson score interval for the share of right answers, from 0 to 1. */
@@ -21,10 +22,12 @@ export interface ConfidenceLevel {
 
 export interface Calibration {
   readonly levels: readonly ConfidenceLevel[];
+  /** The number of answers that were given with a confidence. `right` is the number of correct ones. */
   readonly answers: number;
   readonly right: number;
   /** The expected number of right answers: the sum of the confidences. */
   readonly expected: number;
+  /** How the confidence compares with the results; "too few" if there are not enough answers to say. */
   readonly verdict: "too few" | "fits" | "too sure" | "not sure enough";
   /** The levels that have enough answers to be plotted; empty if there are too few such levels for a curve. */
   readonly curve: readonly ConfidenceLevel[];

@@ -3,6 +3,7 @@
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {
+  /** Each exercise's maximum score (`points`; null if it has no checks), and the learner's `best` score. */
   readonly exercises: readonly { readonly points: number | null; readonly best: number }[];
   readonly predictions: readonly { readonly answered: boolean }[];
 }

@@ -2,7 +2,7 @@
 // import these types; nothing here runs. Every route needs the same log-in as /api.
 //
 //   GET   /course                                  CourseMap
-//   GET   /course/search                           Findable[]: the search index, in the course's order
+//   GET   /course/search                           SearchIndexEntry[]: the search index, in the course's order
 //   POST  /course/chapters/:id/original            → OriginalChapter: the course's text; the reader's is backed up
 //   GET   /course/chapters/:id/text                the course's text, as a notebook
 //   POST  /course/chapters/:id/one-file            { opens?, notebook? } → the chapter as one HTML file: `opens` is
@@ -24,7 +24,7 @@
 //   GET   /course/exercises/:chapter/:name/state   → ExerciseState: points, and the hints that were opened
 //   POST  /course/exercises/:chapter/:name/hint    → ExerciseState with one hint more
 //   POST  /course/exercises/:chapter/:name/solution  { show?: true } → ReferenceSolution; 403 before a pass without `show`
-//   POST  /course/exercises/:chapter/:name/types   { content } → TypeFault[] of a text that need not be saved
+//   POST  /course/exercises/:chapter/:name/types   { content } → AnswerTypeError[] of a text, saved or not
 //         (the seven routes from /check on: 501 ErrorBody where the server was started without a grader)
 //   GET   /course/kernels/:id/executions           Execution[]: the output that a reloaded page may have missed
 //   GET   /course/frame                            an empty document in a sandbox of its own (see FrameMessage)
@@ -60,6 +60,7 @@ export interface ErrorBody {
 
 /** The reader's progress in all chapters, stored in .distlab/progress.json. */
 export interface Progress {
+  /** By chapter id. Only chapters that were opened have an entry. */
   readonly chapters: Readonly<Record<string, ChapterProgress>>;
   readonly leftOff: LastReadPosition | null;
 }
@@ -97,7 +98,7 @@ export interface ChapterHydrationData {
   readonly exercises: readonly { readonly file: ExerciseFile; readonly state: ExerciseState | null }[];
 }
 
-/** A partial update: omitted fields are unchanged, and `ran` is added to the stored list. */
+/** A partial update of `ChapterProgress`: omitted fields are unchanged, and `ran` is added to the stored list. */
 export interface ProgressChange {
   readonly cell?: string | null;
   readonly ran?: readonly string[];
@@ -123,6 +124,7 @@ export interface Chapter {
   readonly question: string | null;
   /** The description of a short answer (a brief notebook on one question), for search engines. */
   readonly description?: string | undefined;
+  /** The estimated reading time. */
   readonly minutes: number | null;
   /** The ids of the chapters that this chapter or short answer builds on. */
   readonly prerequisites: readonly string[];
@@ -143,6 +145,7 @@ export interface Exercise {
   /** "05-two-generals/idempotent-receiver". */
   readonly id: string;
   readonly title: string;
+  /** The maximum score; null for a file that the reader added, which has no checks. */
   readonly points: number | null;
   /** The reader's highest score so far. */
   readonly best: number;
@@ -193,6 +196,7 @@ export interface ExerciseReset extends ExerciseFile {
 /** The learner's progress in an exercise. */
 export interface ExerciseState {
   readonly id: string;
+  /** The learner's task: to write code, break a protocol, predict a result or measure one. */
   readonly kind: "write" | "break" | "predict" | "measure";
   /** The highest score so far. */
   readonly best: number;
@@ -200,6 +204,7 @@ export interface ExerciseState {
   readonly passed: boolean;
   /** The hints that were opened, in order. */
   readonly hints: readonly string[];
+  /** The number of available hints, opened or not. */
   readonly hintCount: number;
   /** Whether the solution was shown before the exercise was passed. */
   readonly solutionShown: boolean;
@@ -238,7 +243,10 @@ export interface ReferenceSolution {
   readonly content: string;
   /** How this solution may differ from other correct answers. */
   readonly difference: string;
-  /** For any stage but the last: its number, and the source to continue from. */
+  /**
+   * Set if this solves a stage other than the last. `continued` is the solution as starting code for the next stage: it
+   * replaces the answer of a learner who chooses "Go on from this solution".
+   */
   readonly stage?: { readonly number: number; readonly continued: string };
 }
 
@@ -251,12 +259,13 @@ export interface AnswerTypeError {
   readonly message: string;
 }
 
-/** The server's interface to a grader. An id must be one for which `has` returns true. */
+/** The server's interface to a grader. Each `id` is an exercise's, and must be one for which `has` returns true. */
 export interface Grader {
   has(id: string): boolean;
   bestScores(): Promise<{ readonly [id: string]: { readonly best: number } }>;
   state(id: string): Promise<ExerciseState>;
   check(id: string, request?: CheckRequest): Promise<ExerciseResult>;
+  /** Opens the next hint. */
   hint(id: string): Promise<ExerciseState>;
   /** The reference solution; null unless the exercise is passed or the learner has explicitly requested it. */
   solution(id: string, isRequested: boolean): Promise<ReferenceSolution | null>;
@@ -303,6 +312,7 @@ export interface SearchIndexEntry {
    * paragraph's text.
    */
   readonly detail: string;
+  /** The id of the notebook that contains the entry. */
   readonly chapter: string;
   /** The id of the cell that the entry links to; null for the chapter's beginning. */
   readonly cell: string | null;

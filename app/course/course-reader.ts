@@ -26,6 +26,7 @@ export interface ChapterInfo {
   readonly question: string | null;
   /** The description of a short answer (a brief notebook on one question), for search engines. */
   readonly description?: string | undefined;
+  /** The estimated reading time. */
   readonly minutes: number | null;
   /** The ids of the chapters that this chapter or short answer builds on. */
   readonly prerequisites: readonly string[];
@@ -46,6 +47,7 @@ export interface ExerciseInfo {
   /** The chapter's id and the exercise's name, such as "05-two-generals/idempotent-receiver". */
   readonly id: string;
   readonly title: string;
+  /** The maximum score; null if the notebook's metadata gives none. */
   readonly points: number | null;
 }
 
@@ -162,9 +164,11 @@ async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean
 
 /** Reads the chapters and the learner's notebooks, and caches each until its file changes. */
 export class CourseReader {
+  /** Parsed notebooks by path. `stamp` is the file's modification time and size when it was read. */
   private readonly cache = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
-  /** Notebook folders by priority. The learner's copies come last, so that the map shows the current chapters. */
+  /** Notebook folders by priority. The learner's copies of chapters come last, since they may be out of date. */
   private readonly folders: readonly string[];
+  /** The folder of the learner's edited copies of chapters. */
   private readonly copiesPath: string;
 
   constructor(
@@ -195,6 +199,7 @@ export class CourseReader {
     }));
   }
 
+  /** Reads a chapter, and adds its exercises and the predictions answered in the learner's copy. */
   private async chapter(id: string, folder: string): Promise<ChapterInfo> {
     const [chapter, copy] = await Promise.all([this.read(id, folder), this.read(id, this.copiesPath)]);
     return {
@@ -204,6 +209,7 @@ export class CourseReader {
     };
   }
 
+  /** Reads one notebook file through the cache. */
   private async read(id: string, folder: string): Promise<ChapterInfo> {
     const path = join(folder, `${id}.ipynb`);
     const { mtimeMs, size } = await stat(path).catch(() => ({ mtimeMs: 0, size: 0 }));

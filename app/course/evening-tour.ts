@@ -5,6 +5,7 @@ import { outline } from "../notebook/outline";
 
 /** A link into a chapter. */
 export interface TourLink {
+  /** The chapter's id. */
   readonly chapter: string;
   /** The section or cell that the link leads to; null for the chapter's beginning. */
   readonly target: { readonly section: string } | { readonly cell: string } | null;
@@ -13,6 +14,7 @@ export interface TourLink {
   readonly description: string;
 }
 
+/** One step of the tour: a passage to read or an exercise to solve. */
 export interface TourStop extends TourLink {
   /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
@@ -122,6 +124,6 @@ export function cellAfterStop({ target, endHeading }: TourStop, notebook: Notebo
 export const describeStopEnd = ({ endHeading }: TourStop): string =>
   endHeading === null ? "Come back when all checks pass." : `Stop at the heading “${endHeading}” and come back.`;
 
-/** Whether the course has all chapters of the route. A customised course may not. */
+/** Whether the course has all chapters of the tour. A customised course may not. */
 export const hasEveningTour = (chapters: readonly { readonly id: string }[]): boolean =>
   [...stops, ...furtherReading].every(({ chapter }) => chapters.some(({ id }) => id === chapter));

@@ -36,6 +36,7 @@ export class Checkout {
     }
   }
 
+  /** Runs git and returns its standard output as text, without trailing whitespace. */
   async run(...args: readonly string[]): Promise<string> {
     return (await this.runForBytes(...args)).toString().trimEnd();
   }

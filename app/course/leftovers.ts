@@ -29,6 +29,7 @@ export async function findChapterLeftovers(root: string, onlyPaths?: readonly st
       (committed === null ? cells : chapterCells(committed)).map(({ source }) => source),
     );
     const detectors: readonly (readonly [string, (cell: Cell) => boolean])[] = [
+      // `mine` is the answer that a reader has written into the cell's code.
       ["an answered prediction", (cell) => typeof questionOf(cell)?.mine === "string"],
       ["points for an exercise", hasPoints],
       ["a Jupyter widget", (cell) => outputsOf(cell, "application/vnd.jupyter.widget-view+json").length > 0],
@@ -43,6 +44,7 @@ export async function findChapterLeftovers(root: string, onlyPaths?: readonly st
   return lines;
 }
 
+/** The cells of a notebook file; empty if it is unreadable or not one of the course's. */
 function chapterCells(bytes: Buffer): readonly Cell[] {
   try {
     const { cells, metadata } = readNotebook(JSON.parse(bytes.toString("utf8")));

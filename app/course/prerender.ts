@@ -5,6 +5,7 @@ import { Worker } from "node:worker_threads";
 import { courseRoot } from "./paths";
 import type { ChapterHydrationData } from "./contract";
 
+/** The module that the worker thread loads. Given a null `notebook`, it returns the cached HTML, or null. */
 export interface PageRenderer {
   chapterPage(indexHtml: string, hydration: ChapterHydrationData, notebook: unknown): Promise<string | null>;
 }
@@ -17,6 +18,7 @@ export interface PrerenderRequest {
   readonly notebook: unknown;
 }
 
+/** The reply to the request with this `number`. `page` is the HTML; null if a cached page was requested in vain. */
 export type PrerenderResponse =
   | { readonly number: number; readonly page: string | null }
   | { readonly number: number; readonly error: string };
@@ -30,6 +32,7 @@ interface PendingRequest {
 export class Prerenderer {
   #thread: Worker | null = null;
   #requestCount = 0;
+  /** The unanswered requests, by their `number`. */
   readonly #pendingRequests = new Map<number, PendingRequest>();
 
   /** Starts the thread early, so that the first page need not wait for it. */

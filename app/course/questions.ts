@@ -38,6 +38,7 @@ export function questionsIn(notebook: Notebook): ChapterQuestion[] {
 interface ParsedQuestion {
   readonly id: string;
   readonly question: string;
+  /** The answer that the reader has written into the cell's code. */
   readonly mine?: string | null;
   readonly confidence?: number | null;
 }

@@ -81,6 +81,7 @@ function paragraphEntries(notebook: Notebook): NotebookSearchEntry[] {
 
 /** Search entries for a short answer: its title, and the other questions that it answers. */
 function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook): NotebookSearchEntry[] {
+  // `asked` lists those other questions.
   if (!isObject(courseMetadata) || !Array.isArray(courseMetadata["asked"])) return [];
   const [detail, subject] = [String(courseMetadata["description"] ?? ""), String(courseMetadata["subject"] ?? "")];
   const questions = [courseMetadata["title"], ...courseMetadata["asked"]].map(String);

@@ -22,6 +22,7 @@ export interface AssetSink {
 export interface SiteAssetOptions {
   /** The course's folder. */
   readonly root: string;
+  /** Whether to include the solutions of all exercises. */
   readonly solutions: boolean;
   /** The solutions that are included even if `solutions` is false. */
   readonly releases?: Releases | undefined;

@@ -44,7 +44,10 @@ export function openCompiler(folder: string): Compile {
     });
 }
 
-/** Runs the compiler's web worker script in a VM context, where it replies to messages synchronously. */
+/**
+ * Runs the compiler's web worker script in a VM context, where it replies to messages synchronously. `program` is that
+ * script's text, and `types` is the JSON of the type declarations that it compiles against.
+ */
 function startCompiler(program: string, types: string): Compile {
   let reply: FromCompiler | undefined;
   // Use an ordinary global object: in a contextified one, every access to a global is slow.

@@ -74,7 +74,9 @@ export async function collectCourseData(
   paths?: readonly string[],
   releases?: Releases,
 ): Promise<CourseData> {
+  // The learner's folder does not exist, so that nobody's work gets into the site.
   const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
+  // Leave out the notebooks that a reader created (`own`).
   const chapters = notebooks.filter(({ own, path }) => !own && paths?.includes(join(root, path)) !== false);
   const isIncluded = (id: string): boolean => chapters.some((chapter) => chapter.id === id);
   const ids = grading.exerciseIds(root).filter((id) => isIncluded(id.split("/")[0] ?? ""));

@@ -21,6 +21,7 @@ export interface SiteManifest {
 export interface SiteExercise {
   /** The code that the reader starts from; null for an exercise without a file. */
   readonly stub: string | null;
+  /** The task as Markdown, from the stub's opening comment. */
   readonly task: string | null;
   readonly kind: ExerciseState["kind"];
   readonly maxScore: number;
@@ -40,6 +41,7 @@ export interface SiteExercise {
 export interface SiteCourse {
   /** The table of contents, without any progress. */
   readonly map: CourseMap;
+  /** Each chapter's prediction questions, with their correct answers. */
   readonly chapters: readonly { readonly id: string; readonly questions: readonly ChapterQuestion[] }[];
 }
 
@@ -64,9 +66,11 @@ export type RecordedOutput = { readonly output_type: string; readonly [field: st
 export interface CompiledChapter {
   readonly cells: readonly {
     readonly code: string;
+    /** The compiler's result for `code`. */
     readonly cell: PreparedCell;
     /** The saved outputs of a cell that starts processes, and so cannot run in a browser. */
     readonly recorded?: readonly RecordedOutput[];
+    /** `text` replaces the previous declarations, except their first `head` and last `tail` characters. */
     readonly declarations: { readonly head: number; readonly text: string; readonly tail: number };
   }[];
 }
@@ -88,6 +92,7 @@ export interface PrecompiledCells {
 }
 
 export interface PrecompiledCell {
+  /** The compiler's result for the cell's code. */
   readonly cell: PreparedCell;
   /** Saved outputs to show instead of running the cell. */
   readonly recorded?: readonly RecordedOutput[] | undefined;

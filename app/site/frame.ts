@@ -31,8 +31,10 @@ addEventListener("message", ({ data, source }) => {
 });
 `;
 
+/** The HTML of the worker iframe. */
 export const workerFrame = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Worker</title></head><body><script>${workerScript}</script></body></html>`;
 
+/** The HTML of the output iframe. */
 export const frameDocument = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Output</title></head><body><script>${frameScript}</script></body></html>`;
 
 /** The content security policy of /course/frame: scripts run in an opaque origin, without network access. */

@@ -11,7 +11,7 @@ import type { SiteExercise, SiteManifest } from "./formats";
 import type { CourseData } from "./course";
 import { coursePreviewImage, withLinkPreview } from "./link-preview";
 
-/** An exercise's initial state, for a new reader. */
+/** An exercise's file and state for a new reader, as a list of one. Empty for an exercise without a file. */
 function initialExerciseState(
   id: string,
   { stub, task, kind, maxScore, hints, choices, stages }: SiteExercise,
@@ -75,6 +75,7 @@ export function withChapterList(indexHtml: string, { course: { map }, descriptio
  * @param root the course's folder
  * @param indexHtml the text of the site's index.html
  * @param files the URLs of the site's files, by name
+ * @param report receives a warning for each chapter that cannot be prerendered
  */
 export async function writePages(
   folder: string,

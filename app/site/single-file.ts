@@ -8,7 +8,7 @@ import { courseId, exercisesFile, type SiteCourse, type SiteSearchIndex, type Si
 /** The file name of the export's template: the page without a chapter, which `distlab site` writes. */
 export const singleFileTemplateName = "one-file.html";
 
-/** The placeholders in the template. */
+/** The template's placeholders: for the embedded files, the chapter's id, the initial URL fragment and the title. */
 export const placeholders = { files: "<!-- files -->", id: "{{chapter}}", opens: "{{opens}}", title: "{{title}}" };
 
 /** Reads a site's files, by their names in its manifest. */
@@ -33,6 +33,7 @@ const optionalFiles: readonly (readonly [word: RegExp, names: readonly string[]]
   [/\bcapstone\s*\(/, ["solutions.json"]],
 ];
 
+/** How many bytes are converted to characters per call, to stay below the limit on a call's arguments. */
 const chunkSize = 0x80_00;
 /** The offset of gzip's OS header byte, and the value for Unix. It is fixed so that builds are reproducible. */
 const gzipOsByte = { offset: 9, unix: 3 } as const;

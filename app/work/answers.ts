@@ -37,7 +37,7 @@ export class Answers {
   ) {}
 
   /**
-   * Reads an answer, with its version and its task.
+   * Reads an answer, with its version, its task and the number of its backups (`keptCount`).
    * @throws NotFoundError if there is neither an answer nor a stub
    */
   async read(id: string): Promise<ExerciseFile> {
@@ -92,7 +92,7 @@ export class Answers {
     });
   }
 
-  /** Restores the stub, after backing up the answer. */
+  /** Restores the stub, after backing up the answer. The result's `kept` is the backup's path. */
   reset(id: string): Promise<ExerciseReset> {
     return this.replace(id);
   }

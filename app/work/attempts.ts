@@ -21,7 +21,9 @@ export interface AttemptRecord {
   readonly best: number;
   /** The maximum score at the last check. The course's current maximum may differ. */
   readonly maxScore: number;
+  /** The number of opened hints, in an exercise without stages. */
   readonly hintsShown: number;
+  /** Whether the solution was shown before the exercise was passed. */
   readonly solutionShown: boolean;
   readonly last?: LastCheck;
   /** In a staged exercise, the stage that the last check reached. `stageHints` counts each stage's opened hints. */
@@ -58,6 +60,7 @@ export interface ExerciseChecker<CheckOptions = void> {
   solution(id: string): Promise<string | null>;
   /** A stage's solution; null if the stage or the course has none. */
   stageSolution?(id: string, stage: number): Promise<string | null>;
+  /** Grades the source text `answer`. `failingRuns` are the runs that failed at earlier checks, to replay first. */
   check(
     id: string,
     answer: string,
@@ -74,6 +77,7 @@ export const readAttempts = async (store: Store): Promise<AttemptRecords> =>
   (parseJsonFields((await store.read(attemptsPath))?.text) ?? {}) as AttemptRecords;
 
 export class Attempts<CheckOptions = void> {
+  /** The JSON file that holds the records of all exercises. */
   private readonly record: WorkRecord;
 
   constructor(
@@ -124,6 +128,7 @@ export class Attempts<CheckOptions = void> {
       if (stageFields.attempts?.length)
         measurements = { attempts: stageFields.attempts.map(({ version: _version, ...attempt }) => attempt) };
       const last = { at, version, result: { ...result, ...measurements, checks: storedChecks } };
+      // `unjudged`: some checks ran out of time, so the score is only a lower bound.
       const recordedScore = result.unjudged ? Math.max(old.score, score) : score;
       return {
         ...stageFields,
@@ -173,6 +178,7 @@ export class Attempts<CheckOptions = void> {
     if (!passed) await this.updateRecord(id, () => ({ solutionShown: true }));
     if (stageSolution === null) return { id, content, difference: (await this.checker.metadata(id)).difference };
     const { number } = stage!;
+    // `continued` is the stage's solution as starting code for the next stage.
     return { id, content, difference: "", stage: { number, continued: continuedFrom(number, content) } };
   }
 
@@ -209,6 +215,7 @@ function updatedStageFields(
 ): Pick<AttemptRecord, "stage" | "kept" | "attempts" | "checked"> {
   const stagesPassed = result.stages!.filter(({ passed }) => passed).length;
   const checked = [...(old.checked ?? []), { fingerprint: fingerprintOf(content), stagesPassed }];
+  // A failed check's `keep` is the data from which its failing run can be replayed.
   const failingEntries = result.checks.flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
   const measures = result.checks.flatMap((check) => check.measures ?? []);
   const { attempts: previousAttempts = [] } = old;

@@ -46,7 +46,10 @@ function canonicalJson(value: Json | undefined): string {
     .join()}}`;
 }
 
-/** The cells of a copy that differ from its merge base. Deleted cells count as edited. */
+/**
+ * The ids of a copy's cells that differ from its merge base: `edited` cells were changed, added or deleted, and `ran`
+ * cells differ only in their outputs.
+ */
 export function changedCellsSince(
   base: ChapterDigests,
   copy: ChapterDigests,

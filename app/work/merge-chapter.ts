@@ -17,6 +17,7 @@ export interface MergedChapter {
 /** One side of the merge: the learner's copy, or the course's new chapter. */
 export interface MergeSide {
   readonly notebook: Notebook;
+  /** The digests of the notebook's file and cells. */
   readonly marks: ChapterDigests;
 }
 
@@ -36,6 +37,7 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount };
 }
 
+/** Identifies a conflict cell by the id of the cell that it conflicts with, and by its own content. */
 const conflictKey = (cell: Cell): string => `${otherVersionOf(cell)}\n${cell.kind}\n${cell.source}`;
 
 /** The text of the notebook's file, formatted as Jupyter writes it. */

@@ -129,7 +129,10 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   };
 }
 
-/** Converts each last result's version to the target store's hash, so that it still matches the current answer. */
+/**
+ * Rewrites the hash that says which text each exercise's last check was for. Disk and browser stores hash differently,
+ * so an imported answer would otherwise seem to have changed since its check.
+ */
 async function convertVersions(to: Store, from: Store, attempts: JsonFields): Promise<JsonFields> {
   const entries = Object.entries(attempts).map(async ([id, value]) => {
     const last = (value as AttemptRecord | null)?.last;

@@ -7,6 +7,9 @@ import type { JsonFields } from "./json-fields";
 const stringsIn = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item): item is string => typeof item === "string") : [];
 
+/**
+ * Null if invalid. `cell` is the id of the cell at which the reader stopped, and `ran` lists the cells that were run.
+ */
 function parseChapterProgress(value: unknown): ChapterProgress | null {
   if (!isJsonFields(value) || typeof value["openedAt"] !== "string") return null;
   const { openedAt, lastAt, cell } = value;
@@ -19,6 +22,7 @@ function parseChapterProgress(value: unknown): ChapterProgress | null {
   };
 }
 
+/** Drops invalid entries. `leftOff` is the position at which the reader last stopped reading. */
 export function parseProgress(value: JsonFields): Progress {
   const chapters: Record<string, ChapterProgress> = {};
   for (const [id, entry] of Object.entries(isJsonFields(value["chapters"]) ? value["chapters"] : {})) {

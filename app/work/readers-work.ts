@@ -38,6 +38,7 @@ export interface ReadersWork {
   loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
   /** Loads the search index. */
   findables(): Promise<readonly SearchIndexEntry[]>;
+  /** Loads each chapter's "Summary" section. */
   summaries(): Promise<readonly ChapterSummary[]>;
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
 

@@ -9,6 +9,7 @@ import { errorCode, type Store } from "./store";
 export type SaveErrorHandler = (path: string, code: string) => void;
 
 export class WorkRecord {
+  /** The latest value if writing it failed; otherwise null. */
   private unsavedValue: JsonFields | null = null;
 
   constructor(
@@ -21,7 +22,10 @@ export class WorkRecord {
     return this.unsavedValue ?? parseJsonFields((await this.store.read(this.path))?.text) ?? {};
   }
 
-  /** An atomic read-modify-write. A damaged file is backed up first. */
+  /**
+   * An atomic read-modify-write. `update` returns the value to store (`next`), and a `result` for the caller. A damaged
+   * file is backed up first.
+   */
   change<Result>(update: (old: JsonFields) => { readonly next: object; readonly result: Result }): Promise<Result> {
     return this.store.withLock(async () => {
       const text = (await this.store.read(this.path))?.text;

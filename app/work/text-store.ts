@@ -2,14 +2,17 @@
 import { fingerprintOf } from "../notebook/fingerprint";
 import type { Store, StoredFile } from "./store";
 
+/** A file's text and its modification time (`at`, ISO 8601). */
 export type TextFile = Pick<StoredFile, "text" | "at">;
 
 export abstract class TextStore implements Store {
+  /** Resolves when the last operation queued by `withLock` has ended. */
   private queueTail: Promise<unknown> = Promise.resolve();
 
   protected abstract get(path: string): Promise<TextFile | undefined>;
   /** Writes files by their paths atomically: all of them, or none. */
   abstract writeAll(files: ReadonlyMap<string, TextFile>): Promise<void>;
+  /** The paths of all stored files. */
   protected abstract paths(): Promise<readonly string[]>;
   abstract remove(path: string): Promise<void>;
 

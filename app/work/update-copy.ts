@@ -7,7 +7,7 @@ import { readNotebook } from "../notebook/notebook";
 
 /** A copy's merge base: the digests of the chapter version that the copy was last updated to. */
 export interface CopyBase extends ChapterDigests {
-  /** The chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
+  /** The ids of the chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
   readonly earlier?: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export interface ChapterCopyStorage {
 }
 
 /**
- * Parses a chapter and computes its cells' digests, as input for the merge.
+ * Parses a chapter and computes its cells' digests (`marks`), as input for the merge.
  * @throws Error if the text is not a notebook
  */
 export function parseMergeSide({ text, version }: ChapterText, digest: (text: string) => string): MergeSide {

@@ -54,6 +54,7 @@ export interface EditorOptions {
   readonly extensions?: Extension;
   /** Key bindings that take precedence over the editor's own. */
   readonly keys: readonly KeyBinding[];
+  /** Called with the whole text after each of the reader's edits. */
   onChange(text: string): void;
   onFocus?(): void;
 }

@@ -15,9 +15,11 @@ import type { Completions } from "../client/kernel";
 /** The editor's requests to the kernel. Positions are offsets in the code. */
 export interface KernelHelp {
   complete(code: string, position: number): Promise<Completions | null>;
+  /** The tooltip text for the name at this position. */
   inspect(code: string, position: number): Promise<string | null>;
 }
 
+/** For each editor, the text in which completion is suppressed. An edit makes a new text, which ends that. */
 const suppressedDocuments = new WeakMap<EditorView, Text>();
 
 /** Closes the completion list and suppresses it until the next edit. Used when a cell is run. */
@@ -69,6 +71,7 @@ async function fetchTooltip(help: KernelHelp, code: string, position: number, st
   return { pos: start, above: true, create: () => ({ dom: createTooltipElement(text) }) };
 }
 
+/** The editor extension for completion and hover tooltips. */
 export function kernelHelp(help: KernelHelp): Extension {
   return [
     autocompletion({

@@ -12,6 +12,7 @@ export function hangingIndentOf(line: string): number {
   return Math.min(/^ */.exec(line)![0].length, 40) + extraIndentColumns;
 }
 
+/** Line decorations, by their indent in columns. */
 const decorationCache = new Map<number, Decoration>();
 
 function indentDecoration(columns: number): Decoration {

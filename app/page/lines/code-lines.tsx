@@ -33,7 +33,7 @@ function tokenClassesOf(file: CodeFile): readonly string[] {
 /** The outcome of an instrumented statement or condition. `both`: it was true once and false another time. */
 export type SiteOutcome = "ran" | "true" | "false" | "both";
 
-/** The outcomes in one file, by site index. */
+/** The outcomes by site index, in the file with the index `file`. Each hit records one execution of a site. */
 export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<number, SiteOutcome> {
   const outcomes = new Map<number, SiteOutcome>();
   for (const [, site, conditionValue] of hits.filter(([fileIndex]) => fileIndex === file)) {
@@ -59,18 +59,19 @@ export interface CodeViewProperties {
   readonly onGuard?: ((name: string) => void) | undefined;
 }
 
+/** Whether any statement or condition in the line ran. */
 export const hasRun = ({ sites }: Line, outcomes: CodeViewProperties["outcomes"]): boolean =>
   sites.some((site) => outcomes?.has(site));
 
 export const formatRunCount = (steps: number): string => `ran in ${steps} ${steps === 1 ? "step" : "steps"}`;
 
-const signs = { true: "✓", false: "✗", both: "✓✗" } as const;
+const signByOutcome = { true: "✓", false: "✗", both: "✓✗" } as const;
 
 /**
  * Shows a condition's outcome as ✓ or ✗. A guard (a named condition) gets words instead: its name states the rule that
  * applies when the condition is false, so a ✗ beside it would suggest the opposite.
  */
-function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signs; isGuard: boolean }): JSX.Element {
+function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signByOutcome; isGuard: boolean }): JSX.Element {
   const label = outcome === "both" ? "true and false" : outcome;
   if (isGuard) {
     const isPassed = outcome === "true";
@@ -82,7 +83,7 @@ function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signs; isGuar
   }
   return (
     <span class={`code-outcome is-${outcome}`} role="img" aria-label={`(${label})`} title={label}>
-      {signs[outcome]}
+      {signByOutcome[outcome]}
     </span>
   );
 }
@@ -121,6 +122,7 @@ export function renderTokens(line: Line, view: CodeViewProperties): JSX.Element[
   const end = line.start + line.text.trimEnd().length;
   const hasLineRun = hasRun(line, outcomes);
   // Exclude the sites of enclosing functions, such as the statement that defines this line's function.
+  // A site's `rule` is the index of the named function that contains it.
   const rule = file.sites[line.sites[0] ?? -1]?.rule ?? Infinity;
   const sitesInLine = [...file.sites.entries()].filter(
     ([, site]) => site.rule >= rule && site.start < end && site.end > line.start,

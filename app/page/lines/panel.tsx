@@ -24,6 +24,7 @@ export interface SelectedLine {
 }
 
 export interface LinesProperties {
+  /** The run's source files, and the lines that ran in each of its steps. */
   readonly lines: RunLines;
   /** The step to show. Undefined if no code ran. */
   readonly step: StepLines | undefined;
@@ -31,12 +32,16 @@ export interface LinesProperties {
   readonly event?: number;
   /** The steps that the player shows at once, such as the start of all nodes. The reader can switch between them. */
   readonly simultaneousSteps?: readonly StepLines[];
+  /** Called to show another step, with the index of its event in the trace. */
   readonly onGoToEvent: (event: number) => void;
   /** Receives the steps in which the chosen line ran; an empty list if no line is chosen. */
   readonly onMark?: (steps: readonly StepLines[]) => void;
   /** Reruns with this guard (a named condition in a handler) switched off. Undefined if that is not possible. */
   readonly onGuard?: ((name: string) => void) | undefined;
-  /** Opens a whole file in the "Read the protocol" dialog. Without this callback, the button is hidden. */
+  /**
+   * Opens a whole file in the "Read the protocol" dialog. Without this callback, the button is hidden. The dialog calls
+   * `choose` with the line that the reader clicks.
+   */
   readonly onOpenFile?: (file: CodeFile | undefined, choose: (selectedLine: SelectedLine) => void) => void;
 }
 
@@ -67,6 +72,9 @@ function groupFoldedLines(
   return groups;
 }
 
+/**
+ * One function's code, with the lines that ran in this step. The step's first function (`isFirst`) has the tab stop.
+ */
 function RuleView({ run, isFirst, ...view }: CodeViewProperties & { run: RuleRun; isFirst: boolean }): JSX.Element {
   const [isExpanded, setExpanded] = useState(false);
   const { file, outcomes, selectedLine } = view;
@@ -208,7 +216,9 @@ function StepValues({ printed = [], locals = [] }: StepLines): JSX.Element | nul
 
 interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGoToEvent"> {
   readonly selectedLine: SelectedLine;
+  /** The steps in which the selected line ran. */
   readonly executions: readonly StepLines[];
+  /** The index of the current event in the trace. */
   readonly event: number;
   readonly onClose: () => void;
 }
@@ -275,7 +285,10 @@ function LineExecutions({
   );
 }
 
-/** The message that explains why a step shows no code. */
+/**
+ * The message that explains why a step shows no code. `silence` is a ready-made message of the run or the step, and
+ * `differsAt` is the event at which the replay that recorded the lines diverged from the run.
+ */
 function noCodeMessageOf({ differsAt, silence }: RunLines, step: StepLines | undefined, event: number): string {
   if (silence !== undefined) return silence;
   if (differsAt !== undefined && event >= differsAt)
@@ -294,6 +307,7 @@ function scrollToKeyLine(codeElement: HTMLElement): void {
   if (targetLine && overflowPx > -8) codeElement.scrollTop = overflowPx + codeElement.clientHeight / 3;
 }
 
+/** Buttons that switch between the nodes whose steps the player shows at once. */
 function NodePicker({
   simultaneousSteps,
   step,

@@ -20,7 +20,7 @@ interface ProtocolDialogOptions {
   readonly onLine?: (selectedLine: SelectedLine) => void;
 }
 
-/** A file's coverage in a run. */
+/** A file's coverage in a run: what ran, and in how many steps (`momentsOf` lists them) each line ran. */
 function coverageOf(file: CodeFile, lines: RunLines | undefined): Pick<CodeViewProperties, "outcomes" | "runCountOf"> {
   const fileIndex = lines?.files.indexOf(file) ?? -1;
   if (!lines || fileIndex < 0) return {};

@@ -9,6 +9,7 @@ import { useNearViewport } from "./use-near-viewport";
 import type { ChartSpace } from "./vega";
 import type { JsonObject } from "../../notebook/json";
 
+/** `failed` holds the error message. */
 type DrawStatus = "waiting" | "drawn" | { readonly failed: string };
 
 /** The height in pixels of what surrounds the plot: the cell's bar, a slider, the axes and the caption. */
@@ -32,6 +33,7 @@ export function Chart({
 }: {
   spec: JsonObject;
   mode: "vega-lite" | "vega";
+  /** The chart's text alternative, for screen readers. */
   description: string;
   /** Shown until the chart is drawn, and if it cannot be. */
   children: ComponentChildren;

@@ -9,6 +9,7 @@ import { replayInputs, unhandledInputs } from "../state/hydration/early-events";
 /** Called when a control changes. `isDragging` is true while the reader is still dragging. */
 export type ControlChangeHandler = (value: Control["value"], isDragging: boolean) => void;
 
+/** Takes a control off the list of those that were changed before hydration, so that its input is not replayed. */
 const markHandled = ({ target }: Event): void => void unhandledInputs.delete(target);
 
 function formatValue(value: Control["value"], unit?: string): string {
@@ -78,7 +79,9 @@ function ChoiceControl({ control, onMove }: { control: Choice; onMove: ControlCh
 }
 
 interface Properties {
+  /** The output's JSON, which describes the control and its current setting. */
   readonly value: Json;
+  /** Called when the reader moves the slider or picks an option. */
   readonly onMove: ControlChangeHandler;
   /** The fallback if the data is not a valid control. */
   readonly children: ComponentChildren;

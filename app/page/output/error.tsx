@@ -6,6 +6,7 @@ import { Ansi } from "./text";
 
 interface Properties {
   readonly error: ErrorValue;
+  /** The cell's run number, by which its own lines are recognised in the stack trace. */
   readonly executionCount: number | null;
   readonly onGoToError: (mark: ErrorMark) => void;
 }

@@ -30,6 +30,7 @@ function frameDocument(html: string): string {
   return `<!doctype html><html lang="en"><meta charset="utf-8"><style>${frameStyle()}</style><body>${html}</body></html>`;
 }
 
+/** A sandboxed iframe in which the HTML's scripts run. It loads an empty host page, and posts the HTML to it. */
 function ScriptFrame({ html }: { html: string }): JSX.Element {
   const frame = useRef<HTMLIFrameElement>(null);
   const [height, setHeight] = useState(0);
@@ -86,6 +87,7 @@ function StaticFrame({ html }: { html: string }): JSX.Element {
 
 export function HtmlOutput({ html }: { html: string }): JSX.Element {
   const isSafeInline = useMemo(() => pageEnvironment.sanitizeHtmlOutput(html) !== null, [html]);
+  // `isCourse` is false on a plain Jupyter server, which does not serve the host page.
   if (!isSafeInline)
     return currentCourse.value?.isCourse === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
   return <ShadowContent content={html} render={(source) => pageEnvironment.sanitizeHtmlOutput(source)} />;

@@ -32,8 +32,10 @@ import { ShadowContent, svgSizeOf } from "./shadow";
 import { TextOutput } from "./text";
 import { isObject, type Json } from "../../notebook/json";
 
+/** What outputs need to know about their cell, and the callbacks that make them interactive. */
 export interface OutputContext {
   readonly cellId: string;
+  /** The notebook's folder, against which relative links and images are resolved. */
   readonly folder: string;
   readonly executionCount: number | null;
   /** The correct answer to the cell's prediction question, from its metadata. */
@@ -54,8 +56,8 @@ function omitMimeTypes(bundle: MimeBundle, ...mimes: string[]): MimeBundle {
 }
 
 /**
- * Identifies the run in an output, so that the reader can change it: the kernel's name for the run, which is taken from
- * the output, and its "What if?" state.
+ * What the reader needs to change the simulated run in an output: `player` is the name under which the kernel stores
+ * the run, and `whatIf` holds the changes. Undefined if the run cannot be changed.
  */
 function editableRunOf(
   data: MimeBundle,

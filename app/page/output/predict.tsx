@@ -22,7 +22,7 @@ interface ReaderAnswer {
   readonly confidence: number | null;
 }
 
-/** The reader's answer, given in the page or in the cell's code. */
+/** The reader's answer, given in the page or in the cell's code (`question.mine`). */
 function readerAnswerTo(question: Question, storedPrediction: course.Prediction | undefined): ReaderAnswer | null {
   if (storedPrediction !== undefined)
     return { answer: String(storedPrediction.answer), confidence: storedPrediction.confidence };
@@ -35,6 +35,7 @@ function Verdict({
   settlement,
 }: {
   readerAnswer: ReaderAnswer;
+  /** The correct answer (`right`) and its explanation (`why`); null if they are not known. */
   settlement: PredictionSolution | null;
 }): JSX.Element {
   const answerText = currentChoiceText(readerAnswer.answer, settlement);
@@ -138,8 +139,11 @@ function QuestionForm({
 }
 
 interface Properties {
+  /** The output's JSON, which holds the question and its choices. */
   readonly value: Json;
+  /** The correct answer and its explanation; null if they are not known. */
   readonly settlement: PredictionSolution | null;
+  /** The fallback if `value` is not a valid question. */
   readonly children: ComponentChildren;
 }
 

@@ -55,7 +55,9 @@ export function ShadowContent({
   label,
   size,
 }: {
+  /** The untrusted HTML or SVG source. */
   content: string;
+  /** Sanitizes `content` into a DOM node. If it returns null, nothing is shown. */
   render: (content: string) => Node | null;
   label?: string;
   /** A picture's size. Content with a size is rendered lazily, other content at once. */

@@ -32,6 +32,7 @@ const numberFormat = new Intl.NumberFormat("en");
 
 export function TextOutput({ text, tone = "plain" }: { text: string; tone?: "plain" | "warning" }): JSX.Element {
   const [isExpanded, setExpanded] = useState(false);
+  // The text's beginning (`head`), its end (`tail`), and the number of lines between them (`hidden`).
   const clippedText = useMemo(() => clip(text), [text]);
   const className = tone === "warning" ? "text-output text-warning" : "text-output";
   if (clippedText.hidden === 0) {

@@ -38,9 +38,9 @@ function fontOf(name: string): string {
 
 /** Vega defaults with the page's fonts and colours. */
 function pageConfig(): JsonObject {
-  const [ink, soft, line] = [cssVariable("--ink"), cssVariable("--soft"), cssVariable("--line")];
+  const [textColour, mutedColour, lineColour] = [cssVariable("--ink"), cssVariable("--soft"), cssVariable("--line")];
   const font = fontOf("--font-ui");
-  const labelStyle = { labelColor: soft, titleColor: ink, labelFont: font, titleFont: font };
+  const labelStyle = { labelColor: mutedColour, titleColor: textColour, labelFont: font, titleFont: font };
   return {
     background: "transparent",
     font,
@@ -49,29 +49,30 @@ function pageConfig(): JsonObject {
       labelFontSize: 12,
       titleFontSize: 13,
       titleFontWeight: 600,
-      gridColor: line,
-      domainColor: line,
-      tickColor: line,
+      gridColor: lineColour,
+      domainColor: lineColour,
+      tickColor: lineColour,
     },
     legend: { ...labelStyle, labelFontSize: 12, titleFontSize: 12 },
     header: labelStyle,
     title: {
-      color: ink,
-      subtitleColor: soft,
+      color: textColour,
+      subtitleColor: mutedColour,
       font,
       subtitleFont: font,
       anchor: "start",
       fontSize: 15,
       fontWeight: 600,
     },
-    text: { color: ink, font },
+    text: { color: textColour, font },
     view: { stroke: "transparent" },
-    rule: { color: soft },
+    rule: { color: mutedColour },
     mark: { color: cssVariable("--n1") },
     range: { category: ["--n1", "--n2", "--n3", "--n4", "--n5"].map((name) => cssVariable(name)) },
   };
 }
 
+/** The space that is available to a chart, in pixels. */
 export interface ChartSpace {
   readonly width: number;
   /** The plot's maximum height, without axes and caption. */

@@ -14,6 +14,7 @@ import { useAnswerEditor } from "../views/exercise/use-answer-editor";
 import { highlightStep, workbenchExtensions } from "./editor-extensions";
 import type { HighlightedStep } from "./step";
 
+/** The bar above the editor. It labels each earlier version of the answer with the last stage that it passed. */
 function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSession }): JSX.Element {
   const { checked: checkHistory = [] } = grading.state.value ?? {};
   const { path = "", content = "", pristine } = exercise.file.value ?? {};
@@ -22,6 +23,7 @@ function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSessi
     const stagesPassed = checkHistory.findLast((entry) => entry.fingerprint === fingerprint)?.stagesPassed;
     return stagesPassed === undefined ? "" : ` · passed ${stagesPassed === 0 ? "no stage" : `stage ${stagesPassed}`}`;
   };
+  // The version to compare with: the last that passed more stages than now, or else the first that passed as many.
   const milestone = milestoneOf(checkHistory);
   const matches = (text: string): boolean => fingerprintOf(text) === milestone?.fingerprint;
   const shortcut =

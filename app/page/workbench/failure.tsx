@@ -47,7 +47,9 @@ function WholeRun({
   onEvent,
 }: {
   check: Check;
+  /** An index into the run's trace. */
   event: number | undefined;
+  /** Called when the player moves to another event. */
   onEvent: (event: number) => void;
 }): JSX.Element {
   const { bundle, lines = [] } = check.run ?? {};
@@ -55,6 +57,7 @@ function WholeRun({
     const model = readModel(bundle?.[playerMimeType]);
     if (typeof model === "string") return undefined;
     const initialStep = model.steps.findLastIndex((step) => step.event <= (event ?? Infinity));
+    // The player opens at the step `first`, with the `whole` run in view.
     return { ...model, first: Math.max(0, initialStep), whole: true };
   }, [bundle]);
   const text = <FailingCaseText title="The run as text" lines={lines} />;
@@ -74,6 +77,7 @@ function WholeRun({
 /** A longer failure message is shown as body text rather than as a headline. */
 const maxHeadlineLength = 200;
 
+/** The line below a run: how many of its steps the storyboard shows, its seed, and the scenario that found it. */
 function formatRunFacts({ evidence, seed }: Check): string {
   const { storyboard, isShrunk, situation } = evidence ?? {};
   const frameCount = storyboard?.frames.filter(({ step }) => step > 0).length;
@@ -107,8 +111,10 @@ export function StageFailure(properties: FailureProperties): JSX.Element {
 
 /** The failure's message, and the run that shows it, as a storyboard or in full. */
 function Evidence({ session, selectedStep, check, source }: FailureProperties): JSX.Element {
+  // `stepped` records the lines that ran in each step. Its `opening` is the index of the most suspect step.
   const { evidence, run, stepped, hint, note, replay } = check;
   const storyboard = evidence?.storyboard;
+  // The storyboard's rows, followed by those that repeat until the end in a run that is stuck.
   const frames = [...(storyboard?.frames ?? []), ...(storyboard?.ending?.repeats ?? [])];
   const hasStoryboard = storyboard !== undefined && (frames.length > 0 || storyboard.ending !== undefined);
   const [showsWholeRun, setShowsWholeRun] = useState(!hasStoryboard);

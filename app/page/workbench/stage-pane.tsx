@@ -26,11 +26,13 @@ export interface CheckedAnswer {
   readonly storedAt?: string;
 }
 
+/** The symbol on a stage's tab. "ahead" means that the answer has not reached the stage yet. */
 const signByState = { passed: "✓", failed: "✗", stopped: "", ahead: "" } as const;
 
 interface StageTabsProperties {
   readonly titles: readonly string[];
   readonly states: readonly StageResult["state"][];
+  /** The stage's number, counted from 1. */
   readonly selectedStage: number;
   readonly onChoose: (stage: number) => void;
 }
@@ -101,7 +103,10 @@ function Specification({
   );
 }
 
-/** Notices about the whole file, whichever stage is selected. */
+/**
+ * Notices about the whole file, whichever stage is selected. `passedStage` is the number of the stage to announce as
+ * passed, or 0 for none.
+ */
 function Notices({
   selectedStep,
   checkedAnswer: { result, source, storedAt },
@@ -130,6 +135,7 @@ function Notices({
   );
 }
 
+/** The end of the pane: type errors, printed lines, the note on the solution (`difference`) and the score. */
 function ResultSummary({ session, selectedStep, result }: PaneProperties & { result: ExerciseResult }): JSX.Element {
   return (
     <>

@@ -5,6 +5,7 @@ import { keyLinesOf } from "../../../lib/lines/effects";
 import { rulesOf } from "../../../lib/lines/reading";
 import type { StepValues } from "../model/code-names";
 
+/** A note beside a line of the answer. `label` says what the line did; `isFailure` is set for a crash or an error. */
 export interface LineMark {
   readonly line: number;
   readonly label: string;
@@ -21,6 +22,7 @@ export interface HighlightedStep {
   readonly marks: readonly LineMark[];
   /** The line that the learner has clicked. */
   readonly targetLine?: number | undefined;
+  /** The values of the variables in this step, for the editor's tooltips. */
   readonly values?: StepValues | undefined;
 }
 

@@ -15,6 +15,10 @@ interface Properties {
 
 const colourOf = (column: number): string => `var(--n${(column % 8) + 1})`;
 
+/**
+ * One item of state, such as a log entry; null is an empty slot. `previous` is the same box in the row above, and
+ * undefined in the first row.
+ */
 function StateBox({ box, previous }: { box: StoryBox | null; previous: StoryBox | null | undefined }): JSX.Element {
   const isChanged =
     previous !== undefined &&
@@ -34,6 +38,7 @@ function StateBox({ box, previous }: { box: StoryBox | null; previous: StoryBox 
   );
 }
 
+/** One column's state after a step. `previous` is the cell above, and `column` is the column's index. */
 function StateCell({
   cell,
   previous,
@@ -127,6 +132,7 @@ function onKeyDown(event: KeyboardEvent): void {
   next?.click();
 }
 
+/** The table. A run that is stuck has an `ending`: its last progress, the steps that repeat, and the final states. */
 export function StoryboardTable(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
   const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>

@@ -89,6 +89,7 @@ function useLatestResult({
   grading,
 }: ExerciseSession): (CheckedAnswer & { readonly key: number }) | undefined {
   const latestResult = useRef<CheckedAnswer & { readonly key: number }>(undefined);
+  // The grading phase and the stored check's time (`at`) at the last render, to detect a new result.
   const previousInputs = useRef<{ phase?: object; at?: string | undefined }>({});
   const [phase, storedCheck, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];
   if (phase.kind === "checking") return latestResult.current;
@@ -99,6 +100,7 @@ function useLatestResult({
     latestResult.current = {
       key,
       result,
+      // A failing check's step recording (`stepped`) includes the text that was checked.
       source: result.checks.find(({ stepped }) => stepped)?.stepped?.file.text ?? source,
     };
   } else if (storedCheck && storedCheck.at !== previousInputs.current.at)
@@ -109,6 +111,7 @@ function useLatestResult({
 
 interface Properties {
   readonly session: ExerciseSession;
+  /** False while the workbench is hidden but still mounted. */
   readonly isOpen: boolean;
 }
 

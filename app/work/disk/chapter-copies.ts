@@ -21,6 +21,7 @@ export class ChapterCopies implements ChapterCopyStorage {
     return join(this.folders.learner, copiesFolder, name);
   }
 
+  /** The path of a copy's merge base: the digests of the chapter version that the copy was last updated to. */
   private basePath(name: string): string {
     return this.pathOf(`${name}.base.json`);
   }

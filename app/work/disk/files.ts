@@ -38,6 +38,7 @@ export function withLineEndingsOf(old: Buffer | null, text: Buffer): Buffer {
   return Buffer.from(text.toString("latin1").replaceAll("\n", "\r\n"), "latin1");
 }
 
+/** For each locked path, a promise that resolves when its last queued task has ended. */
 const lastTaskByPath = new Map<string, Promise<unknown>>();
 
 /** A mutex per path: runs `task` after all earlier tasks for that path, so that "compare, then write" is atomic. */

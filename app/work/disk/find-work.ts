@@ -23,6 +23,7 @@ export interface LearnerFile {
 
 /** A chapter that was edited or run, with its merge base. */
 export interface LearnerChapter extends LearnerFile {
+  /** The digests of the course's version from which the learner started. */
   readonly base: ChapterDigests;
 }
 
@@ -32,6 +33,7 @@ export interface ImportableWork {
   readonly files: readonly LearnerFile[];
 }
 
+/** By exercise id, the beginning of the digest of its stub (starting code) in the first edition. */
 const firstEditionStubs: { readonly [id: string]: string } = firstEdition.stubs;
 const firstEditionChapters: { readonly [name: string]: ChapterDigests } = firstEdition.chapters;
 
@@ -63,9 +65,7 @@ function digestsIfValid(file: Buffer | null): ChapterDigests[] {
 const blobIdOf = (file: Buffer): string =>
   createHash("sha1").update(`blob ${file.length}\0`).update(file).digest("hex");
 
-/**
- * How many of a chapter's latest versions are tried as its merge base: more than appear between a learner's updates.
- */
+/** How many of a chapter's latest versions are tried as its merge base. A learner is unlikely to be further behind. */
 const maxVersions = 40;
 
 /**

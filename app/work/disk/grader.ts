@@ -56,6 +56,7 @@ export function courseGrader(location: CourseFolders | string): Grader {
     has: (id) => grading.exerciseIds(folders.course).includes(id),
     bestScores: () => attempts.all(),
     state: (id) => attempts.state(id),
+    // `lines` records which of the answer's lines ran in a failing case, for the page to show.
     check: (id, { isThorough = false, ...progressOptions } = {}) =>
       attempts.check(id, { lines: true, isQuick: !isThorough, ...progressOptions }),
     hint: (id) => attempts.hint(id),

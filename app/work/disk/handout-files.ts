@@ -20,8 +20,10 @@ interface Manifest {
 }
 
 export interface HandoutFile {
+  /** The path relative to the handout's folder. */
   readonly path: string;
   readonly bytes: Buffer;
+  /** The file's permissions, as for `chmod`. */
   readonly mode: number;
 }
 

@@ -14,7 +14,7 @@ import type { CourseFolders } from "../../course/folders";
 import { DiskStore } from "./disk-store";
 
 export interface ImportReport {
-  /** The imported answers and other files. */
+  /** The paths of the imported answers and other files. */
   readonly files: string[];
   /** The imported chapters, with the number of edited cells. */
   readonly chapters: { readonly path: string; readonly edited: number }[];

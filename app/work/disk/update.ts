@@ -25,7 +25,7 @@ export class UpdateError extends Error {
 export interface CourseUpdateResult {
   /** The number of new commits; 0 if the course was up to date. */
   readonly commits: number;
-  /** Answers whose stubs have changed. */
+  /** The edited answers whose stubs have changed. Each was restored after the merge, or else backed up. */
   readonly answers: readonly Returned[];
   /** Chapters that had been edited in notebooks/: the edits are in the learner's copies now. */
   readonly chapters: readonly string[];
@@ -143,7 +143,7 @@ async function fetchUpstream(git: Checkout): Promise<{ readonly from: string; re
 }
 
 interface LocalChanges {
-  /** The learner's files that the update would overwrite. */
+  /** The learner's files that the update would overwrite, and that must therefore be moved aside. */
   readonly moved: readonly string[];
   /** The learner's changed files that the update does not touch. */
   readonly changed: readonly string[];
@@ -177,7 +177,7 @@ async function classifyLocalChanges(git: Checkout, from: string, to: string): Pr
   };
 }
 
-/** Moves edits made in the course's chapter file into the learner's copy. */
+/** Moves edits made in the course's chapter file into the learner's copy. `from` is the commit before the update. */
 async function moveEditsToCopy(path: string, from: string, git: Checkout): Promise<void> {
   const content = await readFile(join(git.folder, path));
   const name = path.slice("notebooks/".length);

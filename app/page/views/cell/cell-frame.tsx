@@ -39,6 +39,7 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
     action();
   };
   const runAlone = withCellSelected(() => chapter.run(cell.id, true));
+  // Brings back the text that the reader rejected when resolving a merge conflict in this cell.
   const openOtherVersion = withCellSelected(() =>
     document.change((notebook) => reopenRejected(notebook, cell.id), true),
   );
@@ -82,6 +83,7 @@ function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.
           act: () => (chapter.reportSubject.value = { cell: cell.id }),
           hasSeparator: true,
         },
+        // Links need the course's API (`isCourse`), which a plain Jupyter server lacks.
         ...(cell.kind === "code" && chapter.isCourse
           ? [{ label: "Copy a link to this cell", act: withCellSelected(() => void chapter.copyLink(cell.id)) }]
           : []),
@@ -98,6 +100,7 @@ export function CellFrame({
 }: {
   chapter: OpenChapter;
   cell: Cell;
+  /** The cell's accessible name. */
   label: string;
   children: ComponentChildren;
 }): JSX.Element {
@@ -133,7 +136,7 @@ export function CellFrame({
   );
 }
 
-/** The buttons that insert a cell between two others. They appear on hover. */
+/** The buttons that insert a cell between two others. They appear on hover. `cellAbove` is a cell's id. */
 export function InsertCellButtons({ chapter, cellAbove }: { chapter: OpenChapter; cellAbove: string }): JSX.Element {
   const insert = (kind: "code" | "markdown"): void => {
     chapter.document.selectFocused(cellAbove, "command");

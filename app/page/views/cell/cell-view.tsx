@@ -11,7 +11,9 @@ import { TextCell } from "./text-cell";
 
 interface Properties {
   readonly chapter: OpenChapter;
+  /** The cell's id. */
   readonly id: string;
+  /** The cell's index in the notebook. */
   readonly position: number;
 }
 

@@ -23,6 +23,7 @@ import { MergeConflict } from "./merge-conflict";
 import { OutdatedNote, useOutdatedReason } from "./outdated";
 import { guardDoubleClick } from "../common/double-click-guard";
 
+/** A running cell's stopwatch. `since` is its start time, from `performance.now()`. */
 function ElapsedTime({ since }: { since: number }): JSX.Element {
   const [now, setNow] = useState(() => performance.now());
   useEffect(() => {
@@ -78,6 +79,7 @@ function presentationFoldLabel(cell: Cell): string | null {
 interface CellBarProperties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
+  /** Whether the cell is queued, running or done; undefined if it has not been run. */
   readonly run: CellRunStatus | undefined;
   /** The bar's heading: the language, or the summary line of folded code. */
   readonly children: ComponentChildren;
@@ -118,7 +120,10 @@ function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Eleme
   );
 }
 
-/** Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs. */
+/**
+ * Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs.
+ * `exercise` is the id of the exercise that the cell checks, if any.
+ */
 function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
   const { id } = cell;
   const { document } = chapter;
@@ -164,6 +169,7 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
 interface Properties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
+  /** The cell's index in the notebook. */
   readonly position: number;
 }
 
@@ -184,6 +190,7 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
     }),
     [id, executionCount, chapter, cell.metadata],
   );
+  // Exercises need the course's API (`isCourse`), which a plain Jupyter server lacks.
   const exercise = chapter.isCourse ? exerciseOf(cell) : null;
   const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";

@@ -108,6 +108,7 @@ export function LinkedOutputs({
   );
 }
 
+/** The panel for a link's code: its diff, its outputs, and buttons to run, adopt or discard it. */
 export function LinkedCell({
   chapter,
   code,
@@ -117,7 +118,7 @@ export function LinkedCell({
   code: LinkedCode;
   onClose: () => void;
 }): JSX.Element {
-  const { link: linked, runner } = code;
+  const { link, runner } = code;
   const running = runner.batch.value !== null;
   const runStatus = formatRunStatus(code);
   const errorMessage = code.errorMessage.value;
@@ -130,13 +131,13 @@ export function LinkedCell({
     <section class="linked-code" aria-label="Code from a link">
       <p>
         <strong>Code from a link.</strong>{" "}
-        {linked.appliesCleanly
+        {link.appliesCleanly
           ? "It runs only when you press Run below, and cannot read or change your work."
           : "The course has changed this cell since the link was made, so the code no longer fits. The link contains these lines:"}
       </p>
       <LinkedCodeDiff code={code} />
       <div class="linked-actions">
-        {linked.appliesCleanly ? (
+        {link.appliesCleanly ? (
           <button type="button" class="small primary" onClick={() => void (running ? runner.interrupt() : code.run())}>
             <Icon name={running ? "stop" : "run"} /> {running ? "Interrupt" : "Run"}
           </button>

@@ -9,6 +9,7 @@ import { guardDoubleClick } from "../common/double-click-guard";
 /** Why a cell's result is out of date. Null if the result is current, or if the cell has none. */
 export function useOutdatedReason(chapter: OpenChapter, id: string): OutdatedReason | null {
   const { freshness } = chapter;
+  // `marks` maps the id of each out-of-date cell to the reason.
   const reason = useComputed(() => freshness.marks.value.get(id) ?? null).value;
   return reason !== null && freshness.hasResult(id) ? reason : null;
 }

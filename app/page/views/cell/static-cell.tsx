@@ -20,6 +20,7 @@ const containsSelection = (element: HTMLElement): boolean => {
   return selection !== null && !selection.isCollapsed && selection.containsNode(element, true);
 };
 
+/** Shows the prerendered HTML of the cell `id`, and calls `onHydrate` when the live cell should replace it. */
 export function StaticCell({ id, onHydrate }: { id: string; onHydrate: () => void }): JSX.Element {
   const element = useRef<HTMLElement>(null);
   const hydrate = (clickEvent?: MouseEvent): void => {

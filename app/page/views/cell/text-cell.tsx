@@ -81,6 +81,7 @@ export function TextCell({
 }: {
   chapter: OpenChapter;
   cell: Cell;
+  /** The cell's index in the notebook. */
   position: number;
 }): JSX.Element {
   const isEditing = useComputed(() => chapter.document.sourcesShown.value.has(cell.id)).value;

@@ -86,6 +86,7 @@ async function fetchDiagnostics(
 ): Promise<readonly ErrorMark[] | null> {
   await freshness.load();
   if (!kernel.canComplete) return null;
+  // What running this cell would take: the imports that it needs, and the ids of the cells that would run.
   const { imports, cells } = freshness.plan([id], []);
   const reply = await kernel.ask(diagnosticsTarget, { code: source, imports });
   const { found: diagnostics } = (reply ?? {}) as { readonly found?: readonly CellDiagnostic[] };
@@ -114,6 +115,7 @@ function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): v
   }, [cell.source, isIdle]);
 }
 
+/** Creates a cell's editor in `container`. `position` is the cell's index in the notebook. */
 export function useCodeEditor(
   container: RefObject<HTMLDivElement | null>,
   chapter: OpenChapter,

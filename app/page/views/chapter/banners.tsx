@@ -15,8 +15,10 @@ export function LoadErrorBanner({
   reason,
   load,
 }: {
+  /** The content's name, which begins the sentence: "This exercise". */
   subject: string;
   reason: string;
+  /** Retries the loading. */
   load: () => unknown;
 }): JSX.Element {
   return (

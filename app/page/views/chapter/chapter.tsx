@@ -45,6 +45,7 @@ function eveningStepEnds({ id, document }: OpenChapter): readonly (string | unde
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const [linkedCode, closeLinkedCode] = useLinkedCode(chapter);
+  // `structureKey` has one line, "id:kind", for each cell.
   const cellEntries = chapter.document.structureKey.value
     .split("\n")
     .map((entry, position) => ({ key: entry, id: entry.replace(/:\w+$/, ""), position }));
@@ -152,6 +153,7 @@ function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Elemen
   );
 }
 
+/** The links to the chapters before and after the chapter `id`. */
 function ChapterPager({ id }: { id: string }): JSX.Element | null {
   const chapters = chaptersOf(currentCourse.value);
   const index = chapters.findIndex((chapter) => chapter.id === id);
@@ -177,10 +179,12 @@ function ChapterPager({ id }: { id: string }): JSX.Element | null {
   );
 }
 
+/** The page of the chapter `id`. `onMenu` opens the side bar on a narrow screen. */
 export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }): JSX.Element {
   const chapterInfo = chapterOf(id);
   const course = currentCourse.value;
   const path = chapterInfo?.path ?? `notebooks/${id}.ipynb`;
+  // Reuse the chapter that was loaded for hydration, if any. `isCourse` is false on a plain Jupyter server.
   const chapter = useMemo(() => {
     const { chapter: ready } = preloaded;
     preloaded.chapter = null;
@@ -192,6 +196,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
   }, [chapter]);
   const loading = chapter.loading.value;
   const ready = loading === "ready";
+  // The cell or answer for which the "Something wrong here?" dialog is open, or null.
   const reportTarget = chapter.reportSubject.value;
   const title = chapterInfo?.title ?? titleFromId(id);
   useEffect(() => {

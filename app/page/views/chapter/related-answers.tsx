@@ -11,6 +11,7 @@ import { addressOf, questionsAddress } from "../../state/navigation/route";
 
 export function RelatedAnswers({ chapter: { id } }: { chapter: Chapter }): JSX.Element | null {
   const answers = shortAnswersOf(currentCourse.value).filter(({ prerequisites }) => prerequisites.includes(id));
+  // A single-file export (`standaloneChapterId` is set) has no other pages to link to.
   if (standaloneChapterId !== null || (answers.length === 0 && !isShortAnswer(id))) return null;
   return (
     <nav class="related-answers" aria-label="Short answers">

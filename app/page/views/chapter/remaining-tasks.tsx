@@ -12,6 +12,7 @@ import { chapterOf } from "../../state/course/course";
 import { addressOf, navigateTo } from "../../state/navigation/route";
 
 interface Task {
+  /** The id of the cell with the question or exercise. */
   readonly cell: string;
   readonly title: string;
 }

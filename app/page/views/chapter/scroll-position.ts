@@ -22,6 +22,7 @@ const saveThrottleMs = 120;
 /** How long a search result stays highlighted. */
 const highlightDurationMs = 4000;
 
+/** Ends the current `holdInView`, if there is one. */
 let releaseHold = (): void => {};
 
 /**
@@ -51,10 +52,10 @@ function holdInView(findElement: () => HTMLElement | null, offset?: number): voi
   if (cells !== null) observer.observe(cells);
 }
 
-/** Remembers which cell is at the top of the window, and how far it is scrolled. */
-export function useSaveScrollPosition(chapter: OpenChapter, ready: boolean): void {
+/** Saves which cell is at the top of the window, and its offset in pixels from the toolbar (`below`). */
+export function useSaveScrollPosition(chapter: OpenChapter, isChapterLoaded: boolean): void {
   useEffect(() => {
-    if (!ready) return;
+    if (!isChapterLoaded) return;
     let timer: ReturnType<typeof setTimeout> | null = null;
     const savePosition = (): void => {
       timer = null;
@@ -72,7 +73,7 @@ export function useSaveScrollPosition(chapter: OpenChapter, ready: boolean): voi
       if (timer !== null) clearTimeout(timer);
       releaseHold();
     };
-  }, [chapter, ready]);
+  }, [chapter, isChapterLoaded]);
 }
 
 const alphanumericsOf = (text: string | null): string => (text ?? "").replaceAll(/[^\p{L}\p{N}]/gu, "");
@@ -98,6 +99,7 @@ function highlightText(cell: HTMLElement, text: string | null): HTMLElement {
   return match;
 }
 
+/** Selects a cell and scrolls to it, or to `text` within it. Returns false if there is no such cell. */
 function goToCell(chapter: OpenChapter, id: string, text: string | null): boolean {
   if (chapter.document.cell(id) === undefined) return false;
   chapter.hiddenCells.reveal(id);
@@ -114,6 +116,7 @@ function goToCell(chapter: OpenChapter, id: string, text: string | null): boolea
   return true;
 }
 
+/** Scrolls to a section's heading and focuses it. Returns false if there is no such section. */
 export function goToSection(slug: string): boolean {
   const element = findSectionHeading(slug);
   if (element === null) return false;
@@ -143,10 +146,10 @@ function consumeEarlyScroll(): { readonly hasScrolled: boolean; readonly hasInte
 }
 
 /** Scrolls to the section or cell in the URL, or else to where the reader left off. */
-export function useScrollToRoute(chapter: OpenChapter, ready: boolean): void {
+export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean): void {
   const currentRoute = route.value;
   useEffect(() => {
-    if (!ready) return;
+    if (!isChapterLoaded) return;
     const { hasScrolled, hasInteracted } = consumeEarlyScroll();
     if (hasInteracted || currentRoute.workbench !== undefined) return;
     const { section, cell, text } = currentRoute;
@@ -162,5 +165,5 @@ export function useScrollToRoute(chapter: OpenChapter, ready: boolean): void {
     const element = position === null ? null : findCellElement(position.cell);
     if (position === null || element === null) return void (hasScrolled || scrollTo(0, 0));
     holdInView(() => findCellElement(position.cell), position.below);
-  }, [chapter, ready, currentRoute]);
+  }, [chapter, isChapterLoaded, currentRoute]);
 }

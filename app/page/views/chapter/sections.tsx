@@ -28,8 +28,10 @@ export function setSidebarSections(headings: readonly Heading[]): void {
 }
 
 interface Properties {
+  /** The chapter's id. */
   readonly chapter: string;
   readonly heading: Heading;
+  /** Whether this is the section in view. */
   readonly isCurrent: boolean;
 }
 

@@ -62,6 +62,7 @@ function SaveStatus({ state, onSave }: { state: SaveState; onSave: () => void })
       </button>
     );
   }
+  // "newer" is a save conflict: the answer's file was also changed elsewhere.
   const unsavedSession = openSessions.value.find(({ exercise }) =>
     ["newer", "failed"].includes(exercise.state.value.kind),
   );
@@ -158,6 +159,7 @@ export function Toolbar({
 }: {
   chapter: OpenChapter;
   title: string;
+  /** Opens the side bar on a narrow screen. */
   onMenu: () => void;
 }): JSX.Element {
   const { runner } = chapter;

@@ -6,6 +6,7 @@ import { renderProse } from "../../prose/markdown";
 import { currentCourse } from "../../state/course/course";
 import type { JsonObject } from "../../../notebook/json";
 
+/** Whether this copy of the course lacks the chapter with this id. A link to such a chapter becomes plain text. */
 const isMissing = (chapter: string): boolean =>
   currentCourse.peek()?.map.chapters.every(({ id }) => id !== chapter) ?? false;
 
@@ -18,7 +19,9 @@ export function Prose({
 }: {
   source: string;
   cellId: string;
+  /** The notebook's folder, against which relative links and images are resolved. */
   folder: string;
+  /** The images that are embedded in the cell, by name, as in nbformat. */
   attachments?: JsonObject | undefined;
   /** Hides a chapter's line "40 minutes · needs …", since the page shows the same facts above the title. */
   hideFacts?: boolean;

@@ -19,6 +19,7 @@ export interface LazyEditor {
 
 class EditorHandle implements LazyEditor {
   current: EditorView | null = null;
+  /** Creates the editor and sets `current`. Null while the component is not mounted. */
   create: (() => EditorView) | null = null;
 
   open(): EditorView | null {

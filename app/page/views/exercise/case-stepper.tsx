@@ -9,9 +9,15 @@ import { LinesPanel } from "../../lines/panel";
 import { PlayerOutput } from "../../player/output";
 
 type Check = ExerciseResult["checks"][number];
+/**
+ * A recording of the failing case: the answer's `file`, its `steps`, and the index of the step to show first
+ * (`opening`).
+ */
 type SteppedCase = NonNullable<Check["stepped"]>;
+/** One recorded step. `hits` are the statements and conditions that ran, and `given` lists its inputs as text. */
 type CaseStep = SteppedCase["steps"][number];
 
+/** Converts a recording for the code panel. `silence` is the message for a step in which no line ran. */
 const runLinesOf = ({ file, steps }: SteppedCase): RunLines => ({
   files: [file],
   steps,
@@ -65,6 +71,7 @@ function scrollToSelectedStep(list: HTMLElement): void {
 
 const offsetByKey: { readonly [key: string]: number } = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
 
+/** The list of a failing case's steps, beside the code that ran in the selected one. */
 export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: string }): JSX.Element {
   const { steps, opening: initialIndex, isPart: isTruncated } = stepped;
   const [index, setIndex] = useState(initialIndex);
@@ -126,6 +133,7 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
 
 interface RunProperties {
   readonly stepped: SteppedCase;
+  /** The run's display data, by MIME type. */
   readonly bundle: NonNullable<NonNullable<Check["run"]>["bundle"]>;
   /** The run's ordinary drawing, shown if the player cannot be paired with the code. */
   readonly drawing: JSX.Element;
@@ -139,6 +147,7 @@ export function RunWithCode({ stepped, bundle, drawing }: RunProperties): JSX.El
     const initialStep = model.steps.findIndex(({ event }) => event === stepped.steps[stepped.opening]!.event);
     // Fall back if the player begins before the first step whose executed lines were recorded.
     if (initialStep < 0 || model.steps[0]!.event < stepped.steps[0]!.event) return undefined;
+    // The player opens at the step `first`, with the `whole` run in view.
     return { value: { ...model, first: initialStep, whole: true }, lines: runLinesOf(stepped) };
   }, [stepped, bundle]);
   if (playerProperties !== undefined) return <PlayerOutput {...playerProperties} />;

@@ -56,9 +56,10 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
   );
 }
 
+/** The link to the exercise after the cell `cellId`, or else to the next chapter. */
 export function NextLink({ chapter, cellId }: { chapter: OpenChapter; cellId: string }): JSX.Element | null {
-  const { structureKey: shape } = chapter.document;
-  const next = useComputed(() => (shape.value === "" ? null : nextExercise(chapter, cellId))).value;
+  const { structureKey } = chapter.document;
+  const next = useComputed(() => (structureKey.value === "" ? null : nextExercise(chapter, cellId))).value;
   return next === null ? null : (
     <a class="next-exercise" href={next.address}>
       Next {next.kind}

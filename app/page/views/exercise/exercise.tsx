@@ -90,6 +90,7 @@ function AnswerInput({
 
 interface TaskProperties extends Omit<AnswerEditorContext, "grading"> {
   readonly cellId: string;
+  /** Whether the answer is given with a prediction's buttons instead of in the editor. */
   readonly hasButtons?: boolean;
 }
 
@@ -114,12 +115,15 @@ export function ExerciseEditor({
   chapter,
   cellId,
 }: {
+  /** The exercise's id. */
   id: string;
   chapter: OpenChapter;
+  /** The id of the cell that checks the exercise. */
   cellId: string;
 }): JSX.Element | null {
   const session = sessionOf(chapter, cellId, id);
   const { exercise, grading } = session;
+  // For an answer that is a schedule of steps: lets the learner choose the steps in a player instead of typing them.
   const playableExercise = useMemo(() => new ExercisePlaySession(exercise, chapter), [exercise, chapter]);
   useEffect(() => session.open(), [session]);
   const check = (isUserRequest = true): Promise<void> => {
@@ -139,6 +143,7 @@ export function ExerciseEditor({
     const reason = exercise.errorMessage.value;
     return reason === null ? null : <LoadErrorBanner subject="This exercise" reason={reason} load={session.reload} />;
   }
+  // A lab is an exercise with stages. It is edited in a full-window view, to which `LabBar` links.
   const isLab = grading.state.value?.stage !== undefined;
   const context = { exercise, grading, chapter, onCheck: () => void check() };
   return (

@@ -10,6 +10,7 @@ import { DiffView } from "../common/diff-view";
 import { Icon } from "../common/icons";
 import { useSlowSave } from "../common/use-slow-save";
 
+/** Says whether the answer is saved. The state "newer" is a conflict: the file was also changed elsewhere. */
 function SaveStatus({ state }: { state: SaveState }): JSX.Element | null {
   const isSlow = useSlowSave(state.kind === "saving");
   switch (state.kind) {
@@ -54,11 +55,11 @@ function ConflictResolver({ exercise }: { exercise: OpenExercise }): JSX.Element
   );
 }
 
-/** Options with which a lab's workbench customises the list of earlier versions. */
+/** Options for the list of earlier versions, used by the editor of a lab (an exercise with stages). */
 interface VersionHistoryOptions {
   /** The suffix for a version's label, after its date. */
   readonly labelOf: (content: string) => string;
-  /** A version that gets its own button. */
+  /** An extra button, which opens the list at the newest version whose text `matches`. */
   readonly shortcut?: { readonly label: string; readonly matches: (content: string) => boolean } | undefined;
 }
 
@@ -110,9 +111,10 @@ function VersionPicker({ exercise, versions, initialIndex, onClose }: VersionPic
 
 interface FileBarProperties {
   readonly exercise: OpenExercise;
-  /** Default: the file's path. */
+  /** The file name to display. Default: the file's path. */
   readonly name?: string;
   readonly history?: VersionHistoryOptions | undefined;
+  /** Extra buttons for the bar. */
   readonly children?: ComponentChildren;
 }
 

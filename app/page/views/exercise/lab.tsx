@@ -16,6 +16,7 @@ const Workbench = lazyComponent(async () => (await import("../../workbench/workb
 
 export function LabBar({ session: { chapter, cellId, exercise, grading } }: { session: ExerciseSession }): JSX.Element {
   const { stage, passed } = grading.state.value ?? {};
+  // "newer" is a save conflict: the answer's file was also changed elsewhere.
   const isUnsaved = ["newer", "failed"].includes(exercise.state.value.kind);
   return (
     <div class="check-bar lab-bar">
@@ -42,6 +43,7 @@ export function LabWorkbench({ chapter }: { chapter: OpenChapter }): JSX.Element
     labName === undefined
       ? undefined
       : chapter.document.cells.find((candidate) => exerciseOf(candidate)?.endsWith(`/${labName}`));
+  // Exercises need the course's API (`isCourse`), which a plain Jupyter server lacks.
   if (cell !== undefined && chapter.isCourse) lastSession.current = sessionOf(chapter, cell.id, exerciseOf(cell)!);
   return (
     lastSession.current && (

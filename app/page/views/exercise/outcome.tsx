@@ -27,6 +27,10 @@ const CaseWithCode = lazyComponent(async () => (await import("./case-stepper")).
 const RunWithCode = lazyComponent(async () => (await import("./case-stepper")).RunWithCode);
 const Measures = lazyComponent(async () => (await import("./measures")).Measures);
 
+/**
+ * The result of one check. If it failed, `run` is the failing simulation, `calls` is the failing case as text, `replay`
+ * is code that reproduces the run, and `stepped` records which of the answer's lines ran in each step.
+ */
 export type Check = ExerciseResult["checks"][number];
 
 interface CellContext {
@@ -68,7 +72,10 @@ export function ReplayCode({ code, chapter, cellId }: CellContext & { readonly c
   );
 }
 
-/** The heading of a failing run. A schedule that the learner wrote is not shrunk, so it is not called "smallest". */
+/**
+ * The heading of a failing run. The grader shrinks the runs that it finds, but not a fixed example or a schedule (a
+ * list of steps) that the learner wrote, so those are not called "smallest".
+ */
 const runName = (kind: Check["kind"]): string =>
   kind === "schedule"
     ? "Your schedule, replayed"
@@ -111,6 +118,7 @@ function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: 
   );
 }
 
+/** Explains a failed check: its message, the expected and actual values, a hint, and the failing case or run. */
 export function CheckFailure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
@@ -163,6 +171,7 @@ function CollapsedFailure(cellContext: CellContext & { readonly check: Check }):
   );
 }
 
+/** One item in the list of checks: its name and points and, if it failed, the explanation. */
 export function CheckRow({
   check,
   result,
@@ -226,6 +235,7 @@ function PredictionResult({ result }: { result: ExerciseResult }): JSX.Element {
   );
 }
 
+/** The score and all checks. The result's `difference` is a note on how the course's solution works. */
 function GradingResult({ result, ...cellContext }: CellContext & { readonly result: ExerciseResult }): JSX.Element {
   const { passed, checks, problems, typeErrors, printed, difference } = result;
   const passedSummary = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
@@ -259,7 +269,10 @@ function GradingResult({ result, ...cellContext }: CellContext & { readonly resu
   );
 }
 
-/** The solution as a diff against the answer, with its opening comment as prose above. */
+/**
+ * The solution as a diff against the answer, with its opening comment as prose above. A stage's solution can replace
+ * the answer, as starting code for the next stage (`stage.continued`).
+ */
 export function Solution({
   exercise,
   grading,

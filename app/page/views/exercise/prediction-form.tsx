@@ -8,6 +8,7 @@ import type { OpenExercise } from "../../state/exercises/exercise";
 interface Properties {
   readonly exercise: OpenExercise;
   readonly choices: readonly string[];
+  /** The choice, confidence and reason (`because`) that the answer's file holds now. */
   readonly values: PredictionAnswer;
   readonly onCheck: () => void;
 }

@@ -22,6 +22,7 @@ const serverPositions = servers.map((_, serverIndex) => {
 const colourOf = (serverIndex: number): string => `var(--n${serverIndex + 1})`;
 const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
+/** A message on its way between the servers with the indexes `from` and `to`. `progress` goes from 0 to 1. */
 function MessageInFlight({ from, to, progress }: DemoMessage): JSX.Element {
   const [start, end] = [serverPositions[from]!, serverPositions[to]!];
   const [x, y] = [start.x + (end.x - start.x) * progress, start.y + (end.y - start.y) * progress];
@@ -83,8 +84,8 @@ export function HomeDemo(): JSX.Element {
     <>
       <div class="first-ring" ref={ring}>
         <svg viewBox="0 0 100 100" aria-hidden="true">
-          {run.messagesAt(atMs).map((flight, index) => (
-            <MessageInFlight key={index} {...flight} />
+          {run.messagesAt(atMs).map((message, index) => (
+            <MessageInFlight key={index} {...message} />
           ))}
         </svg>
         {servers.map((server, serverIndex) => (

@@ -100,6 +100,7 @@ function ChapterRow({
   onHover,
 }: {
   chapter: Chapter;
+  /** The row's relation to the hovered chapter: that chapter ("this"), a prerequisite ("needed") or neither. */
   highlight: "none" | "this" | "needed" | "other";
   onHover: (id: string | null) => void;
 }): JSX.Element {
@@ -209,6 +210,7 @@ function QuestionsLink(): JSX.Element | null {
   );
 }
 
+/** Hidden on a plain Jupyter server (`isCourse` is false) and in a single-file export, which have no summaries. */
 function SummariesLink(): JSX.Element | null {
   if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
   return (
@@ -222,6 +224,7 @@ function SummariesLink(): JSX.Element | null {
   );
 }
 
+/** The link to "One evening", a short guided tour of the course, with the reader's progress. */
 function EveningRouteLink(): JSX.Element {
   const { length: done } = eveningProgress.value.done;
   return (
@@ -234,6 +237,7 @@ function EveningRouteLink(): JSX.Element {
 
 const HomeDemo = lazyComponent(async () => (await import("./demo")).HomeDemo);
 
+/** `onMenu` opens the side bar on a narrow screen. */
 export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
   useEffect(() => {
     document.title = "distlab · a runnable course in distributed systems";

@@ -20,6 +20,7 @@ const xOf = (confidence: number): number =>
   plotArea.left + ((confidence - 0.2) / 0.82) * (plotArea.right - plotArea.left);
 const yOf = (fraction: number): number => plotArea.bottom - fraction * (plotArea.bottom - plotArea.top);
 
+/** Plots accuracy against confidence. A level's `from` and `to` bound the 90% interval of its accuracy. */
 function CalibrationCurve({ curve }: { curve: readonly ConfidenceLevel[] }): JSX.Element {
   const points = curve.map((level) => `${xOf(level.confidence)},${yOf(accuracyOf(level))}`).join(" ");
   return (

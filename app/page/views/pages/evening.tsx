@@ -16,18 +16,21 @@ const { stops } = eveningTour;
 const addressOfStep = (step: number): string =>
   stops[step] ? addressOf(stops[step].chapter, stops[step].target) : eveningAddress;
 
+/** A card that links to a step of the route, with a progress ring. `children` is the caption above the title. */
 function StepCard({
   step,
   completedStep,
   children,
 }: {
+  /** The index in `stops` of the step to go to. */
   step: number;
+  /** The index of the step that a click marks as done. */
   completedStep?: number;
   children: ComponentChildren;
 }): JSX.Element {
   const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
     .size;
-  const { title = "Finish the evening", description: why = "See what you have learned, and where to go on." } =
+  const { title = "Finish the evening", description = "See what you have learned, and where to go on." } =
     stops[step] ?? {};
   return (
     <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
@@ -39,7 +42,7 @@ function StepCard({
       <span class="continue-words">
         <small>{children}</small>
         <strong>{title}</strong>
-        <em>{why}</em>
+        <em>{description}</em>
       </span>
       <Icon name="arrow" />
     </a>
@@ -70,6 +73,7 @@ export function EveningBadge(): JSX.Element {
   );
 }
 
+/** The route's overview page. `onMenu` opens the side bar on a narrow screen. */
 export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
   const { current: currentStep, done: doneSteps } = eveningProgress.value;
   const nextStep = currentStep ?? stops.findIndex((_, step) => !doneSteps.includes(step));
@@ -98,12 +102,12 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
       </ol>
       <p>{eveningTour.ending}</p>
       <ul>
-        {eveningTour.furtherReading.map(({ chapter, target: place, title, description: why }) => (
+        {eveningTour.furtherReading.map(({ chapter, target, title, description }) => (
           <li key={title}>
-            <a href={addressOf(chapter, place)} onClick={() => goToStep(null)}>
+            <a href={addressOf(chapter, target)} onClick={() => goToStep(null)}>
               {title}
             </a>
-            . {why}
+            . {description}
           </li>
         ))}
       </ul>

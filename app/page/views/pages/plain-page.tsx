@@ -7,7 +7,9 @@ interface Properties {
   /** The page's CSS class. */
   readonly name: string;
   readonly title: string;
+  /** Whether the content is still loading. */
   readonly isBusy?: boolean;
+  /** Opens the list of chapters. */
   readonly onMenu: () => void;
   readonly children: ComponentChildren;
 }

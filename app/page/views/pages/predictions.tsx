@@ -10,6 +10,7 @@ import { LoadErrorBanner } from "../chapter/banners";
 import { CalibrationSection } from "./calibration";
 import { Icon } from "../common/icons";
 
+/** The answered predictions with their correct answers, or an error message; null while loading. */
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;
 
 function PredictionItem({ answer }: { answer: SettledPrediction }): JSX.Element {
@@ -67,6 +68,7 @@ function PredictionsByChapter({ answers }: { answers: readonly SettledPrediction
   );
 }
 
+/** `onMenu` opens the side bar on a narrow screen. */
 export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
   const [result, setResult] = useState<LoadResult>(null);
   const load = (): void => {

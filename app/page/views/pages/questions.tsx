@@ -8,6 +8,7 @@ import { addressOfEntry } from "../../state/navigation/address";
 import { LoadErrorBanner } from "../chapter/banners";
 import { PlainPage } from "./plain-page";
 
+/** The questions, or an error message; null while loading. */
 type LoadResult = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
 
 const QuestionLink = ({ entry }: { entry: SearchIndexEntry }): JSX.Element => (
@@ -22,6 +23,7 @@ function SubjectList({
 }: {
   heading: string;
   subjects: readonly Subject[];
+  /** Whether all subjects are expanded. */
   isOpen: boolean;
 }): JSX.Element | null {
   if (subjects.length === 0) return null;
@@ -81,6 +83,7 @@ function FilterableQuestions({ questions }: { questions: ReturnType<typeof quest
   );
 }
 
+/** `onMenu` opens the side bar on a narrow screen. */
 export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
   const [result, setResult] = useState<LoadResult>(null);
   const load = (): void =>

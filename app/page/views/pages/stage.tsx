@@ -26,16 +26,16 @@ const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Elem
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
 );
 
-const titleOf = ({ failure, code: { chapter, link: linked } }: Stage): string =>
-  failure?.title ?? linked.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
+const titleOf = ({ failure, code: { chapter, link } }: Stage): string =>
+  failure?.title ?? link.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
 
 /** A link to the chapter or page that the run comes from. */
 function SourceLink({ stage: { code } }: { stage: Stage }): JSX.Element {
-  const { chapter, link: linked } = code;
+  const { chapter, link } = code;
   if (chapter === null) return <a href={homeAddress}>The course</a>;
   if (isShortAnswer(chapter)) return <a href={addressOf(chapter, { cell: "answer" })}>Read the answer</a>;
   if (!isNumberedChapter(chapter)) return <a href={addressOf(galleryId, { cell: "title" })}>All famous failures</a>;
-  const cell = linked.cells.at(-1)!.cell;
+  const cell = link.cells.at(-1)!.cell;
   return <a href={addressOf(chapter, { cell })}>Read chapter {Number(chapterNumberOf(chapter))}</a>;
 }
 
@@ -45,6 +45,7 @@ function scrollToRun(): void {
 
 /** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
 function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFailure }): JSX.Element {
+  // Which answers are open: "What goes wrong?" (`wrong`) and "What prevents it?" (`rescue`).
   const [revealedAnswers, setRevealedAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
   // Do not replace a run that came from a link.
   const isFromLink = stage.code.link.run !== undefined;
@@ -60,6 +61,7 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
     setRevealedAnswers({ ...revealedAnswers, rescue: true });
     if (!isFromLink) void stage.preventFailure().then(scrollToRun);
   };
+  // Rewinds the run, and offers the reader ways to change it. `whatIf` holds such changes.
   const startReadersTurn = (): void => {
     setRevealedAnswers({});
     stage.whatIf.reset();
@@ -90,7 +92,10 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
   );
 }
 
-/** The sender's code, which the reader can inspect before running it, and save as a notebook. */
+/**
+ * The sender's code, which the reader can inspect before running it, and save as a notebook. The state is "held" until
+ * the reader presses Run.
+ */
 function SharedCode({ stage }: { stage: Stage }): JSX.Element {
   const { code } = stage;
   const state = stage.state.value;
@@ -186,6 +191,7 @@ function RunSection({ stage }: { stage: Stage }): JSX.Element {
   );
 }
 
+/** The loaded page. `whatIf.future` is the run with the sender's or the reader's changes; null if there are none. */
 function StageContent({ stage }: { stage: Stage }): JSX.Element {
   const { code, failure } = stage;
   const [title, isFromLink] = [titleOf(stage), parseLinkAddress(currentHash()) !== null];
@@ -238,6 +244,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
 
 export function StagePage(): JSX.Element | null {
   const currentRoute = route.value;
+  // Null while loading. A string is the reason why the link does not open.
   const [stage, setStage] = useState<Stage | string | null>(null);
   useEffect(() => {
     if (currentRoute.view !== "stage") return;

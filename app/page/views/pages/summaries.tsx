@@ -15,6 +15,7 @@ import { LoadErrorBanner } from "../chapter/banners";
 import { PlainPage } from "./plain-page";
 import { Prose } from "../common/prose";
 
+/** The labels of the menu that chooses how much code the summaries show. */
 const codeChoices = { safe: "Without answers to exercises", all: "All, with answers to exercises", none: "None" };
 type CodeVisibility = keyof typeof codeChoices;
 
@@ -24,12 +25,14 @@ function SummaryCell({
   code,
 }: {
   cell: Cell;
+  /** The chapter's id. */
   chapter: string;
   code: CodeVisibility;
 }): JSX.Element | null {
   const cellContext = { cellId: `${chapter}-${cell.id}`, folder: "notebooks" };
   if (cell.kind !== "code") return <Prose source={cell.source.replace(/^## Summary\s*/, "")} {...cellContext} />;
   const warning = spoilerWarning(cell);
+  // Other code only supports the text: the chapter folds it, or it draws a figure. Only its outputs are shown.
   const isMainCode = warning !== null || (foldLabelOf(cell) === null && !showsOnlyFigures(cell));
   if (isMainCode && code === "none") return null;
   if (warning !== null && code === "safe")
@@ -115,6 +118,7 @@ function AllSummaries({ chapters }: { chapters: readonly ChapterSummary[] }): JS
   );
 }
 
+/** `onMenu` opens the side bar on a narrow screen. */
 export function Summaries({ onMenu }: { onMenu: () => void }): JSX.Element {
   const [result, setResult] = useState<readonly ChapterSummary[] | { readonly failed: string } | null>(null);
   const load = (): void => void summaries().then(setResult, (error: unknown) => setResult({ failed: reasonOf(error) }));

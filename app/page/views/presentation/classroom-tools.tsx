@@ -66,7 +66,10 @@ function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
   );
 }
 
-/** A countdown timer. Its end time is in session storage, so that it survives a reload or a change of chapter. */
+/**
+ * A countdown timer. Its end time is in session storage, so that it survives a reload or a change of chapter.
+ * `extraTask` is shown to learners who finish early.
+ */
 function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Element {
   const storageKey = namespacedKey("countdown-ends");
   const [endTime, setEndTime] = useState(() => Number(sessionStorage.getItem(storageKey)));

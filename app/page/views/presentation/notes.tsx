@@ -8,6 +8,8 @@ import { openPresentationChannel, type PresentationState } from "../../state/nav
 
 /**
  * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.
+ * A "notes" message says that a notes window has opened, and requests the state. "shown" carries the state. "go"
+ * navigates the tab whose id is `wall`.
  */
 function usePresentingTab(): readonly [PresentationState | null, (part: LessonPart) => void] {
   const [presentation, setPresentation] = useState<PresentationState | null>(null);
@@ -64,7 +66,9 @@ function LessonPlan({
   onGo,
 }: {
   currentPart: LessonPart | undefined;
+  /** The time since the lesson began. */
   minutes: number;
+  /** Navigates the presenting tab to a part of the plan. */
   onGo: (part: LessonPart) => void;
 }): JSX.Element {
   const nextPart = currentPart === undefined ? undefined : partAfter(currentPart);
@@ -102,6 +106,7 @@ function LessonPlan({
   );
 }
 
+/** The notes window. `presentation.reached` lists the sections and cells that have been shown so far. */
 export function Notes(): JSX.Element {
   const [presentation, goTo] = usePresentingTab();
   const [seconds, reset] = useClock();

@@ -36,6 +36,7 @@ const isHandledByTarget = ({ target, key }: KeyboardEvent): boolean =>
 
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
 
+/** The window's height above the presentation toolbar, in pixels. */
 const visibleHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
 
 const startedPlayers = new WeakSet<Element>();
@@ -115,6 +116,7 @@ function reachedAnchors(steps: readonly PresentationStep[], stepIndex: number): 
     );
 }
 
+/** The state for the notes window. `wall` identifies this tab, and `answers` solves the current step's questions. */
 function presentationStateOf(
   chapter: OpenChapter,
   steps: readonly PresentationStep[],
@@ -136,7 +138,10 @@ function presentationStateOf(
   };
 }
 
-/** Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. */
+/**
+ * Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. A "notes"
+ * message requests the state, "shown" carries it, and "go" navigates the tab whose id is `wall`.
+ */
 function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[], stepIndex: number): void {
   useEffect(() => {
     const sendState = (): void => {
@@ -168,6 +173,7 @@ function focusVoteInput({ target }: KeyboardEvent): void {
   row?.querySelector("input")?.focus();
 }
 
+/** Handles the presentation's keys. `advance` gets 1 for forwards and -1 for backwards. */
 function usePresentationKeys(advance: (direction: number) => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -199,6 +205,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
   const stepIndex = Math.max(0, routeStepIndex);
   const cells = steps[stepIndex]?.cells ?? [];
+  // The first cell of this step whose unanswered question hides other cells.
   const blockerId = [...chapter.hiddenCells.hiddenBy.value.values()].find((id) => cells.includes(id));
   const advance = (direction: number): void => {
     if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;

@@ -20,6 +20,7 @@ function isSearchShortcut(event: KeyboardEvent): boolean {
   return event.key === "/" && !event.ctrlKey && !event.metaKey && !isEditable(event.target);
 }
 
+/** Listens for the search shortcuts, and renders the dialog while it is open. */
 export function SearchDialogHost(): JSX.Element | null {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {

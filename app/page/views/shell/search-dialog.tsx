@@ -36,11 +36,12 @@ function loadEntries(): Promise<readonly SearchIndexEntry[]> {
   return cachedEntries;
 }
 
+/** An excerpt of a paragraph, with the query's `words` highlighted. */
 function Snippet({ paragraph, words }: { paragraph: string; words: SearchOutcome["words"] }): JSX.Element {
   return (
     <>
-      {snippetOf(paragraph, words).flatMap(({ text, isMatch: isFound }, index) => [
-        isFound ? <mark key={index}>{text}</mark> : text,
+      {snippetOf(paragraph, words).flatMap(({ text, isMatch }, index) => [
+        isMatch ? <mark key={index}>{text}</mark> : text,
         " ",
       ])}
     </>
@@ -54,7 +55,9 @@ function ResultItem({
   isSelected,
 }: {
   entry: SearchIndexEntry;
+  /** The query's words, to highlight. */
   words: SearchOutcome["words"];
+  /** The element's DOM id. */
   id: string;
   isSelected: boolean;
 }): JSX.Element {
@@ -84,7 +87,9 @@ interface SearchInputProperties {
   readonly results: readonly SearchIndexEntry[];
   readonly selectedIndex: number;
   readonly onType: (text: string) => void;
+  /** Called when an arrow key selects another result. */
   readonly onMove: (newIndex: number) => void;
+  /** Opens a result. `entry` is undefined if Enter is pressed while there are no results. */
   readonly onChoose: (entry: SearchIndexEntry | undefined) => void;
 }
 

@@ -19,6 +19,7 @@ import { SearchButton } from "./search-button";
 import { SectionList } from "../chapter/sections";
 import { ThemeSwitch } from "./theme-switch";
 
+/** The distlab logo, which links to the home page. */
 export function Brand(): JSX.Element {
   return (
     <a class="brand" href={homeAddress}>
@@ -58,7 +59,10 @@ function GalleryEntry(): JSX.Element | null {
   );
 }
 
-/** A link to a course-wide page. Hidden in a single-file export. */
+/**
+ * A link to a course-wide page, whose name in the route is `view`. Hidden in a single-file export, and on a plain
+ * Jupyter server (where `isCourse` is false).
+ */
 function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
   if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
   return (

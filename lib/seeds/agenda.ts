@@ -20,9 +20,13 @@ export interface Due {
   readonly atMs: Millis;
 }
 
+/** The event queue of a replay: its pending messages, timers and client timeouts, with their due times. */
 export class Agenda {
+  /** The messages in flight, each with its arrival time. */
   private messages: { readonly sent: SentMessage; readonly atMs: Millis }[] = [];
+  /** The id of the latest message that has been considered for `messages`. */
   private lastSeenId = 0;
+  /** When each pending timer fires, keyed by its `SetTimer` record. */
   private readonly timerDueTimes = new Map<object, Millis>();
 
   constructor(
@@ -86,7 +90,7 @@ export class Clocks {
     if ("clockMs" in move && move.clockMs !== undefined) this.offsetsMs.set(node, move.clockMs - atMs);
   }
 
-  /** Adds the node's local time to the move. */
+  /** Returns the move with the node's local time at `atMs` as its `clockMs`, if the move calls a handler. */
   shownIn(node: NodeId, move: Move, atMs: Millis): Move {
     const runsHandler = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
     return runsHandler ? { ...move, clockMs: atMs + (this.offsetsMs.get(node) ?? 0) } : move;

@@ -45,7 +45,7 @@ function trySeeds(
   seeds: readonly number[],
 ): Pick<SeedsFound, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events"> {
   const failing: FailingSeed[] = [];
-  const neverHeld = new Map<string, number>();
+  const neverHeldCounts = new Map<string, number>();
   const notJudged = new Set<string>();
   const progressLine = new ProgressLine(options.onProgress);
   const remarks = new SeedsRemarks();
@@ -55,7 +55,7 @@ function trySeeds(
     const run = simulate({ ...simulationOf(options, seed), trace: options.check !== undefined });
     doneCount += 1;
     events += run.events;
-    for (const name of run.neverHeld) neverHeld.set(name, (neverHeld.get(name) ?? 0) + 1);
+    for (const name of run.neverHeld) neverHeldCounts.set(name, (neverHeldCounts.get(name) ?? 0) + 1);
     for (const name of run.notJudged) notJudged.add(name);
     let checkStatus: "none" | "silent" | "answered" = options.check ? "answered" : "none";
     const problem =
@@ -66,7 +66,7 @@ function trySeeds(
     if (failing.length >= (options.failuresMax ?? Infinity) || problem?.property === timePropertyName) break;
   }
   progressLine.clear();
-  const heldInNoRun = [...neverHeld].filter(([, times]) => times === doneCount).map(([name]) => name);
+  const heldInNoRun = [...neverHeldCounts].filter(([, times]) => times === doneCount).map(([name]) => name);
   return { total: doneCount, failing, neverHeld: heldInNoRun, notJudged: [...notJudged], remarks: remarks.all, events };
 }
 
@@ -109,6 +109,7 @@ function findFailure(
   return { property: checkPropertyName, sentence: verdict === false ? "check returned false" : String(verdict) };
 }
 
+/** The report's fields about the shrunk run. `replay` is the code that repeats the run. */
 type ShrinkResult = Pick<SeedsFound, "smallest" | "shrinking" | "fewestFaults" | "replay">;
 
 /** Shrinks the first few runs that fail the same property as the first failing seed, and returns the smallest. */
@@ -128,6 +129,7 @@ function shrinkFailures(options: CheckSeedsOptions, failing: readonly FailingSee
   return { smallest: run, shrinking: { seed, ...effort, to: run.size }, replay: replayCell(run, seed) };
 }
 
+/** Shrinks a run that fails `check`, by removing the faults that the failure does not need. */
 function withFewestFaults(options: CheckSeedsOptions, { seed, sentence }: FailingSeed): ShrinkResult {
   const simulation: SimulateOptions = { ...simulationOf(options, seed), trace: true };
   const run = fewestFaults(simulation, (candidate) => {

@@ -29,6 +29,7 @@ export interface StepDescription extends MoveDescription {
   readonly firstEvent: number;
 }
 
+/** The maximum lengths of a received and of a sent message's text, in characters. */
 const maxReceivedWidth = 180;
 const maxSentWidth = 100;
 /** Saved data of up to this many characters is printed in full; for longer data, only the changes are printed. */
@@ -48,7 +49,9 @@ export class DescribedReplay {
   readonly views = new Map<NodeId, NodeView>();
   /** Each node's last state. Only with the detail `states`. */
   readonly states = new Map<NodeId, Data>();
+  /** For each step that a crash interrupted, by move index: the events that it would have had otherwise. */
   private readonly eventsWithoutCrash: ReadonlyMap<number, readonly TraceEvent[]>;
+  /** The ids of the messages delivered so far, to recognise duplicates. */
   private readonly deliveredIds = new Set<number>();
 
   constructor(

@@ -66,6 +66,7 @@ function withoutRandomLinkFaults(fault: Fault): readonly Fault[] {
   return Object.keys(options).length === 0 ? [] : [{ ...fault, options }];
 }
 
+/** An explicit `drop` or `duplicate` fault for each random loss and each delivered duplicate in the trace. */
 function messageFaults(events: readonly TraceEvent[]): readonly Fault[] {
   const nthById = new Map<number, number>();
   const sentCountByLink = new Map<string, number>();

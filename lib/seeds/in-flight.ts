@@ -3,7 +3,7 @@ import type { Data, Envelope, NodeId } from "../protocol";
 import { kindOf } from "../step";
 import type { Which } from "./schedule";
 
-/** A message that was sent. */
+/** A message that was sent. `Which` gives its sender, its receiver and its number on that link (`nth`). */
 export interface SentMessage extends Which, Envelope {
   /** The message's number in the whole run, from 1, in the order of sending. */
   readonly id: number;
@@ -14,7 +14,9 @@ export interface SentMessage extends Which, Envelope {
 }
 
 export class MessagesInFlight {
+  /** All messages sent so far, at the index `id - 1`. */
   private readonly byId: SentMessage[] = [];
+  /** All messages sent so far, by sender and then by receiver. */
   private readonly byLink = new Map<NodeId, Map<NodeId, SentMessage[]>>();
 
   constructor(private readonly isOrdered: (from: NodeId, to: NodeId) => boolean) {}
@@ -27,6 +29,7 @@ export class MessagesInFlight {
     return sent;
   }
 
+  /** The mutable list of the messages sent on a link, created on first use. */
   private link(from: NodeId, to: NodeId): SentMessage[] {
     let links = this.byLink.get(from);
     if (!links) this.byLink.set(from, (links = new Map()));
@@ -66,6 +69,7 @@ export class MessagesInFlight {
     return this.byId.filter((sent) => sent.copies > 0);
   }
 
+  /** The messages in flight, with one entry for each copy. */
   get messages(): readonly Envelope[] {
     return this.byId.flatMap(({ from, to, message, copies }) =>
       Array.from({ length: copies }, () => ({ from, to, message })),

@@ -4,7 +4,10 @@ import { explainImpossibleMove } from "./refusal";
 import type { Move, NextMove } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";
 
-/** All candidate moves: deliveries in the order of sending, then timers, client timeouts and restarts, then faults. */
+/**
+ * All candidate moves: deliveries in the order of sending, then timers, client timeouts and restarts, then faults.
+ * There are none once the run has failed (`replay.wrong`).
+ */
 export function nextMoves(replay: ScheduleReplayer): readonly NextMove[] {
   if (replay.wrong) return [];
   const { pending } = replay.inFlight;

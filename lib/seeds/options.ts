@@ -38,6 +38,7 @@ export interface CheckSeedsOptions<Protocols = ProtocolOrProtocols> {
   readonly onProgress?: (progress: SeedsProgress) => void;
 }
 
+/** The option names that `checkSeeds` accepts. This table does not validate their values. */
 export const seedsOptions = {
   seeds: unchecked,
   run: unchecked,
@@ -49,7 +50,7 @@ export const seedsOptions = {
   onProgress: unchecked,
 } satisfies TableFor<CheckSeedsOptions>;
 
-/** The progress of `checkSeeds`. */
+/** The progress of `checkSeeds`, in numbers of seeds. */
 export interface SeedsProgress {
   readonly done: number;
   readonly total: number;

@@ -43,7 +43,7 @@ export interface SetTimer {
 export class ReplayedNode extends SimulatedNode {
   /** When each timer was set, and its range. */
   readonly timers = new Map<string, SetTimer>();
-  /** The move in which the script began to wait, and its timeout. */
+  /** While a client script waits: the number of the move in which the wait began, and its maximum length. */
   timeout: { readonly since: number; readonly ms: Millis } | undefined;
   /** The number of the move in which the node last booted. */
   bootedAt = 0;
@@ -56,5 +56,6 @@ export interface ReplayFailure {
   readonly name: string;
   /** The failure message. */
   readonly sentence: string;
+  /** The node whose move caused the failure. */
   readonly node?: NodeId;
 }

@@ -7,6 +7,7 @@ const eventsBeforeFirstUpdate = 500_000;
 const eventsPerUpdate = 100_000;
 
 export class ProgressLine {
+  /** The count of simulated events at which the line is next updated. */
   private nextUpdateAt = eventsBeforeFirstUpdate;
   private readonly line = new StatusLine();
 

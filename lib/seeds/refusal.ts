@@ -31,6 +31,7 @@ function rejectionReasonOf(replay: ScheduleReplayer, move: Move): string {
   }
 }
 
+/** Explains why a move cannot use the `nth` message on the link from `from` to `to`. */
 function whyNoMessage(replay: ScheduleReplayer, messageRef: Which): string {
   const { from, to, nth } = messageRef;
   const kinds = replay.inFlight.sentOn(from, to);

@@ -11,9 +11,11 @@ const noInvariantRemark =
 const sameSeedRemark =
   "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";
 
+/** The number of first runs that are always examined for warnings. */
 const runsToInspect = 20;
 
 export class SeedsRemarks {
+  /** The warnings merged from the runs so far; undefined before the first run. */
   private remarks: readonly string[] | undefined;
   private runCount = 0;
   /** The previous run, and the seed that `checkSeeds` requested for it (`asked`). */

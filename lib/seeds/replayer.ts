@@ -47,6 +47,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   private stepDetails: Within = {};
   /** The delay that the current move had in the original run, if known. */
   private hint: Hint = {};
+  /** How many times the current step has called `choose`: the next index into `stepDetails.choices`. */
   private choiceCount = 0;
 
   constructor(
@@ -171,6 +172,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     this.cluster.boot(node);
   }
 
+  /** Resumes a client script as if its sleep or timeout had expired; false if it has none. */
   private wake(node: ReplayedNode): boolean {
     const { timeout } = node;
     if (!timeout) return false;
@@ -282,10 +284,12 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return this.stepDetails.clockMs ?? this.now;
   }
 
+  /** The index that the move prescribes for the handler's next choice among `options` alternatives. */
   choose(_node: ReplayedNode, options: number): number {
     return Math.min(this.stepDetails.choices?.[this.choiceCount++] ?? 0, options - 1);
   }
 
+  /** The crash that interrupts the current step, if any: how many effects happen, and what the disk retains. */
   crashWithin(): StepCrash | undefined {
     const { effectsKept, saved } = this.stepDetails;
     return effectsKept === undefined ? undefined : { effects: effectsKept, ...(saved ? { saved } : {}) };

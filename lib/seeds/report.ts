@@ -17,6 +17,7 @@ export interface FailingSeed {
 
 /** The results of all seeds. */
 export interface SeedsFound {
+  /** The number of seeds tried. */
   readonly total: number;
   readonly failing: readonly FailingSeed[];
   /** The `sometimes` properties that held in no run: an `always` may be vacuously true. */
@@ -27,9 +28,12 @@ export interface SeedsFound {
   readonly remarks?: readonly string[];
   /** The total number of events in all simulations. */
   readonly events: number;
+  /** The smallest run found in which a property or a handler fails. */
   readonly smallest?: ScheduledRun;
   readonly shrinking?: Shrinking;
+  /** The first run that fails `check`, with only the faults that it needs. */
   readonly fewestFaults?: Run;
+  /** TypeScript code that repeats the failing run. */
   readonly replay: string;
 }
 
@@ -48,7 +52,9 @@ export interface Shrinking {
 
 /** The result of `checkSeeds`. It prints as a readable report. */
 export class SeedsReport implements SeedsFound {
+  /** The number of seeds tried. */
   readonly total: number;
+  /** The number of seeds whose run did not fail. */
   readonly passed: number;
   readonly failing: readonly FailingSeed[];
   readonly neverHeld: readonly string[];

@@ -128,6 +128,7 @@ function shrinkInputOf(
   return { participants, transcript: transcribe(run.trace, participants), simulation, run };
 }
 
+/** Converts a stored schedule to the shrinker's form, without `calm` (a stall's final fault-free period). */
 function transcriptOf({ moves, calm: _calm, ...start }: KeptSchedule): Transcript {
   const lines = moves.map(({ atMs, ...move }): TranscriptLine => ({
     move: move as Move,
@@ -140,12 +141,21 @@ function truncateSchedule({ calm: _calm, ...storedSchedule }: KeptSchedule, leng
   return { ...storedSchedule, moves: storedSchedule.moves.slice(0, length) };
 }
 
+/** The caption that says where a shrunk run's trace comes from. */
 const originOf = ({ seed }: Participants): string => `seed ${seed}, shrunk`;
 
+/**
+ * Builds the report on a run that makes no progress. Its `lines` are the moves before its final fault-free period
+ * (`calm`). `work` is the shrinking budget, and `from` the run's size before shrinking.
+ */
 function stallFailure(
   stalledRun: Stall,
   setting: StallSetting,
-  { suspects, work, from }: { suspects: readonly Property[]; work: ShrinkBudget; from: number | undefined },
+  {
+    suspects,
+    work: budget,
+    from: originalSize,
+  }: { suspects: readonly Property[]; work: ShrinkBudget; from: number | undefined },
 ): ShrunkFailure {
   const { start, lines, calm } = stalledRun;
   const participants = untimed(setting.participants);
@@ -158,10 +168,10 @@ function stallFailure(
     events: run.trace.events.slice(0, run.steps[movesBeforeStall.length]?.firstEvent),
   });
   const shrinking = {
-    from: from ?? shrunkSize,
+    from: originalSize ?? shrunkSize,
     to: shrunkSize,
-    tries: work.tries,
-    isMinimal: calm !== undefined && !work.isSpent,
+    tries: budget.tries,
+    isMinimal: calm !== undefined && !budget.isSpent,
   };
   const schedule = { ...start, moves: movesBeforeStall, ...(calm ? { calm } : {}) };
   return new ShrunkFailure({ wrong: { ...noProgress, sentence }, run, schedule, shrinking, suspects, ending });

@@ -23,6 +23,7 @@ export interface KeptSchedule extends Schedule {
 
 /** The inputs of a `ShrunkFailure`. */
 interface ShrunkFailureInit {
+  /** The failure that ends the run. */
   readonly wrong: ReplayFailure;
   readonly run: ScheduledRun;
   readonly schedule: KeptSchedule;
@@ -53,6 +54,7 @@ export class ShrunkFailure {
   readonly wrongStep: number;
   /** The first event of `wrongStep`, as an index into `run.trace.events`. */
   readonly wrongEvent: number;
+  /** Statistics, such as the run's size before (`from`) and after (`to`) shrinking. */
   readonly shrinking: Omit<Shrinking, "seed">;
   /** The whole report. */
   readonly lines: readonly string[];

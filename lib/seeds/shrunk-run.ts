@@ -33,6 +33,7 @@ export class ScheduledRun implements Traced {
   readonly #participants: Participants;
   readonly #steps: readonly StepDescription[];
 
+  /** `origin` is the trace's caption. `detail` says whether steps list changes of whole states, or only of views. */
   constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
     this.#participants = participants;
     const describedReplay = new DescribedReplay(participants, schedule, detail);

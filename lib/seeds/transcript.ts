@@ -40,6 +40,7 @@ interface TranscriptOptions {
 /** The maximum number of consecutive times that a script may resume without a trace event. */
 const maxSilentWakes = 100;
 
+/** A trace event that calls a handler. */
 type StepEvent = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
 
 /** Converts a trace to a transcript. Events that cannot be replayed are left out, so the failure may be missing. */
@@ -72,6 +73,7 @@ function firstBoots({ events }: Trace): ReadonlyMap<NodeId, Within> {
   return boots;
 }
 
+/** The choices, clock reading, crash and disk faults within the step whose event is at `index`. */
 function stepDetailsOf(event: StepEvent, events: readonly TraceEvent[], index: number): Within {
   return {
     ...(event.effectsKept === undefined ? {} : { effectsKept: event.effectsKept }),
@@ -105,6 +107,7 @@ function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | 
   return next.saved === null ? "lost" : "previous";
 }
 
+/** Converts trace events to moves, and replays each move to check that it is possible. */
 class TranscriptWriter {
   readonly lines: TranscriptLine[] = [];
   /** When each move was made. */
@@ -150,6 +153,7 @@ class TranscriptWriter {
     return stepDetailsOf(event, this.trace.events, index);
   }
 
+  /** Plays the move, and if it is possible records it with its time `at` and the delay since its cause. */
   private add(move: Move, at: number): void {
     const { replay } = this;
     if (!replay.play(move)) return;

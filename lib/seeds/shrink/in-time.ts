@@ -66,6 +66,7 @@ export function failsInTime(
   return referee.judge(trial, Infinity) !== undefined;
 }
 
+/** The earliest time at which the move's message can arrive or its timer fire. `times` is by move number. */
 function earliestMs(trial: Trial, line: TranscriptLine, times: readonly Millis[], timing: Timing): Millis {
   const { move } = line;
   const { replay } = trial;

@@ -7,7 +7,10 @@ import type { FailingSchedule } from "./trial";
 /** A longer run is not reordered, because each move costs one replay. */
 const maxMoves = 100;
 
-/** Postpones each move until just before the first move that depends on it, provided that the run still fails. */
+/**
+ * Postpones each move until just before the first move that depends on it, provided that the run still fails. `referee`
+ * replays each new order to test that. A line's `origin` is its identity across replays.
+ */
 export function inReadingOrder(referee: Referee, failing: FailingSchedule): FailingSchedule {
   if (failing.lines.length > maxMoves) return failing;
   let best = failing;
@@ -23,6 +26,7 @@ export function inReadingOrder(referee: Referee, failing: FailingSchedule): Fail
   return best;
 }
 
+/** Whether `earlier` sent the message of `later`, or both moves happen at the same node. */
 function dependsOn(later: TranscriptLine, earlier: TranscriptLine): boolean {
   return later.sentBy === earlier.origin || nodeOf(later.move) === nodeOf(earlier.move);
 }

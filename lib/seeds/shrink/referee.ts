@@ -41,12 +41,17 @@ export interface ShrinkConditions {
 export class Referee {
   constructor(
     readonly participants: Participants,
+    /** The initial conditions and the failure (`wrong`) of the run that is being shrunk. */
     private readonly original: Pick<FailingSchedule, "start" | "wrong">,
+    /** The budget to which replayed moves are charged. */
     readonly work: ShrinkBudget,
     private readonly conditions: ShrinkConditions = {},
   ) {}
 
-  /** Replays the recorded moves, skipping impossible ones, and judges the result. */
+  /**
+   * Replays the recorded moves, skipping impossible ones, and judges the result. An orphan is a move whose message was
+   * sent by a step that has been removed; with `alike` it takes another message of the same kind.
+   */
   try(
     lines: readonly TranscriptLine[],
     maxWeight: number,
@@ -69,12 +74,12 @@ export class Referee {
 
   /** The trial's schedule, if it has the original failure and at most `maxWeight` moves and faults within them. */
   judge(trial: Trial, maxWeight: number): FailingSchedule | undefined {
-    const { original, work, conditions } = this;
+    const { original, work: budget, conditions } = this;
     const { replay } = trial;
     const isCandidate = (conditions.wrongOf ?? replay.wrong) && weightOf(trial.played) <= maxWeight && replay.isInTime;
     const failure = !isCandidate ? undefined : conditions.wrongOf ? conditions.wrongOf(trial) : replay.wrong;
-    work.tries += 1;
-    work.played += replay.now + this.participants.nodes.length;
+    budget.tries += 1;
+    budget.played += replay.now + this.participants.nodes.length;
     if (failure?.kind !== original.wrong.kind || failure.name !== original.wrong.name) return undefined;
     const failing = { start: original.start, lines: trial.lines(), wrong: failure };
     return (conditions.isPossible?.(failing) ?? true) ? failing : undefined;

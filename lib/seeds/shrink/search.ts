@@ -32,6 +32,7 @@ export class Search {
 
   /** @param isPinned whether moves must keep their times, because handlers read their clocks */
   constructor(
+    /** Replays candidates, tests them for the original failure, and holds the shrinking budget (`work`). */
     private readonly referee: Referee,
     originalLines: readonly TranscriptLine[],
     private readonly isPinned: boolean,
@@ -65,18 +66,18 @@ export class Search {
   /** Searches from a failing run, and returns the smallest found. It gives up sooner on a short run. */
   from(failing: FailingSchedule): FailingSchedule {
     const { referee, random } = this;
-    const { work } = referee;
+    const { work: budget } = referee;
     let [best, current] = [failing, failing];
-    let lastImprovedAt = work.played;
-    while (!work.isSpent && work.played - lastImprovedAt < maxMovesWithoutProgress(best.lines.length)) {
+    let lastImprovedAt = budget.played;
+    while (!budget.isSpent && budget.played - lastImprovedAt < maxMovesWithoutProgress(best.lines.length)) {
       const [bestWeight, weight] = [weightOf(best.lines), weightOf(current.lines)];
       const maxWeight = random.chance(0.3) ? Math.min(bestWeight + maxExtraWeight, weight + 2) : weight;
       let plan: readonly PlannedMove[] = current.lines;
       do plan = random.pick(this.mutations)(plan);
       while (plan.length > 0 && random.chance(0.4));
-      if (plan === current.lines) work.played += 1;
+      if (plan === current.lines) budget.played += 1;
       else current = this.play(plan, maxWeight) ?? current;
-      if (weightOf(current.lines) < bestWeight) [best, lastImprovedAt] = [current, work.played];
+      if (weightOf(current.lines) < bestWeight) [best, lastImprovedAt] = [current, budget.played];
     }
     return best;
   }
@@ -116,6 +117,7 @@ export class Search {
     random.shuffled(moves).some((move) => this.playIfKnownShape(trial, move));
   }
 
+  /** Plays the move if the original run has one of its kind at the same node or link. Returns whether it did. */
   private playIfKnownShape(trial: Trial, move: Move): boolean {
     return this.movesByShape.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
   }
@@ -244,6 +246,7 @@ export class Search {
   }
 }
 
+/** The plan's recorded moves, without its wildcards. */
 const linesIn = (plan: readonly PlannedMove[]): readonly TranscriptLine[] => plan.filter((line) => line !== "any");
 
 /** For how many moves the search goes on without finding a smaller run. */

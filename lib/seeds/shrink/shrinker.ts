@@ -15,13 +15,16 @@ import type { FailingSchedule, OrphanPolicy } from "./trial";
 export class Shrinker {
   /** The size of the best schedule so far: its moves, plus the faults within them. */
   private weight: number;
+  /** Replays a candidate schedule, and decides whether it still has the original failure. */
   private readonly referee: Referee;
   /** The keys of the schedules tried since the last success. */
   private readonly triedKeys = new Set<string>();
+  /** A number for each recorded move. A schedule's key lists these numbers. */
   private lineIds = new Map<TranscriptLine, number>();
 
   constructor(
     participants: Participants,
+    /** The smallest failing schedule so far. */
     private best: FailingSchedule,
     private readonly budget: ShrinkBudget,
     conditions: ShrinkConditions,
@@ -47,6 +50,10 @@ export class Shrinker {
     return this.best;
   }
 
+  /**
+   * Replays the moves, and makes them `best` if they are smaller and still fail. A move whose message's sending step
+   * was removed (an orphan) is skipped, or with `alike` takes another message of the same kind.
+   */
   private try(lines: readonly TranscriptLine[], orphanPolicy: OrphanPolicy = "alike"): boolean {
     if (this.budget.isSpent || weightOf(lines) >= this.weight) return false;
     const key = this.keyOf(lines) + orphanPolicy;
@@ -71,6 +78,7 @@ export class Shrinker {
     return key;
   }
 
+  /** Tries to remove all moves of one node, link, timer or kind of fault at once. */
   private removeGroups(): void {
     for (const group of new Set(this.best.lines.flatMap(groupsOf))) {
       if (!this.budget.isSpent) this.try(this.best.lines.filter((line) => !groupsOf(line).includes(group)));
@@ -117,6 +125,7 @@ export class Shrinker {
     }
   }
 
+  /** Tries to move the crash at `index` into the step at `earlierIndex`. Returns whether that gave a new `best`. */
   private crashAt(earlierIndex: number, index: number): boolean {
     const { lines } = this.best;
     const step = lines[earlierIndex]!;
@@ -148,11 +157,11 @@ function hasOrphans(
 /** The last move and its causal past: earlier steps of its node, the steps that sent their messages, and so on. */
 function causalPast(lines: readonly TranscriptLine[]): readonly TranscriptLine[] {
   const nodes = new Set(lines.slice(-1).map(({ move }) => nodeOf(move)));
-  const senders = new Set<TranscriptLine | null | undefined>();
+  const sendingSteps = new Set<TranscriptLine | null | undefined>();
   const past = lines.toReversed().filter(({ move, origin, sentBy }) => {
-    if (!nodes.has(nodeOf(move)) && !senders.has(origin)) return false;
+    if (!nodes.has(nodeOf(move)) && !sendingSteps.has(origin)) return false;
     nodes.add(nodeOf(move));
-    senders.add(sentBy);
+    sendingSteps.add(sentBy);
     return true;
   });
   return past.toReversed();

@@ -26,6 +26,7 @@ const maxShortRunMoves = 12;
 export class Reduction {
   /** Whether no single move can be left out of `best`. */
   isMinimal = false;
+  /** The recorded moves before shrinking. */
   private readonly originalLines: readonly TranscriptLine[];
   /** Whether moves must stay at their recorded times, because handlers read their clocks. */
   private readonly isPinned: boolean;
@@ -78,6 +79,7 @@ export class Reduction {
     this.best = inReadingOrder(new Referee(participants, best, budget, conditions), this.best);
   }
 
+  /** Removes moves from `best`. A run of at most `maxMovesForPairs` moves also gets the costlier removal of pairs. */
   private shrink(maxMovesForPairs = 20): void {
     this.best = new Shrinker(this.participants, this.best, this.budget, this.conditions).shrink(maxMovesForPairs);
     this.isMinimal = !this.budget.isSpent;

@@ -41,7 +41,10 @@ export interface Stalled {
 /** A calm is abandoned after this many moves, because its virtual time may have stopped advancing. */
 const maxMoves = 50_000;
 
-/** Continues the trial's replay with the calm. Undefined if progress is made, or the run fails in another way. */
+/**
+ * Continues the trial's replay with the calm. Undefined if progress is made, or the run fails in another way. `trial`
+ * is the replay of the moves before the calm, and `stall` says which progress is required, and how soon.
+ */
 export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network: NetworkOptions): Stalled | undefined {
   const { replay, played } = trial;
   if (replay.wrong) return undefined;
@@ -72,6 +75,7 @@ export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network:
   return undefined;
 }
 
+/** Samples when each message arrives and each timer fires during the calm. */
 function deadlinesOf({ fromMs, overdueMs, seed, idle }: Calm, network: NetworkOptions): Deadlines {
   const [latencyRandom, timerRandom] = [createRandom(seed, "calm latencies"), createRandom(seed, "calm timers")];
   return {

@@ -1,6 +1,7 @@
 /**
  * Describes a run that makes no progress in its final fault-free period (the calm): which steps repeat, and each node's
- * final state. The text is part of the report of `shrinkRun`, and names no cause.
+ * final state. The text is part of the report of `shrinkRun`, and names no cause. In a `Stall`, `lines` are the moves
+ * before the calm, and `missing` names the progress that was not made, such as "no leader".
  */
 import type { Millis, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
@@ -14,6 +15,7 @@ import type { Stall } from "./shrink-stall";
 
 /** A step of the calm. */
 interface CalmStep {
+  /** The step's number in the whole run, from 1. */
   readonly number: number;
   readonly move: Move;
   readonly description: StepDescription;
@@ -112,6 +114,7 @@ function describeInactivity({ replay }: DescribedReplay, lastStepNumber: number)
   return `nothing happens${lastStepNumber > 0 ? ` after step ${lastStepNumber}` : ""}: no message is on its way, and no timer ${hasPendingTimer ? "fires in time" : "is set"}`;
 }
 
+/** The sentences that introduce the calm in the report. */
 function calmText({ calm, lines }: Stall): string {
   if (!calm) return "Here the faults end.";
   const cut = calm.cut.map(([from, to]) => `${from}→${to}`);

@@ -21,6 +21,7 @@ import type { StallOptions } from "./stall";
 
 /** A stalled run: `lines` are the moves up to the time `fromMs`, and `moves` are those that then make no progress. */
 export interface Stall extends Stalled {
+  /** The run's initial conditions. */
   readonly start: Beginning;
   readonly lines: readonly TranscriptLine[];
   readonly fromMs: Millis;
@@ -31,10 +32,12 @@ export interface Stall extends Stalled {
 /** The settings shared by all attempts. */
 export interface StallSetting {
   readonly participants: Participants;
+  /** The progress that is required (`until`), from when (`afterMs`) and how soon (`withinMs`). */
   readonly stall: StallOptions;
   readonly network: NetworkOptions;
 }
 
+/** The failure that stands for any stall while shrinking. Its message is filled in for the report. */
 export const noProgress: ReplayFailure = { kind: "stall", name: "progress", sentence: "" };
 /** A stall may depend on random timing, so several seeds are tried. */
 const calmSeeds = [1, 2, 3, 4, 5, 6];

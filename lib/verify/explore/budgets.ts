@@ -22,9 +22,11 @@ export class Budgets {
   readonly initial: number;
   /** Whether any bound needs a counter. */
   readonly isCounting: boolean;
+  /** Each counter's index in a budget, by kind of event ("crashes") or by kind and node ("crashes A"). */
   private readonly counters = new Map<string, number>();
   private readonly budgetTable = new Sequences();
   private readonly costs = new Sequences();
+  /** The remaining budget, by budget id and cost id. */
   private readonly spendCache = new PairMap();
 
   constructor(

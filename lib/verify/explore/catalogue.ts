@@ -31,6 +31,7 @@ export class Catalogue {
   readonly budgets: Budgets;
   readonly histories: Histories;
   readonly handlers: Handlers;
+  /** All distinct bundles, indexed by id. */
   readonly bundles: Bundle[] = [{ sends: [], events: [] }];
   private readonly bundleIds = new Map<string, number>([["|", noEffects]]);
   /** Messages, as pairs of a sender and contents. The receiver is implied by the inbox that holds the message. */
@@ -53,14 +54,17 @@ export class Catalogue {
     return this.messages.intern(from, contents);
   }
 
+  /** The node index of a message's sender. */
   sender(message: number): number {
     return this.messages.left(message);
   }
 
+  /** The id in `values` of a message's contents. */
   contents(message: number): number {
     return this.messages.right(message);
   }
 
+  /** Decodes a message's id and its receiver's index into node names and data. */
   envelope(message: number, to: number): Envelope {
     const { nodes } = this.setting;
     return { from: nodes[this.sender(message)]!, to: nodes[to]!, message: this.values.value(this.contents(message)) };
@@ -106,12 +110,14 @@ interface OperationEvent {
   readonly data: Data;
 }
 
+/** An operation, with its client's index among the nodes. */
 interface HistoryEntry extends Operation {
   readonly node: number;
 }
 
 interface History {
   readonly entries: readonly HistoryEntry[];
+  /** The logical time of the latest event: even after an invocation, odd after a return. */
   readonly time: number;
 }
 
@@ -126,7 +132,9 @@ class Histories {
   private readonly historyIds = new Map<string, number>();
   private readonly events: OperationEvent[] = [];
   private readonly eventIds = new Map<string, number>();
+  /** The extended history's id, by history id and event id. */
   private readonly extensionCache = new PairMap();
+  /** The id of the empty history. */
   readonly empty: number;
 
   constructor(private readonly nodes: readonly NodeId[]) {

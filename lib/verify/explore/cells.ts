@@ -29,7 +29,9 @@ export class Cells {
   private readonly stateSavedPairs = new Pairs();
   private readonly slots = new Pairs();
   private readonly cells = new Pairs();
+  /** The results of `receive`, by cell and message id. */
   private readonly receiveCache = new PairMap();
+  /** The results of `aged`, by cell and id in `elapsedRanges`. */
   private readonly agedCells = new PairMap();
   private readonly elapsedRanges = new Pairs();
   /** A cache of each cell's node state as data, which properties read in every explored state. */
@@ -61,10 +63,12 @@ export class Cells {
     return this.cells.left(cell);
   }
 
+  /** The id of the cell's inbox. */
   inbox(cell: number): number {
     return this.cells.right(cell);
   }
 
+  /** The cell's slot, decoded. */
   partsOf(cell: number): Slot {
     return this.parts(this.cells.left(cell));
   }
@@ -194,7 +198,9 @@ export interface SetTimer {
  * have elapsed is subtracted from every other timer.
  */
 export class Timers {
+  /** The id of the empty set of timers. */
   readonly none: number;
+  /** The decoded sets of timers, by id. */
   private readonly lists = new Map<number, readonly SetTimer[]>();
 
   constructor(
@@ -230,6 +236,7 @@ export class Timers {
     return this.values.intern(record);
   }
 
+  /** The id of the set of timers without the named one. */
   without(timers: number, name: string): number {
     const record = this.copy(timers);
     delete record[name];
@@ -246,6 +253,7 @@ export class Timers {
     return this.values.intern(record);
   }
 
+  /** A writable record of the timers, by name. */
   private copy(timers: number): { [name: string]: Data } {
     return { ...(this.values.value(timers) as { readonly [name: string]: Data }) };
   }

@@ -66,12 +66,14 @@ export interface ContractReport {
   toString(): string;
 }
 
+/** The options of `explore` that express a set of assumptions. */
 interface Conditions {
   readonly time: Time;
   readonly network: Network;
   readonly faults: FaultBounds;
 }
 
+/** The maximum number of faults of each kind in a run. */
 interface Bounds {
   readonly crashes: number;
   readonly drops: number;

@@ -181,6 +181,7 @@ export interface Conclusion {
 /** The continuation that is shown after a run's conclusion. */
 export interface ContinuationText {
   readonly lines: readonly string[];
+  /** Why the continuation ends: a key of `endingTexts`. */
   readonly end: RunContinuation["end"];
   /** For each node, a sentence on why it makes no more progress. */
   readonly reasons: readonly string[];
@@ -197,13 +198,16 @@ const endingTexts: { readonly [end in RunContinuation["end"]]: string } = {
 export class PrintedRun extends Printed implements Counterexample {
   readonly trace: Traced["trace"];
   readonly protocols: Traced["protocols"];
+  /** The properties that were checked. */
   readonly watched: readonly Property[];
+  /** Whether links deliver messages in the order of sending. */
   readonly isOrdered: boolean;
   readonly property: string;
   readonly sentence: string;
   readonly linesAfter: readonly string[];
   readonly reasons: readonly string[];
   private readonly end: RunContinuation["end"] | undefined;
+  /** The symbol before the conclusion: ✓ for a witness, ✗ for a failure. */
   private readonly mark: string;
 
   /** The run's last state must be loaded in the checker, because the conclusion's goal is evaluated on it. */

@@ -18,6 +18,7 @@ import { Search } from "./search";
 import type { StuckDiagnosis } from "./search";
 import type { Subject } from "./subject";
 
+/** How long `exploreInSlices` searches before it yields to the event loop. */
 const sliceMs = 40;
 
 /** Builds the partial result of the latest search. Set from the search's start until it finishes. */
@@ -66,6 +67,7 @@ export function interruptedExploration(): Exploration | undefined {
   return getPartialResult?.();
 }
 
+/** Creates the search. Its subject is the adapter for the protocol or plain model that is explored. */
 function createSearch(rawOptions: unknown): Search {
   const options = rawOptions as ExploreOptions | ExploreModelOptions<Fields>;
   const search = new Search("model" in options ? new ModelSubject(options) : new ProtocolSubject(options));
@@ -238,7 +240,8 @@ const undecidedTexts = { always: "no violation so far", sometimes: "not reached 
 
 /**
  * The verdict if no deciding state was found. Beyond `within` and `firings`, and beyond where the search stopped,
- * nothing is known.
+ * nothing is known. The search counts the states at those two bounds in `leftOut` and `heldBack`; `reached` is its
+ * depth.
  */
 function verdictWithoutFinding(search: Search, goal: CheckedProperty): VerdictFields {
   const { distinct, stop, subject } = search;

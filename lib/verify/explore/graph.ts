@@ -19,9 +19,12 @@ export interface RunContinuation {
 }
 
 export class Graph {
+  /** By state id: `incompleteFlag`, and above it one bit for each goal that holds in the state. */
   private readonly flags = new Integers(1024);
+  /** By state id: where the state's outgoing edges start and end in `targets`. */
   private readonly edgeStarts = new Integers(1024);
   private readonly edgeEnds = new Integers(1024);
+  /** The target state of every edge. */
   private readonly targets = new Integers(4096);
 
   /** Adds a state whose steps are not known yet. Bit n of `goals` is set if the n-th goal holds in it. */

@@ -30,6 +30,7 @@ export interface Outcome {
 
 /** The arguments of a handler call. */
 export interface HandlerCall {
+  /** The node's index. */
   readonly node: number;
   /** The interned id of the node's state; for a start, the id of null. */
   readonly state: number;
@@ -61,6 +62,7 @@ class GuardRecorder extends Recorder {
     super.save(saved);
   }
 
+  /** Warns if a function passed to `node.local` writes to variables outside itself. */
   inspectLocal(run: (...args: never[]) => unknown): void {
     const { outside: outerVariables } = readFunction(run);
     if (outerVariables.length === 0) return;
@@ -82,12 +84,15 @@ export class Handlers {
   hasReacted = false;
   /** Whether handling a message or timer has ever changed a state, a disk or the history. */
   hasChanged = false;
+  /** For each node: an index into `outcomes`, by state id and input id. */
   private readonly outcomeCaches: PairMap[];
   private readonly outcomes: (readonly Outcome[])[] = [];
   /** The call of each entry in `outcomes`. */
   private readonly calls: HandlerCall[] = [];
   private readonly hiddenStateChecks: readonly HiddenState[];
+  /** The calls to repeat at the end of the search, each with its index into `this.outcomes`. */
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
+  /** One in this many new calls is added to `samples`. */
   private sampleEvery = 1;
   /** Called with a sample of the new calls, for further checks such as symmetry. */
   onLearned: ((call: HandlerCall, outcomes: readonly Outcome[]) => void) | undefined;
@@ -124,6 +129,7 @@ export class Handlers {
     return outcomes;
   }
 
+  /** Updates `hasReacted` and `hasChanged`. */
   private noteReaction(call: HandlerCall, outcomes: readonly Outcome[]): void {
     this.hasReacted = true;
     this.hasChanged = outcomes.some(
@@ -132,7 +138,10 @@ export class Handlers {
     );
   }
 
-  /** Runs the handler for every sequence of choices, in lexicographic order. */
+  /**
+   * Runs the handler for every sequence of choices, in lexicographic order. `reversed` reverses the order of the fields
+   * in its state and input.
+   */
   runOnce(call: HandlerCall, reversed: boolean, hiddenStateCheck?: HiddenState): readonly Outcome[] {
     const outcomes: Outcome[] = [];
     let prefix: readonly number[] | undefined = [];
@@ -161,6 +170,7 @@ export class Handlers {
     return new GuardRecorder({ localTime, choose, knockedOut, remark, withdrawRemark }, this.guards);
   }
 
+  /** Calls the handler on a copy of the state, and returns the new state's id. */
   private perform(recorder: Recorder, call: HandlerCall, reversed: boolean, hiddenStateCheck?: HiddenState): number {
     const { node } = call;
     const state = this.values.value(call.state);
@@ -278,6 +288,7 @@ export class Handlers {
     }
   }
 
+  /** Repeats a call on this state object, uncopied. Returns the next state, or undefined if the outcome differs. */
   private repeat(call: HandlerCall, expected: Outcome, state: Data): Data | undefined {
     let choiceIndex = 0;
     const recorder = this.createRecorder(call, () => expected.choices[choiceIndex++] ?? 0);

@@ -67,6 +67,7 @@ export class HiddenState {
     return this.followAliases(steps) ?? replaySampledPaths(steps);
   }
 
+  /** Repeats the steps from each aliased state with its aliases intact, and returns a warning if one differs. */
   private followAliases(steps: readonly LocalStep[]): string | undefined {
     if (this.aliasedStates.size === 0) return undefined;
     const stepsFrom = new Map<number, LocalStep[]>();
@@ -89,6 +90,7 @@ export class HiddenState {
 const describeMismatch = ({ input }: LocalStep): string =>
   `runs were left out, because ${handlerName(input)} has another outcome in a simulation.`;
 
+/** Replays a sample of step sequences from the node's start, and returns a warning if an outcome differs. */
 function replaySampledPaths(steps: readonly LocalStep[]): string | undefined {
   const firstStepTo = new Map<number, LocalStep>();
   for (const step of steps) if (!firstStepTo.has(step.after)) firstStepTo.set(step.after, step);

@@ -20,6 +20,7 @@ const nurseryBytes = (Number.parseInt(process.versions.v8, 10) < 13 ? 48 : 192) 
 /** The interval between memory checks, each of which takes about twenty microseconds. */
 const memoryCheckIntervalMs = 20;
 const progressIntervalMs = 250;
+/** How long a search runs before the terminal's progress line appears. */
 const progressDelayMs = 1000;
 
 /**
@@ -57,11 +58,14 @@ export function adviceOn(stop: Stop | undefined, userLimits: Limits): string | u
 
 /** Monitors a search's time and memory against its limits, and reports its progress. */
 export class ResourceMonitor {
+  /** The clock reading at the last pause or resumption. `spentMs` is the running time before it. */
   private startedMs = performance.now();
   private spentMs = 0;
+  /** The running times at which progress is next reported, and memory next checked. */
   private nextProgressMs = 0;
   private nextMemoryMs = 0;
   private readonly maxHeapBytes: number;
+  /** The limit on the process's resident memory. */
   private readonly maxBytes: number;
   private readonly statusLine = new StatusLine();
 

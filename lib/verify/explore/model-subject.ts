@@ -39,20 +39,26 @@ const checkInterval = 512;
 
 export class ModelSubject extends Subject {
   readonly setting: SearchSetting;
+  /** Returns warnings about the properties. */
   readonly remarks: () => readonly string[];
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
+  /** The user's bound on the search: whether the current state is to be expanded. */
   readonly within: (() => boolean) | undefined;
   readonly canonicalise: (() => void) | undefined;
+  /** A one-line summary of what is explored. */
   readonly text: string;
   readonly guards = [];
+  /** The number of states for which `next` has been called. */
   runs = 0;
   readonly values = new Values();
+  /** The names of a state's fields, in the order of the columns. */
   readonly fields: readonly string[];
   private readonly model: Model;
   private readonly name: string;
   /** The permutations of names with which a sample of the steps is tested for symmetry. */
   private readonly permutations: readonly Renaming[] = [];
+  /** The value ids of the state being expanded, by column. */
   private readonly row: number[];
   private readonly drafts = new Drafts();
   /** Whether the search was stopped before `next` had yielded all steps of the current state. */
@@ -85,6 +91,7 @@ export class ModelSubject extends Subject {
     this.canonicalise = () => canonicaliser.run();
   }
 
+  /** Visits the initial states. */
   begin(visitor: Visitor): void {
     for (const [index, state] of this.model.initial.entries()) {
       this.choice = index;
@@ -103,6 +110,7 @@ export class ModelSubject extends Subject {
     return Object.freeze(state);
   }
 
+  /** Visits the current state's successors. Returns true if the search was stopped before all were listed. */
   expand(visitor: Visitor): boolean {
     const state = this.currentState();
     const { fields, row, states } = this;
@@ -353,6 +361,7 @@ const firstGroupRole = 2;
 /** Symmetry reduction for a plain model: hashes and permutes interchangeable names wherever they occur in a state. */
 class ExchangeableNames implements Exchangeable {
   private readonly names: readonly string[];
+  /** The index of each name's symmetry group. */
   private readonly groupOf = new Map<string, number>();
   private readonly fingerprintCache = new PairMap();
 
@@ -362,6 +371,7 @@ class ExchangeableNames implements Exchangeable {
     groups.forEach((group, groupIndex) => group.forEach((name) => this.groupOf.set(name, groupIndex)));
   }
 
+  /** A hash of how the current state uses the name. Names are sorted by it to find the canonical state. */
   weight(name: string): number {
     const nameIndex = this.names.indexOf(name);
     let sum = 0;

@@ -75,7 +75,9 @@ export class NodeMoves {
   /** The encoded moves. Each cell has a block: its move count, its `isUrgent` count, then the moves themselves. */
   readonly pool = new Integers();
   private readonly reactions: Reactions;
+  /** By cell: the offset of its block in `pool`, or −1 if it has not been computed. */
   private readonly poolOffsets = new Integers();
+  /** By cell and timer id: the offset in `pool` of the block in which that timer fires. */
   private readonly firingOffsets = new PairMap();
 
   constructor(
@@ -257,6 +259,7 @@ export class NodeMoves {
   }
 }
 
+/** One result of a handler call. `slot` is the id of the node's slot afterwards. */
 interface Reaction {
   readonly slot: number;
   /** The interned id of the handler's sends and history events. */
@@ -269,6 +272,7 @@ interface Reaction {
  * slot. They do not depend on the inbox, so they are computed once for each slot and input.
  */
 class Reactions {
+  /** An index into `lists`, by slot and input id. */
   private readonly listIndices = new PairMap();
   private readonly lists: (readonly Reaction[])[] = [];
   private readonly timerIds = new Map<string, number>();

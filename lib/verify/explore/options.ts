@@ -298,6 +298,7 @@ export interface Setting extends SearchSetting, ConfigOf<typeof protocolOptionTa
   readonly protocols: readonly AnyProtocol[];
 }
 
+/** Validates the options of a protocol's exploration, and fills in their defaults. */
 export function settingOf(options: ExploreOptions): Setting {
   const config = readOptions({ ...protocolOptionTable, ...searchOptionTable }, options);
   const scripts = Object.entries(config.clients).map(([client, script]) => scripted(client, script));

@@ -11,16 +11,20 @@ import type { States } from "./states";
 import type { Pairs } from "./tables";
 
 export interface ProtocolRows {
+  /** The validated options of `explore`. */
   readonly setting: Setting;
+  /** The store of visited states, which also holds the current row. */
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
   /** The user's bound on the search: whether the current state is to be expanded. */
   readonly within: (() => boolean) | undefined;
   /** A one-line summary of the exploration's options. */
   readonly text: string;
+  /** The current state, as properties see it. */
   readonly world: World;
   /** The tables of interned values, messages, timers and histories. */
   readonly catalogue: Catalogue;
+  /** Each node's interned local states and possible moves, by node index. */
   readonly nodes: readonly NodeMoves[];
   /** Interns the shared data: pairs of a remaining fault budget and a client history. */
   readonly surroundings: Pairs;

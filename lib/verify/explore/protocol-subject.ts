@@ -38,10 +38,13 @@ export class ProtocolSubject extends Subject {
   readonly setting: Setting;
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
+  /** The user's bound on the search: whether the current state is to be expanded. */
   readonly within: (() => boolean) | undefined;
   readonly canonicalise: (() => void) | undefined;
+  /** A one-line summary of the exploration's options. */
   readonly text: string;
   readonly world: World;
+  /** The tables of interned values, messages, timers, budgets and histories. */
   readonly catalogue: Catalogue;
   readonly nodes: readonly NodeMoves[];
   /** Interns the data that all nodes share: pairs of a remaining fault budget and a client history. */
@@ -57,6 +60,7 @@ export class ProtocolSubject extends Subject {
   private currentBoots: readonly Move[] = [];
   /** For each initial state, the combinations of boots that lead to it, by their index. */
   private readonly bootsByInitialState = new Map<number, Map<number, readonly Move[]>>();
+  /** The ids of the current row's remaining fault budget and client history. */
   private budget = 0;
   private history = 0;
   /** The loaded row's sleep set: a bit mask of the nodes whose moves are counted but not taken. */
@@ -106,10 +110,12 @@ export class ProtocolSubject extends Subject {
     return [...allRemarks, ...this.unreachedGuardRemarks()];
   };
 
+  /** Whether the current move is the firing of a timer. */
   protected override isSlow(): boolean {
     return this.currentActions()[0]!.action.kind === "timer";
   }
 
+  /** Builds the counterexample for a path of state ids. */
   run(path: readonly number[], getConclusion: () => Conclusion, continuation?: RunContinuation): Counterexample {
     return buildCounterexample(
       this,
@@ -119,6 +125,7 @@ export class ProtocolSubject extends Subject {
     );
   }
 
+  /** The number of handler calls that missed the cache. */
   get runs(): number {
     return this.catalogue.handlers.runs;
   }
@@ -173,6 +180,7 @@ export class ProtocolSubject extends Subject {
     }
   }
 
+  /** Visits the loaded state's successors. Returns whether the bound on firings blocked a timer. */
   expand(visitor: Visitor, sleepSet = 0): boolean {
     const { states, nodes, currentMove } = this;
     const budgetAndHistory = states.get(this.surroundingsColumn);
@@ -386,7 +394,9 @@ class RowWorld implements World {
   private readonly envelopes: (readonly Envelope[])[][];
   private readonly cells: readonly Cells[];
   private readonly row: Int32Array;
+  /** For each node: its decoded state, by cell. */
   private readonly stateCaches: readonly Cells["shown"][];
+  /** The index of the node that a property will probably ask for next. */
   private predictedIndex = 0;
 
   constructor(private readonly subject: ProtocolSubject) {

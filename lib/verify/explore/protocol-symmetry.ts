@@ -44,9 +44,13 @@ export function protocolSymmetry(subject: ProtocolRows): () => void {
   return () => canonicaliser.run();
 }
 
+/** Hashes and permutes the names of interchangeable nodes in the current state. */
 class ExchangeableNodes implements Exchangeable {
+  /** The index of each node's symmetry group. */
   private readonly groupOf = new Map<NodeId, number>();
+  /** For each node: the results of `fingerprintInCell`, by cell and name index. */
   private readonly weights: readonly PairMap[];
+  /** For each node: the results of `renamedCell`, by cell and the permutation's number. */
   private readonly renamedCells: readonly PairMap[];
   private readonly renamedHistories = new PairMap();
 
@@ -58,6 +62,7 @@ class ExchangeableNodes implements Exchangeable {
     this.renamedCells = subject.nodes.map(() => new PairMap());
   }
 
+  /** A hash of how the current state uses the name. Nodes are ranked by it to find the canonical state. */
   weight(name: NodeId): number {
     const { nodes } = this.subject.catalogue.setting;
     const nameIndex = nodes.indexOf(name);

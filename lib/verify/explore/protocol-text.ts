@@ -1,4 +1,7 @@
-/** The checker's report on a protocol: a counterexample, why each node is stuck, and a summary of the options. */
+/**
+ * The checker's report on a protocol: a counterexample, why each node is stuck, and a summary of the options. The
+ * `subject` is the protocol being explored; its loaded state is the one that properties currently read.
+ */
 import { sameData } from "../../model/data";
 import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import { describeAction } from "../../trace/describe";

@@ -57,6 +57,7 @@ class ScriptRun {
   /** The command that the script waits on now. */
   wait: WaitCommand | undefined;
   private readonly generator: ReturnType<Script>;
+  /** The index of the script's next random choice in `state.drawn`. */
   private choiceIndex = 0;
 
   constructor(
@@ -93,6 +94,7 @@ class ScriptRun {
     if (this.wait) this.startWait(this.wait);
   }
 
+  /** Runs the script to its next wait; undefined if it ends. `shouldSend` is false while the log is replayed. */
   private runToNextWait(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
     let input = waitResult;
     for (let sends = 0; sends < maxConsecutiveSends; sends++) {

@@ -30,6 +30,7 @@ export class Search implements Visitor {
   generated = 0;
   /** The depth of the states being expanded; in a depth-first search, the greatest depth so far. */
   depth = 0;
+  /** Why the search ended early, if it did. */
   stop: Stop | undefined;
   /** The error thrown in a step from `state`: −1 while initial states are generated, undefined outside any step. */
   failure: { readonly error: unknown; readonly state: number | undefined } | undefined;
@@ -42,30 +43,39 @@ export class Search implements Visitor {
   /** Whether the user's `within` predicate has ever returned undefined instead of a boolean. */
   isBoundVague = false;
   finished = false;
+  /** Monitors time and memory, and reports progress. */
   readonly gauge: ResourceMonitor;
   /** For each property, the state where an `always` fails, a `sometimes` holds, or a goal is unreachable. */
   readonly findings: (number | undefined)[];
   /** Each state's parent in the search tree; −1 for an initial state. */
   readonly parents = new Integers(1024);
+  /** Each state's depth. Only in a depth-first search. */
   private readonly depths: Integers | undefined;
+  /** The states still to be expanded. Only in a depth-first search. */
   private readonly stack: Integers | undefined;
   /**
    * Each state's sleep set: the nodes whose moves are redundant there (partial-order reduction). Used only if all
    * states are expanded in order, and edges are not needed.
    */
   private readonly sleepSets: Integers | undefined;
+  /** The edges between states. Stored only if there are goals. */
   private readonly graph: Graph | undefined;
   private readonly goals: readonly CheckedProperty[];
   private readonly limits: Limits;
+  /** The state being expanded; −1 while initial states are generated. */
   private currentState = -1;
+  /** In a breadth-first search, the next state to expand. States are expanded in the order of their ids. */
   private queueHead = 0;
+  /** In a breadth-first search, the id of the first state beyond the current depth. */
   private levelEnd = 0;
   private expandedCount = 0;
   private hasStarted = false;
+  /** Set when the depth limit cuts off a depth-first branch. It becomes `stop` once the stack is empty. */
   private deferredStop: Stop | undefined;
   /** Whether the search has ended and the final checks of the handlers are running. */
   private isInFinalChecks = false;
 
+  /** @param subject the protocol or plain model to search */
   constructor(readonly subject: Subject) {
     const { setting, properties } = subject;
     this.limits = limitsOf(setting);
@@ -79,6 +89,7 @@ export class Search implements Visitor {
     } else if (!this.graph && !subject.within && !subject.canonicalise) this.sleepSets = new Integers(1024);
   }
 
+  /** The number of distinct states found so far. */
   get distinct(): number {
     return this.parents.size;
   }
@@ -221,6 +232,7 @@ export class Search implements Visitor {
     return state;
   }
 
+  /** Counts steps that were not taken because they lead to known states. */
   skip(steps: number): void {
     this.generated += steps;
   }

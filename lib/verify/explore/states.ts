@@ -16,6 +16,7 @@ export class States {
   /** For each inner node, the indices of its two children in a row. */
   private readonly left: Int32Array;
   private readonly right: Int32Array;
+  /** For each inner node, the table that interns the pairs of its children's ids. */
   private readonly tables: Pairs[] = [];
   /** Inner nodes above each column, lowest first, the root last. */
   private readonly ancestors: Int32Array[];

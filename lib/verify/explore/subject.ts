@@ -27,7 +27,9 @@ export interface Visitor {
 const maxContinuationSteps = 40;
 
 export abstract class Subject {
+  /** The validated search options. */
   abstract readonly setting: SearchSetting;
+  /** The store of visited states, which also holds the loaded and the current row. */
   abstract readonly states: States;
   abstract readonly properties: readonly CheckedProperty[];
   /** The user's bound on the search: whether the current row is to be expanded. */
@@ -152,6 +154,7 @@ export abstract class Subject {
 export interface Path<Step> {
   /** The steps in order. The first leads to the initial state. */
   readonly steps: readonly Step[];
+  /** The id of the state after each step. */
   readonly states: readonly number[];
 }
 

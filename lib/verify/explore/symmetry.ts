@@ -61,15 +61,18 @@ const checkInterval = 256;
 /** The size of the largest group for which the symmetry test tries every permutation. */
 const maxExhaustiveGroupSize = 4;
 
+/** Maps each visited state to its orbit's representative, and spot-checks that the properties are symmetric. */
 export class Canonicaliser {
   /** Renamings that together generate every permutation. */
   readonly generators: readonly Renaming[];
   private readonly renamings = new Renamings();
   private readonly allRenamings: readonly Renaming[];
+  /** The number of states canonicalised so far. */
   private rowCount = 0;
 
   constructor(
     private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
+    /** Hashes and permutes the names in the current row. */
     private readonly names: Exchangeable,
     /** The word for the names in error messages. */
     private readonly pluralNoun: "nodes" | "names",
@@ -151,6 +154,7 @@ export class Canonicaliser {
     return smallest!;
   }
 
+  /** Makes `row` the current row. */
   private write(row: readonly number[]): void {
     row.forEach((entry, column) => this.subject.states.set(column, entry));
   }

@@ -24,6 +24,7 @@ export class Pairs {
    * one, and the higher bits come from the pair's hash, so that most mismatches are rejected without reading the pair.
    */
   private slots: Int32Array = new Int32Array(2 * initialCapacity);
+  /** The number of slots, a power of two, minus one. */
   private mask = 2 * initialCapacity - 1;
 
   /** The pair's id, which is new if the pair has not been seen before. */
@@ -142,6 +143,7 @@ function copyWithCapacity(items: Int32Array, capacity: number): Int32Array {
 export class Sequences {
   /** Each sequence as a pair: the id of the sequence without its last item, and that item. */
   private readonly chains = new Pairs();
+  /** The items of each sequence, by id. */
   private readonly lists: (readonly number[])[] = [[]];
 
   intern(items: readonly number[]): number {

@@ -23,9 +23,11 @@ export class TraceBuilder {
   private statesBefore: readonly number[] = [];
   /** For each node and interned message, the trace ids of the copies in flight to that node, oldest first. */
   private readonly inFlight: Map<number, number[]>[];
+  /** On a persistent network, the trace ids of the messages delivered so far. A further delivery is a duplicate. */
   private readonly deliveredIds = new Set<number>();
   /** The sent messages by id, with their fields in the order in which the sender wrote them. */
   private readonly sentMessages = new Map<number, Data>();
+  /** For each node, the trace ids of the operations that it has invoked and not completed. */
   private readonly openOperations: number[][];
   private lastMessageId = 0;
   private lastOperationId = 0;
@@ -39,6 +41,7 @@ export class TraceBuilder {
     return this.subject.setting.nodes[node]!;
   }
 
+  /** Adds the events of one action. `at` is the number of its step. */
   add({ node, action }: NodeAction, at: number): void {
     const name = this.nameOf(node);
     switch (action.kind) {

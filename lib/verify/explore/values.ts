@@ -32,6 +32,7 @@ interface Shape {
 class ShapeNode {
   shape: Shape | undefined;
   private readonly children = new Map<string, ShapeNode>();
+  /** The last look-up in `children`, cached together with `latestChild`. */
   private latestField: string | undefined;
   private latestChild: ShapeNode | undefined;
 
@@ -53,22 +54,30 @@ class ShapeNode {
 /** A permutation of names, for symmetry reduction. `number` is its unique id, used in cache keys. */
 export interface Renaming {
   readonly number: number;
+  /** The new name for each old name. */
   readonly names: ReadonlyMap<string, string>;
 }
 
 export class Values {
   /** The value of each id; undefined for a set that is rebuilt from its chain on demand. */
   private readonly valuesById: (Data | undefined)[] = [];
+  /** The id of each primitive value. */
   private readonly primitives = new Map<string | number | boolean | null, number>();
   /** The links of all chains. A chain's first link identifies the kind of container. */
   private readonly chains = new Pairs();
+  /** A container's id, indexed by the last link of its chain; −1 if no container ends there. */
   private readonly idByChain = new Integers();
+  /** The first link of an object's chain, by the JSON text of its sorted field names. */
   private readonly shapeStarts = new Map<string, number>();
+  /** The root of the trie of field orders. */
   private readonly shapes = new ShapeNode([]);
+  /** The ids of the items of the containers that are being interned. */
   private readonly stack = new Integers();
   private setCount = 0;
+  /** By id, the last link of each set that is not stored as an object. */
   private readonly chainOfSet = new Integers();
   private readonly setCache = new Map<number, Data>();
+  /** The results of `renamed`, by value id and renaming id. */
   private readonly renamings = new PairMap();
 
   /** How many distinct values there are. */
@@ -76,6 +85,7 @@ export class Values {
     return this.valuesById.length;
   }
 
+  /** The frozen value with this id. */
   value(id: number): Data {
     const storedValue = this.valuesById[id];
     return storedValue === undefined ? this.setOf(id) : storedValue;
@@ -220,12 +230,14 @@ export class Values {
     return chain < this.idByChain.size ? this.idByChain.at(chain) : -1;
   }
 
+  /** The values whose ids are on the stack from the position `base` upwards. */
   private valuesFrom(base: number): Data[] {
     const items: Data[] = [];
     for (let position = base; position < this.stack.size; position++) items.push(this.value(this.stack.at(position)));
     return items;
   }
 
+  /** Stores a new container whose chain ends in this link, and returns its id. */
   private create(chain: number, value: Data): number {
     const id = this.valuesById.push(Object.freeze(value)) - 1;
     this.idByChain.put(chain, id, -1);

@@ -8,6 +8,7 @@ import { isRegister } from "./register";
 export interface RepeatedAppend {
   /** The append's index among the operations. */
   readonly append: number;
+  /** How often the appended text occurs in the read's result. */
   readonly times: number;
 }
 

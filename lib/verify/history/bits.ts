@@ -13,6 +13,7 @@ export function unset(bits: Int32Array, start: number, slot: number): void {
   bits[start + (slot >>> 5)]! &= ~(1 << (slot & 31));
 }
 
+/** The size of a buffer that short arrays share. `block` is the current one, and `usedBytes` its allocated part. */
 const blockBytes = 2 ** 16;
 let block = new ArrayBuffer(0);
 let usedBytes = 0;

@@ -23,7 +23,10 @@ interface BudgetedSearch extends SourceSearch {
   readonly effort: Effort;
 }
 
-/** Searches for a causally consistent reads-from relation. `fits` is undefined if a limit ended the search. */
+/**
+ * Searches for a causally consistent reads-from relation. `fits` is undefined if a limit ended the search. `tried`
+ * counts the relations tried, and `fault` is the violation in the last one.
+ */
 export function someSourcesFit(
   accesses: readonly Access[],
   { variant, initial, triesMax, effort }: BudgetedSearch,

@@ -72,6 +72,7 @@ function reportViolation(
   return { verdict: "violation", why: explainViolation(history, conflict, fault, unit), ...partOf(conflict, origins) };
 }
 
+/** The sentence for a violation. `fault` is a stale read with the write that it missed, if there is one. */
 function explainViolation(
   history: readonly Operation[],
   conflict: readonly Access[],

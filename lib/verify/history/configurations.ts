@@ -35,7 +35,9 @@ export class Configurations {
   count = 0;
   /** The number of rows that have not been dropped. */
   alive = 0;
+  /** The number of integers in a row. */
   readonly stride: number;
+  /** The number of 32-bit words in each of a row's two bit sets. */
   readonly #wordCount: number;
   readonly #masks: Masks;
   readonly #multisets: Multisets;
@@ -69,7 +71,10 @@ export class Configurations {
     this.alive--;
   }
 
-  /** Adds a configuration unless an existing one dominates it. Returns its row, or -1. */
+  /**
+   * Adds a configuration unless an existing one dominates it. Returns its row, or -1. `bits` holds `done`, then
+   * `optional`.
+   */
   offer(state: number, spent: number, bits: Int32Array): number {
     const bucket = this.#bucketOf(state, bits, 0);
     for (
@@ -136,6 +141,7 @@ export class Configurations {
     return (hash ^ (hash >>> 16)) & (this.#bucketHeads.length - 1);
   }
 
+  /** Inserts the row at the head of the bucket's chain. */
   #link(bucket: number, row: number): void {
     this.#nextInBucket[row] = this.#bucketGenerations[bucket] === this.#generation ? this.#bucketHeads[bucket]! : -1;
     this.#bucketHeads[bucket] = row;

@@ -15,6 +15,8 @@
  * - Equal never-returning operations form a group (`alike`), of which only the number spent is stored.
  *
  * A slot is a pending operation's position in the bit sets. A kind is the id of an operation with its result.
+ * `target` is the slot of the operation that is returning. In `codes`, the list of events, `2 * n` is the call of
+ * operation `n`, and `2 * n + 1` its return.
  */
 import { has, set, unset } from "./bits";
 import { Configurations, field } from "./configurations";
@@ -41,19 +43,26 @@ export function searchForward(problem: Problem, limits: Limits, watch?: Watch): 
 class ForwardSearch {
   readonly #problem: Problem;
   readonly #limits: Limits;
+  /** The object's sequential specification, with integer ids for states and kinds. */
   readonly #space: StateSpace;
+  /** By operation: 1 if the history has its return. */
   readonly #willReturn: Uint8Array;
   readonly #pending: PendingOperations;
+  /** Interns each configuration's `spent`: how many operations of each never-returning group have taken effect. */
   readonly #multisets = new Multisets();
+  /** A tree of orders of operations. A configuration's `node` in it gives the order that led there. */
   readonly #witness = new Witness();
+  /** The number of 32-bit words in a bit set of slots. */
   readonly #wordCount: number;
-  /** The configuration being built: its bits, and the operations that took effect on the way to it. */
+  /** The configuration being built: the bit set of its done slots, then that of its optional slots. */
   readonly #bits: Int32Array;
+  /** The operations that took effect while that configuration was built, encoded as in `steps.ts`. */
   readonly #steps: number[] = [];
   /** The configurations before the current event, those after it, and those still to be expanded. */
   #current: Configurations;
   #next: Configurations;
   readonly #worklist: Configurations;
+  /** The number of configurations created. */
   #exploredCount = 0;
   #returnCount = 0;
   /** False once a configuration has been discarded because of the beam width. */
@@ -117,6 +126,7 @@ class ForwardSearch {
     this.#unchargedSteps = 0;
   }
 
+  /** Builds the result. `stuckAt` is the index of the return at which the search ended, or -1. */
   #finish(found: Outcome["found"], stuckAt: number): Outcome {
     this.#chargeBudget();
     // Computed lazily: most callers only ask whether an order exists.
@@ -265,6 +275,7 @@ class ForwardSearch {
     }
   }
 
+  /** Adds the configuration being built, unless an existing one allows all that it does, and records its order. */
   #add(configurations: Configurations, state: number, spent: number, node: number): void {
     const row = configurations.offer(state, spent, this.#bits);
     if (row < 0) return;
@@ -295,6 +306,7 @@ class ForwardSearch {
       for (const nextState of this.#space.severalStates(next)) this.#stepTo(nextState, row, slot, groupIndex, target);
   }
 
+  /** Continues `#step` for one resulting state of the object. */
   #stepTo(state: number, row: number, slot: number, groupIndex: number, target: number): void {
     const { rows, stride } = this.#worklist;
     const start = row * stride;

@@ -17,6 +17,7 @@ import type { StateSpace } from "./states";
 /** The input of the search. Operations are identified by their indices in the history. */
 export interface Sessions {
   readonly history: readonly Operation[];
+  /** The operations to order. */
   readonly indices: readonly number[];
   /** The state space of each partition. */
   readonly spaces: readonly StateSpace[];
@@ -48,14 +49,18 @@ export function sessionsOf(
 }
 
 export interface InterleaveLimits {
+  /** The maximum number of search states to store. */
   readonly configurationsMax: number;
   /** The search's budget. Each operation tried costs one step per client. */
   readonly effort: Effort;
 }
 
 export interface Interleaving {
+  /** How the search ended. "too many": it exceeded `configurationsMax`. "gave up": its budget ran out. */
   readonly found: "an order" | "no order" | "too many" | "gave up";
+  /** The order found, as indices into the history; otherwise empty. */
   readonly order: readonly number[];
+  /** The number of times that an operation was tried. */
   readonly explored: number;
 }
 
@@ -89,8 +94,10 @@ function countModelCalls({ spaces }: Sessions): number {
 
 /** A frame of the depth-first search: the operations applied to reach it, and the options left to try. */
 interface SearchFrame {
+  /** The id of each partition's state. */
   readonly states: readonly number[];
   readonly appliedOperations: readonly number[];
+  /** The operations that can come next, each with the resulting state of its partition. */
   readonly options: { readonly operation: number; readonly state: number }[];
 }
 
@@ -99,14 +106,20 @@ class InterleavingSearch {
   readonly #limits: InterleaveLimits;
   /** Each client's operations in order. An optional operation has a lane of its own. */
   readonly #lanes: readonly (readonly number[])[];
+  /** The operations that must take effect. */
   readonly #strict: ReadonlySet<number>;
+  /** The number of operations in `#strict` that have not been applied. */
   #remainingCount: number;
+  /** The number of model calls already charged to the budget. */
   #countedModelCalls: number;
+  /** For each operation, the operations of its client that must be applied first. */
   readonly #predecessors = new Map<number, readonly number[]>();
+  /** The operations applied on the current path. */
   readonly #done = new Set<number>();
   readonly #visitedKeys = new Set<string>();
   /** The number of remaining operations that write each value, by partition and value. */
   readonly #writerCounts = new Map<string, number>();
+  /** By operation, the value that it writes, and below the value that it reads, as keys of `#writerCounts`. */
   readonly #writtenValues = new Map<number, string>();
   readonly #readValues = new Map<number, string>();
 
@@ -302,6 +315,7 @@ class InterleavingSearch {
     };
   }
 
+  /** The sort key for trying operations: the time of the call, with unreturned operations last. */
   #rank(index: number, history: readonly Operation[]): number {
     return history[index]!.returned === undefined ? Infinity : history[index]!.invoked;
   }

@@ -73,10 +73,14 @@ export interface PartsSearch {
   /** A part without a linearization, the index of the event at which its search failed, and the beam width used. */
   readonly stuck: { readonly part: HistoryPartition; readonly stuckAt: number; readonly width: number } | undefined;
   readonly outOfTime: boolean;
+  /** The number of search states (configurations) created. */
   readonly explored: number;
 }
 
-/** Increasing beam widths. A narrow search usually finds an existing order long before an exhaustive one ends. */
+/**
+ * Increasing beam widths: limits on the search states retained at each event. A narrow search usually finds an existing
+ * order long before an exhaustive one ends.
+ */
 function beamWidths(configurationsMax: number): readonly number[] {
   const narrowWidths: number[] = [];
   for (let width = 512; width < configurationsMax; width *= 32) narrowWidths.push(width);
@@ -107,6 +111,7 @@ export function searchParts(
   return { orders, stuck: undefined, outOfTime, explored };
 }
 
+/** In a verdict, `wrong` lists the conflicting operations, and `origins` those that only supply their values. */
 type VerdictFields = Pick<LinearizabilityVerdict, "verdict" | "why" | "linearization" | "wrong" | "origins">;
 
 type Orders = readonly (readonly number[])[];
@@ -133,7 +138,9 @@ interface FailedSearch {
   readonly unit: TimeUnit;
   readonly timeLimitMs: number;
   readonly part: HistoryPartition;
+  /** The index, among the part's calls and returns, of the return that no order explains. */
   readonly stuckAt: number;
+  /** The beam width of the search that failed. */
   readonly width: number;
 }
 

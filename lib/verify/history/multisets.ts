@@ -3,8 +3,11 @@ import { PairTable, missing } from "./pair-table";
 
 /** A table of multisets, each identified by an integer. Equal multisets have the same id; 0 is the empty multiset. */
 export class Multisets {
+  /** The sorted members of each multiset, by id. */
   readonly #members: (readonly number[])[] = [[]];
+  /** Each multiset's id, by its members joined with spaces. */
   readonly #ids = new Map<string, number>([["", 0]]);
+  /** The results of `extend`, by multiset id and added member. */
   readonly #extensions = new PairTable();
 
   /** The id of `set` with one more occurrence of `member`. */
@@ -22,6 +25,7 @@ export class Multisets {
     return id;
   }
 
+  /** How often `member` occurs in the multiset with the id `set`. */
   count(set: number, member: number): number {
     if (set === 0) return 0;
     let count = 0;

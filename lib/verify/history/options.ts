@@ -31,6 +31,7 @@ const historyOptions = {
 /** The options of a history checker. */
 export interface HistoryOptions extends OptionsOf<typeof historyOptions> {}
 
+/** The validated `HistoryOptions`, with their defaults. `unit` is the option `time`. */
 export interface HistoryLimits {
   readonly timeLimitMs: number;
   readonly configurationsMax: number;

@@ -3,6 +3,7 @@ import { integers } from "./bits";
 
 /** A hash table with open addressing. A `Map` would need a combined key for each pair. */
 export class PairTable {
+  /** Two integers per slot; -1 marks an empty slot. */
   #keys = integers(2 * 8).fill(-1);
   #values = integers(8);
   #size = 0;

@@ -11,6 +11,7 @@ import { StateSpace } from "./states";
 export interface HistoryPartition {
   /** Its operations, as indices into the history. */
   readonly indices: readonly number[];
+  /** The part's calls, returns and model, encoded for the search. */
   readonly problem: Problem;
   /** Converts a linearization of `problem` to indices into the history. */
   readonly restore: (order: readonly number[]) => readonly number[];
@@ -25,6 +26,7 @@ export function partsOf(
   return groupsByPart(history, indices, model).map((group) => buildPart(history, group, model));
 }
 
+/** The history indices of each part's operations. */
 export function groupsByPart(
   history: readonly Operation[],
   indices: readonly number[],

@@ -30,11 +30,13 @@ export class PendingOperations implements Masks {
   readonly blind: Int32Array;
   /** The number of 32-bit words in a bit set of all slots. */
   readonly words: number;
+  /** The object's specification, which says whether a kind is read-only or a blind write. */
   readonly #space: StateSpace;
   readonly #slotByOperation: Int32Array;
   readonly #freeSlots: number[] = [];
   readonly #groupIndexByKind = new Map<number, number>();
   readonly #freeGroupIndices: number[] = [];
+  /** The numbers of slots and of groups whose `waitsFor` is set. */
   #waitingSlotCount = 0;
   #waitingGroupCount = 0;
 

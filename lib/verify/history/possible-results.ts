@@ -22,7 +22,7 @@ export interface ViolationContext {
   readonly model: AnyModel;
   /** The partition of the history that has the violation. */
   readonly part: HistoryPartition;
-  /** The shrunk violation. */
+  /** The shrunk violation. The last operation of its `conflict` is the offending one. */
   readonly wrong: Wrong;
   readonly unit: TimeUnit;
   readonly timeLimitMs: number;
@@ -40,7 +40,10 @@ export const maxListedAlternatives = 3;
 /** The maximum number of unread values to try. If there are more, no alternatives are reported. */
 const maxUnreadValues = 8;
 
-/** A clause that lists the possible results, or an empty string. */
+/**
+ * A clause that lists the possible results, or an empty string. `width` limits the search states retained at each
+ * event.
+ */
 export function describePossibleResults(context: ViolationContext, width: number): string {
   const { part, wrong, timeLimitMs } = context;
   const { problem } = part;
@@ -83,6 +86,7 @@ function candidateResultsOf(
   return candidates;
 }
 
+/** The maximum number of the object's states from which candidate results are taken. */
 const maxStatesTried = 64;
 
 /**

@@ -4,6 +4,7 @@ import type { StateSpace } from "./states";
 
 /** The input of a search. Operations are numbered from 0. */
 export interface Problem {
+  /** The object's sequential specification, memoised, with integer ids for its states and operations. */
   readonly space: StateSpace;
   /** The ids of the object's possible initial states. */
   readonly starts: readonly number[];

@@ -10,7 +10,10 @@ import { minimiseFailing } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 
-/** The problem's events after removing as many values as possible. The failing event, at index `stuckAt`, stays. */
+/**
+ * The problem's events after removing as many values as possible. The failing event, at index `stuckAt`, stays. An
+ * event is `2 * n` for the call of operation `n`, and `2 * n + 1` for its return.
+ */
 export function withoutOtherValues(problem: Problem, stuckAt: number, limits: Limits): Int32Array {
   const groups = groupsOf(problem);
   if (groups === undefined) return problem.codes;

@@ -31,6 +31,7 @@ const sharedModelFields: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "desc
     if (result === undefined) return "asked for the next item of the queue";
     return result === null ? "found the queue empty" : `took ${formatReportValue(result)} out of the queue`;
   },
+  /** The values that an operation writes (`leaves`), reads (`sees`), and involves in either way (`concerns`). */
   values: {
     leaves(operation) {
       const { kind, value } = operation as Fields;
@@ -64,6 +65,7 @@ export function queue(options: { readonly initial?: readonly Data[] } = {}): Det
 
 /** Items are identified by the index of their enqueue. */
 type Items = readonly number[];
+/** An operation of the unordered model. An enqueue has its own index as `item`. */
 type ItemOperation = { readonly kind: string; readonly value?: Data; readonly item?: number };
 
 function prepare(operations: readonly Operation[]): PreparedModel {

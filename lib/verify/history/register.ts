@@ -11,6 +11,7 @@ import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
 import { formatReportValue } from "./sentences";
 
+/** The kinds of operation that a plain register accepts. */
 export const registerKinds = ["read", "get", "write", "put", "delete"];
 export const compareAndSetKinds = [...registerKinds, "append", "compareAndSet"];
 
@@ -53,10 +54,12 @@ export function describeAccess(operation: Data, result: Data | undefined): strin
   }
 }
 
+/** Whether the operation replaces the value regardless of the previous one. */
 function overwrites(operation: Data): boolean {
   return ["write", "put", "delete"].includes(String((operation as Fields)["kind"]));
 }
 
+/** The values that an operation writes (`leaves`), reads (`sees`), and involves in either way (`concerns`). */
 const registerValues: ValueFlow = {
   leaves(operation) {
     const { kind, value } = operation as Fields;
@@ -124,6 +127,7 @@ export function isRegister(model: HistoryModel): boolean {
 /** A register's content. `value` is absent if no operation of the history observes it. */
 type Content = { readonly value?: Data };
 
+/** Specialises the model for one history, by merging all unobserved values into one state. */
 function prepare(
   name: string,
   kinds: readonly string[],
@@ -200,13 +204,13 @@ function createObservedTest(operations: readonly Operation[]): (value: Data) => 
 }
 
 /** Whether one of the sorted texts begins with `prefix`. */
-function someStartsWith(texts: readonly string[], prefix: string): boolean {
+function someStartsWith(sortedTexts: readonly string[], prefix: string): boolean {
   let low = 0;
-  let high = texts.length;
+  let high = sortedTexts.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (texts[middle]! < prefix) low = middle + 1;
+    if (sortedTexts[middle]! < prefix) low = middle + 1;
     else high = middle;
   }
-  return texts[low]?.startsWith(prefix) ?? false;
+  return sortedTexts[low]?.startsWith(prefix) ?? false;
 }

@@ -58,6 +58,10 @@ export function checkSequential(
   });
 }
 
+/**
+ * A verdict's main fields. `wrong` lists the conflicting operations, `origins` those that only supply their values, and
+ * `explored` counts search states.
+ */
 interface SearchOutcome extends Pick<
   SequentialVerdict,
   "verdict" | "why" | "linearization" | "wrong" | "origins" | "explored"
@@ -65,7 +69,10 @@ interface SearchOutcome extends Pick<
   readonly outOfTime: boolean;
 }
 
-/** The beam width of a quick first search for a linearization, which implies sequential consistency. */
+/**
+ * The number of search states retained per event (the beam width) in a quick first search for a linearization, which
+ * implies sequential consistency.
+ */
 const quickWidth = 512;
 
 function decideConsistency(
@@ -133,10 +140,12 @@ function findCausalConflict(
   return { conflict: conflict.map(({ index }) => index), origins: origins.map(({ index }) => index) };
 }
 
+/** The limits of `findCausalConflict`: its steps, and the assignments of writes to reads that it tries. */
 const maxCausalSteps = 2_000_000;
 const maxCausalTries = 100;
 
 interface ComponentsSearch {
+  /** A valid order of all operations, as indices into the history, if one was found. */
   readonly order?: readonly number[];
   /** Operations that no order explains. */
   readonly wrong?: readonly number[];
@@ -170,6 +179,7 @@ function searchComponents(sessions: Sessions, limits: InterleaveLimits): Compone
 
 /** The limit on search states when one or two partitions are checked alone, before all are checked together. */
 const maxSubsetConfigurations = 10_000;
+/** The maximum number of pairs of partitions that are checked alone. */
 const maxPairs = 100;
 
 /** Yields the operations of each partition, of pairs, then of all. A violation in a subset is one in the whole. */
@@ -255,6 +265,7 @@ function hasNoOrder(
 
 /** The step budget for shrinking a violation. */
 const maxShrinkSteps = 4_000_000;
+/** Each attempt at shrinking may store at least this many search states. */
 const minShrinkConfigurations = 5_000;
 
 /** Maps operations to group keys. A group shares a partition and its values, and shrinking removes it as a whole. */

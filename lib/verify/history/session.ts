@@ -91,6 +91,7 @@ function returnTimeOf({ operation }: Access): number {
 /** A stale read that violates a guarantee. */
 interface SessionViolation {
   readonly read: Access;
+  /** The write whose value the read returned, or "initial". */
   readonly source: Source;
   /** The write that the read should have seen, unless it saw a newer one. */
   readonly expected: Access;
@@ -104,6 +105,7 @@ interface SessionViolation {
 class AccessIndex {
   readonly writes: readonly Access[];
   readonly #sources = new Map<Access, readonly Source[]>();
+  /** Each client's accesses, by its name. */
   readonly #sessions = new Map<string, Access[]>();
 
   constructor(accesses: readonly Access[], initial: Data) {
@@ -117,6 +119,7 @@ class AccessIndex {
     }
   }
 
+  /** The writes, or "initial", from which the read may have got its value. */
   sources(read: Access): readonly Source[] {
     return this.#sources.get(read)!;
   }

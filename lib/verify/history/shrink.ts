@@ -5,6 +5,10 @@
  * are relaxed: they may then take effect at any time after their calls, or never. The others are called strict. First
  * the shortest failing window (a range of events that ends at the violation) is found. Then every operation in it that
  * the failure does not need is relaxed.
+ *
+ * In the search's input, a `Problem`, `codes` lists the events: `2 * n` is the call of operation `n`, and `2 * n + 1`
+ * its return. A kind is the id of an operation with its result; a quiet kind is read-only. A window's `within` lists
+ * the operations that are both called and returned inside it.
  */
 import { subBudget } from "./effort";
 import type { Effort } from "./effort";
@@ -69,7 +73,9 @@ export function shrinkViolation(problem: Problem, stuckAt: number, limits: Limit
 
 interface ShrinkContext {
   readonly problem: Problem;
+  /** For each operation, the indices of its call and its return among the events. */
   readonly eventIndices: EventIndices;
+  /** The event index of the return that no order explains. */
   readonly stuckAt: number;
   /** The index of the last event of every window. */
   readonly end: number;
@@ -86,6 +92,7 @@ function windowEndOf({ codes, after }: Problem, { returned }: EventIndices, stuc
   return end;
 }
 
+/** The operations (`strict`) that make a window fail, and its `priorStates` if the failure depends on them. */
 interface Conflict {
   readonly strict: ReadonlySet<number>;
   readonly window: Window;

@@ -21,6 +21,7 @@ export interface Guessed {
   readonly explored: number;
 }
 
+/** Tries the fast path. Undefined if it does not apply, or finds no linearization. */
 export function guessOrders(
   history: readonly Operation[],
   checkedIndices: readonly number[],
@@ -40,7 +41,9 @@ export function guessOrders(
 }
 
 class QuickSearch {
+  /** The operations applied so far, as indices into the history. */
   readonly order: number[] = [];
+  /** The number of search states expanded. */
   steps = 0;
   /** The events in order: `2 * n` is the call of operation `n`, and `2 * n + 1` its return. */
   private readonly codes: Int32Array;
@@ -48,6 +51,7 @@ class QuickSearch {
   private readonly predecessors: Int32Array;
   private readonly operations: readonly Operation[];
   private readonly isReadOnly: readonly boolean[];
+  /** By position in `operations`: whether the operation has been applied, or need not be. */
   private readonly isDone: boolean[];
   /** Dead ends: hashes of the sets of applied operations, by register value. A collision can only miss an order. */
   private readonly deadEnds = new Map<Data, Set<number>>();

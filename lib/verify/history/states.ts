@@ -27,12 +27,17 @@ const purityCheckSteps = 100;
 export const impossible = -1;
 
 export class StateSpace {
+  /** The states seen so far, indexed by id. */
   readonly states: Data[] = [];
+  /** The kinds seen so far, indexed by id. */
   readonly kinds: Kind[] = [];
+  /** The id of the model's initial state. */
   readonly initial: number;
   readonly #stateIds = new Map<string, number>();
   readonly #kindIds = new Map<string, number>();
+  /** The results of `next`, by state id and kind id. */
   readonly #transitions = new PairTable();
+  /** The possible next states of each step that has several. */
   readonly #stateLists: (readonly number[])[] = [];
   readonly #isReadOnlyByKind: boolean[] = [];
   readonly #isBlindByKind: boolean[] = [];
@@ -40,12 +45,14 @@ export class StateSpace {
   remark: string | undefined;
   /** The kinds that are assumed to be read-only, because they have changed no state so far. */
   #assumedReadOnly: number[] = [];
+  /** The number of (state, kind) pairs tried to infer which kinds are read-only. */
   #probeCount = 0;
   #modelCallCount = 0;
   #wrongAssumptionCount = 0;
 
   constructor(
     readonly model: AnyModel,
+    /** Whether the model is known to have no hidden state, so that no step is computed twice. */
     private readonly isPure = false,
   ) {
     const { apply, next } = model as Partial<Record<"apply" | "next", unknown>>;
@@ -148,6 +155,7 @@ export class StateSpace {
     return next >= 0 ? [next] : this.severalStates(next);
   }
 
+  /** Decodes a result of `next` that is below -1 into state ids. */
   severalStates(encoded: number): readonly number[] {
     return this.#stateLists[-encoded - 2]!;
   }
@@ -196,6 +204,7 @@ export class StateSpace {
     return [...new Set(first.map((nextState) => this.stateId(nextState)))];
   }
 
+  /** Calls the model, and returns the possible next states as data. */
   #outcomes(state: number, kind: number): readonly Data[] {
     const { operation, result, client } = this.kinds[kind]!;
     if (!("apply" in this.model)) {

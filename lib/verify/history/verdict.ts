@@ -32,6 +32,7 @@ export interface HistoryVerdict<Condition extends string = string> {
   toString(): string;
 }
 
+/** The input of `verdictOf`: a verdict's fields, and the data needed to print it. */
 export interface VerdictParts<Condition extends string> extends Omit<
   HistoryVerdict<Condition>,
   "toString" | "remarks"
@@ -46,6 +47,7 @@ export interface VerdictParts<Condition extends string> extends Omit<
 }
 
 const maxListedOperations = 20;
+/** The fields of `VerdictParts` that are not copied to the verdict. */
 const omittedFields: readonly string[] = ["history", "describe", "noun", "remark"];
 
 /** Builds a printable verdict. It contains neither the history nor anything else that is large. */

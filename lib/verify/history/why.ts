@@ -1,4 +1,9 @@
-/** Explains a linearizability violation in one sentence, for the `why` field of a verdict. */
+/**
+ * Explains a linearizability violation in one sentence, for the `why` field of a verdict. In the context,
+ * `wrong.conflict` lists the conflicting operations, of which the last has the impossible result. `wrong.given` has the
+ * object's possible prior states, if the conflict depends on them. A model's `values.sees` and `values.leaves` give the
+ * values that an operation reads and writes.
+ */
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { appliedTwice } from "./applied-twice";

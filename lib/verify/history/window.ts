@@ -68,6 +68,10 @@ export class Window {
     return found === "no order" && exact;
   }
 
+  /**
+   * Searches the window for a linearization. `width` limits the search states retained at each event, and `effort` is
+   * the budget. `kindOverrides` tries other results: it maps an operation to the id of an (operation, result) pair.
+   */
   search(
     strict: ReadonlySet<number>,
     width: number,

@@ -8,8 +8,10 @@
 import { integers } from "./bits";
 
 export class Witness {
+  /** By node: its parent (-1 for none), and in `#operations` the operation that it adds. */
   #parents: Int32Array = integers(128);
   #operations: Int32Array = integers(128);
+  /** The number of nodes. */
   #size = 0;
   #collectionThreshold = 200_000;
 

@@ -28,7 +28,9 @@ export interface Context {
   /** The working directory, against which paths on the command line are resolved. */
   readonly cwd: string;
   readonly environment: Environment;
+  /** Standard output, for results. */
   readonly out: Writer;
+  /** Standard error, for progress, warnings and errors. */
   readonly error: Writer;
   startKernel(request: KernelRequest): Promise<Kernel>;
   /** Calls `stop` at the first Ctrl-C or termination signal. Returns a function that removes the handler. */

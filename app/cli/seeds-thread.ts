@@ -21,7 +21,10 @@ export type SeedsRequest =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
   | { readonly kind: "tell"; readonly results: SeedResults; readonly seedsToShrink: readonly number[] };
 
-/** The result of checking some seeds, without shrinking. */
+/**
+ * The result of checking some seeds, without shrinking. `total` counts seeds, and `events` simulated events.
+ * `neverHeld` names the `sometimes` properties that held in no run, and `notJudged` those that runs cannot decide.
+ */
 export type SeedResults = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
 
 export interface FormattedReport {
@@ -30,6 +33,7 @@ export interface FormattedReport {
   readonly replay: string;
 }
 
+/** A thread's reply: "tried" answers "try", "told" answers "tell", and "failed" reports an error or a stuck handler. */
 export type SeedsResponse =
   | ({ readonly kind: "tried" } & SeedResults)
   | ({ readonly kind: "told" } & FormattedReport)

@@ -4,6 +4,7 @@
  */
 import { stripVTControlCharacters } from "node:util";
 
+/** An output stream, such as `process.stdout`. */
 export interface Sink {
   write(text: string): unknown;
   readonly isTTY?: boolean;
@@ -58,10 +59,12 @@ export class Writer {
     this.#sink.write(text);
   }
 
+  /** Writes the text and a line break. */
   line(text = ""): void {
     this.#sink.write(`${text}\n`);
   }
 
+  /** Returns the text wrapped in the style's ANSI codes, or unchanged if colours are off. */
   style(style: Style, text: string): string {
     const [on, off] = ansiCodes[style];
     return this.usesColours && text !== "" ? `\u001B[${on}m${text}\u001B[${off}m` : text;

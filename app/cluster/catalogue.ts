@@ -20,9 +20,12 @@ export interface ClusterProtocol {
   /** Describes the protocol in a few words. */
   readonly summary: string;
   readonly defaultNodeCount: number;
-  /** Each node's protocol. */
+  /** Creates the protocol of each node, for a cluster of `count` servers. */
   servers(count: number): { readonly [node: NodeId]: AnyProtocol };
-  /** Creates a client that requests these operations. A protocol without clients has no load and no history. */
+  /**
+   * Creates a client that requests these operations, with a pause in the range `pauseMs` between them. Omitted for a
+   * protocol that serves no requests.
+   */
   client?(
     servers: readonly NodeId[],
     operations: readonly KeyValueOperation[],
@@ -68,6 +71,7 @@ function assignToNodes(nodes: readonly NodeId[], protocol: unknown): { readonly 
   return Object.fromEntries(nodes.map((node) => [node, asAnyProtocol(protocol)]));
 }
 
+/** A catalogue entry for a protocol that serves no client requests, such as an election. */
 function withoutClients(
   name: string,
   summary: string,

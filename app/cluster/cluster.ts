@@ -32,6 +32,7 @@ export interface ClusterOptions {
   readonly folder: string;
   /** The path of the script that each process runs (the build of process.ts). */
   readonly entry: string;
+  /** Which events the processes record. Default "all". */
   readonly trace?: TraceLevel;
   /** Whether pending saves share one fsync. Default true. */
   readonly groupCommit?: boolean;
@@ -41,7 +42,7 @@ export interface ClusterOptions {
   readonly onLog?: (message: string) => void;
 }
 
-/** The name of the process in which a load's clients run. */
+/** The name of the process in which the workload's clients run. */
 const loadProcessName = "clients";
 
 const noClientsMessage = (name: string): string =>
@@ -54,17 +55,26 @@ export class Cluster {
   load: LoadOptions | undefined;
   /** The keys that the user's `put`, `append` and `get` commands have touched. */
   readonly typedKeys = new Set<string>();
+  /** The protocol that each node runs, clients included. */
   private readonly protocols: { [node: NodeId]: AnyProtocol };
+  /** The handle of each process, by process name. A server's process is named after its node. */
   private readonly members = new Map<string, Member>();
+  /** How often each process has been started, by process name. */
   private readonly startCounts = new Map<string, number>();
+  /** The name of the process that hosts each node. */
   private readonly processOf: { [node: NodeId]: string } = {};
   /** Fault events, which only this controlling process can record. */
   private readonly events: TraceEvent[] = [];
   private readonly id: string = randomUUID();
+  /** The clock reading at which the cluster started. */
   private readonly epochMs = machineClock();
+  /** The directed links that the current partition blocks. */
   private cutLinks: readonly (readonly [NodeId, NodeId])[] = [];
+  /** The number of the latest partition, which pairs its "cut" and "heal" events. */
   private cutId = 0;
+  /** The number of clients that `readAll` has started, for naming the next one. */
   private readerCount = 0;
+  /** The number of clients that `request` and `send` have started, for naming the next one. */
   private commandClientCount = 0;
   private readonly shutdown = new AbortController();
 
@@ -104,6 +114,7 @@ export class Cluster {
     return this.shutdown.signal;
   }
 
+  /** The handle of a server's process. */
   member(node: NodeId): Member | undefined {
     return this.members.get(node);
   }

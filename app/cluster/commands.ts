@@ -7,6 +7,7 @@ export type ClusterCommand =
   | { readonly kind: "slow"; readonly from: string; readonly to: string; readonly delayMs: number }
   | { readonly kind: "request"; readonly operation: KeyValueOperation }
   | { readonly kind: "send"; readonly node: string; readonly message: Data }
+  /** Starts a load: this many clients that keep sending requests. */
   | { readonly kind: "load"; readonly clients: number }
   | { readonly kind: "wait"; readonly milliseconds: number }
   /** Waits until some server has the role. */
@@ -82,6 +83,7 @@ export function parseCommand(line: string): ClusterCommand | undefined {
   }
 }
 
+/** The rest of a line after the command and its first argument: `put x a b` gives `a b`. */
 const afterTwoWords = (text: string): string => text.replace(/^\S+\s*\S*\s*/, "");
 
 function parseMessage(text: string): Data {

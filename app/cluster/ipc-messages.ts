@@ -10,12 +10,14 @@ export type ProcessJob =
   | { readonly kind: "load"; readonly load: LoadOptions }
   | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: ClientTask };
 
-/** Which events are traced: see `RealHostOptions`. */
+/** Which events are traced. "history" records the clients' operations, but not every message. */
 export type TraceLevel = "all" | "history" | "none";
 
 /** The configuration that a process receives when it starts. */
 export interface ProcessSpec {
+  /** The protocol's name. */
   readonly protocol: string;
+  /** For a user's file: the bundle to load the protocol from. */
   readonly module: ClusterProtocol["module"];
   /** The number of servers in the cluster. */
   readonly servers: number;
@@ -25,20 +27,26 @@ export interface ProcessSpec {
   readonly process: string;
   /** The cluster's unique id. */
   readonly cluster: string;
+  /** The folder for saved state and traces. */
   readonly folder: string;
   /** The incarnation number: 1 at the first start, and one more after each restart. */
   readonly life: number;
   /** The clock reading at which the cluster started. Times in traces are relative to it. */
   readonly epochMs: number;
   readonly trace: TraceLevel;
+  /** Whether pending saves share one fsync. */
   readonly groupCommit: boolean;
 }
 
 export type ToProcess =
+  /** Creates the process's nodes and opens its socket. The reply is "listens". */
   | { readonly kind: "open"; readonly spec: ProcessSpec }
+  /** Tells the process where all nodes can be reached. */
   | { readonly kind: "route"; readonly directory: Directory }
   | { readonly kind: "start" }
+  /** Sets the directed links that are blocked. An empty list heals the partition. */
   | { readonly kind: "cut"; readonly links: readonly (readonly [NodeId, NodeId])[] }
+  /** Delays the process's messages to `node`. */
   | { readonly kind: "slow"; readonly node: NodeId; readonly delayMs: number }
   | { readonly kind: "status" }
   /** Blocks the process while a file exists. Replaces SIGSTOP on Windows. */
@@ -48,6 +56,7 @@ export type ToProcess =
 export type FromProcess =
   | { readonly kind: "listens"; readonly address: Address }
   | { readonly kind: "status"; readonly status: HostStatus }
+  /** The process has rejected an invalid connection or message. */
   | { readonly kind: "refused"; readonly why: string }
   | { readonly kind: "stopped" }
   | { readonly kind: "failed"; readonly message: string };

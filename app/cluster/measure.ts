@@ -14,7 +14,9 @@ import { judgeClientHistory } from "./verdict";
 export interface MeasureOptions {
   readonly nodes: number;
   readonly clients: number;
+  /** How often the leader is killed. */
   readonly failOvers: number;
+  /** The time after which no further leader is killed. */
   readonly seconds: number;
   readonly seed: number;
 }
@@ -25,15 +27,25 @@ const warmUpMs = 1500;
 const settleMs = 200;
 const maxElectionMs = 10_000;
 
-/** @throws Error if a process fails, or no leader is elected */
-export async function measureFailover(options: MeasureOptions, entry: string): Promise<MeasuredCluster> {
+/**
+ * @param processScript the path of the script that each process runs
+ * @throws Error if a process fails, or no leader is elected
+ */
+export async function measureFailover(options: MeasureOptions, processScript: string): Promise<MeasuredCluster> {
   const { nodes, clients, seed, seconds } = options;
   const folder = mkdtempSync(join(tmpdir(), "distlab-cluster-"));
   const failures: string[] = [];
   const onFailure = (message: string): void => void failures.push(message);
   let cluster: Cluster | undefined;
   try {
-    cluster = await Cluster.start({ protocol: "raft-paper", nodes, folder, entry, trace: "all", onFailure });
+    cluster = await Cluster.start({
+      protocol: "raft-paper",
+      nodes,
+      folder,
+      entry: processScript,
+      trace: "all",
+      onFailure,
+    });
     await waitForLeader(cluster, undefined);
     const load: LoadOptions = {
       clients,
@@ -58,7 +70,10 @@ export async function measureFailover(options: MeasureOptions, entry: string): P
   }
 }
 
-/** Checks the clients' history for linearizability and lost writes. */
+/**
+ * Checks the clients' history for linearizability and lost writes. `unknown` counts unanswered operations, `journal`
+ * the acknowledged appends to the clients' own keys, and `lost` those of them that are missing at the end.
+ */
 function checkHistory(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
   const { verdict, acknowledged, open, journal, lost } = judgeClientHistory(trace);
   return {

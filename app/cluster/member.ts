@@ -24,7 +24,9 @@ export interface Listeners {
 }
 
 export class Member {
+  /** The address on which the process listens for other nodes' messages. */
   address: Address | undefined;
+  /** The process's latest report of its nodes and counters. */
   status: HostStatus | undefined;
   paused = false;
   /** The error message, if the process has failed. */
@@ -43,11 +45,14 @@ export class Member {
 
   private constructor(
     readonly spec: ProcessSpec,
-    entry: string,
+    processScript: string,
     { onEnd, onPrint }: Listeners,
   ) {
     // stdout is captured, so that it does not garble the terminal. stderr is inherited, for Node's own errors.
-    this.child = fork(entry, [], { stdio: ["ignore", "pipe", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
+    this.child = fork(processScript, [], {
+      stdio: ["ignore", "pipe", "inherit", "ipc"],
+      execArgv: ["--enable-source-maps"],
+    });
     createInterface({ input: this.child.stdout! }).on("line", onPrint);
     this.pauser = new ProcessPauser(this.child, join(spec.folder, `${spec.process}.paused`));
     runningChildren.add(this.child);
@@ -70,8 +75,8 @@ export class Member {
    * Starts a process and waits until it listens.
    * @throws Error with the reason, if the process cannot start
    */
-  static async start(spec: ProcessSpec, entry: string, listeners: Listeners): Promise<Member> {
-    const member = new Member(spec, entry, listeners);
+  static async start(spec: ProcessSpec, processScript: string, listeners: Listeners): Promise<Member> {
+    const member = new Member(spec, processScript, listeners);
     const reply = await member.request({ kind: "open", spec }, "listens");
     if (reply.kind !== "listens") {
       await member.kill();

@@ -10,11 +10,14 @@ import { judgeClientHistory } from "./verdict";
 import type { Judgement } from "./verdict";
 
 export interface NemesisOptions {
+  /** The name of a built-in protocol. */
   readonly protocol: string;
   readonly nodes: number;
   readonly seed: number;
+  /** For how long faults are injected. */
   readonly seconds: number;
   readonly clients: number;
+  /** The folder for the processes' files. */
   readonly folder: string;
   /** The path of the script that each process runs. */
   readonly entry: string;
@@ -26,6 +29,7 @@ export interface NemesisOptions {
 }
 
 export interface NemesisResult {
+  /** The result of checking the clients' history for linearizability and lost writes. */
   readonly judgement: Judgement;
   /** The number of injected faults of each kind. */
   readonly blows: { readonly [kind in Fault["kind"]]: number };
@@ -118,6 +122,7 @@ class Nemesis {
     }
   }
 
+  /** Crashes or pauses a server, given by name or role, and brings it back after `forMs`. */
   private async stop(kind: "crash" | "pause", name: string, forMs: number): Promise<void> {
     const node = await this.resolveNode(name);
     // Stop at most a minority, or the cluster would make no progress.

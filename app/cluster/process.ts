@@ -14,6 +14,7 @@ function sendToParent(message: FromProcess): void {
   if (process.connected) process.send!(message);
 }
 
+/** The protocol of each node in this process. A "visitor" is a one-shot client, and its `errand` is its task. */
 async function nodesOf({
   protocol,
   module,
@@ -51,6 +52,7 @@ function errorLocationOf(cause: unknown): string {
   return frame === null || frame[1] === "process.ts" ? "" : ` (line ${frame[2]} of ${frame[1]})`;
 }
 
+/** Reports an error to the parent, and ends this process. */
 function fail(error: unknown): void {
   process.exitCode = 1;
   sendToParent({

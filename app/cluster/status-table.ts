@@ -4,14 +4,17 @@ import type { HostStatus, NodeId } from "distlab";
 
 /** A snapshot of one process. */
 export interface ProcessSnapshot {
+  /** The process's name. */
   readonly process: string;
   readonly pid: number;
   readonly condition: "up" | "paused" | "down";
+  /** The process's latest report of its nodes and counters, if any. */
   readonly status: HostStatus | undefined;
 }
 
 /** A snapshot of all processes. */
 export interface ClusterSnapshot {
+  /** The time since the cluster started. */
   readonly atMs: number;
   readonly processes: readonly ProcessSnapshot[];
 }

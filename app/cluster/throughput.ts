@@ -13,6 +13,7 @@ export interface ThroughputOptions {
   readonly nodes: number;
   /** The number of clients. Each sends its next write as soon as the previous one is acknowledged. */
   readonly clients: number;
+  /** The duration of the measurement, after the warm-up. */
   readonly seconds: number;
   /** Whether pending saves share one fsync. */
   readonly groupCommit: boolean;
@@ -57,6 +58,7 @@ export async function measureWrites(options: ThroughputOptions): Promise<Through
   }
 }
 
+/** The totals so far of completed operations, sent messages and the servers' fsyncs. */
 function readCounters(cluster: Cluster): { atMs: number; completed: number; sent: number; syncs: number } {
   const counts = { atMs: cluster.nowMs, completed: cluster.completedOperations, sent: 0, syncs: 0 };
   for (const { status, spec } of cluster.processes) {

@@ -1,4 +1,6 @@
-/** Loads a user's file as a protocol for real processes: a store as in chapter 24, or options for `explore`. */
+/**
+ * Loads a user's file as a protocol for real processes: a key-value store as in chapter 24, or options for `explore`.
+ */
 import { nodeNames, scriptedClient, storeClient, toSimulation } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, NodeId, Store, StoreOperation } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
@@ -53,7 +55,7 @@ function fromStore(store: Store): UnnamedProtocol {
   };
 }
 
-/** A store has no compare-and-set: a load writes the value instead. */
+/** A store has no compare-and-set: the generated workload writes the value instead. */
 const toStoreOperation = (operation: KeyValueOperation): StoreOperation =>
   operation.kind === "compareAndSet"
     ? { kind: "put", key: operation.key, value: String(operation.value) }

@@ -49,6 +49,7 @@ interface OperationFields {
   readonly value?: string;
 }
 
+/** The entry that an operation appends to its client's journal, as a list of one. Empty for other operations. */
 function journalEntry({
   client,
   operation,

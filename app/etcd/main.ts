@@ -99,6 +99,10 @@ function writeTestReport(numPassedTests: number, numFailedTests: number, skipped
     writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, skipped, testResults: [] }));
 }
 
+/**
+ * Formats the report. `unknown` counts unanswered operations, `why` explains the linearizability verdict, and a kill's
+ * `silentMs` is the failover time.
+ */
 function formatResults({ version, acknowledged, unknown, kills, why }: EtcdFigures): string {
   const killLines = kills.map(({ leader, atMs, silentMs }) => {
     const recoveryText =

@@ -7,9 +7,12 @@ import type { ReadConsistency } from "./gateway";
 import { EtcdServers } from "./servers";
 
 export interface EtcdRunOptions {
+  /** The folder for the servers' data and logs. */
   readonly folder: string;
+  /** The version of the installed etcd. */
   readonly version: string;
   readonly seed: number;
+  /** The maximum duration of the workload. */
   readonly seconds: number;
   readonly clients: number;
   readonly reads: ReadConsistency;
@@ -73,6 +76,7 @@ async function killLeaders(
 
 class Workload {
   readonly history: MutableOperation[] = [];
+  /** Set from outside, to make the clients stop. */
   stopped = false;
   private readonly startMs = performance.now();
 
@@ -81,6 +85,7 @@ class Workload {
     private readonly options: EtcdRunOptions,
   ) {}
 
+  /** The time since the workload started. */
   get nowMs(): number {
     return Math.round((performance.now() - this.startMs) * 1000) / 1000;
   }
@@ -98,6 +103,7 @@ class Workload {
     }
   }
 
+  /** Reads every key once, so that the history shows a lost write. */
   async readAll(): Promise<void> {
     for (const [index, key] of keys.entries()) {
       const address = this.addresses[index % this.addresses.length]!;

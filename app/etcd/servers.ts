@@ -60,8 +60,10 @@ interface Server {
   readonly name: string;
   /** The client URL, including the gateway's path prefix. */
   readonly gateway: string;
+  /** The client URL without a path. */
   readonly address: string;
   readonly peerUrl: string;
+  /** The server's process. Undefined after `kill`, until it is restarted. */
   child: ChildProcess | undefined;
 }
 

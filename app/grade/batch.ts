@@ -41,11 +41,13 @@ export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   readonly resume?: boolean;
   /** Treats all paths as one learner's submission. Default: detected from the layout. */
   readonly oneLearner?: boolean;
+  /** Grades even if bubblewrap, the strongest sandbox, does not work here. */
   readonly allowWeakSandbox?: boolean;
   /** Tries only this sandbox level. */
   readonly level?: SandboxLevel;
   /** A salt that is hashed with each learner's name to give them their own seeds. Default: the same seeds for all. */
   readonly seedFrom?: string;
+  /** The time, memory and file size limits of each sandboxed process. */
   readonly limits?: Limits;
   /** The timeout of one check, after which the answer is retried with nothing else running. Default 40,000. */
   readonly checkMs?: number;
@@ -79,8 +81,9 @@ export interface Batch {
   readonly unclear?: readonly UnclearFile[];
   /** The judged answers, by learner. */
   readonly answers: ReadonlyMap<string, readonly AnswerFile[]>;
-  /** Returns an exercise's stub. */
+  /** Returns an exercise's starter code. */
   readonly stubOf: (id: string) => string;
+  /** The duration of the grading. */
   readonly milliseconds: number;
 }
 
@@ -94,6 +97,7 @@ export interface UnclearFile {
 /** By exercise: the known mistakes, with the checks that they fail. */
 export type MistakesByExercise = ReadonlyMap<string, readonly KnownMistake[]>;
 
+/** One of the course's deliberately wrong answers (a mutant), with the way in which it fails. */
 export interface KnownMistake {
   /** Describes the mistake in one sentence. */
   readonly mistake: string;
@@ -111,11 +115,15 @@ export class WeakSandbox extends Error {
 interface BatchContext {
   readonly options: BatchOptions;
   readonly sandbox: Sandbox;
+  /** The batch's temporary folder. */
   readonly scratch: string;
+  /** The bundled program that runs each exercise's checks, by exercise id. */
   readonly judges: ReadonlyMap<string, Judge>;
   /** A cache of verdicts by exercise, source and seeds, so that identical answers are judged once. */
   readonly verdictCache: Map<string, Promise<Verdict>>;
+  /** Returns a safe, unique file name for a learner, without an extension. */
   readonly fileOf: (learner: string) => string;
+  /** Lets an answer that hit a limit be retried with nothing else running. */
   readonly lock: SharedLock;
 }
 
@@ -186,6 +194,7 @@ function requireStrongSandbox(sandbox: Sandbox, weakAllowed: boolean): Sandbox {
 const checksPath = ({ root, checksOf }: BatchOptions, id: string): string =>
   checksOf === undefined ? exerciseFiles(root, id).checks : checksOf(id);
 
+/** The options for `readSubmissions`. @throws Error if a requested exercise has no checks */
 function courseOf(options: BatchOptions): Course {
   const { root, exercises, oneLearner = false, isLearner, exerciseOf } = options;
   const ids = exerciseIds(root);
@@ -426,6 +435,7 @@ function partlyFailedExercises(
 
 /** Cached results of the known mistakes, so that `--resume` for one late submission need not judge them again. */
 interface StoredMistakes {
+  /** A hash of the checks and of the wrong answers. */
   readonly version: string;
   readonly known: readonly KnownMistake[];
 }

@@ -1,5 +1,5 @@
 /**
- * Bundles the exercises' checks, the library and the judge into one self-contained program, so that the sandbox needs
+ * Bundles the exercises' checks, the library and inside.ts into one program, the judge, so that the sandbox needs
  * no other files. The checks are also loaded here, because scores are computed outside the sandbox.
  */
 import { createRequire } from "node:module";

@@ -1,4 +1,7 @@
-/** Judges answers: bundles them, runs their judge in the sandbox, and computes the scores outside it. */
+/**
+ * Judges answers: bundles them, runs the judge (the program with the exercises' checks) in the sandbox, and computes
+ * the scores outside it.
+ */
 import { randomBytes } from "node:crypto";
 import { performance } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
@@ -31,10 +34,13 @@ export interface AnswerFile {
 }
 
 export interface JudgeSettings {
+  /** The course's folder. */
   readonly root: string;
+  /** A temporary folder, the judge's working directory. */
   readonly scratch: string;
   readonly sandbox: Sandbox;
   readonly limits: Limits;
+  /** The number that is added to the seeds of all checks. */
   readonly seedOffset: number;
   /** The timeout of one check. */
   readonly checkMs: number;
@@ -151,6 +157,7 @@ async function judgeSeparately(entry: string, answer: CompiledAnswer, settings: 
   return report;
 }
 
+/** Runs the judge's script `entry`. Returns its output (`judged`) and the secret that marks genuine report lines. */
 async function runTask(
   entry: string,
   answers: readonly CompiledAnswer[],
@@ -161,12 +168,16 @@ async function runTask(
   return { judged: await runJudge({ sandbox, limits, entry, task: JSON.stringify(task), folder: scratch }), nonce };
 }
 
+/** The judge's parsed report on one answer. */
 interface Report {
   readonly results: readonly CheckResult[];
+  /** Errors of the answer as a whole, rather than of one check. */
   readonly problems: string[];
+  /** The lines of the answer's console output. */
   readonly printed: readonly string[];
   /** Messages about checks that hit the time or memory limit. */
   readonly unfinished: string[];
+  /** Whether the judge reported that it had finished this answer. */
   readonly isDone: boolean;
   /** The time from the start of judging to the answer's last report line. */
   readonly milliseconds: number;

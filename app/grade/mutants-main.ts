@@ -98,8 +98,8 @@ const concurrencyLimit = pLimit(2);
 const answersOf = ({ stub, wrong, right }: Examination): readonly JudgedAnswer[] => [stub, ...wrong, ...right];
 
 function problemsOf(examination: Examination): readonly string[] {
-  const answerProblems = answersOf(examination).flatMap(({ label: where, problem }) =>
-    problem === undefined ? [] : [`${where} ${problem}`],
+  const answerProblems = answersOf(examination).flatMap(({ label, problem }) =>
+    problem === undefined ? [] : [`${label} ${problem}`],
   );
   return [...examination.readErrors, ...examination.otherProblems, ...answerProblems];
 }
@@ -127,6 +127,7 @@ const indent = (text: string): string =>
     .map((line) => `  ${line}`)
     .join("\n");
 
+/** Counts the mutants that were caught (`killed`), all mutants, and the right answers that failed (`falseAlarms`). */
 function totalsOf(examinations: readonly Examination[]) {
   const wrong = examinations.flatMap((examination) => examination.wrong);
   const readErrors = examinations.flatMap((examination) => examination.readErrors);

@@ -8,7 +8,7 @@ import { closeSync, openSync, readFileSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
 import type { Limits, Sandbox } from "./sandbox";
 
-/** How a judge ended. */
+/** How a judge ended: normally, killed for exceeding the limit `why` ("stopped"), or by crashing ("died"). */
 export type JudgeExit =
   | { readonly kind: "done" }
   | { readonly kind: "stopped"; readonly why: "time" | "memory" | "report" }
@@ -96,6 +96,7 @@ function killGroup(child: ChildProcess): void {
   }
 }
 
+/** Buffers up to `maxBytes` of a stream. @returns a function that gives the text so far */
 function collectOutput(stream: Readable, maxBytes: number, onOverflow: () => void): () => string {
   const chunks: Buffer[] = [];
   let bytes = 0;

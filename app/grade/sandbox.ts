@@ -35,6 +35,7 @@ export const defaultLimits: Limits = { wallMs: 120_000, memoryMb: 512, fileMb: 8
 
 /** A command line, with the descriptors from 4 on that it expects to be open. */
 export interface Command {
+  /** The path of the executable. */
   readonly file: string;
   readonly args: readonly string[];
   /** Files to be opened for reading and handed over as descriptors 4, 5, … */
@@ -46,7 +47,7 @@ export interface Sandbox {
   readonly level: SandboxLevel;
   /** One sentence on what this level does and does not isolate. */
   readonly description: string;
-  /** The command that runs `entry` with Node inside the sandbox. */
+  /** The command that runs the script `entry` with Node inside the sandbox. */
   command(entry: string, limits: Limits): Command;
 }
 
@@ -86,7 +87,7 @@ export const strongerSandboxAdvice = (): string =>
     existsSync(path) ? readFileSync(path, "utf8") : undefined,
   );
 
-/** Tests a sandbox by running a probe that reports like a judge. */
+/** Tests a sandbox by running a script that writes to file descriptor 3, as a judge does with its report. */
 export function sandboxWorks(sandbox: Sandbox, scratch: string): boolean {
   const entry = join(scratch, "probe.cjs");
   writeFileSync(entry, `require("node:fs").writeSync(3, "here")`);

@@ -7,7 +7,9 @@
 interface SyscallTable {
   /** AUDIT_ARCH of linux/audit.h. */
   readonly audit: number;
+  /** The number of the `clone` system call, which is allowed only for threads. */
   readonly clone: number;
+  /** The numbers of the system calls that always fail. */
   readonly denied: readonly number[];
 }
 
@@ -27,8 +29,11 @@ const syscallTables: { readonly [architecture: string]: SyscallTable } = {
   },
 };
 
+/** The number of the `clone3` system call, on both architectures. */
 const clone3 = 435;
+/** CLONE_THREAD. */
 const threadFlag = 0x00010000;
+// The filter's verdicts: SECCOMP_RET_ALLOW, SECCOMP_RET_KILL_PROCESS and SECCOMP_RET_ERRNO.
 const allow = 0x7fff0000;
 const kill = 0x80000000;
 const refuseWith = (error: number): number => 0x00050000 | error;
@@ -37,6 +42,7 @@ const [notPermitted, noSuchCall] = [1, 38];
 // BPF_LD | BPF_W | BPF_ABS, BPF_JMP | BPF_JEQ | BPF_K, BPF_JMP | BPF_JSET | BPF_K, BPF_RET | BPF_K.
 const [load, jumpIfEqual, jumpIfBitsSet, returnAction] = [0x20, 0x15, 0x45, 0x06];
 
+/** A BPF instruction. `ifTrue` and `ifFalse` are the numbers of instructions that a jump skips. */
 type Instruction = readonly [code: number, ifTrue: number, ifFalse: number, value: number];
 
 /** The compiled filter, or null for an architecture whose system call numbers are not listed above. */

@@ -1,6 +1,8 @@
-/** A shared/exclusive lock: judges normally run concurrently, but a retry gets the machine to itself. */
+/** A shared/exclusive lock: answers are judged concurrently, but one that is retried gets the machine to itself. */
 export class SharedLock {
+  /** The number of current holders of the shared lock. */
   private sharedCount = 0;
+  /** Whether the exclusive lock is held, or claimed and waiting for the shared holders to finish. */
   private isExclusive = false;
   private waiters: (() => void)[] = [];
 

@@ -16,10 +16,15 @@ import { runInteractively } from "./interactive";
 import { withMutedConsole } from "./mute-console";
 
 export interface ClusterFlags {
+  /** The number of servers. */
   readonly nodes?: number;
+  /** The path of a file of commands, or "-" for stdin. */
   readonly script?: string;
+  /** The path to write the merged trace to. */
   readonly trace?: string;
+  /** Whether pending saves share one fsync, or each save has its own. */
   readonly fsync: "batched" | "each";
+  /** Leaves the processes' files on disk afterwards. */
   readonly keep?: true;
   readonly json?: true;
 }
@@ -101,8 +106,9 @@ async function checkAndReport(
   const run = await cluster.mergedTrace();
   const judgement =
     cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
-  const { propertyCheck: judged, module } = cluster.protocol;
-  const propertyResults = judged && withMutedConsole(() => judgeTrace(run, judged.properties, judged.nodes));
+  const { propertyCheck, module } = cluster.protocol;
+  const propertyResults =
+    propertyCheck && withMutedConsole(() => judgeTrace(run, propertyCheck.properties, propertyCheck.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
     const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
@@ -117,7 +123,7 @@ async function checkAndReport(
     if (judgement !== undefined) context.out.line(judgementText(judgement));
     else if (cluster.protocol.client !== undefined)
       context.out.line("nothing was asked, so nothing was judged: try put, get or load");
-    if (propertyResults !== undefined) context.out.line(propertiesText(judged!.properties, propertyResults));
+    if (propertyResults !== undefined) context.out.line(propertiesText(propertyCheck!.properties, propertyResults));
     if (isUnresponsive) context.out.line("the last reads got no answer, although every fault was healed");
   }
   if (propertyResults?.violation !== undefined || (isUnresponsive && module !== undefined)) return exitCodes.failed;

@@ -29,12 +29,14 @@ export class Session {
   /** Whether the final reads of `check` timed out, although all faults were healed. */
   isUnresponsive = false;
   private hasEnded = false;
+  /** Aborted at Ctrl-C, to end a running `wait` command. */
   private readonly interruption = new AbortController();
   private previousSnapshot: ClusterSnapshot | undefined;
 
   constructor(
     readonly cluster: Cluster,
     private readonly context: Context,
+    /** Suppresses a script's messages and results, for `--json`. */
     private readonly quiet: boolean,
   ) {}
 
@@ -161,6 +163,7 @@ export class Session {
     return this.cluster.startLoad({ clients, seed: 1, operations: maxOperations, pauseMs, kind: "mixed" });
   }
 
+  /** Whether some running server has this role, such as "leader". */
   private hasRole(role: string): boolean {
     try {
       this.cluster.resolve(role);
@@ -228,6 +231,7 @@ export class Session {
 
 /** A parsed command of a script. */
 export interface ScriptLine {
+  /** The line number, from 1. */
   readonly number: number;
   readonly text: string;
   readonly command: ClusterCommand;

@@ -15,14 +15,22 @@ import { terminalStyles, resolveExerciseIds, seedOffset, stageOption } from "./e
 
 interface Flags {
   readonly watch?: true;
+  /** Checks the course's solutions instead of the learner's answers. */
   readonly solutions?: true;
+  /** A file to check instead of the learner's answer. */
   readonly file?: string;
   readonly json?: true;
+  /** Prints long failing runs without shortening them. */
   readonly full?: true;
+  /** A text that is hashed to choose the seeds. */
   readonly seedFrom?: string;
+  /** Whether answers are type-checked too. */
   readonly types: boolean;
+  /** The time limit for each exercise, in seconds. */
   readonly timeout?: number;
+  /** For an exercise with stages, runs the long check that awards points instead of the quick one. */
   readonly thorough?: true;
+  /** The last stage to check, from 1. */
   readonly stage?: number;
   /** The number of the check to replay, from 1, and the seed. Check 0 means that `--stage` selects the check. */
   readonly replay?: readonly [check: number, seed: number];
@@ -100,6 +108,7 @@ function resolveReplayCheck(ids: readonly string[], flags: Flags, { root }: Cont
   return { ...flags, replay: [number, flags.replay[1]] };
 }
 
+/** Checks the exercises one after the other, and prints the results. @returns the exit code */
 async function checkAll(ids: readonly string[], flags: Flags, context: Context): Promise<number> {
   const exercises: grading.ExerciseResult[] = [];
   const controller = new AbortController();
@@ -152,6 +161,7 @@ function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Con
   return nextSteps.length === 0 ? explanation : `${explanation}\n\n${nextSteps.join("\n")}`;
 }
 
+/** Drops the failing run's `bundle`: its player and diagram, by MIME type. */
 function withoutPictures({ run, ...check }: grading.CheckResult): object {
   if (run === undefined) return check;
   const { bundle: _bundle, ...textFields } = run;
@@ -251,6 +261,7 @@ async function watchAnswers(ids: readonly string[], flags: Flags, context: Conte
   await checkQueue;
 }
 
+/** Checks one answer for `--watch`, and prints the result. @param ids all watched exercises */
 async function checkAgain(
   id: string,
   ids: readonly string[],

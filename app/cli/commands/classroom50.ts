@@ -9,7 +9,9 @@ import { formatCount } from "../terminal";
 import { resolveExerciseIds, stageOption } from "./exercise-ids";
 
 interface Flags {
+  /** The folder to write the autograder to. */
   readonly out: string;
+  /** For exercises with stages, the last stage that counts. */
   readonly stage?: number;
 }
 

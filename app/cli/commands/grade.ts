@@ -16,14 +16,22 @@ import { readTeacherInputs } from "./teacher-inputs";
 import type { TeachersFlags } from "./teacher-inputs";
 
 interface Flags extends TeachersFlags {
+  /** The exercises or chapters to grade. */
   readonly exercise?: readonly string[];
+  /** For exercises with stages, the last stage that counts. */
   readonly stage?: number;
+  /** The number of submissions to judge in parallel, as typed. */
   readonly jobs?: string;
+  /** Reuses the results of an earlier run that are still valid. */
   readonly resume?: true;
   readonly allowWeakSandbox?: true;
+  /** A salt that is hashed with each learner's name to choose their seeds. */
   readonly seedFrom?: string;
+  /** The names of the teaching assistants who share the manual marking. */
   readonly assistants?: readonly string[];
+  /** The assignment's name in the gradebook. */
   readonly assignment?: string;
+  /** Treats all paths as one learner's submission. */
   readonly oneLearner?: true;
   readonly json?: true;
 }
@@ -176,7 +184,7 @@ function formatProgress(gradedCount: number, total: number, result: grading.Subm
 }
 
 function printSummary(
-  { sandbox, results, remarks, missing, ungraded, milliseconds }: Batch,
+  { sandbox, results, remarks, missing: ungradedCount, ungraded, milliseconds }: Batch,
   flags: Flags,
   context: Context,
 ): void {
@@ -192,9 +200,9 @@ function printSummary(
   const gradedCount = results.filter(
     (result) => result.problems.length > 0 || result.exercises.some((exercise) => !exercise.missing),
   ).length;
-  const totalCount = gradedCount + missing;
+  const totalCount = gradedCount + ungradedCount;
   const countText =
-    missing === 0
+    ungradedCount === 0
       ? formatCount(totalCount, "submission")
       : `${gradedCount} of ${formatCount(totalCount, "submission")}`;
   out.line(`${countText} graded in ${formatDuration(milliseconds)}; reports are in ${flags.out}`);

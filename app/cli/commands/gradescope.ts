@@ -11,7 +11,9 @@ import { formatCount } from "../terminal";
 import { resolveExerciseIds, stageOption } from "./exercise-ids";
 
 interface Flags extends GradescopeOptions {
+  /** The path of the archive to write. */
   readonly out: string;
+  /** For exercises with stages, the last stage that counts. */
   readonly stage?: number;
 }
 

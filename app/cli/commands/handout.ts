@@ -6,8 +6,11 @@ import { CommandError, exitCodes } from "../errors";
 import { formatCount } from "../terminal";
 
 interface Flags {
+  /** The folder to write the copy to. */
   readonly out: string;
+  /** The chapters, exercises or stages whose solutions are included nevertheless. */
   readonly release?: readonly string[];
+  /** The URL of the git repository from which learners fetch updates. */
   readonly updatesFrom?: string;
 }
 

@@ -6,6 +6,7 @@ import { CommandError } from "../errors";
 import { configureCommand } from "../configure-command";
 
 interface Flags {
+  /** Jupyter's data folder. */
   readonly dir?: string;
   readonly remove?: true;
 }

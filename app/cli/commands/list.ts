@@ -64,19 +64,19 @@ function formatExercise(id: string, points: number | null, attempts: AttemptReco
 }
 
 function chapterRow(
-  { id: name, own: isUserNotebook, title, minutes, exercises: tasks }: ChapterInfo,
+  { id: name, own: isUserNotebook, title, minutes, exercises }: ChapterInfo,
   completion: ChapterCompletion,
   isStarted: boolean,
   attempts: AttemptRecords,
   { out }: Context,
 ): string[] {
-  const bestScore = tasks.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
+  const bestScore = exercises.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
   const number = isUserNotebook ? "" : (/^\d+/.exec(name)?.[0] ?? "");
-  const points = tasks.reduce((sum, { points: exercisePoints }) => sum + (exercisePoints ?? 0), 0);
-  const exercises =
-    tasks.length === 0
+  const points = exercises.reduce((sum, { points: exercisePoints }) => sum + (exercisePoints ?? 0), 0);
+  const exercisesText =
+    exercises.length === 0
       ? ""
-      : `${formatCount(tasks.length, "exercise")}, ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
+      : `${formatCount(exercises.length, "exercise")}, ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
   const hasTasks = completion.exercises + completion.predictions > 0;
   const progressText = hasTasks ? formatCompletion(completion, isStarted) : "not begun";
   return [
@@ -84,7 +84,7 @@ function chapterRow(
     out.style("bold", number),
     title,
     out.style("dim", minutes === null ? "" : formatChapterDuration(name, minutes)),
-    out.style("dim", exercises),
+    out.style("dim", exercisesText),
     progressText === "not begun" ? "" : progressText,
   ];
 }

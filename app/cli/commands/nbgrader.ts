@@ -11,7 +11,9 @@ import { formatCount } from "../terminal";
 import { resolveExerciseIds } from "./exercise-ids";
 
 interface Flags {
+  /** The folder to write the assignments to. */
   readonly out: string;
+  /** Fills the answer cells with the solutions instead of the starter code. */
   readonly solutions?: true;
 }
 

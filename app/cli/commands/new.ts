@@ -58,7 +58,7 @@ async function createProject(folderArg: string, context: Context): Promise<void>
   printNextSteps(folderArg, isPnpm, isLinked, context);
 }
 
-/** The packages that a new project links to, each with its folder, command and script. */
+/** The packages that a new project links to: each one's folder, its command's name, and the script that this runs. */
 function packagesOf({ root, learner }: Context) {
   // Prefer the path through node_modules, which survives upgrades: the real folder may differ for each version.
   const installedPath = installedCourse(learner);
@@ -88,6 +88,7 @@ async function linkPackages(folder: string, context: Context): Promise<void> {
   }
 }
 
+/** The texts of the project's package.json and tsconfig.json, by file name. */
 function configFiles(folder: string, isPnpm: boolean, context: Context): Readonly<Record<string, string>> {
   const relativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/");
   // The dependencies must be symlinks, which pnpm makes for "link:" and npm for "file:".

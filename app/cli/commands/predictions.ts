@@ -35,13 +35,14 @@ async function printPredictions(context: Context): Promise<void> {
   }
   const calibration = calibrationOf(answers);
   out.line(describeCalibration(calibration));
-  const rows = calibration.levels.map(({ confidence: sure, right, answers: total }) => [
-    `  ${formatPercent(sure)} sure`,
+  const rows = calibration.levels.map(({ confidence, right, answers: total }) => [
+    `  ${formatPercent(confidence)} sure`,
     `${right} of ${total} right`,
   ]);
   for (const line of alignColumns(rows)) out.line(line);
 }
 
+/** Formats a question with the learner's `answer`, the correct answer (`right`) and its explanation (`why`). */
 function formatPrediction(
   { question, answer, confidence, right, why, isRight }: SettledPrediction,
   { out }: Context,

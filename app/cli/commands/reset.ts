@@ -49,6 +49,7 @@ async function reset(args: readonly string[], all: boolean, context: Context): P
   for (const id of ids) context.out.line(await resetExercise(context, id));
 }
 
+/** Restores a chapter's original notebook. @returns the message to print */
 async function resetNotebook(context: Context, chapter: string): Promise<string> {
   const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, new Date());
   if (original === null) return `${chapter}: there is no original chapter to restore`;
@@ -56,6 +57,7 @@ async function resetNotebook(context: Context, chapter: string): Promise<string>
   return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.backupPath)}`;
 }
 
+/** Restores an exercise's starter code. @returns the message to print */
 async function resetExercise(context: Context, id: string): Promise<string> {
   const folders = courseFoldersOf(context);
   const { answers } = openLearnersWork(folders);

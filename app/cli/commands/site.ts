@@ -5,10 +5,15 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 
 interface Flags {
+  /** The folder to write to. With `oneFile`, it may be a file. */
   readonly out?: string;
+  /** A namespace for browser storage, which separates this site from others on the same host. */
   readonly name?: string;
+  /** Whether the exercises' solutions are included. */
   readonly solutions: boolean;
+  /** Includes only the solutions of these chapters, exercises or stages. */
   readonly release?: readonly string[];
+  /** The chapter to write as a single HTML file, instead of a site. */
   readonly oneFile?: string;
 }
 

@@ -8,7 +8,9 @@ import { CommandError } from "../errors";
 import { resolveExerciseId } from "./exercise-ids";
 
 interface Flags {
+  /** Shows the solution even if the exercise has not been passed. */
   readonly show?: true;
+  /** Replaces the learner's file with the solution of their current stage, as starter code for the next stage. */
   readonly continue?: true;
 }
 

@@ -9,8 +9,11 @@ import { CommandError } from "../errors";
 interface Flags {
   readonly port?: number;
   readonly host?: string;
+  /** The path of a Unix socket to listen on instead of a port. */
   readonly socket?: string;
+  /** The URLs of proxies through which the server may also be reached. */
   readonly origin?: readonly string[];
+  /** Whether to open the browser. */
   readonly open: boolean;
 }
 

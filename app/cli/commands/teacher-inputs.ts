@@ -7,10 +7,14 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 
 export interface TeachersFlags {
+  /** The reports' folder, which also holds the manual marks and corrections. */
   readonly out: string;
+  /** The path of the class list, a CSV file. */
   readonly roster?: string;
+  /** The path of a CSV file that says who submits together. */
   readonly groups?: string;
   readonly deadline?: string;
+  /** Individual deadlines, such as `ada=2026-03-08`. */
   readonly extension?: readonly string[];
 }
 
@@ -20,7 +24,7 @@ export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Con
   const { allMarks } = await import("../../grade/roster/manual-marks");
   const { parseDeadline } = await import("../../grade/roster/teacher-inputs");
   const { correctionsFile, readCorrections } = await import("../../grade/roster/corrections");
-  const { grading: library } = await import("distlab");
+  const { grading } = await import("distlab");
   const deadlineTime = deadline === undefined ? undefined : parseDeadline(deadline);
   if (deadline !== undefined && deadlineTime === undefined) {
     throw new UsageError(`--deadline is ${deadline}; write a day, 2026-03-01, or a time, 2026-03-01T18:00`);
@@ -36,7 +40,7 @@ export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Con
   const folder = resolve(cwd, out);
   try {
     const marks = await allMarks(folder);
-    const ids = library.exerciseIds(root);
+    const ids = grading.exerciseIds(root);
     const corrections = await readCorrections(join(folder, correctionsFile), ids, roster?.people);
     return {
       marks,

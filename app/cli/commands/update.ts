@@ -24,6 +24,7 @@ export function define(command: Command, context: Context): void {
     .action(({ from }: { readonly from?: string }) => update(context, from));
 }
 
+/** @param from for a handout, the URL of the teacher's git repository */
 async function update(context: Context, from?: string): Promise<void> {
   const { root, learner, out, error } = context;
   if (await tryUpdateHandout(context, from)) return;

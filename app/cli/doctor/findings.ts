@@ -1,9 +1,10 @@
 /** The result of one check of `distlab doctor`. */
 
-/** `optionalFinding` means missing, but needed only for the feature named in `detail`. */
+/** "optional" means missing, but needed only for the feature named in `detail`. */
 export type FindingStatus = "ok" | "missing" | "optional";
 
 export interface Finding {
+  /** The subject of the check, such as "Node" or "port". */
   readonly name: string;
   readonly status: FindingStatus;
   /** What was found, or what is wrong. */

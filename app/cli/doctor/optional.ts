@@ -14,7 +14,9 @@ import type { Machine } from "./machine";
 interface InstallSources {
   /** The package names for `apt-get install`. */
   readonly debian: string;
+  /** The arguments for `brew install`. */
   readonly brew?: string;
+  /** The whole command for Windows. */
   readonly windows?: string;
 }
 

@@ -5,20 +5,23 @@ import type { Writer } from "../terminal";
 interface RunningNotebook {
   readonly name: string;
   readonly doneCells: number;
+  /** The running cell's id, or a status such as "starting the kernel". */
   readonly cellId: string;
 }
 
 export class Progress {
-  readonly #line: StatusLine;
+  readonly #statusLine: StatusLine;
   /** The number of code cells in each notebook. */
   readonly #cellCounts: readonly number[];
+  /** The running notebooks, by their index in `#cellCounts`. */
   readonly #running = new Map<number, RunningNotebook>();
+  /** The indexes of the finished notebooks. */
   readonly #finished = new Set<number>();
   readonly #startMs = performance.now();
   readonly #redrawTimer: NodeJS.Timeout | undefined;
 
   constructor(writer: Writer, cells: readonly number[]) {
-    this.#line = new StatusLine(writer);
+    this.#statusLine = new StatusLine(writer);
     this.#cellCounts = cells;
     // Redraw every second, so that the elapsed time advances during a slow cell.
     if (writer.isTerminal) this.#redrawTimer = setInterval(() => this.#draw(), 1000).unref();
@@ -37,12 +40,12 @@ export class Progress {
 
   /** Erases the progress line, so that a result can be printed. The next redraw appears below that result. */
   clear(): void {
-    this.#line.clear();
+    this.#statusLine.clear();
   }
 
   end(): void {
     clearInterval(this.#redrawTimer);
-    this.#line.clear();
+    this.#statusLine.clear();
   }
 
   #draw(): void {
@@ -52,7 +55,7 @@ export class Progress {
     const time = `${Math.floor((performance.now() - this.#startMs) / 1000)} s`;
     const names = [...this.#running.values()].map(({ name, cellId }) => `${shortName(name)} ${cellId}`.trim());
     const fraction = total === 0 ? 0 : doneCells / total;
-    this.#line.show(
+    this.#statusLine.show(
       `${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`,
     );
   }

@@ -19,17 +19,23 @@ import { countCodeCells, isOk, toJsonRow } from "./result";
 import type { RunResult } from "./result";
 
 export interface RunFlags {
+  /** Runs every notebook of the course. */
   readonly all?: true;
   readonly kernel: KernelKind;
+  /** Compares the outputs with those stored in the notebook. */
   readonly check?: true;
+  /** Stores the outputs in the notebook. */
   readonly write?: true;
   readonly json?: true;
+  /** Continues after a cell that fails. */
   readonly keepGoing?: true;
   /** The time limit for each cell, in seconds. */
   readonly timeout: number;
   /** The number of notebooks that run in parallel. */
   readonly jobs?: number;
+  /** For a source file instead of a notebook: the seed to simulate. */
   readonly seed?: number;
+  /** For a source file instead of a notebook: opens it in the browser. */
   readonly open?: true;
 }
 
@@ -64,6 +70,7 @@ async function readNotebookToRun(path: string, flags: RunFlags, context: Context
   return file;
 }
 
+/** Warns if `--write` runs on another Node version than the one that made the committed outputs. */
 function warnAboutNode(flags: RunFlags, context: Context): void {
   const major = process.versions.node.split(".")[0];
   if (flags.write !== true || major === "20") return;

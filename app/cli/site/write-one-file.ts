@@ -11,6 +11,7 @@ export interface OneFileOptions {
   readonly path: string;
   /** A file that ends in .html, or a folder. */
   readonly out: string;
+  /** Whether the exercises' solutions are included. */
   readonly solutions: boolean;
 }
 

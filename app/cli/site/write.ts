@@ -21,7 +21,9 @@ const assetsFolder = "parts";
 const siteMarker = 'name="distlab-site"';
 
 export interface SiteOptions {
+  /** The folder to write the site to. */
   readonly out: string;
+  /** Whether all exercises' solutions are included. */
   readonly solutions: boolean;
   /** The solutions that are included even if `solutions` is false. */
   readonly releases?: Releases | undefined;
@@ -33,9 +35,11 @@ export interface SiteOptions {
 
 /** Writes the site's assets under content-hashed names, and records the path of each. */
 class AssetWriter implements AssetSink {
+  /** Each asset's hashed path within the site, by its original name. */
   readonly files: { [name: string]: string } = {};
   constructor(readonly folder: string) {}
 
+  /** Writes an asset. @returns its path within the site */
   async add(name: string, content: string | Buffer): Promise<string> {
     const digest = createHash("sha256").update(content).digest("hex").slice(0, 10);
     // Notebooks become .json files, whose MIME type every host knows.
@@ -170,6 +174,7 @@ export async function writeSite(
   const assets = new AssetWriter(folder);
   const siteContent = await addSiteAssets(assets, { root, solutions, releases, paths });
   const { chapters } = siteContent.course.map;
+  // The gallery's examples of systems that fail, each of which gets a page of its own.
   const failures = chapters.some(({ id }) => id === galleryId) ? await readFailures(root) : [];
   const manifest: SiteManifest = {
     id: siteName === undefined ? courseId : `${courseId}-${siteName}`,

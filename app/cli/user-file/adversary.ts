@@ -4,12 +4,16 @@ import type { AdversaryOptions, CheckSeedsOptions, ExploreOptions, SimulateOptio
 import { seedOptionsOf } from "./load";
 import type { UserFile } from "./load";
 
+/** The maximum number of faults of one kind: a total, or a number for each node. */
 type FaultLimit = NonNullable<ExploreOptions["faults"]>["crashes"];
 
 const totalOf = (limit: FaultLimit = 0): number =>
   typeof limit === "number" ? limit : Object.values(limit).reduce((sum, count) => sum + count, 0);
 
-/** Lets the adversary inject the kinds of fault that `explore` would try. Only permanent crashes keep their limit. */
+/**
+ * Lets the adversary inject the kinds of fault that `explore` would try (`card`). Only permanent crashes keep their
+ * limit (`stopsMax`). Nodes for which the file allows no crash are `spared`.
+ */
 function adversaryOptionsOf(
   { faults = {}, network, time }: ExploreOptions,
   simulation: SimulateOptions,

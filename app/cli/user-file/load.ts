@@ -17,6 +17,7 @@ export interface UserFile {
   readonly remarks: readonly string[];
 }
 
+/** The exports that a file may have. `model` marks a plain state model, and `start` a protocol exported on its own. */
 type Exports = Partial<ExploreOptions & CheckSeedsOptions> & { readonly model?: unknown; readonly start?: unknown };
 
 type Module = Exports & { readonly default?: Exports };
@@ -63,6 +64,7 @@ function readExports(userModule: Module): Omit<UserFile, "remarks"> {
   };
 }
 
+/** Options that belong in the default export, but that a user may export separately by mistake. */
 const optionNames = ["faults", "within", "firings", "network", "time", "clients", "knockedOut", "check"];
 
 /** Warns about options and properties that are exported outside the default export, where no command reads them. */

@@ -16,9 +16,11 @@ import type { UserFile } from "./load";
 export interface FileCapabilities {
   readonly canExplore: boolean;
   readonly canSimulate: boolean;
+  /** How the file exports `run`, its function from a seed to simulation options. Undefined if it has none. */
   readonly runExport: UserFile["runExport"];
 }
 
+/** Cells in the notebooks' text format, in which a line `%% md ID` or `%% ts ID` begins a cell. */
 const simulateCells = `
 %% md one-run
 ## One run
@@ -42,6 +44,7 @@ console.log(exploration);
 if (exploration.counterexample) show(player(exploration.counterexample));
 `;
 
+/** @param options the source text of the options for `checkSeeds` */
 const seedsCells = (options: string): string => `
 %% md many-runs
 ## Many runs

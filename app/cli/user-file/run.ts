@@ -18,6 +18,7 @@ import type { RunFlags } from "../run/run";
 
 export interface ExploreFlags {
   readonly json?: true;
+  /** Opens the file's notebook in the browser instead. */
   readonly open?: true;
 }
 
@@ -119,6 +120,7 @@ export function createProgressLogger({ error }: Pick<Context, "error">): (progre
   };
 }
 
+/** The counterexample, or else a run that shows what happens `instead` of a `sometimes` property that never holds. */
 const runToDisplay = ({ counterexample, verdicts }: Exploration): Counterexample | undefined =>
   counterexample ?? verdicts.find(({ instead }) => instead)?.instead;
 

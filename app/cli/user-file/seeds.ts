@@ -14,8 +14,10 @@ export interface SeedsFlags {
   readonly seeds: number;
   /** The number of worker threads. */
   readonly jobs: number;
+  /** Replaces the file's faults with those of the adversary, a random fault injector. */
   readonly adversary?: true;
   readonly json?: true;
+  /** Opens the file's notebook in the browser instead. */
   readonly open?: true;
 }
 
@@ -82,7 +84,10 @@ async function checkWithProgress(
   return results;
 }
 
-/** Merges the results of two chunks. `neverHeld` keeps only the properties that both results list. */
+/**
+ * Merges the results of two chunks. `neverHeld` names the `sometimes` properties that held in no run, so it keeps only
+ * those that both list. `notJudged` names the properties that simulated runs cannot decide.
+ */
 function mergeResults(first: SeedResults, second: SeedResults): SeedResults {
   return {
     total: first.total + second.total,

@@ -10,8 +10,9 @@ import { exitCodes } from "../errors";
 import { messageWithLine } from "./load";
 
 const pollIntervalMs = 1000;
-/** The limit counts polls, not seconds, so that a suspended machine causes no false alarm. */
+/** A handler is stuck after this many polls. Counting polls, not time, avoids false alarms on a suspended machine. */
 const maxPolls = 10;
+/** The key of the poll hook: the global function that each poll calls inside the watched thread. */
 const pollHookName = "distlab.look";
 const pollRequest = { expression: `globalThis[Symbol.for("${pollHookName}")]?.()` };
 

@@ -43,9 +43,10 @@ export class WorkerPool {
   private ended = false;
   private readonly stopWatchdog = watchWorkers();
 
-  constructor(root: string, task: SeedsWorkerData, count: number, file: string) {
+  /** @param root the course's folder @param file the name of the user's file, for error messages */
+  constructor(root: string, task: SeedsWorkerData, threadCount: number, file: string) {
     const workerScript = join(root, "app/dist/cli/seeds-thread.js");
-    this.threads = Array.from({ length: count }, () => new SeedsWorker(workerScript, task, file));
+    this.threads = Array.from({ length: threadCount }, () => new SeedsWorker(workerScript, task, file));
   }
 
   /** Checks all chunks, and calls `onResults` with each result. Stops early after `end`. */

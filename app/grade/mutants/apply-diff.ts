@@ -59,6 +59,7 @@ function parseHunk(lines: readonly string[]): Hunk {
 
 const indentLines = (lines: readonly string[]): string => lines.map((line) => `  ${line}`).join("\n");
 
+/** The index of the line at which the hunk's old lines begin. @throws Error unless they occur exactly once */
 function findHunk(lines: readonly string[], hunk: Hunk): number {
   const matches = lines.flatMap((_, start) => (matchesAt(lines, start, hunk) ? [start] : []));
   if (matches.length === 1) return matches[0]!;

@@ -23,10 +23,15 @@ export interface JudgedAnswer {
   readonly problem?: string;
 }
 
+/** The results of all test answers to one exercise. */
 export interface Examination {
+  /** The exercise's id. */
   readonly id: string;
+  /** The results of the mutants. */
   readonly wrong: readonly JudgedAnswer[];
+  /** The results of the solution, its variants and the solutions of stages. */
   readonly right: readonly JudgedAnswer[];
+  /** The result of the starter code. */
   readonly stub: JudgedAnswer;
   /** Error messages for the mutants that could not be read. */
   readonly readErrors: readonly string[];
@@ -110,6 +115,7 @@ function tooFewAnswersProblems(id: string, plausibleCount: number, variants: num
 /** Whether a variant's source begins with a comment, which should say how it differs from the solution. */
 export const startsWithComment = (text: string): boolean => /^\s*(?:\/\/|\/\*[*\s]*)[ \t]*[^\s/*]/.test(text);
 
+/** The paths of an exercise's variants. */
 export function variantsOf(root: string, id: string): readonly string[] {
   const folder = join(root, "test", "variants", id);
   if (!existsSync(folder)) return [];
@@ -117,6 +123,7 @@ export function variantsOf(root: string, id: string): readonly string[] {
   return names.toSorted().map((name) => join(folder, name));
 }
 
+/** Describes how a mutant's result differs from the expected one. Undefined if it was caught as intended. */
 function mutantProblem(
   { mistake, caughtBy }: Mutant,
   result: grading.ExerciseResult,
@@ -153,7 +160,7 @@ function stubProblem(result: grading.ExerciseResult): string | undefined {
   return result.score === 0 ? undefined : describeScore(result, true);
 }
 
-/** Formats the score and the first check with an unexpected outcome. */
+/** Formats the score and the first check with an unexpected outcome: the first whose `passed` equals `isPassed`. */
 function describeScore({ score, maxScore, checks, problems }: grading.ExerciseResult, isPassed: boolean): string {
   const unexpectedCheck = checks.find(({ passed }) => passed === isPassed);
   return `scores ${score} of ${maxScore}: ${unexpectedCheck?.name}: ${problems[0] ?? unexpectedCheck?.message}`;

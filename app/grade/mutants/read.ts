@@ -57,10 +57,12 @@ export function readMutant(root: string, id: string, name: string): Mutant {
   return match;
 }
 
+/** One mutant's part of the Markdown file, named by its heading. */
 interface Section {
   readonly name: string;
   /** The lines outside code blocks. */
   readonly text: string[];
+  /** The fenced code blocks. */
   readonly code: { readonly language: string; readonly lines: string[] }[];
 }
 

@@ -38,6 +38,7 @@ export function classroom50Files(root: string, ids: readonly string[], stage?: n
   ];
 }
 
+/** The text of autograder.py, which grades these exercises up to `stage`. */
 export const autograder = (
   ids: readonly string[],
   stage?: number,

@@ -68,6 +68,7 @@ function readForZip(path: string, name: string): ZipInputFile {
   return { name, bytes: readFileSync(path), isExecutable: /\/bin\/(esbuild|node)$/.test(name) };
 }
 
+/** Lists the files at or below `path`. In the returned paths, `name` takes the place of `path`. */
 function filesIn(path: string, name: string): readonly string[] {
   if (!existsSync(path)) throw new Error(`${path} is missing; run npm run build`);
   if (!statSync(path).isDirectory()) return [name];

@@ -58,7 +58,7 @@ export const spreadsheetRows = (rows: readonly (readonly Cell[])[], delimiters?:
 const quoteField = (text: string, separator: string): string =>
   /[",;\r\n]/.test(text) || text.includes(separator) ? `"${text.replaceAll('"', '""')}"` : text;
 
-const months =
+const monthPrefixes =
   "jan|ene|feb|fev|fév|mar|mär|mrz|apr|avr|abr|may|mai|jun|jui|jul|aug|ago|aoû|sep|oct|okt|nov|dec|dez|dic|déc";
 
 /** Texts that spreadsheets convert automatically: formulas, numbers, dates and truth values. */
@@ -66,7 +66,7 @@ const autoConvertedPatterns = [
   /^[=+\-@\t\r]/,
   /^[\d\s.,:;/+\-%$€£()'’]*\d[\d\s.,:;/+\-%$€£()'’]*(e[+-]?\d+|[ap]m?)?$/i,
   new RegExp(
-    `^\\d*[\\s./-]*(${months})\\p{L}*[\\s./,-]*\\d[\\d\\s./,:-]*$|^\\d+[\\s./-]*(${months})\\p{L}*[\\s./,-]*$`,
+    `^\\d*[\\s./-]*(${monthPrefixes})\\p{L}*[\\s./,-]*\\d[\\d\\s./,:-]*$|^\\d+[\\s./-]*(${monthPrefixes})\\p{L}*[\\s./,-]*$`,
     "iu",
   ),
   /^(true|false|wahr|falsch|vrai|faux|verdadero|falso)$/i,

@@ -70,6 +70,7 @@ export function withoutPictures(result: SubmissionResult): SubmissionResult {
   return { ...result, exercises };
 }
 
+/** Drops the failing run's `bundle`: its player and diagram, by MIME type. */
 function withoutDrawing({ run, ...check }: CheckResult): CheckResult {
   if (run === undefined) return check;
   const { bundle: _bundle, ...textFields } = run;
@@ -125,9 +126,13 @@ export interface ClassroomRun {
   readonly assignment_type: string;
   /** The owner of the graded repository. */
   readonly owner: string;
+  /** The submission's git tag. */
   readonly submission: string;
+  /** The URL of the graded commit. */
   readonly commit: string;
+  /** The URL of the submission's GitHub release. */
   readonly release: string;
+  /** The URL at which the submission is reviewed. Default: the commit's. */
   readonly review: string;
   /** The time of grading, in UTC to the second: `2026-01-31T12:00:00Z`. */
   readonly datetime: string;

@@ -3,7 +3,10 @@ import type { CheckResult, ExerciseResult, ShownRun } from "../../../lib/grade/r
 import { unchangedStubMessage } from "../submissions/answers";
 
 export interface FrequentMistake {
-  /** A known mistake in one sentence, or else a sentence that names the first failing check. */
+  /**
+   * The description of the matching known mistake (one of the course's deliberately wrong answers), or else a sentence
+   * that names the first failing check.
+   */
   readonly mistake: string;
   readonly learners: readonly string[];
   /** The name of the check that shows the mistake. */

@@ -17,7 +17,10 @@ interface ComparedAnswer {
 export interface SimilarPair {
   /** The exercise's id. */
   readonly id: string;
-  /** The fraction of the shorter answer's distinctive k-grams that the other has too: 0.6 to 1. */
+  /**
+   * The fraction of the shorter answer's distinctive k-grams that the other has too: 0.6 to 1. A k-gram is distinctive
+   * if it is neither in the starter code nor in many answers.
+   */
   readonly similarity: number;
   readonly sides: readonly [ComparedAnswer, ComparedAnswer];
 }
@@ -69,6 +72,7 @@ export function similarAnswers(
   return pairs.toSorted((a, b) => b.similarity - a.similarity);
 }
 
+/** Finds the similar pairs among the answers to one exercise. */
 function pairsOf(
   id: string,
   tokenisedAnswers: readonly TokenisedAnswer[],

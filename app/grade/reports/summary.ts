@@ -9,19 +9,24 @@ import type { Remark } from "./remarks";
 
 /** How often each check failed, and which known mistakes the failing answers resemble. */
 export interface ClassSummary {
+  /** The number of learners with a result. */
   readonly learners: number;
   /** The learners not graded because of an interrupt. Omitted if the summary is complete. */
   readonly ungraded?: readonly string[];
+  /** The sandbox level at which answers were judged. */
   readonly sandbox: string;
   readonly exercises: readonly {
     readonly id: string;
     /** How many learners handed in this exercise. The following fields count only them. */
     readonly handedIn: number;
+    /** The number of learners who passed. */
     readonly passed: number;
+    /** The mean score. */
     readonly mean: number;
     readonly maxScore: number;
     /** The number of learners who failed each check, highest first. */
     readonly checks: readonly { readonly name: string; readonly failed: number }[];
+    /** Each known mistake (a deliberately wrong answer of the course), with the learners who fail in the same way. */
     readonly mistakes: readonly { readonly mistake: string; readonly learners: readonly string[] }[];
     /** How many learners have each score, from the lowest. */
     readonly scores: readonly { readonly score: number; readonly learners: number }[];

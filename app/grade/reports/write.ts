@@ -16,7 +16,7 @@ import { summaryHtml, summaryMarkdown } from "./summary-pages";
 
 const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** The report files in each learner's folder. */
+/** The function that renders each report in a learner's folder, by file name. */
 const learnerReports: Readonly<
   Record<string, (result: SubmissionResult, run: ReturnType<typeof classroomRun>) => string>
 > = {

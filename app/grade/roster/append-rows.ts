@@ -10,13 +10,13 @@ type Values<Column extends string> = { readonly [column in Column]: string };
 
 /**
  * Appends the rows whose key is new, in the file's own format. Existing rows are unchanged.
- * @param columns in the order for a new file
+ * @param columns a pattern for each column's heading, in the order in which a new file gets them
  * @param newSeparator the separator for a new file
  */
 export async function addRows<Column extends string>(
   path: string,
   columns: Columns<Column>,
-  key: Column,
+  keyColumn: Column,
   rows: readonly Values<Column>[],
   newSeparator = ",",
 ): Promise<void> {
@@ -29,9 +29,9 @@ export async function addRows<Column extends string>(
   const { cells, header, columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
   // A spreadsheet may have turned 00123 into 123.
   const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? stripLeadingZeros(text) : text);
-  const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[key])));
-  const newRows = rows.filter((row) => !existingKeys.has(normaliseKey(row[key])));
-  if (columnIndexes[key] === -1 || newRows.length === 0) return;
+  const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[keyColumn])));
+  const newRows = rows.filter((row) => !existingKeys.has(normaliseKey(row[keyColumn])));
+  if (columnIndexes[keyColumn] === -1 || newRows.length === 0) return;
   const newCells = newRows.map((row) =>
     cells[header]!.map((_, index) => {
       const name = names.find((column) => columnIndexes[column] === index);

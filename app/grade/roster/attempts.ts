@@ -1,4 +1,4 @@
-/** Merges a learner's several submissions into one result. */
+/** Merges a learner's several submissions (attempts) into one result. */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import type { AnswerFile } from "../judge";
 

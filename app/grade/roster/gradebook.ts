@@ -46,8 +46,11 @@ export function gradebookOf(
 }
 
 interface GradeSheet {
+  /** The column headings. */
   readonly head: readonly string[];
+  /** The rows below the headings. */
   readonly rows: readonly (readonly string[])[];
+  /** The result of the learner in `rows[index]`, if any. */
   resultAt(index: number): SubmissionResult | undefined;
 }
 
@@ -111,6 +114,7 @@ function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: s
 const scalingRemark = (maximum: number, platformMaximum: number, platform: string): string =>
   `the grades are scaled from ${maximum} points to ${platformMaximum}, the assignment's maximum in ${platform}`;
 
+/** The highest score that can be reached, before scaling to the platform's maximum. */
 function maximumOf(rows: GradeSheet["rows"], resultAt: GradeSheet["resultAt"]): number {
   return Math.max(0, ...rows.map((_, index) => resultAt(index)?.maxScore ?? 0));
 }
@@ -149,15 +153,15 @@ const moodleUploadAdvice =
 const parseNumber = (text = ""): number => Number(text.replace(",", "."));
 
 /** Marks the start of the generated comment, which the next run replaces. */
-const heading = "Results:";
+const commentHeading = "Results:";
 
 /** Puts the generated comment below any text that the teacher has typed into Moodle. */
 function mergeComments(existingComment: string, comment: string): string {
-  const headingIndex = existingComment.lastIndexOf(`${heading}<br>`);
+  const headingIndex = existingComment.lastIndexOf(`${commentHeading}<br>`);
   const teacherComment = (headingIndex === -1 ? existingComment : existingComment.slice(0, headingIndex))
     .replace(/(<br>\s*)+$/, "")
     .trim();
-  return [...(teacherComment === "" ? [] : [teacherComment]), heading, comment].join("<br>");
+  return [...(teacherComment === "" ? [] : [teacherComment]), commentHeading, comment].join("<br>");
 }
 
 /** The feedback comment, as HTML for Moodle. */

@@ -11,6 +11,7 @@ import type { Columns } from "./table";
 
 export interface Mark {
   readonly learner: string;
+  /** The points to add to the automatic score. May be negative. */
   readonly points: number;
   readonly comment: string;
 }

@@ -11,11 +11,13 @@ export interface ClassList {
   readonly people: readonly Person[];
   /** Whether `people` is the whole class. */
   readonly isComplete: boolean;
+  /** Finds the people to whom a submission belongs, from its name. */
   readonly ownersOf: (learner: string) => Owners;
 }
 
 /** A submission that only the teacher can assign, with its possible owners. */
 export interface UnassignedSubmission {
+  /** The submission's name. */
   readonly learner: string;
   readonly candidates: readonly Person[];
 }
@@ -33,6 +35,9 @@ interface OwnedSubmission {
   readonly result: SubmissionResult;
   /** More than one for a group submission. */
   readonly owners: readonly Person[];
+  /**
+   * How the owners were found: by name or id ("known"), by the teacher ("corrected") or by part of a name ("guessed").
+   */
   readonly kind: Owners["kind"];
 }
 
@@ -184,6 +189,7 @@ function toMissingResult({ id, title, maxScore, checks }: ExerciseResult): Exerc
   };
 }
 
+/** One row of the class's results: a learner's merged submissions, or an unassigned submission. */
 interface Row {
   readonly result: SubmissionResult;
   /** Omitted for an unassigned submission. */

@@ -14,6 +14,7 @@ export interface Person {
   readonly ids: readonly string[];
   /** The submission time according to the platform, in milliseconds since 1970. */
   readonly handedIn?: number;
+  /** The name of the person's group. */
   readonly group?: string;
   /** Set if the group submits together. Otherwise `group` is only a label, which may match a submission's name. */
   readonly isInTeam?: true;
@@ -28,6 +29,10 @@ export interface Roster {
   readonly table: Table<RosterColumn>;
 }
 
+/**
+ * The roster's columns. "number" is the institution's student id, "platform" the learning platform's own id, "first"
+ * and "last" are parts of the name, and "submitted" is the submission time.
+ */
 export type RosterColumn =
   | "number"
   | "platform"
@@ -113,6 +118,7 @@ const formatAdvice =
   "Give a CSV file with a row for each learner and a header such as name, id, email; " +
   "Excel saves one with File, Save as, CSV UTF-8";
 
+/** The person in a row, as a list of one. Empty if the row is not a learner's. */
 function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readonly Person[] {
   const { number, platform, login, email, first, last, submitted, group } = values;
   const name = first !== "" || last !== "" ? `${first} ${last || values.name}`.trim() : firstNameFirst(values.name);

@@ -24,6 +24,7 @@ export interface Table<Column extends string> {
   readonly header: number;
   /** Each column's index, or -1. */
   readonly columnIndexes: { readonly [column in Column]: number };
+  /** The non-empty rows below the header, with their values by column name. */
   readonly rows: readonly Row<Column>[];
   /** The file's line number of the first row in `cells`. */
   readonly firstLine: number;

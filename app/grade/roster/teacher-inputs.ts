@@ -20,12 +20,14 @@ export interface TeacherInputs {
   /** The class's deadline, in milliseconds since 1970. */
   readonly deadline?: number;
   readonly extensions?: readonly Extension[];
+  /** The teacher's manual points and comments. */
   readonly marks: readonly Mark[];
 }
 
 /** An extended deadline for one learner or group. */
 export interface Extension {
   readonly learner: string;
+  /** In milliseconds since 1970. */
   readonly deadline: number;
 }
 
@@ -84,6 +86,7 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
 }
 
 interface EntryMatches<Entry> {
+  /** The entry, a mark or an extension, that applies to each result. */
   readonly entryOf: ReadonlyMap<SubmissionResult, Entry>;
   /** Entries that match no learner, or a learner who already has one. */
   readonly unused: readonly Entry[];

@@ -26,7 +26,10 @@ export interface UploadOptions {
   readonly assignment?: string;
 }
 
-/** Writes the files, and returns notes for the teacher to read before uploading. */
+/**
+ * Writes the files, and returns notes for the teacher to read before uploading.
+ * @param batch its `personOf` maps learners to roster entries, and `groupWork` to the name of their group's submission
+ */
 export async function writeForUpload(
   out: string,
   batch: Batch & Partial<Pick<MatchedBatch, "personOf" | "groupWork">>,

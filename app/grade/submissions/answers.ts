@@ -25,7 +25,7 @@ export interface Submission {
   readonly handedIn?: number;
   /** The platform marked it as late. */
   readonly isLate?: boolean;
-  /** Unmatched files that may answer a missing exercise, with the candidate exercises. */
+  /** Unmatched files that may answer a missing exercise, with the ids of the candidate exercises (`perhaps`). */
   readonly unclear: readonly { readonly name: string; readonly perhaps: readonly string[] }[];
 }
 
@@ -81,7 +81,7 @@ export async function submissionOf(
   const unclear = isComplete
     ? []
     : [...unusedFiles]
-        .filter(isReadable)
+        .filter(isJudgeable)
         .map((name) => ({ name, perhaps: candidateExercisesOf(name, allCandidates, exercises) }));
   const common = { learner, answers, unchanged, unclear, isLate };
   if (answers.length === 0)
@@ -94,7 +94,7 @@ export async function submissionOf(
 }
 
 /** Whether a file could be judged once the teacher assigns it to an exercise. */
-const isReadable = (name: string): boolean =>
+const isJudgeable = (name: string): boolean =>
   ["code", "notebook"].includes(fileKind(name)) || /\.(html?|md)$/i.test(name);
 
 /** The exercises for which a file is a candidate answer. */

@@ -117,12 +117,12 @@ function nameOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): str
   return getFileNameLowLevel(flag, fileNameRaw, extraFields, false);
 }
 
-const [typeMask, symbolicLinkType, folder, regularFileType] = [0o170000, 0o120000, 0o040000, 0o100000];
+const [typeMask, symbolicLinkType, folderType, regularFileType] = [0o170000, 0o120000, 0o040000, 0o100000];
 
 function kindOf({ externalFileAttributes }: Entry, path: string): FolderEntry["kind"] {
   const type = (externalFileAttributes >>> 16) & typeMask;
   if (type === symbolicLinkType) return "symbolic link";
-  if (path.endsWith("/") || type === folder) return "folder";
+  if (path.endsWith("/") || type === folderType) return "folder";
   return type === 0 || type === regularFileType ? "file" : "other";
 }
 

@@ -6,6 +6,7 @@ import type { AnswerFile } from "../judge";
 
 /** A file, or the cells of a notebook, that may be the answer to an exercise. */
 export interface Candidate extends AnswerFile {
+  /** The modification time, in milliseconds since 1970. 0 if unknown. */
   readonly modified: number;
   /** Whether the file name identifies the exercise unambiguously. */
   readonly isCertain: boolean;
@@ -21,11 +22,12 @@ export interface Choice {
   readonly remark?: string;
 }
 
-/** A cache of normalised stubs and solutions, by path. */
+/** The course's stubs (starter code) and solutions without types, comments and formatting, by path. */
 export type ProgramCache = Map<string, Promise<string>>;
 
 interface RankedCandidate {
   readonly candidate: Candidate;
+  /** The candidate's source without types, comments and formatting. */
   readonly program: string;
   /** The sort key, smallest first. The last entries only break ties. */
   readonly rank: readonly (number | string)[];

@@ -37,9 +37,12 @@ export interface GatheredFiles extends Pick<Learner, "handedIn" | "downloaded" |
 }
 
 type ListField = "possible" | "unnamed" | "others" | "problems" | "remarks";
+/** The lists of `GatheredFiles` while they are being filled, with running totals. */
 type Accumulator = { -readonly [List in ListField]: GatheredFiles[List][number][] } & {
   readonly learner: string;
+  /** The total size of the files read so far. */
   bytes: number;
+  /** The number of archives opened so far. */
   archives: number;
   /** The latest modification time of the submitted files themselves, not of entries in archives. */
   newest: number;
@@ -87,6 +90,8 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
       ...platform,
     };
   }
+  // `listing.courses` has the folders that are copies of the course. Their own files are dropped, including candidates
+  // that match only by the functions that they declare (those with `fits`).
   const isCourseFile = (path: string): boolean =>
     isChapterCopy(path) || listing.courses.some((folder) => belongsToCourseCopy(path, folder));
   return {
@@ -109,6 +114,10 @@ function belongsToCourseCopy(path: string, course: string): boolean {
   return !relativePath.includes("/") || relativePath.startsWith("notebooks/");
 }
 
+/**
+ * Reads the files, and records unreadable entries (`leftOut`) as problems.
+ * @param depth the number of archives that enclose the files
+ */
 async function addFiles(
   accumulator: Accumulator,
   { files, leftOut }: { readonly files: readonly SubmittedFile[]; readonly leftOut: readonly SkippedEntry[] },

@@ -7,6 +7,7 @@ import { gradescopeLearners, gradescopeMetadata, isPlatformDownload, parsePlatfo
 /** One learner's submitted files, listed but not yet read. */
 export interface Learner {
   readonly name: string;
+  /** The files, the unreadable entries (`leftOut`), and the folders that are copies of the course (`courses`). */
   readonly listing: Listing;
   readonly remarks: readonly string[];
   /**
@@ -172,6 +173,7 @@ function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly st
   return !fileMatches.some(({ id, isCertain }) => isCertain && id !== match.id);
 }
 
+/** Whether a folder's entries are separate learners' submissions, rather than the parts of one submission. */
 function isClass(children: readonly Child[], { ids, isLearner }: NameHints, guess: LayoutGuess): boolean {
   if (guess === "learner") return false;
   const chapters = new Set(ids.map((id) => id.split("/")[0]));
@@ -269,6 +271,7 @@ async function groupPlatformEntries(
   return { learners: mergeByName(learners), others };
 }
 
+/** The submitters of each folder, from Gradescope's metadata file. Undefined if that is missing or unreadable. */
 async function submittersIn(children: readonly Child[]): Promise<ReturnType<typeof gradescopeLearners> | undefined> {
   const [metadata] = children.find(({ name }) => name === gradescopeMetadata)?.listing.files ?? [];
   if (metadata === undefined) return undefined;

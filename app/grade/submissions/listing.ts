@@ -8,6 +8,7 @@ import { fileKind } from "./names";
 
 /** Limits per learner: generous for a real submission, and harmless for the machine. */
 export const limits = {
+  /** The number of files in a submission or archive. */
   entries: 2000,
   fileBytes: 4 * 1024 * 1024,
   archives: 20,

@@ -16,6 +16,7 @@ const declares = (text: string, name: string): boolean =>
   new RegExp(`^(?:export\\s+)?(?:async\\s+)?(?:function\\*?|const|let|var|class)\\s+${name}\\b`, "m").test(text);
 
 export interface ExportMatch {
+  /** The exercise's id. */
   readonly id: string;
   /** All exercises that ask for the same functions, this one among them. */
   readonly fits: readonly string[];

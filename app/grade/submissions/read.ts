@@ -27,7 +27,9 @@ export interface ClassSubmissions {
   readonly remarks: readonly string[];
 }
 
+/** The options of `readSubmissions`: the course's exercises, and the teacher's hints on how to interpret the files. */
 export interface Course {
+  /** The course's folder. */
   readonly root: string;
   /** The ids of all the course's exercises. */
   readonly ids: readonly string[];
@@ -177,6 +179,8 @@ async function inferExercises(
  */
 function matchedExerciseIds(learnerFiles: readonly GatheredFiles[]): readonly string[] {
   const candidates = learnerFiles.flatMap((entry) => entry.possible);
+  // `isCertain` means that the file's name identifies the exercise. `fits` lists the exercises that its functions
+  // match.
   const isUnambiguous = ({ isCertain, fits = [] }: Candidate): boolean => isCertain || fits.length === 1;
   const certainCandidates = candidates.filter(isUnambiguous);
   return [...new Set((certainCandidates.length > 0 ? certainCandidates : candidates).map(({ id }) => id))].toSorted();

@@ -3,7 +3,7 @@ import type { Data } from "../model/data";
 import type { Millis, NodeId, Protocol } from "../protocol";
 import type { Move } from "../seeds";
 
-/** A request to take this many bicycles out of the store. */
+/** A request to take this many bicycles out of the store. It comes from a till (a shop's checkout). */
 export type TakeBikes = { kind: "Take"; id: number; bikes: number };
 /** The reply to `Take`; `left` is how many remained. */
 export type BikesTaken = { kind: "Taken"; id: number; left: number };
@@ -36,12 +36,15 @@ export interface TakingTillOptions {
 
 /** An answer to `02-eight-fallacies/reliable-call`. */
 export interface ReliableCall {
+  /** The protocol of the till, which is the client. */
   till(options: TakingTillOptions): Protocol<TakingTill, TakeMessage, "timeout">;
+  /** The protocol of the store, which starts with this many bicycles. */
   store(bikes: number): Protocol<TakingStore, TakeMessage>;
 }
 
 /**
  * A message without its message authentication code (MAC). Each sender numbers its messages, and uses no number twice.
+ * Sealing adds the code.
  */
 export type Unsealed = { from: NodeId; to: NodeId; number: number; body: Data };
 /** The message with its authentication code, which only nodes with the key can make. */
@@ -51,6 +54,7 @@ export type LastNumbers = { readonly [from: NodeId]: number };
 
 /** An answer to `02-eight-fallacies/signed-message`. */
 export interface SignedMessage {
+  /** Adds the authentication code, made with the shared `key`. */
   seal(key: string, message: Unsealed): SealedMessage;
   /** Whether `self` accepts the message, and the last accepted numbers after that. */
   open(key: string, self: NodeId, last: LastNumbers, arrived: SealedMessage): { accepted: boolean; last: LastNumbers };

@@ -34,7 +34,7 @@ export interface TwoChoicesAnswer {
 
 /** A reader asks for a value. It gets a hit, or a lease to fill the cache with, or must wait for another reader. */
 export type CacheAsk = { kind: "Get"; key: string };
-/** A reader has fetched the value from the database. */
+/** A reader offers the value that it has fetched from the database, with the `lease` number from its `Miss`. */
 export type CacheFill = { kind: "Fill"; key: string; lease: number; value: number };
 /** A writer has changed the database. */
 export type CacheDelete = { kind: "Delete"; key: string };

@@ -37,7 +37,7 @@ export interface BoundedQueueAnswer {
   receive(state: QueueState, message: QueueMessage, from: NodeId, options: QueueOptions, out: Out<QueueMessage>): void;
 }
 
-/** Whether there was a token, and if not, the time until there will be one. */
+/** Whether a token was available and `taken`, and if not, the time until there will be one. */
 export type TokenVerdict = { taken: boolean; retryAfterMs: Millis };
 /** A bucket of tokens. */
 export interface Bucket {
@@ -47,7 +47,7 @@ export interface Bucket {
 
 /** An answer to `04-back-pressure/token-bucket`. */
 export interface TokenBucketAnswer {
-  /** A bucket that is full at time 0. */
+  /** A bucket that holds up to `capacity` tokens, gains `perSecond` tokens a second, and is full at time 0. */
   createBucket(options: { capacity: number; perSecond: number }): Bucket;
 }
 
@@ -74,7 +74,7 @@ export interface BackoffWithJitter {
 
 /** A circuit breaker: decides whether a service may be called. */
 export interface Breaker {
-  /** Returns a ticket if the service may be called, or null. Times never go back. */
+  /** Returns a ticket (the call's id for `report`) if the service may be called, or null. Times never go back. */
   ask(atMs: Millis): number | null;
   /** Says whether the call with this ticket worked. Calls may end in any order. */
   report(ticket: number, worked: boolean, atMs: Millis): void;
@@ -88,6 +88,6 @@ export interface CircuitBreakerAnswer {
 
 /** An answer to `04-back-pressure/retry-storm`. */
 export interface RetryStorm {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -34,9 +34,7 @@ export interface Night {
 export interface Plan {
   /** How many messengers there are at most. */
   readonly messengers: number;
-  /**
-   * Plays a night on which these messengers are caught, if they are sent. The same losses always give the same night.
-   */
+  /** Simulates one run in which the messengers in `lost` are caught, if sent. The same losses give the same result. */
   play(lost: readonly number[]): Night;
 }
 

@@ -36,11 +36,11 @@ export type ProberState = {
   self: NodeId;
   /** All other members. */
   others: NodeId[];
-  /** The number of the present round, from 1. The course raises it. */
+  /** The number of the present round, from 1. The exercise's own code raises it. */
   round: number;
   /** The member that it has pinged in this round, while there is no answer. */
   probing: NodeId | null;
-  /** The members that it suspects. The course adds the target if `probing` is not null at the end of a round. */
+  /** The suspected members. The exercise's own code adds `probing` if that is not null at the end of a round. */
   suspected: NodeId[];
 };
 
@@ -50,7 +50,7 @@ export type ProbeMessage =
   | { kind: "Ack"; asker: NodeId; round: number; target: NodeId }
   | { kind: "PingRequest"; target: NodeId; round: number };
 
-/** A member's ping timeout, and how many other members it asks to probe indirectly. */
+/** A member's ping timeout, and how many other members (`helpers`) it asks to probe indirectly. */
 export type ProberConfig = { answerTimeoutMs: Millis; helpers: number };
 
 /** The `out` that a member's handlers get. */

@@ -5,7 +5,7 @@ import type { ChandyLamportHandlers } from "../protocols/messaging/chandy-lampor
 import type { NtpEstimate, NtpSample } from "../structures/ntp";
 import type { CausalOrder, VectorClock } from "../structures/vector-clock";
 
-/** An event on one node. A message may be received by several nodes, or by none. */
+/** An event on one node. `message` identifies a message, which may be received by several nodes, or by none. */
 export type ClockedEvent =
   | { kind: "local"; node: NodeId }
   | { kind: "send"; node: NodeId; message: string }
@@ -32,11 +32,12 @@ export interface VectorClockAnswer {
   compare(left: VectorClock, right: VectorClock): CausalOrder;
 }
 
-/** All offsets from `leastMs` to `mostMs`, both included. */
+/** A range of offsets between two clocks, from `leastMs` to `mostMs`, both included. */
 export type OffsetRange = { leastMs: number; mostMs: number };
 
 /** An answer to `07-clocks/ntp-offset`. */
 export interface NtpOffsetAnswer {
+  /** Estimates the clock offset from the timestamps of one request and its reply. */
   estimate(sample: NtpSample): NtpEstimate;
   /** The offsets that fit all samples, or null if none does. */
   possible(samples: NtpSample[]): OffsetRange | null;

@@ -29,12 +29,14 @@ export interface Spreader {
 
 /** An answer to `08-replication/rumour`. */
 export interface Rumour {
+  /** A node that stops spreading the rumour after `k` calls in a row to peers that knew it already. */
   createSpreader(k: number): Spreader;
 }
 
 /** An answer to `08-replication/g-counter`. A counter is plain data, of whatever shape. */
 export interface GrowOnlyCounter {
   empty(): Data;
+  /** Returns the counter after `replica` has added the amount `by`. */
   increment(counter: Data, replica: NodeId, by: number): Data;
   merge(left: Data, right: Data): Data;
   value(counter: Data): number;
@@ -51,6 +53,6 @@ export interface ObservedRemoveSet {
 
 /** An answer to `08-replication/lost-write`. */
 export interface LostWrite {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

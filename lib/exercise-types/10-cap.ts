@@ -8,9 +8,9 @@ export type CopyHeard = { from: NodeId; version: number; value: Data };
 /** The reply to a client. `unknown`: the operation may or may not have taken effect. */
 export type CpOutcome = { kind: "value"; value: Data } | { kind: "done" } | { kind: "refused" } | { kind: "unknown" };
 
-/** An answer to `10-cap/cp-register`. */
+/** An answer to `10-cap/cp-register`: a register that stays consistent during a partition. */
 export interface CpRegister {
-  /** The reply to a reader, after these replicas have answered in time. */
+  /** The reply to a reader, given all `replicas` and the replies that arrived in time (`heard`). */
   read(replicas: NodeId[], heard: CopyHeard[]): CpOutcome;
   /** The reply to a writer, given the replicas that were asked to store the write and those that acknowledged it. */
   write(replicas: NodeId[], asked: NodeId[], stored: NodeId[]): CpOutcome;
@@ -26,13 +26,13 @@ export interface ApReplica {
   hear(told: Data): void;
 }
 
-/** An answer to `10-cap/ap-register`. */
+/** An answer to `10-cap/ap-register`: a register that stays available during a partition. */
 export interface ApRegister {
   createReplica(name: NodeId): ApReplica;
 }
 
 /** An answer to `10-cap/stale-read`. */
 export interface StaleRead {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -22,11 +22,14 @@ export interface QuorumReadWrite {
 
 /** An answer to `11-quorums/read-repair`. */
 export interface ReadRepair {
-  /** After a read: which replicas are sent which version. */
+  /** The version to send to each stale replica, given the version (or null) that each returned to a read. */
   repairs(answers: { [replica: NodeId]: QuorumHeld }): { [replica: NodeId]: QuorumVersion };
 }
 
-/** An ABD client's first step: query a majority, or store at a majority. */
+/**
+ * The first step of a client of the ABD register: query a majority, or store `held` at a majority. `held` is a value
+ * with its tag, a version made of a number and the writer's name.
+ */
 export type AbdFirst = { kind: "query" } | { kind: "store"; held: AbdTagged };
 /** An ABD client's step after the query: store at a majority, or return a value. */
 export type AbdNext = { kind: "store"; held: AbdTagged } | { kind: "return"; value: Data };
@@ -35,6 +38,7 @@ export type AbdNext = { kind: "store"; held: AbdTagged } | { kind: "return"; val
 export interface AbdRegisterRules {
   /** An operation's first step. `lastNumber` is the highest number that this client has put into a tag. */
   begin(operation: AbdOperation, self: NodeId, lastNumber: number): AbdFirst;
+  /** The operation's next step, given the tagged values that a majority has returned. */
   afterQuery(operation: AbdOperation, answers: AbdTagged[], self: NodeId, lastNumber: number): AbdNext;
   /** Whether a replica replaces its value, tagged `held`, with the one tagged `offered`. */
   keeps(held: AbdTag, offered: AbdTag): boolean;
@@ -42,6 +46,6 @@ export interface AbdRegisterRules {
 
 /** An answer to `11-quorums/overlap-is-not-enough`. */
 export interface OverlapIsNotEnough {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

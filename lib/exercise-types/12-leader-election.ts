@@ -16,6 +16,7 @@ export interface RingNode {
 
 /** An answer to `12-leader-election/chang-roberts`. */
 export interface ChangRobertsAnswer {
+  /** Creates a node with this unique number. The highest number wins the election. */
   createNode(number: number): RingNode;
 }
 
@@ -30,7 +31,7 @@ export interface BullyRules {
   timedOut(state: BullyState, timer: "begin" | "answer" | "coordinator", members: NodeId[], out: BullyRulesOut): void;
 }
 
-/** The lock service's state, which it also saves. */
+/** The lock service's state, which it also saves. `lastToken` is the last fencing token that it has issued. */
 export type TokenLock = { lastToken: number };
 
 /** The storage's state, which it also saves. `highest` is the highest fencing token that it has seen. */
@@ -51,6 +52,6 @@ export interface FencingRules {
 
 /** An answer to `12-leader-election/split-brain`. */
 export interface SplitBrain {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -6,7 +6,7 @@ import type { Move } from "../seeds";
 /** A value, and the ballot that it was accepted under. */
 export type AcceptedValue = { ballot: Ballot; value: Data };
 
-/** An acceptor's state, which it also saves. */
+/** An acceptor's state, which it also saves: the highest ballot promised, and the last value accepted. */
 export type PaxosAcceptor = { promised: Ballot | null; accepted: AcceptedValue | null };
 
 /** An acceptor's replies: phase 1b, phase 2b, or a refusal. */
@@ -41,11 +41,14 @@ export type AcceptanceHeard = { from: NodeId; ballot: Ballot; value: Data };
 
 /** An answer to `13-paxos/learner`. */
 export interface LearnerRule {
-  /** The chosen value, once it is certain. */
+  /** The chosen value, given the acceptances received so far (`heard`); null until it is certain. */
   chosen(acceptors: NodeId[], heard: AcceptanceHeard[]): { value: Data } | null;
 }
 
-/** A replica's log. `chosen` records a slot's command, and returns the commands to apply now, in order. */
+/**
+ * A replica's log. `chosen` records a slot's command, and returns the commands to apply now, in order. A null command
+ * is a no-op that fills a gap.
+ */
 export interface ReplicaLog {
   chosen(slot: number, command: string | null): string[];
 }
@@ -57,6 +60,6 @@ export interface MultiPaxosLog {
 
 /** An answer to `13-paxos/forgetful-acceptor`. */
 export interface ForgetfulAcceptor {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

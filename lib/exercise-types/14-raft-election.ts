@@ -15,6 +15,6 @@ export type FollowerRules = Pick<RaftElectionHandlers, "appendEntries" | "append
 
 /** An answer to `14-raft-election/two-leaders`. */
 export interface TwoLeaders {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -9,7 +9,7 @@ export type LogEntry = { term: number; command: string };
 /** A server, as far as its log is concerned. Entry 1 is `log[0]`. */
 export type LogServer = { currentTerm: number; log: LogEntry[]; commitIndex: number };
 
-/** A leader's entries, those after `prevLogIndex`. */
+/** Raft's AppendEntries: the leader's entries after `prevLogIndex`, and its commit index (`leaderCommit`). */
 export type AppendRequest = {
   term: number;
   prevLogIndex: number;
@@ -56,12 +56,12 @@ export interface RaftKeyValueAnswer {
 
 /** An answer to `15-raft-log/figure-eight`. */
 export interface FigureEight {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }
 
 /** An answer to `15-raft-log/late-refusal`. */
 export interface LateRefusal {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

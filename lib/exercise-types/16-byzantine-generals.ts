@@ -13,7 +13,7 @@ export type Lieutenant = { self: NodeId; generals: NodeId[]; traitorsTolerated: 
 export interface OralMessagesAnswer {
   /** The messages to send after a report has arrived. */
   relay(lieutenant: Lieutenant, report: Hearsay): { to: NodeId; report: Hearsay }[];
-  /** The order to follow, once no more reports will arrive. */
+  /** The order to follow, given all reports received (`heard`), once no more will arrive. */
   decide(lieutenant: Lieutenant, heard: Hearsay[]): Order;
 }
 
@@ -28,5 +28,9 @@ export type Treason = { order: Order; lies: Lie[] };
 
 /** An answer to `16-byzantine-generals/three-generals`: for each decision rule, the lies that defeat it. */
 export interface ThreeGenerals {
+  /**
+   * The keys are a lieutenant's rules for two conflicting orders: always `retreat`, always `attack`, obey the
+   * `commander`, or obey the order that the other lieutenant (`colleague`) reports.
+   */
   readonly treasons: { retreat: Treason; attack: Treason; commander: Treason; colleague: Treason };
 }

@@ -48,7 +48,10 @@ export interface CoordinatorRecovery {
 /** A node's phase in three-phase commit. `uncertain`: it has voted yes. */
 export type CommitPhase = "working" | "uncertain" | "precommitted" | "commit" | "abort";
 
-/** What a participant does when its leader has been silent for too long. */
+/**
+ * What a participant does when its leader has been silent for too long. It decides alone, asks the member `next` to
+ * take over, or takes over itself.
+ */
 export type SilenceStep =
   | { kind: "decide"; outcome: "commit" | "abort" }
   | { kind: "ask"; next: NodeId }
@@ -64,6 +67,6 @@ export interface ThreePhaseTermination {
 
 /** An answer to `17-two-and-three-phase-commit/three-phase-timeout`. */
 export interface ThreePhaseTimeout {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -22,7 +22,7 @@ export interface OrderSagaAnswer {
   next(order: OrderStanding, impatient: boolean): SagaNext;
 }
 
-/** An orchestrator's whole state for its order. */
+/** An orchestrator's whole state for its order. `step` is the index of the current step, from 0. */
 export type OrderProgress = { direction: "forward" | "back" | "done" | "compensated"; step: number };
 
 /** The `out` that an orchestrator's handlers get. */
@@ -61,6 +61,6 @@ export interface OutboxAnswer {
 
 /** An answer to `18-sagas/dirty-read`. */
 export interface DirtyRead {
-  /** The moves of the run, in order. */
+  /** The run to replay, as its moves in order: deliveries, timeouts, faults and so on. */
   readonly schedule: readonly Move[];
 }

@@ -1,7 +1,7 @@
 /** Types of the answers to the exercises of chapter 19. */
 import type { Millis } from "../protocol";
 
-/** An answer to `19-real-systems/kill-nine`: what is read from the recorded run. */
+/** An answer to `19-real-systems/kill-nine`: measurements from a recorded run in which the leader is killed. */
 export interface KillNine {
   /** The time from the kill until another server acts as the leader. */
   readonly leaderMs: Millis;
@@ -21,6 +21,7 @@ export interface PatchAnOutage {
   /** After how many seconds of silence the western data centre takes over. */
   readonly promoteAfterSeconds: number;
   readonly acknowledgement: Acknowledgement;
+  /** Whether a Raft server asks if it could win an election before it raises its term. */
   readonly preVote: boolean;
   /** The minimum election timeout; the maximum is twice as long. */
   readonly electionTimeoutMs: Millis;

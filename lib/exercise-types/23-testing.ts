@@ -4,13 +4,11 @@ import type { NodeId, Out } from "../protocol";
 
 /** An answer to `23-testing/shrink`. */
 export interface Shrink {
-  /** Some of these steps, in the same order, that still fail. No remaining step can be left out. */
+  /** Shrinks a failing test: returns a subsequence of `steps` that still `fails`, and has no step to spare. */
   shrink(steps: string[], fails: (steps: string[]) => boolean): string[];
 }
 
-/**
- * From a client: it wants the lock for the turn with this number, or gives it back. Each client counts its own turns.
- */
+/** A client acquires or releases the lock. `turn` numbers that client's uses of the lock. */
 export type LockRequest = { kind: "Acquire" | "Release"; turn: number };
 /** From the server: you have the lock for this turn. */
 export type LockGrant = { kind: "Granted"; turn: number };

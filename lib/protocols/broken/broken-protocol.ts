@@ -10,17 +10,18 @@ export interface BrokenProtocol {
   readonly protocol: AnyProtocol | { readonly [node: NodeId]: AnyProtocol };
   /** The property that the mistake violates. */
   readonly property: Property;
+  /** The timing model to explore under: whether message delays are unbounded or bounded. */
   readonly time: "asynchronous" | "synchronous";
   /** The faults that expose the mistake, in the form that `explore` takes. */
   readonly faults?: { readonly crashes?: number; readonly restarts?: number; readonly duplicates?: number };
-  /** How many timers must be able to fire. */
+  /** How many timers must be allowed to fire in one run to expose the mistake. */
   readonly firings?: number;
 }
 
 interface DisabledEffects {
   /** Saves do nothing. */
   readonly saves?: true;
-  /** These guards let everything pass. */
+  /** The names of the safety checks (calls of `out.guard`) that always return true. */
   readonly guards?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Commit protocols with a mistake. */
+/** Commit protocols with one mistake each, for the checker to find. `firings` is how many timeouts that takes. */
 import { agreement, agreement as threePhaseAgreement } from "../commit/atomic-commitment";
 import { threePhaseCommit, threePhaseCommitWith } from "../commit/three-phase-commit";
 import { twoPhaseCommitWith, twoPhaseRules } from "../commit/presumed-abort";
@@ -9,6 +9,7 @@ import type { BrokenProtocol } from "./broken-protocol";
 
 const { prepare, vote, decide, participantTimeout } = twoPhaseRules;
 
+/** Two-phase commit with these rules replaced. `without` breaks a rule by disabling its saves or named guards. */
 function commitment(replaced: Partial<TwoPhaseRules>, options: TwoPhaseCommitOptions = {}): TwoPhaseCommit {
   return twoPhaseCommitWith(replaced)({ participants: 2, ...options });
 }

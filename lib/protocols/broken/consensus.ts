@@ -1,4 +1,4 @@
-/** Paxos with a mistake. */
+/** Paxos with one mistake each, for the checker to find. `without` disables a rule's saves or named guards. */
 import { agreement, paxosHandlers, paxosWith } from "../paxos/paxos";
 import type { Paxos, PaxosHandlers } from "../paxos/paxos";
 import { without } from "./broken-protocol";
@@ -6,6 +6,7 @@ import type { BrokenProtocol } from "./broken-protocol";
 
 const { prepare, accept, promise, accepted } = paxosHandlers;
 
+/** Paxos with these rules replaced, and two competing proposers that may each start `tries` ballots. */
 function duellingPaxos(replaced: Partial<PaxosHandlers>, tries = 1): Paxos {
   return paxosWith(replaced)({ members: 3, proposals: { A: "red", C: "blue" }, tries });
 }

@@ -1,4 +1,4 @@
-/** Elections with a mistake. */
+/** Raft elections with one mistake each, for the checker to find. `firings` is how many timeouts that takes. */
 import { electionSafety, raftElectionHandlers, raftElectionWith } from "../raft/raft-election";
 import type { RaftElection, RaftElectionHandlers } from "../raft/raft-election";
 import { without } from "./broken-protocol";
@@ -6,6 +6,7 @@ import type { BrokenProtocol } from "./broken-protocol";
 
 const { requestVote, requestVoteReply } = raftElectionHandlers;
 
+/** Raft's election with these rules replaced. `without` breaks a rule by disabling its saves or named guards. */
 function election(replaced: Partial<RaftElectionHandlers>, members = 3): RaftElection {
   return raftElectionWith(replaced)({ members });
 }

@@ -31,6 +31,7 @@ export type GeneralState = {
   ordered: Order | null;
   /** The orders received, by their path, such as A>B>C. */
   heard: { [path: string]: Order };
+  /** The order that this general will follow; null until he has decided. */
   decision: Order | null;
 };
 

@@ -24,7 +24,10 @@ import type { ConfigOf, Members, OptionsOf } from "../define";
 
 // Messages
 
-/** "In this view this number is for this request"; null is a request that does nothing. */
+/**
+ * A message of one of the three phases: in this `view` (one primary's period in office), `request` has the number
+ * `sequence`. A null request does nothing.
+ */
 export type PbftPhase = { kind: "PrePrepare" | "Prepare" | "Commit"; view: number; sequence: number; request: Data };
 /** A certificate that a request was prepared in a view. `by` lists the 2f + 1 replicas that voted for it. */
 export type PreparedCertificate = { view: number; sequence: number; request: Data; by: NodeId[] };
@@ -47,16 +50,19 @@ export type PbftSlot = {
   proposed: { request: Data } | null;
   prepares: Votes;
   commits: Votes;
+  /** Whether a quorum has prepared the proposed request, so that this replica has sent its Commit. */
   prepared: boolean;
 };
 /** A replica's state. `changes` has the certificates of each ViewChange received, by view and sender. */
 export type PbftState = {
   self: NodeId;
+  /** The number of the current view, from 0, which determines the primary. */
   view: number;
   /** False from a view change until the new view. */
   active: boolean;
   slots: { [viewAndSequence: string]: PbftSlot };
   changes: { [view: string]: { [from: NodeId]: PreparedCertificate[] } };
+  /** The committed requests, by sequence number. */
   decided: { [sequence: string]: { request: Data } };
   /** The executed requests, in order. */
   executed: Data[];
@@ -103,8 +109,9 @@ function sendToOthers(state: PbftState, message: PbftMessage, out: PbftOut, conf
 const spareNumbers = 100;
 
 /**
- * The paper's *high-water mark*: a new view fills every gap, so a traitor must not prepare a number far ahead. Without
- * checkpoints, the mark rises with the view, and leaves each primary room for all requests.
+ * Whether the view is valid and the sequence number is within the paper's *high-water mark*. A new view fills every
+ * gap, so a traitor must not prepare a number far ahead. Without checkpoints, the mark rises with the view, and leaves
+ * each primary room for all requests.
  */
 function isInRange({ view, sequence }: { view: number; sequence: number }, { requests }: Config): boolean {
   const highWaterMark = (view + 1) * (requests.length + spareNumbers);
@@ -195,7 +202,7 @@ function countIn(requests: readonly Data[], request: Data): number {
 
 // Rules of the view change (sections 4.4 and 4.5.2)
 
-/** Each view is given more time than the one before, so that in the end one has enough. */
+/** Starts the view-change timer, `patience`. Each view gets more time than the last, so one will have enough. */
 function waitForPrimary({ view }: PbftState, out: PbftOut, { patienceMs }: Config): void {
   out.setTimer("patience", [patienceMs * (view + 1), patienceMs * (view + 1)]);
 }

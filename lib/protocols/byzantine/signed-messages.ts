@@ -21,7 +21,7 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 import { everybodyDecides, loyalAgree, loyalObey } from "./oral-messages";
 import type { Order } from "./oral-messages";
 
-/** A signature that only `signer` can make. It covers the order and the earlier signers. */
+/** A signature that only `signer` can make. It covers the order and the earlier signers, whom `after` lists. */
 export type Signature = { signer: NodeId; order: Order; after: NodeId[] };
 
 /** An order with the signatures that it has collected on its way, the commander's first. */
@@ -189,6 +189,7 @@ function build({ order, decideMs, ...settings }: ConfigOf<typeof options>, rules
   };
 }
 
+/** The commander signs his order and sends it to all lieutenants. A traitor may send each any order, or none. */
 function command(
   self: NodeId,
   loyal: boolean,

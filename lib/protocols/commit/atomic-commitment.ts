@@ -63,6 +63,7 @@ export function isOutcome(phase: string | undefined): phase is Outcome {
   return phase === "commit" || phase === "abort";
 }
 
+/** How diagrams show a node of a commit protocol. */
 export function commitView(role: string, phase: string): NodeView {
   return { role, fields: { phase }, ...(isOutcome(phase) ? { decided: phase } : {}) };
 }
@@ -73,14 +74,14 @@ type SavedLog = { record: string };
 type CommitWorld = World<PhaseState, null, SavedLog>;
 
 /** A node's phase, or its saved log record while it is down. */
-function outcomeOf(world: CommitWorld, node: NodeId): string | undefined {
+function phaseOf(world: CommitWorld, node: NodeId): string | undefined {
   return world.state(node)?.phase ?? world.saved(node)?.record;
 }
 
 /** AC1 and AC2: all nodes that decide reach the same outcome, including those that have crashed. */
 export const agreement: Property = always<PhaseState, null, SavedLog>("no two nodes decide differently", (world) => {
-  const committed = world.nodes.find((node) => outcomeOf(world, node) === "commit");
-  const aborted = world.nodes.find((node) => outcomeOf(world, node) === "abort");
+  const committed = world.nodes.find((node) => phaseOf(world, node) === "commit");
+  const aborted = world.nodes.find((node) => phaseOf(world, node) === "abort");
   return !committed || !aborted || `${committed} has committed, but ${aborted} has aborted`;
 });
 

@@ -59,7 +59,9 @@ export type ManagerState = { role: "manager"; self: NodeId; phase: "working" | P
 export type CommitAcceptorState = {
   role: "acceptor";
   phase: "accepting";
+  /** The highest ballot promised, which holds for all instances. */
   promised: number;
+  /** The last vote accepted in each manager's instance. */
   accepted: { [manager: NodeId]: AcceptedVote };
 };
 export type CommitLeaderState = {
@@ -78,7 +80,9 @@ export type PaxosCommitState = ManagerState | CommitAcceptorState | CommitLeader
 
 /** The durable state: a manager's log, an acceptor's memory, a leader's ballot. */
 export type PaxosCommitSaved = {
+  /** A manager's last log record. */
   record: "nothing" | PreparedOrAborted | Outcome;
+  /** An acceptor's highest promised ballot, or the last ballot that a leader has used. */
   promised: number;
   accepted: { [manager: NodeId]: AcceptedVote };
 };
@@ -88,8 +92,11 @@ export interface PaxosCommitConfig {
   readonly managers: readonly NodeId[];
   readonly acceptors: readonly NodeId[];
   readonly leaders: readonly NodeId[];
+  /** How many acceptors make a majority: F + 1. */
   readonly majority: number;
+  /** How each resource manager is going to vote. */
   readonly votes: Votes;
+  /** The range of the managers' and leaders' timeout. */
   readonly patienceMs: readonly [Millis, Millis];
 }
 
@@ -107,6 +114,7 @@ function vote(state: ManagerState, yes: boolean, out: PaxosCommitOut, config: Pa
   if (!isOutcome(state.phase)) out.setTimer("patience", config.patienceMs);
 }
 
+/** Sends the manager's vote to these acceptors, in ballot 0. */
 function propose(state: ManagerState, acceptors: readonly NodeId[], out: PaxosCommitOut): void {
   if (state.phase !== "prepared" && state.phase !== "aborted") return;
   const votes = { [state.self]: state.phase };
@@ -134,6 +142,7 @@ function managerTimeout(state: ManagerState, out: PaxosCommitOut, config: PaxosC
   out.setTimer("patience", config.patienceMs);
 }
 
+/** An acceptor handles a Prepare (phase 1b) or an Accept (phase 2b). */
 function acceptor(
   state: CommitAcceptorState,
   message: PaxosCommitMessage,
@@ -162,6 +171,7 @@ function report(state: CommitAcceptorState, ballot: number, out: PaxosCommitOut,
   out.send(config.leaders[ballot % config.leaders.length]!, { kind: "Accepted", ballot, votes });
 }
 
+/** A leader handles a message. */
 function lead(
   state: CommitLeaderState,
   message: PaxosCommitMessage,

@@ -18,7 +18,7 @@ import type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules } from "./two
 
 const isPresumed = (outcome: Outcome, config: TwoPhaseConfig): boolean => outcome === config.presume;
 
-/** An abort is sent once, without a save. */
+/** The coordinator decides. Under presumed abort, it sends an abort once, without saving it. */
 function decidePresuming(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void {
   if (!isPresumed(outcome, config)) return decide(state, outcome, out, config);
   state.phase = outcome;
@@ -26,7 +26,7 @@ function decidePresuming(state: CoordinatorState, outcome: Outcome, out: TwoPhas
   for (const participant of config.participants) out.send(participant, { kind: "Decision", outcome });
 }
 
-/** An abort is not acknowledged. */
+/** A participant receives the outcome. Under presumed abort, it records an abort without acknowledging it. */
 function decisionPresuming(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void {
   if (isPresumed(outcome, config)) learn(state, outcome, out);
   else decision(state, outcome, out, config);

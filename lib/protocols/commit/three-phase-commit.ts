@@ -68,8 +68,9 @@ export type ThreePhaseState = {
   phase: Phase;
   /** The index of this node's leader in `members`, possibly its own. The coordinator's is 0. */
   leader: number;
-  /** As a leader: what it waits for, and from whom. */
+  /** As a leader: the kind of replies that this node waits for. */
   collecting: "nothing" | "votes" | "acknowledgements" | "reports";
+  /** As a leader: the nodes that have not replied yet. */
   waitingFor: { [node: NodeId]: true };
   /** As the leader of the termination protocol: the phases that the others have reported. */
   reports: { [node: NodeId]: Phase };
@@ -169,6 +170,7 @@ function decision(state: State, { outcome }: Decision, _from: NodeId, out: Three
   learn(state, outcome, out);
 }
 
+/** Adopts and saves the outcome, unless this node has decided already. */
 function learn(state: State, outcome: Outcome, out: ThreePhaseOut): void {
   if (isOutcome(state.phase)) return;
   state.phase = outcome;
@@ -232,7 +234,10 @@ function endByReports(state: State, out: ThreePhaseOut, config: Config): void {
   collect(state, "acknowledgements", uncertain, out, config);
 }
 
-/** TR1 to TR4. Nobody has committed while a living node is uncertain, nobody has aborted once one is precommitted. */
+/**
+ * The termination rules TR1 to TR4: a new leader's decision, given the living nodes' phases. Nobody has committed while
+ * a living node is uncertain, and nobody has aborted once one is precommitted.
+ */
 export function terminate(phases: readonly Phase[]): Outcome | "precommit" {
   if (phases.includes("abort") || phases.includes("working")) return "abort";
   if (phases.includes("commit")) return "commit";
@@ -271,6 +276,7 @@ export interface ThreePhaseConfig {
   /** The coordinator, and the participants in the order in which they take over. */
   readonly members: readonly NodeId[];
   readonly replyTimeoutMs: Millis;
+  /** How each participant is going to vote. */
   readonly votes: Votes;
   readonly rules: ThreePhaseRules;
 }

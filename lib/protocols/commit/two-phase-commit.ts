@@ -48,6 +48,7 @@ type Timer = "votes" | "repeat" | "prepare" | "inquire";
 type NodeSet = { [participant: NodeId]: true };
 /** The coordinator's state. `votes`: who has voted yes. `acknowledged`: who has heard the outcome. */
 export type CoordinatorState = { role: "coordinator"; phase: Progress; votes: NodeSet; acknowledged: NodeSet };
+/** The coordinator's phase. `forgotten`: it keeps no record of the transaction any more. */
 type Progress = "collecting votes" | Outcome | "forgotten";
 /** A participant's state. `prepared`: it has voted yes, and does not know the outcome. */
 export type ParticipantState = { role: "participant"; self: NodeId; phase: "working" | "prepared" | Outcome };
@@ -113,6 +114,7 @@ export function decision(state: ParticipantState, outcome: Outcome, out: TwoPhas
   out.send(config.coordinator, { kind: "Acknowledgement" });
 }
 
+/** A participant adopts and saves the outcome, unless it has decided already. */
 export function learn(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut): void {
   if (!out.guard("never changes a decision", !isOutcome(state.phase))) return;
   out.cancelTimer("prepare");

@@ -114,7 +114,7 @@ export function twoPhaseSpecification(options: { readonly resourceManagers: numb
   };
 }
 
-/** TCConsistent of the module TCommit. */
+/** Agreement, which the paper's module TCommit calls TCConsistent. */
 export const consistent: Property = always<SpecificationState>("no node commits while another aborts", (world) => {
   let [committed, aborted] = [false, false];
   for (const node of world.nodes) {
@@ -143,9 +143,11 @@ const contract: Contract = {
 export type TwoPhaseModelState = {
   readonly rmState: { readonly [resource: NodeId]: ResourceManagerPhase };
   readonly tmState: "init" | "committed" | "aborted";
+  /** The RMs whose Prepared message the TM has received. */
   readonly tmPrepared: { readonly [resource: NodeId]: true };
-  /** Prepared messages by sender, and the two that the TM may send to all. */
+  /** The RMs that have sent a Prepared message. */
   readonly prepared: { readonly [resource: NodeId]: true };
+  /** The decision that the TM has sent to all RMs, if any. */
   readonly order: "none" | "commit" | "abort";
 };
 
@@ -168,14 +170,14 @@ export function twoPhaseModel(options: { readonly resourceManagers: number }): {
     name: "TwoPhase",
     initial: [{ rmState: working, tmState: "init", tmPrepared: {}, prepared: {}, order: "none" }],
     next(state) {
-      const steps: TwoPhaseStep[] = managerSteps(state, resources.length);
+      const steps: TwoPhaseStep[] = transactionManagerSteps(state, resources.length);
       for (const resource of resources) addResourceSteps(state, resource, steps);
       return steps;
     },
   };
 }
 
-function managerSteps(state: TwoPhaseModelState, resources: number): TwoPhaseStep[] {
+function transactionManagerSteps(state: TwoPhaseModelState, resources: number): TwoPhaseStep[] {
   if (state.tmState !== "init") return [];
   const steps: TwoPhaseStep[] = [{ action: "TMAbort", state: { ...state, tmState: "aborted", order: "abort" } }];
   if (Object.keys(state.tmPrepared).length === resources) {
@@ -185,7 +187,7 @@ function managerSteps(state: TwoPhaseModelState, resources: number): TwoPhaseSte
 }
 
 function addResourceSteps(state: TwoPhaseModelState, resource: NodeId, steps: TwoPhaseStep[]): void {
-  const become = (phase: ResourceManagerPhase): TwoPhaseModelState["rmState"] => ({
+  const rmStateWith = (phase: ResourceManagerPhase): TwoPhaseModelState["rmState"] => ({
     ...state.rmState,
     [resource]: phase,
   });
@@ -195,13 +197,13 @@ function addResourceSteps(state: TwoPhaseModelState, resource: NodeId, steps: Tw
   }
   if (state.rmState[resource] === "working") {
     const prepared = { ...state.prepared, [resource]: true as const };
-    steps.push({ action: `RMPrepare(${resource})`, state: { ...state, rmState: become("prepared"), prepared } });
-    steps.push({ action: `RMChooseToAbort(${resource})`, state: { ...state, rmState: become("aborted") } });
+    steps.push({ action: `RMPrepare(${resource})`, state: { ...state, rmState: rmStateWith("prepared"), prepared } });
+    steps.push({ action: `RMChooseToAbort(${resource})`, state: { ...state, rmState: rmStateWith("aborted") } });
   }
   if (state.order === "commit") {
-    steps.push({ action: `RMRcvCommitMsg(${resource})`, state: { ...state, rmState: become("committed") } });
+    steps.push({ action: `RMRcvCommitMsg(${resource})`, state: { ...state, rmState: rmStateWith("committed") } });
   }
   if (state.order === "abort") {
-    steps.push({ action: `RMRcvAbortMsg(${resource})`, state: { ...state, rmState: become("aborted") } });
+    steps.push({ action: `RMRcvAbortMsg(${resource})`, state: { ...state, rmState: rmStateWith("aborted") } });
   }
 }

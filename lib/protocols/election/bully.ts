@@ -32,6 +32,10 @@ export type Coordinator = { kind: "Coordinator" };
 export type Halt = { kind: "Halt" };
 /** The messages between nodes. */
 export type BullyMessage = Election | Answer | Coordinator | Halt;
+/**
+ * `start`: time for the first election. `answer`: no higher node has answered. `coordinator`: no announcement has come.
+ * `halted`: every Halt has had time to arrive.
+ */
 export type BullyTimer = "start" | "answer" | "coordinator" | "halted";
 
 /** A node's state. */
@@ -86,6 +90,7 @@ function awaitCoordinator(state: BullyState, out: BullyOut, config: BullyConfig)
   out.setTimer("coordinator", [config.coordinatorTimeoutMs, config.coordinatorTimeoutMs]);
 }
 
+/** Accepts this coordinator, and ends the election. */
 function follow(state: BullyState, coordinator: NodeId, out: BullyOut): void {
   state.coordinator = coordinator;
   state.phase = "idle";

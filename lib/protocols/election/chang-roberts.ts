@@ -23,7 +23,7 @@ export type Elected = { kind: "Elected"; number: number };
 /** The messages that a node sends to its successor on the ring. */
 export type ChangRobertsMessage = Candidate | Elected;
 
-/** A node's state. */
+/** A node's state: its own `number`, its successor on the ring (`next`), and the leader's number, once known. */
 export type ChangRobertsState = { number: number; next: NodeId; leader: number | null };
 
 export type ChangRoberts = Protocol<ChangRobertsState, ChangRobertsMessage>;

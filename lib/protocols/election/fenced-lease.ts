@@ -28,7 +28,9 @@ export type WriteReply = { kind: "WriteReply"; token: number; accepted: boolean 
 /** The messages between clients, the lease service and the storage. */
 export type LeaseMessage = Acquire | Granted | Write | WriteReply;
 
+/** The lock service's state. `waiting` is the queue of nodes that have asked for the lock. */
 export type LockState = { role: "lock"; holder: NodeId | null; waiting: NodeId[]; nextToken: number };
+/** A client's state. `token` is null until it gets the lock; `refused` counts its writes that the storage refused. */
 export type HolderState = { role: "holder"; self: NodeId; token: number | null; writesLeft: number; refused: number };
 export type StorageState = {
   role: "storage";

@@ -69,11 +69,13 @@ function silence(state: HeartbeatState, node: NodeId): void {
   if (!state.suspected.includes(node)) state.suspected.push(node);
 }
 
+/** Restarts the timeout for the next heartbeat from `node`. */
 function waitFor(node: NodeId, state: HeartbeatState, out: HeartbeatOut): void {
   const timeoutMs = state.timeoutsMs[node]!;
   out.setTimer(`silence of ${node}`, [timeoutMs, timeoutMs]);
 }
 
+/** Sends a heartbeat to every peer, and schedules the next. */
 function beat(self: NodeId, out: HeartbeatOut, config: HeartbeatConfig): void {
   for (const peer of config.members) if (peer !== self) out.send(peer, { kind: "Heartbeat" });
   out.setTimer("beat", [config.periodMs, config.periodMs]);
@@ -155,7 +157,7 @@ function contractOf(config: HeartbeatConfig): Contract {
   };
 }
 
-/** [observer, target, is suspected] for each running observer and each target that is dead or alive, by `about`. */
+/** Lists [observer, target, is suspected] for each running observer. `about` selects crashed or running targets. */
 function suspicionsOf(
   world: World<HeartbeatState>,
   about: "dead" | "alive",

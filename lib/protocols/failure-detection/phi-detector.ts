@@ -29,8 +29,11 @@ export type PhiTimer = "beat" | "judge";
 
 /** What a node knows of another: its newest heartbeat, and the times between them. */
 export type PhiHistory = {
+  /** The boot count in the peer's newest heartbeat. */
   boot: number;
+  /** That heartbeat's sequence number. */
   sequence: number;
+  /** The recent intervals between heartbeats, from which phi is computed. */
   detector: PhiDetector;
   /** When the peer became suspected, by this node's clock; null while it is not. */
   suspectedAtMs: Millis | null;
@@ -39,9 +42,11 @@ export type PhiHistory = {
 /** A node's state. */
 export type PhiDetectorState = {
   self: NodeId;
-  /** How often this node has started, and how many heartbeats it has sent since. */
+  /** How often this node has started. */
   boot: number;
+  /** How many heartbeats this node has sent since it last started. */
   sequence: number;
+  /** The history of each peer's heartbeats. */
   heard: { [node: NodeId]: PhiHistory };
   /** The nodes that this node suspects of having crashed. */
   suspected: NodeId[];

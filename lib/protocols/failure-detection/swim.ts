@@ -22,7 +22,7 @@ import type { ConfigOf, Members, OptionsOf, With } from "../define";
 
 /** A member's view of another's status. `incarnation` counts the suspicions that the other has refuted. */
 export type SwimBelief = { status: "alive" | "suspected" | "dead"; incarnation: number };
-/** A membership update, piggybacked on a message. */
+/** A membership update for the member `about`. Every message piggybacks a few, as its `news`. */
 export type SwimRumour = SwimBelief & { about: NodeId };
 
 /** Are you there? `asker` wants to know; if that is not the sender, the sender passes the answer on. */
@@ -90,10 +90,12 @@ function nextTarget(state: SwimState, out: SwimOut, config: SwimConfig): NodeId 
   return target!;
 }
 
+/** The other members that are not believed dead. */
 function othersOf(state: SwimState, config: SwimConfig): readonly NodeId[] {
   return config.members.filter((node) => node !== state.self && state.beliefs[node]!.status !== "dead");
 }
 
+/** The direct ping has timed out: asks some other members to ping `target`. */
 function late(state: SwimState, target: NodeId, out: SwimOut, config: SwimConfig): void {
   const others = othersOf(state, config).filter((node) => node !== target);
   for (const helper of sampleNodes(others, config.helpers, out)) {
@@ -124,6 +126,7 @@ function accused(state: SwimState, rumour: SwimRumour, _out: SwimOut, config: Sw
   recordRumour(state, { about: state.self, status: "alive", incarnation }, config);
 }
 
+/** Declares a suspect dead. */
 function confirm(state: SwimState, node: NodeId, out: SwimOut, config: SwimConfig): void {
   applyRumour(state, { ...state.beliefs[node]!, about: node, status: "dead" }, out, config);
 }
@@ -131,7 +134,10 @@ function confirm(state: SwimState, node: NodeId, out: SwimOut, config: SwimConfi
 /** SWIM's rules. */
 export const swimHandlers: SwimHandlers = { probe, late, unanswered, accused, confirm };
 
-/** Whether a rumour is newer than what is believed (section 4.2): dead, then the incarnation, then suspicion. */
+/**
+ * Whether a rumour replaces a belief (section 4.2). Dead beats everything; otherwise the higher incarnation wins, and
+ * within one incarnation suspected beats alive.
+ */
 export function overrides(rumour: SwimBelief, belief: SwimBelief): boolean {
   if (belief.status === "dead" || rumour.status === "dead") return belief.status !== "dead";
   if (rumour.incarnation !== belief.incarnation) return rumour.incarnation > belief.incarnation;
@@ -250,13 +256,17 @@ function build(config: SwimConfig, handlers: SwimHandlers): Swim {
     },
     view: (state) => ({
       role: "member",
-      fields: { probing: state.probing ?? "–", suspects: nodesBy(state, "suspected"), dead: nodesBy(state, "dead") },
+      fields: {
+        probing: state.probing ?? "–",
+        suspects: nodesWithStatus(state, "suspected"),
+        dead: nodesWithStatus(state, "dead"),
+      },
     }),
     contract,
   };
 }
 
-function nodesBy(state: SwimState, status: SwimBelief["status"]): readonly NodeId[] {
+function nodesWithStatus(state: SwimState, status: SwimBelief["status"]): readonly NodeId[] {
   return Object.keys(state.beliefs).filter((node) => state.beliefs[node]!.status === status);
 }
 
@@ -271,7 +281,7 @@ function gossipRounds({ members }: Members): number {
   return 3 * members.length.toString(2).length;
 }
 
-/** [observer, target, belief] for each running observer and each target that is dead or alive, by `about`. */
+/** Lists [observer, target, belief] for each running observer. `about` selects crashed or running targets. */
 function beliefsAbout(
   world: World<SwimState>,
   about: "dead" | "alive",

@@ -17,7 +17,7 @@ import type { Members, OptionsOf } from "../define";
 /** Each node's neighbours. */
 export type Topology = { readonly [node: NodeId]: readonly NodeId[] };
 
-/** The predefined topologies. */
+/** The predefined topologies. In `total`, every node is a neighbour of every other. */
 export type TopologyName = "total" | "line" | "grid" | "tree of 2" | "tree of 3" | "tree of 4";
 
 /** The message that carries the broadcast value. */
@@ -26,6 +26,7 @@ export type Broadcast = { kind: "Broadcast"; value: string };
 /** A node's state: its neighbours, and what it has heard. */
 export type BroadcastState = {
   neighbours: readonly NodeId[];
+  /** The broadcast value; null until it arrives. */
   value: string | null;
   /** The first sender of the value; null at the origin, and before the value arrives. */
   heardFrom: NodeId | null;
@@ -108,7 +109,10 @@ export function topologyOf(name: TopologyName, members: number | readonly NodeId
   );
 }
 
-/** Whether `later` is the next along the line, to the right or below in the grid, a child in the tree. */
+/**
+ * Returns a test on two node indices: whether `later` follows `earlier` on the line, is to its right or below it in the
+ * grid, or is its child in the tree.
+ */
 function adjacency(name: TopologyName, count: number): (earlier: number, later: number) => boolean {
   switch (name) {
     case "total":

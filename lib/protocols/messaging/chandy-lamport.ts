@@ -33,6 +33,7 @@ export type SnapshotTimer = "pay" | "record";
 
 /** A node's part of the snapshot. */
 export type RecordedPart = {
+  /** The node's balance when it recorded its state. */
   money: number;
   /** The payments that were on their way to this node, by sender. */
   links: { [from: NodeId]: number[] };
@@ -43,8 +44,10 @@ export type RecordedPart = {
 /** A node's state. */
 export type ChandyLamportState = {
   self: NodeId;
+  /** The node's current balance. */
   money: number;
   paymentsLeft: number;
+  /** This node's part of the snapshot; null until it has recorded its state. */
   recorded: RecordedPart | null;
 };
 

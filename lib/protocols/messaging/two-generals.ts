@@ -26,6 +26,7 @@ export type Messenger = { kind: "Messenger"; number: number };
 /** A general's state. */
 export type GeneralState = {
   self: NodeId;
+  /** The other general. */
   other: NodeId;
   /** The highest number of a messenger that reached this general; 0 if none has. */
   heard: number;
@@ -58,7 +59,7 @@ function messenger(state: GeneralState, { number }: Messenger, out: GeneralOut, 
   send(state, number + 1, out, config);
 }
 
-/** The last messenger, after the order and all acknowledgements, gets no answer. */
+/** Sends the messenger with this number, unless the order and all agreed acknowledgements have been sent. */
 function send(state: GeneralState, number: number, out: GeneralOut, config: Config): void {
   if (number > config.acknowledgements + 1) return;
   for (let copy = 0; copy < config.copies; copy++) out.send(state.other, { kind: "Messenger", number });

@@ -1,9 +1,9 @@
-/** Bounds for model checking Paxos: the runs with chosen majorities are few enough to check quickly. */
+/** Bounds for model checking Paxos: fixing who may promise to whom leaves few enough runs to check quickly. */
 import type { NodeId, World } from "../../protocol";
 import type { PaxosMessage, PaxosState } from "./paxos";
 
 /**
- * For `explore`'s option `within`: only runs in which no acceptor refuses a request, and each acceptor promises only
+ * For `explore`'s filter `within`: only runs in which no acceptor refuses a request, and each acceptor promises only
  * to the proposers that are listed for it. An acceptor that is not listed may promise to all.
  * @example
  * const within = paxosPromisesOnly({ A: ["A"], B: ["A", "C"], C: ["C"] });

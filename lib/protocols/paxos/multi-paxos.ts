@@ -51,6 +51,7 @@ export type CatchUp = { kind: "CatchUp"; firstSlot: number };
 export type ChosenSlot = { kind: "Chosen"; slot: number; entry: SlotEntry };
 /** A client's request and its reply: the messages of `raftClient`. */
 export type SlotRequest = { kind: "ClientRequest"; serial: number; operation: KeyValueOperation };
+/** `done` is false if the server is not the leader. `serial` is the client's number of the request. */
 export type SlotReply = { kind: "ClientReply"; serial: number; done: boolean; result: Data; leader: NodeId | null };
 /** The messages between servers and clients. */
 export type MultiPaxosMessage =
@@ -76,17 +77,23 @@ export type MultiPaxosState = {
   role: "follower" | "preparing" | "leader";
   /** The presumed leader, to which clients are redirected. */
   leader: NodeId | null;
-  /** Acceptor: its promise and its votes, both saved. */
+  /** Acceptor, saved: the highest ballot promised. */
   promised: Ballot | null;
+  /** Acceptor, saved: the last vote in each slot. */
   accepted: { [slot: string]: SlotVote };
-  /** Leader: its own ballot, the promises for it, and what is on its way to being chosen. */
+  /** Leader: this server's own latest ballot. */
   ballot: Ballot | null;
+  /** Leader: the acceptors that have promised `ballot`, each with the votes that it reported. */
   promises: { [from: NodeId]: SlotVote[] };
+  /** Leader: the proposals that a majority has yet to accept. */
   proposed: { [slot: string]: { entry: SlotEntry; acceptedBy: { [from: NodeId]: true } } };
+  /** Leader: the slot for the next command, from 1. */
   nextSlot: number;
-  /** Replica: the chosen entries, the last applied slot, and the state machine. */
+  /** Replica: the entries known to be chosen. */
   chosen: { [slot: string]: { entry: SlotEntry } };
+  /** Replica: the last slot applied to `machine`. */
   applied: number;
+  /** Replica: the key-value store, with each client's session (its last serial number and result). */
   machine: Machine;
 };
 type State = MultiPaxosState;
@@ -214,7 +221,7 @@ function clientRequest(
   propose(state, state.nextSlot - 1, Object.freeze({ client, serial, operation }), out, config);
 }
 
-/** Phase 2a. */
+/** Phase 2a: asks all acceptors to accept the entry for this slot. */
 function propose(state: State, slot: number, entry: SlotEntry, out: Out, config: Config): void {
   state.proposed[slot] = { entry, acceptedBy: {} };
   sendToAll({ kind: "Accept", ballot: state.ballot!, slot, entry }, out, config);
@@ -241,7 +248,7 @@ function accepted(state: State, { ballot, slot }: AcceptedSlot, from: NodeId, ou
   config.rules.apply(state, out, config);
 }
 
-/** What is chosen stays chosen, so this message needs no ballot. */
+/** A server learns a chosen entry. What is chosen stays chosen, so the message needs no ballot. */
 function chosen(state: State, { slot, entry }: ChosenSlot, _from: NodeId, out: Out, config: Config): void {
   state.chosen[slot] ??= Object.freeze({ entry });
   config.rules.apply(state, out, config);
@@ -344,10 +351,10 @@ function sameEntry(entry: SlotEntry, other: SlotEntry): boolean {
 
 /** Agreement: no two servers have chosen different entries for one slot. */
 export const slotAgreement: Property = always<MultiPaxosState>("at most one entry is chosen per slot", (world) => {
-  const first: { [slot: string]: NodeId } = {};
+  const firstServer: { [slot: string]: NodeId } = {};
   for (const { node, state } of servers(world)) {
     for (const [slot, { entry }] of Object.entries(state.chosen)) {
-      const other = (first[slot] ??= node);
+      const other = (firstServer[slot] ??= node);
       if (!sameEntry(world.state(other)!.chosen[slot]!.entry, entry)) {
         return `${other} and ${node} have chosen different entries for slot ${slot}`;
       }
@@ -358,9 +365,9 @@ export const slotAgreement: Property = always<MultiPaxosState>("at most one entr
 
 /** State machine replication: servers that have applied the same number of slots have the same state. */
 export const sameMachine: Property = always<MultiPaxosState>("equal logs give equal state machines", (world) => {
-  const first: { [applied: number]: NodeId } = {};
+  const firstServer: { [applied: number]: NodeId } = {};
   for (const { node, state } of servers(world)) {
-    const other = (first[state.applied] ??= node);
+    const other = (firstServer[state.applied] ??= node);
     if (other !== node && canonical(world.state(other)!.machine) !== canonical(state.machine)) {
       return `${other} and ${node} have applied ${state.applied} slots, but their state machines differ`;
     }

@@ -52,6 +52,7 @@ type Proposer = {
   wants: Data;
   ballot: Ballot | null;
   phase: "idle" | "preparing" | "accepting";
+  /** The promises for `ballot`, each with the last proposal that its sender had accepted. */
   promises: { from: NodeId; accepted: Proposal | null }[];
   /** Proposals left to try; keeps runs finite for the checker. */
   triesLeft: number;

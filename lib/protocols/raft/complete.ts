@@ -6,7 +6,7 @@
  * it uses, so a run that uses none runs `raft.ts` as it is printed. The state machine is `key-value.ts`, the properties
  * of figure 3 are `properties.ts`, and the client is `raft-client.ts`.
  *
- * This file passes events on and has no rule of its own, so *Show code* leaves it out of a step.
+ * This file passes events on and has no rule of its own, so the player's *Show code* view leaves it out of a step.
  */
 import type { Data, Millis, NodeId, NodeView, Out, Protocol } from "../../protocol";
 import { entriesFrom, lastIndex } from "../../structures/log";
@@ -82,7 +82,10 @@ export interface RaftHandlers extends HandlersOf<RaftState, ServerMessage, RaftO
 
 // The server for one step
 
-/** A mixin that routes the replaceable methods through `config.rules`. */
+/**
+ * A mixin that routes the replaceable methods through `config.rules`. Each `own…` method is the built-in
+ * implementation, which the default rule calls.
+ */
 function withReplacedRules(Base: typeof WithMembership) {
   return class extends Base {
     declare readonly state: RaftState;
@@ -128,6 +131,7 @@ function withReplacedRules(Base: typeof WithMembership) {
       else WithMembership.prototype.sendEntries.call(this.complete(), peer);
     }
 
+    /** A server with every extension, on the same state. */
     complete(): WithMembership {
       return serverOf(this.state, this.out, this.config);
     }
@@ -184,6 +188,7 @@ export class CompleteServer extends withSharing(withReplacedRules(WithMembership
 
 /** The mixins, in the order in which they are applied. A set of extensions is a bit mask. */
 const extensions = [withPreVote, withReadIndex, withLeases, withSnapshots, withMembership];
+/** The bit of each extension in such a mask. */
 const [preVotes, reads, leases, snapshots, membership] = [1, 2, 4, 8, 16];
 
 /** The extensions that can make a difference in this step. Any other would only pass each call on. */
@@ -262,7 +267,7 @@ export function serverOf(state: RaftState, out: RaftOut, config: RaftConfig): Co
 
 /**
  * A server with the extensions that one step uses.
- * @param needed the extension to which the step's rule belongs
+ * @param needed the bit of the extension to which the step's rule belongs
  */
 export function serverFor(
   state: RaftState,

@@ -12,9 +12,9 @@ export interface RaftServer {
   readonly log: string;
   /** How many entries the log has, without those that the snapshot replaces. */
   readonly entries: number;
-  /** The last entry that the snapshot replaces; 0 without a snapshot. */
+  /** The index of the last entry that the snapshot replaces; 0 without a snapshot. */
   readonly snapshot: number;
-  /** The last entry that the server knows to be committed. */
+  /** The index of the last entry that the server knows to be committed. */
   readonly committed: number;
   readonly members: readonly NodeId[];
   /** The data that the committed entries have led to. */
@@ -37,7 +37,7 @@ export function raftServers(run: {
   });
 }
 
-/** Clients, and the servers of other protocols, have no such log. */
+/** Whether this is the state, or the saved state, of a Raft server rather than of a client or another protocol. */
 function isServer(state: Data | undefined): state is RaftState | RaftSaved {
   return typeof state === "object" && state !== null && "log" in state && "snapshot" in state;
 }

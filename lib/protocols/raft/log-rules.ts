@@ -27,7 +27,10 @@ export interface RaftLogRules {
   ): boolean;
   /** Whether a candidate's log is good enough for this voter. */
   isUpToDate(candidate: LogEnd, voter: LogEnd): boolean;
-  /** Whether a leader commits this entry, and with it all earlier ones. `replicas` includes the leader itself. */
+  /**
+   * Whether a leader commits this entry, and all earlier ones. `replicas` counts the servers that have it, leader
+   * included.
+   */
   isCommitted(entry: Entry, replicas: number, leader: { members: readonly NodeId[]; currentTerm: number }): boolean;
 }
 
@@ -75,7 +78,7 @@ function appendHandlerFor(storeEntries: RaftLogRules["storeEntries"]): Pick<Raft
       if (keptCount < Math.max(log.length, lastIndex(state.log))) {
         state.log = truncateAfter(state.log, keptCount);
         for (const entry of log.slice(keptCount)) server.append(entry);
-        // The entry that named the members may be gone.
+        // The last membership change may have been truncated: read the members from the log again.
         if (state.membersIndex > 0) server.complete().findMembers();
         server.save();
       }

@@ -34,8 +34,9 @@ export type MembersRequest = ClientRequest & { operation: ChangeMembers };
 type Joining = { server: NodeId; upTo: number; client: NodeId; serial: number; operation: ChangeMembers };
 
 export type MembersState = {
-  /** The latest members in the log, committed or not, and the index of their entry. */
+  /** The latest members in the log, committed or not. */
   members: readonly NodeId[];
+  /** The index of the log entry, or the snapshot, that `members` comes from. */
   membersIndex: number;
   /** As a leader: the server that gets the log in order to become a member. */
   joining: Joining | null;
@@ -58,19 +59,20 @@ export function withMembership(Base: typeof WithSnapshots) {
       if (entry.command?.operation.kind === "changeMembers") this.findMembers();
     }
 
-    /** Removing a membership entry from the log undoes its change. */
+    /** Stores a leader's entry. If that truncates a membership change from the log, the change is undone. */
     override takeEntry(index: number, entry: Entry): void {
       const before = this.state.log;
       super.takeEntry(index, entry);
       if (this.state.log !== before && this.state.membersIndex >= index) this.findMembers();
     }
 
-    /** The entries that stay may name later members than the snapshot. */
+    /** Installs a snapshot. The log entries after it may name later members than the snapshot does. */
     override install(snapshot: Snapshot): void {
       super.install(snapshot);
       this.findMembers();
     }
 
+    /** Updates `members` and `membersIndex` from the log. */
     findMembers(): void {
       [this.state.members, this.state.membersIndex] = this.latestMembers(lastIndex(this.state.log));
     }
@@ -79,6 +81,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       return this.state.membersIndex <= index ? this.state.members : this.latestMembers(index)[0];
     }
 
+    /** The last membership in the log up to index `end`, or else the snapshot's, with its index. */
     latestMembers(end: number): readonly [members: readonly NodeId[], index: number] {
       const { log, snapshot } = this.state;
       for (let index = end; index > log.base; index--) {
@@ -90,7 +93,7 @@ export function withMembership(Base: typeof WithSnapshots) {
 
     // Elections
 
-    /** A server that is no longer a member may still be needed as long as its removal is not committed. */
+    /** Whether this server is outside a committed membership. Until its removal is committed, it may be needed. */
     hasLeft(): boolean {
       const { self, members, membersIndex, commitIndex } = this.state;
       return !members.includes(self) && membersIndex <= commitIndex;
@@ -113,7 +116,10 @@ export function withMembership(Base: typeof WithSnapshots) {
 
     // A change, from its request to its end
 
-    /** A change takes effect when appended, before the state machine can detect a duplicate, so check here. */
+    /**
+     * Appends a command. Duplicate membership changes are dropped here, because a change takes effect when it is
+     * appended, before the state machine could detect the duplicate.
+     */
     override propose(command: AnyCommand): void {
       const { client, serial, operation } = command;
       if (operation.kind !== "changeMembers") return super.propose(command);
@@ -178,11 +184,12 @@ export function withMembership(Base: typeof WithSnapshots) {
       if (joining && joining.server !== self && !members.includes(joining.server)) this.sendEntries(joining.server);
     }
 
+    /** Sends a peer the entries that it lacks, but only if it is a member or is joining. */
     override sendRest(peer: NodeId): void {
       if (this.state.members.includes(peer) || this.state.joining?.server === peer) super.sendRest(peer);
     }
 
-    /** When the joining server has caught up, the leader proposes the membership change. */
+    /** Records that the peer has the log up to `index`. Once the joining server has caught up, proposes to add it. */
     override matched(peer: NodeId, index: number): void {
       super.matched(peer, index);
       const { members, joining } = this.state;
@@ -229,7 +236,7 @@ export function withMembership(Base: typeof WithSnapshots) {
   };
 }
 
-/** Figure 2 with all its extensions. */
+/** The Raft server with all extensions: pre-vote, reads, snapshots and membership changes. */
 export class WithMembership extends withMembership(WithSnapshots) {}
 
 function differsByOne(before: readonly NodeId[], after: readonly NodeId[]): boolean {

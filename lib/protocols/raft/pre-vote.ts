@@ -20,7 +20,7 @@ export const preVoteOptions = {
   preVote: option.flag.or(false),
 };
 
-/** Adds the role `pre-candidate`. */
+/** A mixin that adds pre-vote to a server class. While a server asks for pre-votes, its role is `pre-candidate`. */
 export function withPreVote(Base: typeof Server) {
   return class extends Base {
     declare readonly config: Server["config"] & ConfigOf<typeof preVoteOptions>;
@@ -44,6 +44,7 @@ export function withPreVote(Base: typeof Server) {
       this.out.send(candidate, { kind: "PreVoteReply", term, proposed, voteGranted });
     }
 
+    /** Whether this server knows of no current leader. Only then does it grant a pre-vote. */
     missesLeader(): boolean {
       return this.state.leader === null;
     }
@@ -59,5 +60,5 @@ export function withPreVote(Base: typeof Server) {
   };
 }
 
-/** Figure 2 with pre-vote. */
+/** The basic Raft server (figure 2 of the Raft paper) with pre-vote. */
 export class WithPreVote extends withPreVote(Server) {}

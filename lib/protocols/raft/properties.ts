@@ -32,6 +32,7 @@ function compare(left: Log, right: Log): Comparison {
   return comparison;
 }
 
+/** Compares the entries that both logs still have. A log's `base` is the last index that its snapshot replaces. */
 function compareUncached(left: Log, right: Log): Comparison {
   const end = Math.min(lastIndex(left), lastIndex(right));
   let firstDifference = Infinity;
@@ -54,6 +55,7 @@ function serversOf(world: World<RaftState>): readonly RaftState[] {
   return servers;
 }
 
+/** Runs `check` on each pair of running servers. Returns the first violation's description, or true. */
 function checkPairs(
   world: World<RaftState>,
   check: (left: RaftState, right: RaftState) => string | undefined,
@@ -88,6 +90,7 @@ export const stateMachineSafety: Property = always<RaftState>(
     }),
 );
 
+/** Describes an entry that `other` has committed and a leader of the same or a later term lacks, if any. */
 function findMissingEntry(leader: RaftState, other: RaftState): string | undefined {
   if (leader.role !== "leader" || leader.currentTerm < other.currentTerm) return undefined;
   const missing = Math.min(compare(leader.log, other.log).firstDifference, lastIndex(leader.log) + 1);
@@ -107,6 +110,7 @@ export const somethingIsCommitted: Property = sometimes<RaftState>("an entry is 
   serversOf(world).some((server) => server.commitIndex > 0),
 );
 
+/** Some leader can always still commit the first entry of its term, whose index is `termStart`. */
 export const commitIsPossible: Property = canAlwaysReach<RaftState>("an entry can be committed", (world) => {
   const leader: NodeId | undefined = serversOf(world).find(({ role }) => role === "leader")?.self;
   return serversOf(world).some((server) => server.self === leader && server.commitIndex >= server.termStart);
@@ -114,8 +118,9 @@ export const commitIsPossible: Property = canAlwaysReach<RaftState>("an entry ca
 
 /** Terms and logs can always grow, so the checker needs bounds: the largest states from which steps are still taken. */
 export interface RaftBounds {
+  /** The highest term. */
   readonly terms: number;
-  /** Entries in a log, with those that a snapshot replaces. */
+  /** The maximum length of a log, counting the entries that a snapshot replaces. */
   readonly entries: number;
   /** Servers that never stand for election; fewer candidates make fewer states. Default: none. */
   readonly followers?: readonly NodeId[];

@@ -47,7 +47,7 @@ const optionTable = {
   operations: option.of<readonly (KeyValueOperation | ChangeMembers)[]>(),
   /** How long it waits for an answer before it asks the next server. Default 300 ms. */
   timeoutMs: option.time.or(300),
-  /** How many times it asks before it leaves the operation open. Default Infinity. */
+  /** How many times the client asks before it gives up, leaving the outcome unknown. Default Infinity. */
   attempts: option.limit.or(Infinity),
   /** The pause before each operation. Default [0, 0]: none. */
   pauseMs: option.pause.or([0, 0]),
@@ -110,6 +110,7 @@ function scheduleNext(state: RaftClientState, out: ClientOut, config: Config): v
   }
 }
 
+/** Completes the operation if the server executed it (`done`), or else follows the redirect to the leader. */
 function handleReply(state: RaftClientState, reply: ClientReply, from: NodeId, out: ClientOut, config: Config): void {
   if (reply.serial !== state.serial || state.attempt === 0) return;
   if (reply.done) {

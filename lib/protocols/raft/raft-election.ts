@@ -40,6 +40,7 @@ export type RaftElectionSaved = { currentTerm: number; votedFor: NodeId | null }
 
 // Rules
 
+/** A server that runs only the election rules, and whose AppendEntries are mere heartbeats. */
 class WithoutLog extends Election {
   declare readonly state: RaftElectionState;
 
@@ -64,8 +65,8 @@ class WithoutLog extends Election {
   }
 
   /**
-   * Timers and votes are given up with the term here, not with the role, as in this chapter's exercises. The order is
-   * fixed: a schedule that crashes a server within a step counts the step's effects.
+   * Also resets the timers and the votes received, which `Election` leaves to `becomeFollower`. This matches the
+   * election exercises. Keep the order: a recorded crash within a step is placed by counting calls of `out`.
    */
   override adoptHigherTerm(term: number): void {
     if (term <= this.state.currentTerm) return;
@@ -89,7 +90,7 @@ export const raftElectionHandlers: RaftElectionHandlers = {
   appendEntriesReply: (state, { term }, _from, out, config) => new WithoutLog(state, out, config).adoptHigherTerm(term),
 };
 
-/** A boot sets the election timer. Only an experiment begins with a leader of term 1, for whom all have voted. */
+/** Sets the election timer at boot. With a `firstLeader`, all start in term 1, having voted for that leader. */
 export function boot(server: Election, firstLeader: NodeId | null): void {
   if (firstLeader !== null) {
     server.state.currentTerm = 1;

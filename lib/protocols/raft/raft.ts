@@ -50,7 +50,7 @@ export type RaftTimer = "election" | "heartbeat";
 export type ElectionState = {
   self: NodeId;
   role: "follower" | "candidate" | "leader";
-  /** Saved. */
+  /** Saved: the highest term that this server has seen. */
   currentTerm: number;
   /** Saved: who has this server's vote in `currentTerm`. */
   votedFor: NodeId | null;
@@ -151,6 +151,7 @@ export abstract class Election {
     if (this.votes() > this.members().length / 2) this.becomeLeader();
   }
 
+  /** How many votes this candidate has. */
   votes(): number {
     return this.state.votesGranted.length;
   }
@@ -220,10 +221,11 @@ export type ClientReply = { kind: "ClientReply"; serial: number; done: boolean; 
 /** The durable state, which survives a crash. */
 export type Saved = { currentTerm: number; votedFor: NodeId | null; log: ChunkedLog<Entry> };
 export type LogState = {
-  /** Saved. */
+  /** Saved: the entries, from index 1. */
   log: ChunkedLog<Entry>;
   /** The entries up to here are committed, and applied to the `machine`. */
   commitIndex: number;
+  /** The state machine: a key-value store, with each client's last serial number and result. */
   machine: Machine;
   /** The leader of `currentTerm`, as far as this server has heard since its election timer last fired. */
   leader: NodeId | null;
@@ -342,6 +344,7 @@ export class Server extends Election {
     this.out.send(peer, request);
   }
 
+  /** Builds the AppendEntries whose entries begin at index `next`. */
   requestFrom(next: number): AppendEntries & Round {
     const { currentTerm: term, log, commitIndex: leaderCommit } = this.state;
     const prevLogTerm = this.termAt(next - 1)!;
@@ -376,6 +379,7 @@ export class Server extends Election {
     this.state.leader = leader;
   }
 
+  /** Whether the log has an entry of this term at `index`. */
   holds(index: number, term: number): boolean {
     return this.termAt(index) === term;
   }
@@ -389,7 +393,10 @@ export class Server extends Election {
     return index;
   }
 
-  /** Truncates the log at a conflicting entry. Matching entries stay: a late request must not undo a later one. */
+  /**
+   * Stores a leader's entry, truncating the log at a conflict. Matching entries stay: a late request must not undo a
+   * later one.
+   */
   takeEntry(index: number, entry: Entry): void {
     const { state, out } = this;
     const isNew = entryAt(state.log, index)?.term !== entry.term;
@@ -397,7 +404,7 @@ export class Server extends Election {
     if (index > lastIndex(state.log)) this.append(entry);
   }
 
-  /** The refusal of an old term has the `nextIndex` 0: it says nothing about the log. */
+  /** Builds the reply to a request. The refusal of an old term has `nextIndex` 0: it says nothing about the log. */
   replyTo({ prevLogIndex, entries }: AppendEntries, success: boolean, nextIndex: number): AppendEntriesReply & Round {
     const matchIndex = success ? prevLogIndex + entries.length : 0;
     return { kind: "AppendEntriesReply", term: this.state.currentTerm, success, matchIndex, nextIndex, round: 0 };
@@ -409,6 +416,7 @@ export class Server extends Election {
     if (this.leads(reply.term)) this.countReply(reply, peer);
   }
 
+  /** Whether this server is the leader of `term`. */
   leads(term: number): boolean {
     const { state, out } = this;
     return state.role === "leader" && out.guard("counts only replies from its own term", term === state.currentTerm);
@@ -424,6 +432,7 @@ export class Server extends Election {
     this.sendRest(peer);
   }
 
+  /** Records that the peer's log agrees up to `index`, which may commit entries. */
   matched(peer: NodeId, index: number): void {
     const { state } = this;
     state.matchIndex[peer] = index;
@@ -431,6 +440,7 @@ export class Server extends Election {
     if (index > state.commitIndex) this.advanceCommit();
   }
 
+  /** Sends the peer more entries, if any are still unsent. */
   sendRest(peer: NodeId): void {
     if (this.state.nextIndex[peer]! <= lastIndex(this.state.log)) this.sendEntries(peer);
   }
@@ -465,6 +475,7 @@ export class Server extends Election {
     return applyCommand(this.state.machine, command as Command, this.out);
   }
 
+  /** Replies to a client. `done` is false if this server did not execute the request. */
   answer(client: NodeId, serial: number, done: boolean, result: Data): void {
     this.out.send(client, { kind: "ClientReply", serial, done, result, leader: this.state.leader });
   }

@@ -40,6 +40,7 @@ export type ReadState = {
   round: number;
   /** The latest round that each server has answered. */
   answered: { [peer: NodeId]: number };
+  /** The reads that have not been answered yet. */
   reads: WaitingRead[];
   /** With leases: the local send times of the unconfirmed rounds and of the last confirmed one. */
   roundsSent: { round: number; atMs: Millis }[];
@@ -84,7 +85,10 @@ export function withReadIndex(Base: typeof WithPreVote) {
       else super.clientRequest(request, client);
     }
 
-    /** A leader is asked for a value: it notes the read index, and begins a new round. */
+    /**
+     * A leader is asked for a value: it notes the read index, and begins a new round. `termStart` is the index of the
+     * first entry of the leader's term.
+     */
     read({ serial, operation }: ReadRequest, client: NodeId): void {
       const { state } = this;
       // A new leader holds all that is committed, but learns how much that is only with its own first entry.
@@ -95,6 +99,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
       this.answerReads();
     }
 
+    /** Adds the current round to the AppendEntries whose entries begin at index `next`. */
     override requestFrom(next: number): AppendEntries & Round {
       const request = super.requestFrom(next);
       request.round = this.state.round;
@@ -125,6 +130,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
       super.countReply(reply, peer);
     }
 
+    /** Runs when a peer has acknowledged a newer round. */
     roundAnswered(): void {
       this.answerReads();
     }
@@ -135,7 +141,10 @@ export function withReadIndex(Base: typeof WithPreVote) {
       if (this.state.commitIndex > previousCommitIndex) this.answerReads();
     }
 
-    /** Answers each read whose read index is applied and whose round a majority has confirmed. */
+    /**
+     * Answers each read whose read index is applied and whose round a majority has confirmed. `committedIndex` gives
+     * the highest number that a majority has reached, here a round.
+     */
     answerReads(): void {
       const { state, out } = this;
       if (state.reads.length === 0) return;
@@ -154,7 +163,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
       this.answer(client, serial, true, readValue(this.state.machine, operation.key));
     }
 
-    /** A client that waits for a read will ask another server. */
+    /** Drops the waiting reads. Their clients time out and ask another server. */
     override becomeFollower(): void {
       super.becomeFollower();
       this.state.round = 0;
@@ -164,7 +173,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
   };
 }
 
-/** Figure 2 with pre-vote and reads by a read index. */
+/** The basic Raft server with pre-vote and reads by a read index. */
 class WithReadIndex extends withReadIndex(WithPreVote) {}
 
 /** Adds leases. Without `reads: "lease"` nothing here reads a clock, which the checker would refuse. */
@@ -184,7 +193,7 @@ export function withLeases(Base: typeof WithReadIndex) {
       super.roundAnswered();
     }
 
-    /** Counts from when the latest round that a majority has answered was sent. */
+    /** Extends the lease, counting from the send time of the latest round that a majority has answered. */
     renewLease(): void {
       const { state } = this;
       const confirmed = committedIndex(this.members(), { ...state.answered, [state.self]: state.round });
@@ -226,6 +235,7 @@ export function withLeases(Base: typeof WithReadIndex) {
       else out.send(candidate, { kind: "RequestVoteReply", term: state.currentTerm, voteGranted: false });
     }
 
+    /** Whether this server may grant a pre-vote: it knows of no leader, and no lease relies on it. */
     override missesLeader(): boolean {
       return super.missesLeader() && this.mayVote();
     }
@@ -241,7 +251,7 @@ export function withLeases(Base: typeof WithReadIndex) {
   };
 }
 
-/** Figure 2 with pre-vote and every kind of read. */
+/** The basic Raft server with pre-vote and every kind of read. */
 export class WithReads extends withLeases(WithReadIndex) {}
 
 export function loseLease(state: ReadState): void {

@@ -1,7 +1,7 @@
 /**
  * Raft with snapshots: a log that does not grow for ever.
  *
- * The entries that a server has applied amount to its machine, so it may keep a copy of the machine in their place.
+ * The entries that a server has applied amount to its state machine, so it may keep a copy of that in their place.
  * Each server does so by itself. A leader that has forgotten the entries that a follower needs sends the snapshot
  * instead. The snapshot is saved with the log, and a server that boots begins from it.
  *
@@ -29,7 +29,7 @@ export type Snapshot = {
 export type InstallSnapshot = { kind: "InstallSnapshot"; term: number; snapshot: Snapshot };
 export type InstallSnapshotReply = { kind: "InstallSnapshotReply"; term: number; matchIndex: number };
 
-/** The fields that a snapshot brings, besides those of figure 2. */
+/** The state that installing a snapshot sets. `membersIndex` is the log index that `members` comes from. */
 type SnapshotState = { snapshot: Snapshot; members: readonly NodeId[]; membersIndex: number };
 
 export const snapshotOptions = {
@@ -64,11 +64,12 @@ export function withSnapshots(Base: typeof WithReads) {
       return index === this.state.log.base ? this.state.snapshot.term : super.termAt(index);
     }
 
-    /** Entries in the snapshot are committed, so they match the leader's. */
+    /** Whether the log has an entry of this term at `index`. Those in the snapshot are committed, so they match. */
     override holds(index: number, term: number): boolean {
       return index < this.state.log.base || super.holds(index, term);
     }
 
+    /** Stores a leader's entry, unless the snapshot already covers its index. */
     override takeEntry(index: number, entry: Entry): void {
       if (index > this.state.log.base) super.takeEntry(index, entry);
     }
@@ -106,6 +107,7 @@ export function withSnapshots(Base: typeof WithReads) {
       this.save();
     }
 
+    /** The leader records how far the peer's log now matches, and sends it the remaining entries. */
     installSnapshotReply({ term, matchIndex }: InstallSnapshotReply, peer: NodeId): void {
       this.adoptHigherTerm(term);
       if (!this.leads(term)) return;
@@ -115,5 +117,5 @@ export function withSnapshots(Base: typeof WithReads) {
   };
 }
 
-/** Figure 2 with pre-vote, reads and snapshots. */
+/** The basic Raft server with pre-vote, reads and snapshots. */
 export class WithSnapshots extends withSnapshots(WithReads) {}

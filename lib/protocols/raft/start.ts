@@ -1,4 +1,4 @@
-/** The state with which a server of `raft()` boots: figure 2's fields, and those that the extensions need. */
+/** The state with which a server of `raft()` boots: the fields of basic Raft, and those of its extensions. */
 import { frozenCopy, thawedCopy } from "../../model/data";
 import type { Millis, NodeId } from "../../protocol";
 import { emptyMachine } from "./key-value";
@@ -7,7 +7,11 @@ import type { Saved } from "./raft";
 import type { Snapshot } from "./snapshots";
 import type { RaftState } from "./types";
 
-/** A server begins from its snapshot, which is empty at first. The fields are in the order in which they are shown. */
+/**
+ * A server begins from its snapshot, which is empty at first. The fields are in the order in which they are shown.
+ * `heardMs` is when the server counts as having last heard from a leader: the boot time with leases, otherwise 0. The
+ * fields from `round` to `heardMs` serve reads (`ReadState`), and `joining` is a server that is being added.
+ */
 export function start(
   self: NodeId,
   saved: (Saved & { snapshot: Snapshot }) | null,

@@ -24,8 +24,9 @@ export type AbdTagged = { tag: AbdTag; value: Data };
 
 /** Asks a replica for its tag and value. `operation` is the client's number of the operation. */
 export type AbdQuery = { kind: "Query"; operation: number };
+/** `held` is the replica's current value, with its tag. */
 export type AbdQueryReply = { kind: "QueryReply"; operation: number; held: AbdTagged };
-/** Asks a replica to store a value, unless it has one with a higher tag. */
+/** Asks a replica to store the tagged value `held`, unless it has one with a higher tag. */
 export type AbdStore = { kind: "Store"; operation: number; held: AbdTagged };
 export type AbdStoreReply = { kind: "StoreReply"; operation: number };
 /** The messages between clients and replicas. */
@@ -34,7 +35,7 @@ export type AbdMessage = AbdQuery | AbdQueryReply | AbdStore | AbdStoreReply;
 /** A client's operation, in the format of the history's register model. */
 export type AbdOperation = { readonly kind: "read" } | { readonly kind: "write"; readonly value: Data };
 
-/** A replica's state. */
+/** A replica's state. `held` is its current value, with its tag. */
 export type AbdReplicaState = { role: "replica"; held: AbdTagged };
 /** A client's state. */
 export type AbdClientState = {
@@ -45,8 +46,9 @@ export type AbdClientState = {
   phase: "query" | "store" | "idle";
   /** In the query phase: what the replicas have answered so far. */
   answers: { [replica: NodeId]: AbdTagged };
-  /** In the store phase: the value being stored, and the replicas that have acknowledged it. */
+  /** In the store phase: the value being stored. */
   storing: AbdTagged | null;
+  /** In the store phase: the replicas that have acknowledged the value. */
   stored: { [replica: NodeId]: boolean };
   /** The highest number that this client has put into a tag. */
   lastNumber: number;
@@ -59,7 +61,7 @@ export type AbdSaved = { held: AbdTagged } | { begun: number; lastNumber: number
 /** The options with their defaults filled in, as handlers see them. */
 export interface AbdConfig extends ConfigOf<typeof options> {}
 
-/** `retry`: no majority has answered. `beginNext`: the pause before an operation is over. */
+/** `retry`: no majority has answered. `next`: the pause before an operation is over. */
 export type AbdTimer = "retry" | "next";
 
 /** The `out` of this protocol's handlers, which records their effects. */
@@ -119,6 +121,7 @@ function queryReply(state: AbdClientState, reply: AbdQueryReply, from: NodeId, o
   storeAtMajority(state, operation.kind === "read" ? newest : taggedAbove(state, newest.tag, operation), out, config);
 }
 
+/** Gives the value to write a new tag that is higher than `tag`. */
 function taggedAbove(state: AbdClientState, tag: AbdTag, { value }: AbdOperation & { kind: "write" }): AbdTagged {
   // Its own last number counts too: a write that a crash cut short may still be on its way under that number.
   return { tag: { number: Math.max(tag.number, state.lastNumber) + 1, writer: state.self }, value };
@@ -161,7 +164,7 @@ export function completeAbd(state: AbdClientState, out: AbdOut, config: AbdConfi
   state.stored = {};
 }
 
-/** Two sets of more than half of the replicas share one. */
+/** Whether more than half of the replicas have answered. Any two such sets share a replica. */
 function isMajority(answered: { readonly [replica: NodeId]: unknown }, config: AbdConfig): boolean {
   return Object.keys(answered).length > config.replicas.length / 2;
 }

@@ -36,6 +36,10 @@ export type ChainMessage = ChainRequest | ChainReply | ChainCopy | ChainGap;
 
 /** A replica's position in the chain, and the writes that it has, in order. */
 export type ChainReplicaState = { role: "head" | "middle" | "tail"; log: ChainWrite[] };
+/**
+ * A client's state. `serial` is the number of its latest operation, from 1, and `operations` is how many it has in all.
+ * It is `waiting` while a reply is outstanding.
+ */
 export type ChainClientState = { role: "client"; serial: number; operations: number; waiting: boolean };
 /** A node's state; `role` says which kind it is. */
 export type ChainState = ChainReplicaState | ChainClientState;

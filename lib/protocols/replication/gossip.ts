@@ -49,9 +49,13 @@ export type Push = { kind: "Push"; entries: GossipEntries };
 export type Pull = { kind: "Pull"; versions: { [key: string]: number } };
 /** The messages between nodes. */
 export type GossipMessage = GossipRumour | RumourReply | Compare | CompareReply | Push | Pull;
+/** `rumour`: time to spread rumours. `compare`: time for anti-entropy. */
 export type GossipTimer = "rumour" | "compare";
 
-/** A node's state. `hot` has the rumours that it still spreads, each with its count of futile calls in a row. */
+/**
+ * A node's state. `hot` has the rumours that it still spreads, each with its count of futile calls in a row. A call is
+ * futile if the peer already knew the rumour.
+ */
 export type GossipState = { self: NodeId; entries: GossipEntries; hot: { [key: string]: number } };
 /** The durable state: the entries, but not which rumours are hot. */
 export type GossipSaved = { entries: GossipEntries };
@@ -171,6 +175,7 @@ function learnAll(state: GossipState, entries: GossipEntries, out: GossipOut, co
   for (const [key, entry] of Object.entries(entries)) learn(state, key, entry, out, config);
 }
 
+/** Starts spreading the key's entry as a rumour. */
 function markHot(state: GossipState, key: string, out: GossipOut, config: Config): void {
   if (config.ways === "anti-entropy") return;
   state.hot[key] = 0;
@@ -251,6 +256,7 @@ function newestOf(world: World<GossipState>): Map<string, number> {
   return newest;
 }
 
+/** Whether every running node has the newest version of every key. */
 function knowsAll(world: World<GossipState>): boolean {
   const newest = [...newestOf(world)];
   const states = world.nodes.map((node) => world.state(node)).filter((state) => state !== null);

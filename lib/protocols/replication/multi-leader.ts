@@ -28,7 +28,7 @@ export type ConflictRule = "last write wins" | "keep all";
 /** A version: its value, the writes that it has seen (its own among them), and its tag. */
 export type LeaderVersion = { value: Data; seen: VectorClock; tag: { clock: number; writer: NodeId } };
 
-/** A client's operation, and the replica that it is sent to. */
+/** A client's operation; `at` is the replica that it is sent to. */
 export type MultiLeaderOperation =
   | { readonly kind: "read"; readonly at: NodeId }
   | { readonly kind: "write"; readonly value: Data; readonly at: NodeId };
@@ -41,19 +41,23 @@ export type Spread = { kind: "Spread"; versions: readonly LeaderVersion[] };
 export type SpreadReply = { kind: "SpreadReply"; versions: readonly LeaderVersion[] };
 /** The messages between clients and replicas. */
 export type MultiLeaderMessage = MultiLeaderRequest | MultiLeaderReply | Spread | SpreadReply;
+/** `spread`: a replica resends its versions. `next`: a client's pause is over. `give up`: its request timed out. */
 export type MultiLeaderTimer = "spread" | "next" | "give up";
 
-/** A replica: the versions that it holds, and who is known to hold them too. */
+/** A replica's state. */
 export type LeaderState = {
   role: "leader";
   self: NodeId;
+  /** The Lamport clock from which writes get their tags. */
   clock: number;
+  /** The register's current versions: several if concurrent writes are kept. */
   versions: readonly LeaderVersion[];
   /** The peers that have not acknowledged this replica's current versions. */
   behind: NodeId[];
   /** The number of the last write that each client has asked this replica for. */
   latest: { [client: NodeId]: number };
 };
+/** A client's state. `serial` numbers its latest operation, from 1; `isOpen` is true while it waits for the reply. */
 export type MultiLeaderClientState = { role: "client"; serial: number; isOpen: boolean };
 /** A node's state, in any role. */
 export type MultiLeaderState = LeaderState | MultiLeaderClientState;
@@ -174,6 +178,7 @@ function isSameSet(left: readonly LeaderVersion[], right: readonly LeaderVersion
   return left.length === right.length && left.every((version, index) => name(version) === name(right[index]!));
 }
 
+/** Sends this replica's versions to the peers that have not acknowledged them, and schedules a retry. */
 function spread(state: LeaderState, out: MultiLeaderOut, config: Config): void {
   for (const peer of state.behind) out.send(peer, { kind: "Spread", versions: state.versions });
   if (state.behind.length > 0) out.setTimer("spread", [config.spreadMs, config.spreadMs]);
@@ -183,6 +188,7 @@ function othersOf(state: LeaderState, config: Config): NodeId[] {
   return config.replicas.filter((replica) => replica !== state.self);
 }
 
+/** A replica handles a client's read or write. */
 function request(
   state: LeaderState,
   message: MultiLeaderRequest,
@@ -217,7 +223,10 @@ function request(
   spread(state, out, config);
 }
 
-/** Forwards new versions. The reply carries what the sender lacks; it may be lost, so the sender must confirm. */
+/**
+ * Merges a peer's versions, and forwards any news to the other peers. The reply carries this replica's versions, but
+ * may be lost, so a sender in `behind` that still lacks some stays there.
+ */
 function onSpread(state: LeaderState, message: Spread, from: NodeId, out: MultiLeaderOut, config: Config): void {
   const wasBehind = state.behind.includes(from);
   const isNews = learn(state, message.versions, out, config);

@@ -32,7 +32,7 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 
 /** When a write is acknowledged: by the primary alone, with one backup, or with all of them. */
 export type ReplicationMode = "asynchronous" | "semi-synchronous" | "synchronous";
-/** A client's operation, and the replica that it is sent to. A write to a backup is refused. */
+/** A client's operation; `at` is the replica that it is sent to. A write to a backup is refused. */
 export type PrimaryBackupOperation =
   | { readonly kind: "read"; readonly at: NodeId }
   | { readonly kind: "write"; readonly value: Data; readonly at: NodeId };
@@ -55,14 +55,19 @@ export type Replicate = { kind: "Replicate"; epoch: number; log: readonly Data[]
 export type ReplicateReply = { kind: "ReplicateReply"; epoch: number; length: number };
 /** The messages between clients and replicas. */
 export type PrimaryBackupMessage = PrimaryBackupRequest | PrimaryBackupReply | Replicate | ReplicateReply;
-/** `send`: the log is due. `promote-<epoch>`: the operator's command to become primary of that epoch. */
+/**
+ * A replica's timers are `send` (time to replicate the log) and `promote-<epoch>` (the command to become primary of
+ * that epoch). A client's are `next` (the pause is over) and `give up` (no reply came in time).
+ */
 export type PrimaryBackupTimer = "send" | `promote-${number}` | "next" | "give up";
 
 /** A replica's state. */
 export type ReplicaState = {
   role: "primary" | "backup";
   self: NodeId;
+  /** The number of the newest primary known, from 1. Each promotion raises it. */
   epoch: number;
+  /** The written values, oldest first. */
   log: readonly Data[];
   /** The number of the last write that each client has asked this replica for. */
   latest: { [client: NodeId]: number };
@@ -78,10 +83,13 @@ export type ReplicaState = {
 /** A client's state. */
 export type PrimaryBackupClientState = {
   role: "client";
+  /** The number of the latest operation, from 1. */
   serial: number;
+  /** Whether the client is waiting for a reply. */
   isOpen: boolean;
   /** The values of this client's acknowledged writes. */
   acknowledged: Data[];
+  /** How many writes were refused because they went to a backup. */
   refused: number;
   /** The latest position that it has written or read, or null where clients carry none. */
   position: LogPosition | null;
@@ -112,7 +120,7 @@ export type PrimaryBackupClient = Protocol<
 
 // A client: it sends one operation after the other, each to the replica that the operation names
 
-const nothingSeen: LogPosition = { epoch: 0, length: 0 };
+const initialPosition: LogPosition = { epoch: 0, length: 0 };
 
 /** The later of two positions. An old primary may still accept a write, and reply with an earlier one. */
 function laterPosition(seen: LogPosition | null, answered: LogPosition | undefined): LogPosition | null {
@@ -136,8 +144,9 @@ export function clientOf(
   return {
     name: "primary-backup client",
     start(_self, saved, out) {
-      const disk = saved !== null && "serial" in saved ? saved : { serial: 0, acknowledged: [], position: nothingSeen };
-      const { serial, acknowledged, position = nothingSeen } = disk;
+      const disk =
+        saved !== null && "serial" in saved ? saved : { serial: 0, acknowledged: [], position: initialPosition };
+      const { serial, acknowledged, position = initialPosition } = disk;
       const state: PrimaryBackupClientState = {
         role: "client",
         serial,
@@ -248,6 +257,7 @@ function build(config: PrimaryBackupConfig): ReturnType<typeof primaryBackup> {
   return nodes;
 }
 
+/** Acknowledges each waiting write that enough backups have stored. */
 function acknowledge(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
   const backups = config.replicas.filter((replica) => replica !== state.self);
   const isReplicated = ({ length }: { length: number }): boolean => {
@@ -294,6 +304,7 @@ function save({ epoch, log, latest }: ReplicaState, out: PrimaryBackupOut): void
   out.save({ epoch, log, latest });
 }
 
+/** A replica handles a client's read or write. */
 function request(
   state: ReplicaState,
   message: PrimaryBackupRequest,

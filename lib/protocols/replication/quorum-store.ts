@@ -22,12 +22,15 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 
 // Versions, messages and state
 
-/** A value and its version: the number orders, the writer's name breaks ties. */
+/** A value and its version. The higher `counter` is newer, and the writer's name breaks ties. */
 export type QuorumVersion = { counter: number; writer: NodeId; value: Data };
 /** A replica's stored version; null before the first write. */
 export type QuorumHeld = QuorumVersion | null;
 
-/** Asks for the stored version, or a stand-in's hint for `owner`. `operation` numbers the client's operations. */
+/**
+ * Asks for the version of the replica `owner`: the recipient itself, or the replica that the recipient stands in for.
+ * `operation` numbers the client's operations.
+ */
 export type QuorumQuery = { kind: "Query"; operation: number; owner: NodeId };
 export type QuorumQueryReply = { kind: "QueryReply"; operation: number; owner: NodeId; held: QuorumHeld };
 /** Asks to store a version, unless a newer one is stored. A stand-in stores it as a hint for `owner`. */
@@ -54,7 +57,7 @@ export type QuorumMessage =
   | QuorumRepair
   | QuorumHandoff
   | QuorumHandoffReply;
-/** `beginNext`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
+/** `next`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
 export type QuorumTimer = "next" | "retry" | "handoff";
 
 /** A client's operation, in the format of the history's register model. */
@@ -77,10 +80,11 @@ export type QuorumClientState = {
   answers: { [owner: NodeId]: QuorumHeld };
   /** Only in a store with stand-ins: for which replica each has answered in this phase. */
   standsFor?: { [standIn: NodeId]: NodeId };
+  /** The version being written; null outside a write. */
   storing: QuorumVersion | null;
-  /** The highest number that this client has seen or used. */
+  /** The highest version number that this client has seen or used. */
   counter: number;
-  /** Its last write that has returned. */
+  /** The version of this client's last completed write. */
   acknowledged: QuorumVersion | null;
 };
 /** A node's state, in any role. */
@@ -133,6 +137,7 @@ function operationOf(state: QuorumClientState, config: QuorumConfig): QuorumOper
   return config.clients[state.self]![state.begun - 1]!;
 }
 
+/** Sends the current phase's request for the replica `owner` to that replica or to a stand-in. */
 function send(state: QuorumClientState, to: NodeId, owner: NodeId, out: QuorumOut): void {
   const { begun: operation, storing: version } = state;
   out.send(to, version ? { kind: "Store", operation, owner, version } : { kind: "Query", operation, owner });
@@ -189,7 +194,10 @@ function sendRepairs(state: QuorumClientState, targets: readonly NodeId[], out: 
   }
 }
 
-/** A quorum needs distinct nodes: a stand-in counts for the first replica that it answers for, and for no other. */
+/**
+ * Whether a reply counts towards the quorum, which needs distinct nodes. A stand-in is recorded for the first replica
+ * that it answers for, and counts for no other.
+ */
 function countReply({ answers, standsFor = {} }: QuorumClientState, owner: NodeId, from: NodeId): boolean {
   if (from === owner) return true;
   if (Object.hasOwn(standsFor, from) || Object.hasOwn(answers, owner)) return false;
@@ -285,7 +293,7 @@ function subsetsOf(names: readonly NodeId[], count: number): readonly (readonly 
 
 // The replicas
 
-const quorum = option
+const quorumOption = option
   .quorumOf("replicas")
   .orFrom(({ replicas }: { replicas: readonly NodeId[] }) => majority(replicas.length));
 
@@ -293,9 +301,9 @@ const optionTable = {
   /** N: how many replicas, or their names. Default 3. */
   replicas: option.nodes.or(3),
   /** W, from 1 to N. Default: a majority. */
-  writeQuorum: quorum,
+  writeQuorum: quorumOption,
   /** R, from 1 to N. Default: a majority. */
-  readQuorum: quorum,
+  readQuorum: quorumOption,
   /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly QuorumOperation[]>(),
   /** Whether a read asks all replicas and takes the first R answers, or asks just R of them. Default "all". */
@@ -360,6 +368,7 @@ function storeIfNewer(
   return version;
 }
 
+/** Hinted handoff: sends each hint to the replica that it was meant for. */
 function handOver(state: QuorumReplicaState, out: QuorumOut, config: QuorumConfig): void {
   for (const owner of config.replicas) {
     const version = ownField(state.hints, owner);
@@ -435,7 +444,7 @@ function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumRe
     }),
     contract: {
       ...crashRecovery,
-      safety: overlaps(config) ? [acknowledgedIsMetProperty(config), isStored] : [isStored],
+      safety: overlaps(config) ? [acknowledgedIsMetProperty(config), writtenValueIsRead] : [writtenValueIsRead],
       liveness: [],
       source: "DeCandia et al. 2007, sections 4.5 and 4.6; Gifford 1979",
     },
@@ -470,7 +479,7 @@ export function acknowledgedIsMet(options: Pick<QuorumStoreOptions, "replicas" |
   return acknowledgedIsMetProperty(readOptions(optionTable, { ...options, clients: {} }));
 }
 
-const isStored: Property = sometimes<QuorumState>("a written value is read", (world) =>
+const writtenValueIsRead: Property = sometimes<QuorumState>("a written value is read", (world) =>
   world.history.some(
     ({ operation, result }) => (operation as QuorumOperation).kind === "read" && (result ?? null) !== null,
   ),

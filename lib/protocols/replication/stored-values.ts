@@ -29,6 +29,10 @@ export function storedValues(run: { readonly states: Readonly<Record<NodeId, Dat
   return values;
 }
 
+/**
+ * Recognises the store by its state's fields: `log` is primary-backup, `versions` multi-leader, `held` (the stored
+ * version) the quorum store, and `entries` with `hot` (the rumours still being spread) gossip.
+ */
 function valuesIn(state: StoreState): readonly Data[] | undefined {
   if ("log" in state) return state.log;
   if ("versions" in state) return state.versions.map(({ value }) => value);

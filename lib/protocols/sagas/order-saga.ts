@@ -31,13 +31,16 @@ export type Willingness = "does" | "refuses" | "either";
 /** The status of an order at one service. `undone` also covers a compensation that overtook its step. */
 export type Deed = "done" | "undone" | "refused";
 
-/** A service's ledger: its remaining stock or money, and each order's status. It is saved in one write. */
+/** A service's ledger: the stock or money `left`, and each order's status (`deeds`). It is saved in one write. */
 export type ServiceBooks = { left: number; deeds: { [order: string]: Deed } };
 
 /** The services' options with their defaults filled in. */
 export interface ServiceConfig extends ConfigOf<typeof serviceOptions> {}
 
-/** A service's step and its compensation; both can be replaced. Each returns the order's new status. */
+/**
+ * A service's step and its compensation; both can be replaced. Each returns the order's new status. `takes` is how much
+ * stock or money the step uses.
+ */
 export interface ServiceRules {
   /** Performs the step. If `willing` is false, the service refuses a new order even when enough is left. */
   perform(books: ServiceBooks, order: string, takes: number, willing: boolean): Deed;

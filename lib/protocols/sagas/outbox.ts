@@ -16,7 +16,7 @@ import type { NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { crashRecovery, option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
 
-/** "This order was placed." Its name identifies the message. */
+/** The event that an order was placed. The order's name also serves as the message's id. */
 export type OrderPlaced = { kind: "OrderPlaced"; order: string };
 /** The consumer's acknowledgement that it has saved the order. */
 export type OrderHeard = { kind: "OrderHeard"; order: string };
@@ -28,7 +28,7 @@ export type OutboxTimer = "place" | "relay";
 
 /** The producer's database: its orders, and the outbox of those that are not acknowledged yet. */
 export type ProducerState = { role: "producer"; placed: string[]; outbox: string[] };
-/** The consumer's database: what it has seen, as a set, and how many parcels it has packed. */
+/** The consumer's database: the set of orders that it has `seen`, and how many parcels it has packed. */
 export type ConsumerState = { role: "consumer"; seen: { [order: string]: true }; parcels: number };
 /** A node's state. All of it survives a crash, as it was saved last. */
 export type OutboxState = ProducerState | ConsumerState;
@@ -125,6 +125,7 @@ function build({ orders, retryMs }: ConfigOf<typeof options>, rules: OutboxRules
   };
 }
 
+/** Removes an acknowledged order from the outbox. */
 function confirm(state: ProducerState, order: string, out: OutboxOut): void {
   if (!state.outbox.includes(order)) return;
   state.outbox = state.outbox.filter((other) => other !== order);

@@ -27,7 +27,10 @@ export type SagaEventHeard = { kind: "Heard"; order: string; event: SagaEvent["k
 /** The messages of a choreographed saga: events and their acknowledgements. */
 export type SagaEventMessage = SagaEvent | SagaEventHeard;
 
-/** A service's durable state: its books, and an outbox with each order's unacknowledged event. */
+/**
+ * A service's durable state. `books` is its ledger: the stock or money `left`, and each order's status (`deeds`).
+ * `outbox` has each order's unacknowledged event.
+ */
 export type ChoreographySaved = { books: ServiceBooks; outbox: { [order: string]: SagaEvent["kind"] } };
 /** A service while it is up: what it has on disk, and which step it does. */
 export type ChoreographyState = ChoreographySaved & { step: SagaStep };
@@ -111,7 +114,10 @@ function boot(
   return state;
 }
 
-/** Performs the step, and puts the resulting event into the outbox. */
+/**
+ * Performs the step, and puts the resulting event into the outbox. The options say how much stock or money the step
+ * `takes`, and whether the service agrees to do it (`willingness`).
+ */
 function performStep(state: ChoreographyState, order: string, out: ChoreographyOut, config: Config): void {
   const willingness = config.willingness[state.step];
   const willing = willingness === "either" ? out.choose([true, false]) : willingness === "does";
@@ -119,6 +125,7 @@ function performStep(state: ChoreographyState, order: string, out: ChoreographyO
   enqueue(state, order, done ? "StepDone" : "StepFailed");
 }
 
+/** An event's recipient: the next service after a success, the previous one after a failure. */
 function neighbour(step: SagaStep, event: SagaEvent["kind"]): NodeId | undefined {
   return sagaSteps[sagaSteps.indexOf(step) + (event === "StepDone" ? 1 : -1)];
 }
@@ -149,6 +156,7 @@ function sendOutbox(state: ChoreographyState, out: ChoreographyOut, config: Conf
   if (waiting.length > 0) out.setTimer("retry", [config.retryMs, config.retryMs]);
 }
 
+/** Removes an acknowledged event from the outbox. */
 function dequeue(state: ChoreographyState, { order, event }: SagaEventHeard, from: NodeId, out: ChoreographyOut): void {
   if (state.outbox[order] !== event || neighbour(state.step, event) !== from) return;
   const { [order]: _heard, ...others } = state.outbox;
@@ -156,7 +164,10 @@ function dequeue(state: ChoreographyState, { order, event }: SagaEventHeard, fro
   out.save({ books: state.books, outbox: others });
 }
 
-/** Whether the order is shipped, or undone or refused all the way back to `create`. */
+/**
+ * Whether the order is shipped, or undone or refused all the way back to `create`. `deedsOf` lists the order's status
+ * at each service; `isWhole` checks that it is done at all or none.
+ */
 function hasEnded(world: World, order: string): boolean {
   const [created, , , shipped] = deedsOf(world, order);
   return isWhole(world, order) && (shipped === "done" || created === "undone" || created === "refused");

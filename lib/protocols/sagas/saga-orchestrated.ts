@@ -5,7 +5,7 @@
  * before it asks, and asks until it is answered; so a crash, after any effect, costs a repeated question and no more.
  * A refusal before the end turns the saga back: the steps that were done are compensated, the last one first. So does
  * silence that lasts too long, and then the step that was asked for last may have been done or not: its compensation
- * goes first. Only the pivot is waited for as long as it takes, because nothing would undo it.
+ * goes first. Only the last step is waited for as long as it takes, because nothing would undo it.
  *
  * Not isolated: another client sees the article reserved and then free again. A saga gives atomicity in the end, not
  * isolation on the way.
@@ -23,17 +23,18 @@ import type { Deed, SagaStep, ServiceBooks, ServiceRules } from "./order-saga";
 
 /** Do your step for this order, or undo it. */
 export type SagaRequest = { kind: "Do" | "Undo"; order: string };
-/** The reply to both requests: the order's status at the service. */
+/** The reply to both requests. `deed` is the order's status at the service: done, undone or refused. */
 export type SagaReply = { kind: "Stands"; order: string; deed: Deed };
 /** The messages between the orchestrator and the services. */
 export type SagaMessage = SagaRequest | SagaReply;
 export type SagaTimer = "retry";
 
-/** An order's progress. `silent` counts the timeouts of the current step. */
+/** An order's progress. `step` is an index into `sagaSteps`, and `silent` counts the timeouts of that step. */
 export type SagaProgress = { direction: "forward" | "back" | "done" | "compensated"; step: number; silent: number };
 
-/** The orchestrator's state. Unlike a service, it has no books. */
+/** The orchestrator's state. `books` is null, because only services keep a ledger. */
 export type OrchestratorState = { role: "orchestrator"; books: null; orders: { [order: string]: SagaProgress } };
+/** A service's state. `books` is its ledger: the stock or money `left`, and each order's status (`deeds`). */
 export type SagaServiceState = { role: "service"; books: ServiceBooks; step: SagaStep };
 /** A node of the saga while it is up: the orchestrator, or a service. */
 export type SagaState = OrchestratorState | SagaServiceState;
@@ -56,8 +57,10 @@ export interface SagaRules extends ServiceRules {
   proceed(state: OrchestratorState, order: string, out: SagaOut): void;
 }
 
+/** The index of the pivot: the last step, shipping, which cannot be compensated. */
 const pivot = sagaSteps.length - 1;
 
+/** Moves an order one step forward or back, given its status (`deed`) at the current step's service. */
 function reply(progress: SagaProgress, deed: Deed): void {
   if (progress.direction === "back") progress.step -= 1;
   else if (deed === "done") progress.step += 1;
@@ -200,7 +203,10 @@ function retry(state: OrchestratorState, out: SagaOut, config: SagaOrchestratedC
   if (!allEnded(state)) out.setTimer("retry", [config.retryMs, config.retryMs]);
 }
 
-/** The books are saved before the answer: an answer is a promise. */
+/**
+ * A service performs or compensates its step, which uses `takes` units of its stock or money. It saves its ledger
+ * before it replies, because the orchestrator relies on the reply.
+ */
 function serve(
   state: SagaServiceState,
   message: SagaMessage,
@@ -221,6 +227,7 @@ function serve(
   out.send(from, { kind: "Stands", order, deed });
 }
 
+/** Whether the service agrees to do its step, as the option `willingness` says. `either` leaves it to chance. */
 function isWilling(state: SagaServiceState, order: string, out: SagaOut, config: SagaOrchestratedConfig): boolean {
   const willingness = config.willingness[state.step];
   // Nothing is left to chance once the books say what was done.

@@ -25,14 +25,16 @@ export type Check = { kind: "Check" };
 export type InForce = { kind: "InForce"; plan: number };
 /** Put this plan into force. The answer is `Applied`. */
 export type Apply = { kind: "Apply"; plan: number };
+/** The reply to `Apply`. `done` is false if the DNS refused the plan. */
 export type Applied = { kind: "Applied"; plan: number; done: boolean };
 /** Delete all plans before this one. */
 export type CleanUp = { kind: "CleanUp"; before: number };
 /** The messages between the planner, the enactors and the DNS. */
 export type DnsPlansMessage = Plan | Check | InForce | Apply | Applied | CleanUp;
 
+/** `plan` is the number of the last plan published. */
 export type PlannerState = { role: "planner"; plan: number };
-/** `applying` is the plan that the enactor is busy with. */
+/** `latest` is the newest plan that the enactor has heard of, and `applying` the one that it is busy with. */
 export type EnactorState = { role: "enactor"; latest: number; applying: number | null };
 /** The plan in force, and the oldest plan that has not been deleted. */
 export type DnsState = { role: "dns"; inForce: number; oldest: number };
@@ -154,7 +156,7 @@ function dnsOf(compares: boolean): Dns {
   };
 }
 
-function recordsOf(world: World<DnsPlansState, DnsPlansMessage, DnsSaved>): DnsSaved {
+function dnsStateOf(world: World<DnsPlansState, DnsPlansMessage, DnsSaved>): DnsSaved {
   const state = world.state("dns");
   return state?.role === "dns" ? state : (world.saved("dns") ?? { inForce: 1, oldest: 1 });
 }
@@ -162,7 +164,7 @@ function recordsOf(world: World<DnsPlansState, DnsPlansMessage, DnsSaved>): DnsS
 export const endpointHasAddresses: Property = always<DnsPlansState, DnsPlansMessage, DnsSaved>(
   "the endpoint has addresses",
   (world) => {
-    const { inForce, oldest } = recordsOf(world);
+    const { inForce, oldest } = dnsStateOf(world);
     return inForce >= oldest || `plan ${inForce} is in force and has been deleted: the endpoint has no addresses`;
   },
 );
@@ -171,6 +173,6 @@ export const newestPlanIsInForce: Property = sometimes<DnsPlansState, DnsPlansMe
   "the newest plan is in force",
   (world) => {
     const planner = world.state("planner");
-    return planner?.role === "planner" && planner.plan > 1 && recordsOf(world).inForce === planner.plan;
+    return planner?.role === "planner" && planner.plan > 1 && dnsStateOf(world).inForce === planner.plan;
   },
 );

@@ -34,7 +34,10 @@ export type DatabaseRead = { kind: "Read" } | { kind: "Result"; price: number };
 /** The messages between web servers, cache and database. */
 export type LookAsideMessage = CacheRequest | CacheAnswer | PriceChange | DatabaseRead;
 
-/** The cache's memory. Its price is null while it has none, its lease 0 while none is valid. */
+/**
+ * The cache's memory. Its price is null while it has none, its lease 0 while none is valid. `leasesGiven` counts the
+ * leases issued, and so numbers them.
+ */
 export type PriceCacheState = { role: "cache"; price: number | null; lease: number; leasesGiven: number };
 /** The database's state: the current price. */
 export type PriceDatabaseState = { role: "database"; price: number };
@@ -175,7 +178,7 @@ function createChanger(price: number, steps: readonly PriceStep[]): Node<PriceCh
 
 type PriceWorld = World<LookAsideState, LookAsideMessage, Data>;
 
-/** Whether no message on its way can still change a price: the last steps' confirmations cannot. */
+/** Whether no message in flight can still change a price: only hits and confirmations of last steps are left. */
 function isSettled(world: PriceWorld): boolean {
   return world.messages.every(({ to, message }) => {
     const receiver = world.state(to);

@@ -133,6 +133,7 @@ export const outcomeIsKnown: Property = canAlwaysReach<
   return finished.length === state.keys.length && paymentsOf(world).every(({ id }) => finished.includes(id));
 });
 
+/** The assumptions and properties of the service. `spared` lists the nodes that never crash. */
 const contract: Contract = {
   time: "asynchronous",
   failures: "recovery",

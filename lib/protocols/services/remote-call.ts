@@ -33,7 +33,7 @@ export type ClientState = {
   calls: number;
   /** How often the call that is under way has been sent. */
   attempts: number;
-  /** One entry for each call that has ended. The length of this list is the id of the current call. */
+  /** How each call has ended (`unknown`: the client gave up). The list's length is the id of the current call. */
   outcomes: ("done" | "unknown")[];
 };
 
@@ -45,7 +45,7 @@ export type ServerState<Body extends Data = Data> = {
   role: "server";
   /** What the server did, in order, with the id of the call that asked for it. */
   performed: { id: number; body: Body }[];
-  /** The answers that it remembers. */
+  /** The result of each executed call, with which a repeated call is answered. */
   answers: { id: number; result: number }[];
 };
 

@@ -10,8 +10,9 @@ import type { NodeId } from "../../protocol";
 export type RoutingTable = {
   /** The shard that owns each slot. */
   readonly slots: readonly string[];
+  /** Each shard's servers. */
   readonly servers: { readonly [shard: string]: readonly NodeId[] };
-  /** Which of a shard's servers to ask. */
+  /** Each shard's presumed leader, to which requests are sent. */
   readonly asks: { readonly [shard: string]: NodeId };
 };
 

@@ -11,7 +11,9 @@ import { sessionOf } from "../raft/key-value";
 import type { Command, Machine } from "../raft/key-value";
 import type { Outcome } from "../commit/atomic-commitment";
 
-/** A transfer's lock: the intended change of the balance, and the account whose shard records the outcome. */
+/**
+ * A transfer's lock. `amount` is the intended change of the balance; the shard of account `home` records the outcome.
+ */
 export type AccountLock = { readonly transaction: string; readonly home: string; readonly amount: number };
 
 /** One account, as its shard keeps it. */
@@ -58,33 +60,39 @@ function finish(account: Account, transaction: string, outcome: Outcome): void {
 /** The default rules, which are correct. */
 export const shardRules: ShardRules = { lock, decide, finish };
 
-/** Looks up an account in the state machine. An unused account has the `opening` balance. */
+/** Looks up an account in the state machine. An unused account has the opening balance. */
 export function accountIn(machine: Machine, name: string, openingBalance: number): Account {
   const value = Object.hasOwn(machine.values, name) ? machine.values[name] : null;
   return (value as Account | null | undefined) ?? { balance: openingBalance, lock: null };
 }
 
 /** Carries out a committed command, once: the rule that takes the place of Raft's key-value store. */
-export function applyToShard(machine: Machine, command: Command, rules: ShardRules, opening: number): Data {
+export function applyToShard(machine: Machine, command: Command, rules: ShardRules, openingBalance: number): Data {
   const { client, serial, operation } = command;
   const session = sessionOf(machine, client);
   if (session !== undefined && session.serial >= serial) return session.serial === serial ? session.result : null;
   const result =
     operation.kind === "call"
-      ? runProcedure(machine, operation.key, operation.procedure as ShardProcedure, rules, opening)
-      : accountIn(machine, operation.key, opening);
+      ? runProcedure(machine, operation.key, operation.procedure as ShardProcedure, rules, openingBalance)
+      : accountIn(machine, operation.key, openingBalance);
   machine.sessions[client] = { serial, result };
   return result;
 }
 
-function runProcedure(machine: Machine, key: string, call: ShardProcedure, rules: ShardRules, opening: number): Data {
+function runProcedure(
+  machine: Machine,
+  key: string,
+  call: ShardProcedure,
+  rules: ShardRules,
+  openingBalance: number,
+): Data {
   if (call.kind === "decide") {
-    const record = outcomeKeyOf(call.transaction);
-    const outcome = rules.decide((ownField(machine.values, record) as Outcome | undefined) ?? null, call.outcome);
-    machine.values[record] = outcome;
+    const outcomeKey = outcomeKeyOf(call.transaction);
+    const outcome = rules.decide((ownField(machine.values, outcomeKey) as Outcome | undefined) ?? null, call.outcome);
+    machine.values[outcomeKey] = outcome;
     return outcome;
   }
-  const account = { ...accountIn(machine, key, opening) };
+  const account = { ...accountIn(machine, key, openingBalance) };
   const result = call.kind === "lock" ? rules.lock(account, call.lock) : finishLock(account, call, rules);
   machine.values[key] = account;
   return result;

@@ -65,11 +65,11 @@ const optionTable = {
     .of<number>()
     .where((sum) => Number.isSafeInteger(sum) && sum >= 0, "a whole number, 0 or more")
     .or(100),
-  /** How many slots there are. Default 16. */
+  /** How many hash slots the accounts are spread over. Each slot belongs to one shard. Default 16. */
   slots: option.upTo(16_384).or(16),
   /** How long a teller waits for an answer before it asks another server. Default 150 ms. */
   timeoutMs: option.delay.or(150),
-  /** How long a teller waits for another transfer's lock before it resolves that transfer. Default [200, 400] ms. */
+  /** How long a teller waits for another transfer's lock before it tries to abort it. Default [200, 400] ms. */
   patienceMs: option.pause.or([200, 400]),
   /** The pause before each operation. Default [0, 20] ms. */
   pauseMs: option.pause.or([0, 20]),
@@ -112,7 +112,7 @@ export function shardedBankWith(replaced: ReplacedBankRules): (options: ShardedB
   };
 }
 
-/** Every teller's initial routing table: each slot's shard, and each shard's servers. */
+/** Every teller's initial routing table: each slot's shard, each shard's servers, and which to ask first (`asks`). */
 export function bankMap(options: Pick<ShardedBankOptions, "shards" | "replicas" | "slots" | "ownerOf">): RoutingTable {
   const { shards, replicas, slots, ...rest } = readOptions(optionTable, { ...options, tellers: {} });
   const names = Array.from({ length: shards }, (_, index) => String.fromCharCode(65 + index));
@@ -155,13 +155,14 @@ function checkTellers(tellers: ShardedBankOptions["tellers"], table: RoutingTabl
 export function bankAccounts(states: { readonly [node: NodeId]: Data | null }): {
   readonly [account: string]: Account;
 } {
-  const furthest: { [shard: string]: RaftState } = {};
+  const newestStateByShard: { [shard: string]: RaftState } = {};
   for (const [node, nodeState] of Object.entries(states)) {
     const state = nodeState as Partial<RaftState> | null;
     if (state?.machine === undefined) continue;
     const shard = node.slice(0, 1);
-    if ((ownField(furthest, shard)?.commitIndex ?? -1) < state.commitIndex!) furthest[shard] = state as RaftState;
+    if ((ownField(newestStateByShard, shard)?.commitIndex ?? -1) < state.commitIndex!)
+      newestStateByShard[shard] = state as RaftState;
   }
-  const values = Object.values(furthest).flatMap(({ machine }) => Object.entries(machine.values));
+  const values = Object.values(newestStateByShard).flatMap(({ machine }) => Object.entries(machine.values));
   return Object.fromEntries(values.filter(([, value]) => typeof value === "object")) as { [account: string]: Account };
 }

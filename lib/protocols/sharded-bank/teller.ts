@@ -26,7 +26,7 @@ import type {
 /** The protocol of a teller. */
 export type Teller = Protocol<TellerState, TellerMessage, TellerTimer, TellerSaved>;
 
-/** A teller of this bank. */
+/** Creates a teller's protocol. Its timer `patience` ends the wait for another transfer's lock. */
 export function teller(config: TellerConfig): Teller {
   return {
     name: "teller",
@@ -35,7 +35,7 @@ export function teller(config: TellerConfig): Teller {
       if (message.kind === "ClientReply") handleReply(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
-      if (timer === "next") begin(state, out, config);
+      if (timer === "next") beginOperation(state, out, config);
       else if (timer === "patience") proceed(state, out, config);
       else retry(state, out, config);
     },
@@ -46,12 +46,15 @@ export function teller(config: TellerConfig): Teller {
   };
 }
 
-/** The slot that an account is in. */
+/** An account's hash slot, from 0 to `slots` - 1. The routing table maps slots to shards. */
 export function slotOf(account: string, slots: number): number {
   return hash32(account) % slots;
 }
 
-/** A restarted teller does not know how its last operation ended: it releases the locks, and leaves it open. */
+/**
+ * A restarted teller does not know how its last operation ended, and never reports a result for it. The transfer's
+ * locks go into `obstacles`, the locks to release before anything else.
+ */
 function boot(self: NodeId, saved: TellerSaved | null, out: TellerOut, config: TellerConfig): TellerState {
   const { serial, operation, transfer } = saved ?? { serial: 0, operation: 0, transfer: null };
   const obstacles: Obstacle[] = [];
@@ -74,17 +77,17 @@ function boot(self: NodeId, saved: TellerSaved | null, out: TellerOut, config: T
     asked: null,
   };
   if (obstacles.length > 0) proceed(state, out, config);
-  else pause(state, out, config);
+  else scheduleNextOperation(state, out, config);
   return state;
 }
 
-function pause(state: TellerState, out: TellerOut, config: TellerConfig): void {
+function scheduleNextOperation(state: TellerState, out: TellerOut, config: TellerConfig): void {
   state.isBusy = false;
   state.transfer = null;
   if (state.operation < config.operations.length) out.setTimer("next", config.pauseMs);
 }
 
-function begin(state: TellerState, out: TellerOut, config: TellerConfig): void {
+function beginOperation(state: TellerState, out: TellerOut, config: TellerConfig): void {
   state.operation += 1;
   state.isBusy = true;
   out.invoke(config.operations[state.operation - 1]!);
@@ -113,28 +116,34 @@ function beginTransfer(state: TellerState, config: TellerConfig): void {
 /** Resolves blocking locks first, then takes the operation's next step. */
 function proceed(state: TellerState, out: TellerOut, config: TellerConfig): void {
   const [obstacle] = state.obstacles;
-  if (obstacle !== undefined) return resolve(state, obstacle, out, config);
-  if (!state.isBusy) return pause(state, out, config);
+  if (obstacle !== undefined) return releaseBlockingLock(state, obstacle, out, config);
+  if (!state.isBusy) return scheduleNextOperation(state, out, config);
   const operation = config.operations[state.operation - 1]!;
-  if (operation.kind === "get") return ask(state, "read", { kind: "get", key: operation.key }, out, config);
+  if (operation.kind === "get") return startRequest(state, "read", { kind: "get", key: operation.key }, out, config);
   runStep(state, config.rules.nextStep({ ...state.transfer! }), out, config);
 }
 
-function resolve(state: TellerState, { account, lock, outcome }: Obstacle, out: TellerOut, config: TellerConfig): void {
+/** Releases a blocking lock, once the shard of the lock's `home` account has said how its transfer ended. */
+function releaseBlockingLock(
+  state: TellerState,
+  { account, lock, outcome }: Obstacle,
+  out: TellerOut,
+  config: TellerConfig,
+): void {
   const { transaction, home } = lock;
   const decision = outcome ?? config.rules.presume(lock);
   if (decision === null) {
     const procedure = { kind: "decide" as const, transaction, outcome: "abort" as const };
-    return ask(state, "learn outcome", { kind: "call", key: home, procedure }, out, config);
+    return startRequest(state, "learn outcome", { kind: "call", key: home, procedure }, out, config);
   }
   const procedure = { kind: "finish" as const, transaction, outcome: decision };
-  ask(state, "clear away", { kind: "call", key: account, procedure }, out, config);
+  startRequest(state, "clear away", { kind: "call", key: account, procedure }, out, config);
 }
 
 function runStep(state: TellerState, step: TransferStep, out: TellerOut, config: TellerConfig): void {
   const { transaction, from, to, amount, outcome } = state.transfer!;
   const call = (purpose: Purpose, key: string, procedure: Data): void =>
-    ask(state, purpose, { kind: "call", key, procedure }, out, config);
+    startRequest(state, purpose, { kind: "call", key, procedure }, out, config);
   const isFrom = step.do === "lock from" || step.do === "finish from";
   const account = isFrom ? from : to;
   switch (step.do) {
@@ -149,7 +158,7 @@ function runStep(state: TellerState, step: TransferStep, out: TellerOut, config:
     case "finish to":
       return call(step.do, account, { kind: "finish", transaction, outcome: outcome ?? "commit" });
     case "answer":
-      return answer(state, step.done, out, config);
+      return completeOperation(state, step.done, out, config);
     case "begin again":
       beginTransfer(state, config);
       if (config.patienceMs[0] < config.patienceMs[1]) return proceed(state, out, config);
@@ -158,14 +167,17 @@ function runStep(state: TellerState, step: TransferStep, out: TellerOut, config:
   }
 }
 
-function answer(state: TellerState, result: Data, out: TellerOut, config: TellerConfig): void {
+function completeOperation(state: TellerState, result: Data, out: TellerOut, config: TellerConfig): void {
   out.complete(result);
   state.answered += 1;
-  pause(state, out, config);
+  scheduleNextOperation(state, out, config);
 }
 
-/** Sends a request with a new serial number, saved first: a reused number would be taken for a duplicate. */
-function ask(
+/**
+ * Sends a request with a new serial number, saved first: a reused number would be taken for a duplicate. The request
+ * stays in `state.asked` until its reply arrives.
+ */
+function startRequest(
   state: TellerState,
   purpose: Purpose,
   operation: Asked["operation"],
@@ -178,7 +190,7 @@ function ask(
   const [first] = state.obstacles;
   const pending = transfer ?? (state.isBusy || first === undefined ? null : recoveringTransfer(state.obstacles));
   out.save({ serial, operation: state.operation, transfer: pending });
-  send(state, out, config);
+  sendPendingRequest(state, out, config);
 }
 
 /** The transfer that is being recovered, saved again in case of another crash. */
@@ -187,7 +199,7 @@ function recoveringTransfer([first, second]: readonly Obstacle[]): TellerSaved["
   return { transaction, from: home, to: (second ?? first)!.account, amount: Math.abs(amount) };
 }
 
-function send(state: TellerState, out: TellerOut, config: TellerConfig): void {
+function sendPendingRequest(state: TellerState, out: TellerOut, config: TellerConfig): void {
   const { operation } = state.asked!;
   const slot = slotOf(operation.key, state.table.slots.length);
   const server = config.rules.serverFor(state.table, slot);
@@ -199,7 +211,7 @@ function retry(state: TellerState, out: TellerOut, config: TellerConfig): void {
   if (state.asked === null) return;
   const slot = slotOf(state.asked.operation.key, state.table.slots.length);
   state.table = config.rules.afterSilence(state.table, config.rules.serverFor(state.table, slot));
-  send(state, out, config);
+  sendPendingRequest(state, out, config);
 }
 
 function handleReply(state: TellerState, reply: ClientReply, from: NodeId, out: TellerOut, config: TellerConfig): void {
@@ -208,7 +220,7 @@ function handleReply(state: TellerState, reply: ClientReply, from: NodeId, out: 
     const slot = slotOf(state.asked.operation.key, state.table.slots.length);
     const previousServer = config.rules.serverFor(state.table, slot);
     state.table = config.rules.afterRefusal(state.table, from, reply.leader);
-    if (config.rules.serverFor(state.table, slot) !== previousServer) send(state, out, config);
+    if (config.rules.serverFor(state.table, slot) !== previousServer) sendPendingRequest(state, out, config);
     return;
   }
   const { purpose, operation } = state.asked;
@@ -229,10 +241,10 @@ function recordResult(
   const { transfer } = state;
   switch (purpose) {
     case "read":
-      return read(state, account, result as Account | null, out, config);
+      return handleReadResult(state, account, result as Account | null, out, config);
     case "lock from":
     case "lock to": {
-      if (typeof result === "object") return wait(state, account, result as AccountLock, out, config);
+      if (typeof result === "object") return waitForLock(state, account, result as AccountLock, out, config);
       transfer![purpose === "lock from" ? "fromLock" : "toLock"] = result as "granted" | "too little";
       break;
     }
@@ -255,15 +267,28 @@ function recordResult(
   proceed(state, out, config);
 }
 
-function read(state: TellerState, account: string, row: Account | null, out: TellerOut, config: TellerConfig): void {
+/** Answers the customer with the balance, or waits for the lock. An unused account has the opening balance. */
+function handleReadResult(
+  state: TellerState,
+  account: string,
+  row: Account | null,
+  out: TellerOut,
+  config: TellerConfig,
+): void {
   const { balance, lock } = row ?? { balance: config.opening, lock: null };
   const result = config.rules.read({ balance, lock });
-  if (result === null && lock !== null) wait(state, account, lock, out, config);
-  else answer(state, result, out, config);
+  if (result === null && lock !== null) waitForLock(state, account, lock, out, config);
+  else completeOperation(state, result, out, config);
 }
 
 /** Waits for another transfer's lock, whose owner may be about to finish. After the timeout this teller resolves it. */
-function wait(state: TellerState, account: string, lock: AccountLock, out: TellerOut, config: TellerConfig): void {
+function waitForLock(
+  state: TellerState,
+  account: string,
+  lock: AccountLock,
+  out: TellerOut,
+  config: TellerConfig,
+): void {
   state.obstacles.push({ account, lock, outcome: null });
   out.setTimer("patience", config.patienceMs);
 }

@@ -8,19 +8,29 @@ import type { Outcome } from "../commit/atomic-commitment";
 
 /** A transfer, with the replies that its teller (the coordinating client) has received so far. */
 export type Transfer = {
+  /** The transaction's id. A transfer that is retried gets a new one. */
   readonly transaction: string;
+  /** The account that pays. */
   readonly from: string;
+  /** The account that is paid. */
   readonly to: string;
   readonly amount: number;
+  /** The reply to the lock request for `from`; null until it arrives. `too little`: insufficient funds. */
   fromLock: null | "granted" | "too little";
+  /** The reply to the lock request for `to`; null until it arrives. */
   toLock: null | "granted" | "too little";
   /** The recorded outcome; null until the teller has learnt it. */
   outcome: Outcome | null;
+  /** Whether the outcome has been applied to the account `from`, and its lock released. */
   fromFinished: boolean;
+  /** Whether the outcome has been applied to the account `to`, and its lock released. */
   toFinished: boolean;
 };
 
-/** A transfer's next step: a request to a shard, the reply to the customer, or a retry as a new transaction. */
+/**
+ * A transfer's next step: a request to a shard, the reply to the customer, or a retry as a new transaction. `done` says
+ * whether the money was transferred.
+ */
 export type TransferStep =
   | { readonly do: "lock from" | "lock to" }
   | { readonly do: "decide"; readonly outcome: Outcome }

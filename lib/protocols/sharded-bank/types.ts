@@ -12,7 +12,10 @@ export type BankOperation =
   | { readonly kind: "get"; readonly key: string }
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number };
 
-/** The purpose of a teller's pending request. */
+/**
+ * The purpose of a teller's pending request. The last two concern a lock that blocks the teller: `learn outcome` asks
+ * how its transfer ended, and `clear away` releases it.
+ */
 export type Purpose =
   | "read"
   | "lock from"
@@ -23,7 +26,7 @@ export type Purpose =
   | "learn outcome"
   | "clear away";
 
-/** A request that is under way. */
+/** A request that the teller has sent to a shard, and whose reply is outstanding. */
 export type Asked = { readonly purpose: Purpose; readonly operation: KeyValueOperation };
 
 /** A lock of another transfer that is in the way, and how that transfer has ended, once that is known. */
@@ -41,11 +44,16 @@ export type TellerState = {
   serial: number;
   /** The number of the operation that is under way, or was the last; from 1. */
   operation: number;
+  /** Whether a customer's operation is in progress. */
   isBusy: boolean;
+  /** How many operations the teller has completed since it booted. */
   answered: number;
   table: RoutingTable;
+  /** The transfer in progress, if any. */
   transfer: Transfer | null;
+  /** The locks to release before going on: those of other transfers, or the teller's own after a restart. */
   obstacles: Obstacle[];
+  /** The request whose reply is outstanding, if any. */
   asked: Asked | null;
 };
 
@@ -69,9 +77,13 @@ export interface BankRules extends ShardRules, RouterRules {
 export interface TellerConfig {
   readonly operations: readonly BankOperation[];
   readonly table: RoutingTable;
+  /** Every account's opening balance. */
   readonly opening: number;
+  /** How long to wait for a reply before asking another server. */
   readonly timeoutMs: Millis;
+  /** How long to wait for another transfer's lock before trying to abort that transfer. */
   readonly patienceMs: readonly [min: Millis, max: Millis];
+  /** The pause before each operation. */
   readonly pauseMs: readonly [min: Millis, max: Millis];
   readonly rules: BankRules;
 }

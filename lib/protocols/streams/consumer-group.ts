@@ -19,7 +19,7 @@ import type { Millis, NodeId, NodeView, Out, Property, Protocol, World } from ".
 import { option, readOptions } from "../define";
 import type { ConfigOf, OptionsOf } from "../define";
 
-/** Please handle this order. */
+/** Asks a partition's reader to process a record. The records of this log are a shop's orders. */
 export type Handle = { kind: "Handle"; partition: number; generation: number; order: string };
 /** The reader's reply to Handle, which stands for the order's result. */
 export type Handled = { kind: "Handled"; partition: number; generation: number; order: string };
@@ -28,11 +28,14 @@ export type GroupMessage = Handle | Handled;
 /** The timer that fires when this partition's reader has been silent for too long. */
 export type GroupTimer = `silent ${number}`;
 
-/** A partition: who reads it, and the results so far. Their number is the offset. */
+/**
+ * A partition: its records (`orders`), its current reader, and the orders whose `results` are saved. The number of
+ * results is the offset of the next record to read.
+ */
 export type GroupPartition = { orders: string[]; reader: NodeId; generation: number; results: string[] };
 /** The log with all its partitions. */
 export type GroupLogState = { role: "log"; partitions: GroupPartition[] };
-/** A member's state, none of which is saved. */
+/** A member's state, none of which is saved. `handled` lists the orders that it has processed. */
 export type GroupMemberState = { role: "member"; handled: string[] };
 /** A node's state. The log's survives a crash. */
 export type GroupState = GroupLogState | GroupMemberState;
@@ -88,7 +91,7 @@ function sendNextOrder(state: GroupLogState, partition: number, silenceMs: Milli
   out.setTimer(`silent ${partition}`, [silenceMs, silenceMs]);
 }
 
-/** The result and the new offset are one list, so one save is enough for both. */
+/** The log saves a reader's result. The offset is the number of results, so one save covers both. */
 function accept(state: GroupLogState, handled: Handled, { fencing, silenceMs }: Config, out: GroupOut): void {
   const row = state.partitions[handled.partition]!;
   const isCurrent = handled.generation === row.generation;
@@ -156,8 +159,13 @@ export const resultsInOrder: Property = always<GroupState, GroupMessage, GroupLo
   "each order has one result, in the order of its partition",
   (world) => {
     const partitions = partitionsOf(world);
-    const at = partitions.findIndex(({ orders, results }) => results.some((order, index) => order !== orders[index]));
-    return at === -1 || `the results of partition ${at} are ${partitions[at]!.results.join(", ")}`;
+    const badPartition = partitions.findIndex(({ orders, results }) =>
+      results.some((order, index) => order !== orders[index]),
+    );
+    return (
+      badPartition === -1 ||
+      `the results of partition ${badPartition} are ${partitions[badPartition]!.results.join(", ")}`
+    );
   },
 );
 

@@ -20,7 +20,7 @@ export interface Anomaly {
   };
 }
 
-/** A transaction that removes its on-call row if there is another one. */
+/** A transaction that removes its on-call row if there is another. `seen` looks up an earlier query's result. */
 const goOffCall = (row: string): Step[] => [
   count("on call/"),
   (seen): Statement | null => (seen("on call/") > 1 ? remove(row) : null),

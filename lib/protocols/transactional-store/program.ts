@@ -5,7 +5,7 @@ import type { Statement } from "../../structures/row-versions";
 /** The statements of a transaction. Row names may share a prefix, as in `job/1` and `job/2`. */
 export const statements = {
   read: (row: string): Statement => ({ kind: "Read", row }),
-  /** How many rows begin with `rows`. */
+  /** Counts the rows whose names begin with the prefix `rows`. */
   count: (rows: string): Statement => ({ kind: "Count", rows }),
   /** Changes a row, or inserts it. */
   write: (row: string, value: number): Statement => ({ kind: "Write", row, value }),
@@ -30,7 +30,7 @@ export type Step = Statement | ((seen: Seen, locked: Locked) => Statement | null
 export type Progress = {
   /** How many of its steps it has begun. */
   steps: number;
-  /** The results so far, in order, each with the row or prefix that was queried. */
+  /** The query results so far, in order. `by` is the row or prefix that was queried. */
   found: { readonly by: string; readonly value: number | string | null }[];
 };
 

@@ -19,7 +19,7 @@ export type Request = { readonly sql: string; readonly variables: Variables };
 
 export type SqlServer = {
   database: VersionedRows;
-  /** The statements that wait for a lock, each with the answers that it has had so far. */
+  /** The SQL statements that wait for a lock. `answers` has the results of the reads, locks and writes done so far. */
   waiting: { readonly client: string; readonly request: Request; answers: Answer[] }[];
 };
 
@@ -45,7 +45,10 @@ export function tablesOf(database: VersionedRows, tables: readonly Table[]): Sql
   return Object.fromEntries(tables.map(({ name }) => [name, rowsOf(name)]));
 }
 
-/** The steps of a statement. Each `yield` gives what its step has found. */
+/**
+ * Yields the row operations (reads, locks, writes) that make up an SQL statement, and returns the client's reply. Each
+ * `yield` evaluates to its operation's result. The kind `take` is `select … limit 1 for update`.
+ */
 function* stepsOf(query: Query, variables: Variables, database: VersionedRows): Generator<Statement, Reply, SqlValue> {
   if (!("table" in query)) {
     yield { kind: query.kind === "commit" ? "Commit" : "Abort" };
@@ -78,7 +81,10 @@ function* stepsOf(query: Query, variables: Variables, database: VersionedRows): 
   return isDuplicate ? { kind: "error", why: "duplicate key" } : { kind: "ok" };
 }
 
-/** Replays a statement from its beginning with these answers, so that the state stays plain data. */
+/**
+ * Feeds the results of the completed row operations into a new generator, and returns the next operation or the reply.
+ * A suspended generator cannot be stored instead, because a node's state must be plain data.
+ */
 function resume(steps: ReturnType<typeof stepsOf>, answers: readonly Answer[]): IteratorResult<Statement, Reply> {
   let next = steps.next();
   for (const answer of answers) {

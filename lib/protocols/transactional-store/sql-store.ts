@@ -20,11 +20,11 @@ import type { Branch, Line, Query, SqlValue, Sum } from "./sql-syntax";
 
 export { sideBySide } from "./sql-syntax";
 
-/** How far a transaction has come: its line, its variables, and all that its queries have returned. */
+/** A transaction's progress: the index of its next statement (`line`), its variables, and its query results so far. */
 type Progress = { line: number; variables: Variables; results: SqlValue[] };
 type SqlClientState = Progress & { phase: "running" | "committed" | "aborted"; attempt: number };
 type SqlDatabaseState = SqlServer & { tables: SqlTables };
-/** `column`, `set` and `key` say in short what a statement does, for drawings. */
+/** `column`, `set` and `key` say in short what a statement does, for diagrams. */
 type SqlMessage =
   | Reply
   | {
@@ -149,7 +149,7 @@ const queriesBySql = (lines: readonly Line[]): ReadonlyMap<string, Query> =>
 
 const initialProgress = (): Progress => ({ line: 0, variables: {}, results: [] });
 
-/** As in SQL, no comparison with null holds. */
+/** Evaluates an `if`, whose operator is `is`. As in SQL, no comparison with null holds. */
 function conditionHolds({ left, is, right }: Branch, variables: Variables): boolean {
   const [leftValue, rightValue] = [evaluate(left, variables), evaluate(right, variables)];
   if (leftValue === null || rightValue === null) return false;
@@ -165,6 +165,7 @@ function nextQuery(lines: readonly Line[], progress: Progress): Query {
   }
 }
 
+/** Records the current statement's result, if it has one, and moves on to the next line. */
 function advance(lines: readonly Line[], progress: Progress, reply: Reply): void {
   const { into } = nextQuery(lines, progress);
   if (reply.kind === "result") progress.results.push(reply.value);
@@ -178,6 +179,7 @@ const sumText = (sum: Sum): string =>
     .join(" ")
     .replace(/^\+ /, "");
 
+/** The message that carries a query to the database. The kind `take` is `select … limit 1 for update`. */
 function messageOf(query: Query, variables: Variables): SqlMessage {
   const request = { sql: query.sql, variables };
   switch (query.kind) {

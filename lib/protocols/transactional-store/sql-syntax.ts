@@ -5,14 +5,19 @@ export type SqlValue = number | string | null;
 /** A table has a primary key, and at most one more column, which holds a number. */
 export interface Table {
   readonly name: string;
+  /** The name of the primary key's column. */
   readonly key: string;
+  /** The name of the other column, if there is one. */
   readonly column: string | null;
 }
 
 /** Constants and names, added up. A name is a variable, or in `update` the column. */
 export type Sum = readonly ({ readonly sign: 1 | -1 } & ({ value: number | string } | { name: string }))[];
 
-/** A statement for the database. `take` is `select … limit 1 for update`; `into` names the result's variable. */
+/**
+ * A statement for the database. `take` is `select … limit 1 for update`; `into` names the result's variable. `locks` is
+ * true for `select … for update`.
+ */
 export type Query = { readonly sql: string; readonly into?: string } & (
   | { readonly kind: "commit" | "rollback" }
   | { readonly kind: "count"; readonly table: Table }
@@ -22,15 +27,18 @@ export type Query = { readonly sql: string; readonly into?: string } & (
   | { readonly kind: "delete"; readonly table: Table; readonly key: Sum }
 );
 
-/** An `if`: unless the comparison holds, the transaction goes on at the line `otherwise`. */
+/** An `if` statement with a comparison as its condition. */
 export interface Branch {
   readonly kind: "if";
   readonly left: Sum;
+  /** The comparison operator. */
   readonly is: (typeof comparisons)[number];
   readonly right: Sum;
+  /** The index of the line to jump to if the condition is false. */
   otherwise: number;
 }
 
+/** One statement of a parsed transaction. */
 export type Line = Query | Branch;
 
 const comparisons = ["=", "<>", "<", "<=", ">", ">="] as const;
@@ -38,13 +46,17 @@ const tokenPattern = /--.*|'(?:[^']|'')*'|\w+|<>|<=|>=|\S/g;
 
 /** The parser's token stream. Each error says where it is, what is there and what may be there. */
 class TokenStream {
+  /** The tokens, in lower case except for string literals. */
   private readonly words: readonly string[];
+  /** The index of the next token to read. */
   private at = 0;
+  /** The index of the current statement's first token. */
   private statementAt = 0;
   /** The variables that an earlier `into` has set. */
   readonly variables: string[] = [];
 
   constructor(
+    /** The name of the option that the SQL came from, for error messages. */
     private readonly place: string,
     text: string,
   ) {
@@ -61,6 +73,7 @@ class TokenStream {
     return this.words.slice(this.statementAt, this.at).join(" ").replace("count ( * )", "count(*)");
   }
 
+  /** Throws a syntax error at the current token. `allowed` describes what was expected. */
   refuse(allowed: string): never {
     const found = this.isOver ? "the end" : `"${this.words[this.at]}"`;
     const after = this.at > this.statementAt ? ` after "${this.statement}"` : "";
@@ -75,15 +88,16 @@ class TokenStream {
     return true;
   }
 
+  /** Reads and returns whichever of these phrases comes next, or throws. */
   expect<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
     const match = phrases.find((phrase) => this.skip(phrase));
     return match ?? this.refuse(phrases.map((phrase) => `"${phrase}"`).join(" or "));
   }
 
   /** Ends a statement. @returns its text */
-  end(last = ";"): string {
+  end(terminator = ";"): string {
     const { statement } = this;
-    this.expect(last);
+    this.expect(terminator);
     this.statementAt = this.at;
     return statement;
   }
@@ -97,11 +111,13 @@ class TokenStream {
     return token;
   }
 
+  /** Reads the name of one of these tables. */
   table(tables: readonly Table[]): Table {
     const table = tables.find(({ name }) => this.skip(name));
     return table ?? this.refuse(`a table (${tables.map(({ name }) => name).join(" or ") || "there is none"})`);
   }
 
+  /** Reads an expression such as `stock - 1`, in which these `names` may occur. */
   sum(names: readonly string[] = this.variables): Sum {
     const terms = [this.term(this.skip("-") ? -1 : 1, names)];
     for (;;) {
@@ -156,22 +172,37 @@ export function parseTables(text: string): { readonly tables: readonly Table[]; 
 export function parseTransaction(label: string, text: string, tables: readonly Table[]): readonly Line[] {
   const input = new TokenStream(label, text);
   const lines: Line[] = [];
-  const open: Branch[] = [];
+  const openBranches: Branch[] = [];
   input.expect("begin");
   input.end();
   for (;;) {
-    const last = open.length > 0 ? (["end if"] as const) : [];
-    const verb = input.expect("select", "update", "insert into", "delete from", "if", "commit", "rollback", ...last);
+    const closingKeywords = openBranches.length > 0 ? (["end if"] as const) : [];
+    const verb = input.expect(
+      "select",
+      "update",
+      "insert into",
+      "delete from",
+      "if",
+      "commit",
+      "rollback",
+      ...closingKeywords,
+    );
     if (verb === "if") {
-      open.push({ kind: "if", left: input.sum(), is: input.expect(...comparisons), right: input.sum(), otherwise: 0 });
-      lines.push(open.at(-1)!);
+      openBranches.push({
+        kind: "if",
+        left: input.sum(),
+        is: input.expect(...comparisons),
+        right: input.sum(),
+        otherwise: 0,
+      });
+      lines.push(openBranches.at(-1)!);
       input.end("then");
     } else if (verb === "end if") {
-      open.pop()!.otherwise = lines.length;
+      openBranches.pop()!.otherwise = lines.length;
       input.end();
     } else if (verb === "commit" || verb === "rollback") {
       lines.push({ kind: verb, sql: input.end() });
-      if (open.length === 0) return input.isOver ? lines : input.refuse(`nothing after the ${verb}`);
+      if (openBranches.length === 0) return input.isOver ? lines : input.refuse(`nothing after the ${verb}`);
     } else lines.push(verb === "select" ? parseSelect(input, tables) : parseWrite(verb, input, input.table(tables)));
   }
 }
@@ -185,13 +216,13 @@ function parseRow(input: TokenStream, { column }: Table): { readonly key: Sum; r
   return { key, value };
 }
 
-function where(input: TokenStream, table: Table): Sum {
+function parseWhere(input: TokenStream, table: Table): Sum {
   input.expect(`where ${table.key} =`);
   return input.sum();
 }
 
 function parseWrite(verb: "update" | "insert into" | "delete from", input: TokenStream, table: Table): Query {
-  if (verb === "delete from") return { kind: "delete", table, key: where(input, table), sql: input.end() };
+  if (verb === "delete from") return { kind: "delete", table, key: parseWhere(input, table), sql: input.end() };
   if (verb === "insert into") {
     input.expect("values");
     return { kind: "insert", table, ...parseRow(input, table), sql: input.end() };
@@ -199,21 +230,24 @@ function parseWrite(verb: "update" | "insert into" | "delete from", input: Token
   const column = table.column ?? input.refuse("a table that has a column besides its key");
   input.expect(`set ${column} =`);
   const value = input.sum([...input.variables, column]);
-  return { kind: "update", table, value, key: where(input, table), sql: input.end() };
+  return { kind: "update", table, value, key: parseWhere(input, table), sql: input.end() };
 }
 
 function parseSelect(input: TokenStream, tables: readonly Table[]): Query {
   const columns = tables.flatMap(({ key, column }) => (column === null ? [key] : [column, key]));
-  const wanted = input.skip("count ( * )") ? null : input.expect(...new Set(columns), "count(*)");
+  const selectedColumn = input.skip("count ( * )") ? null : input.expect(...new Set(columns), "count(*)");
   const into = input.skip("into") ? input.name(columns) : undefined;
   input.expect("from");
-  const table = input.table(tables.filter(({ key, column }) => wanted === null || [key, column].includes(wanted)));
+  const table = input.table(
+    tables.filter(({ key, column }) => selectedColumn === null || [key, column].includes(selectedColumn)),
+  );
   let query: Query;
-  if (wanted === null) query = { kind: "count", table, sql: input.end() };
-  else if (wanted === table.key) {
+  if (selectedColumn === null) query = { kind: "count", table, sql: input.end() };
+  else if (selectedColumn === table.key) {
     input.expect("limit 1 for update");
     query = { kind: "take", table, skipLocked: input.skip("skip locked"), sql: input.end() };
-  } else query = { kind: "select", table, key: where(input, table), locks: input.skip("for update"), sql: input.end() };
+  } else
+    query = { kind: "select", table, key: parseWhere(input, table), locks: input.skip("for update"), sql: input.end() };
   if (into === undefined) return query;
   input.variables.push(into);
   return { ...query, into };
@@ -233,7 +267,10 @@ export function sideBySide(text: string): { [client: string]: string } {
     .map((line) => line.split("|").map((cell) => cell.trim()));
   if (names.includes("") || new Set(names).size < names.length)
     throw new RangeError(`the first line is "${names.join(" | ")}"; it must give each column its own name`);
-  const wide = lines.find((cells) => cells.length > names.length);
-  if (wide) throw new RangeError(`"${wide.join(" | ")}" has ${wide.length} columns; at most ${names.length} are named`);
+  const overfullLine = lines.find((cells) => cells.length > names.length);
+  if (overfullLine)
+    throw new RangeError(
+      `"${overfullLine.join(" | ")}" has ${overfullLine.length} columns; at most ${names.length} are named`,
+    );
   return Object.fromEntries(names.map((name, index) => [name, lines.map((cells) => cells[index] ?? "").join("\n")]));
 }

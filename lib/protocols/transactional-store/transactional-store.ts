@@ -25,13 +25,13 @@ export type { Anomaly } from "./anomalies";
 export { statements } from "./program";
 export type { Locked, Seen, Step } from "./program";
 
-/** A client's state. */
+/** A client's state. `Progress` adds how many `steps` it has begun, and its query results (`found`). */
 export type TransactionState = {
   role: "client";
   phase: "running" | "committed" | "aborted";
   /** The row or the prefix that the pending statement refers to. */
   asked: string;
-  /** How often the transaction has been refused. */
+  /** How often the database has aborted the transaction because of a conflict or a deadlock. */
   refused: number;
 } & Progress;
 
@@ -104,6 +104,7 @@ export function transactionalStore<Client extends NodeId>(
   return nodes as TransactionalStore<Client>;
 }
 
+/** The database's protocol. A transaction's `waitsWith` is the statement with which it waits for a lock, if any. */
 function databaseOf(isolation: IsolationLevel, rows: Rows, property: Property): TransactionalDatabase {
   return {
     name: `database (${isolation})`,

@@ -13,7 +13,7 @@ const libraryFolder = join(root, "lib/dist");
 /** The library's path in the browser's virtual file system. */
 const virtualFolder = "/course/lib/dist";
 
-const nameOf = (path) => relative(libraryFolder, path).replaceAll("\\", "/");
+const libraryPathOf = (path) => relative(libraryFolder, path).replaceAll("\\", "/");
 
 /**
  * Whether a compiled file has a TypeScript source. Other files are generated aliases for legacy import paths, which the
@@ -40,18 +40,18 @@ function findExports() {
     Object.getOwnPropertyDescriptor(file.exports, name)?.value === libraryExports[name] && file.filename !== index;
   return Object.keys(libraryExports).map((name) => {
     const file = files.find((candidate) => definesExport(candidate, name));
-    return { name, file: file === undefined ? undefined : nameOf(file.filename) };
+    return { name, file: file === undefined ? undefined : libraryPathOf(file.filename) };
   });
 }
 
-/** These files and their transitive dependencies. */
+/** The files `names` and their transitive dependencies. @param texts the code of all library files, by path */
 function withDependencies(texts, names) {
   const reachableFiles = new Set();
   const add = (name) => {
     if (reachableFiles.has(name)) return;
     reachableFiles.add(name);
     for (const [, id] of texts.get(name).matchAll(/\brequire\("(\.[^"]*)"\)/g)) {
-      const path = nameOf(require.resolve(join(libraryFolder, dirname(name), id)));
+      const path = libraryPathOf(require.resolve(join(libraryFolder, dirname(name), id)));
       if (texts.has(path)) add(path);
     }
   };
@@ -79,6 +79,7 @@ async function minify(name, text) {
     : (await transform(codeWithoutComments, { minifyWhitespace: true, minifySyntax: true, target: "es2022" })).code;
 }
 
+/** Generates a script that declares `variable`: an object with a CommonJS wrapper for each of the files `names`. */
 async function packFiles(variable, texts, names) {
   const files = [...names].map(async (name) => {
     const text = await minify(name, texts.get(name));
@@ -102,8 +103,10 @@ export async function libraryScripts() {
   const texts = new Map(
     names.map((name) => [name.replaceAll("\\", "/"), readFileSync(join(libraryFolder, name), "utf8")]),
   );
+  // Replace the protocols with their instrumented versions, which record the lines that run.
   for (const [name, code] of Object.entries(countedProtocols())) texts.set(`protocols/${name}.js`, code);
   const exports = findExports();
+  // whole.js is the original index, which loads every file.
   texts.set("whole.js", texts.get("index.js"));
   const isCoreExport = ({ file }) => file !== undefined && !isLazy(file);
   const coreFiles = withDependencies(

@@ -148,7 +148,10 @@ function writeTypes() {
   return write("types.json", JSON.stringify(files));
 }
 
-/** Bundles the checks of all exercises in one build, with the library's own module template. */
+/**
+ * Bundles the checks of all exercises in one build, with the library's own module template.
+ * @param loader the module lib/grade/loader, which finds the exercises' files
+ */
 async function exerciseModules(loader) {
   const { exerciseModule } = require(join(root, "lib/dist/grade/modules.js"));
   const exercisesPlugin = {
@@ -225,6 +228,7 @@ const bundleWorker = (name, file, options) =>
     outfile: join(outputFolder, `${name}.js`),
   });
 
+/** Bundles the entry code `contents` into a script that assigns its exports to the variable `part`. */
 const bundlePackage = (name, contents) =>
   build({
     ...commonOptions,
@@ -235,7 +239,10 @@ const bundlePackage = (name, contents) =>
     outfile: join(outputFolder, `${name}.js`),
   });
 
-/** Writes esbuild's results. @param {string[]} otherOutputs the step's other outputs */
+/**
+ * Writes esbuild's results to disk, and returns the inputs and outputs that a build step must report.
+ * @param {string[]} otherOutputs the paths of other files that the step has written
+ */
 const writeStepOutputs = (results, otherOutputs = []) => ({
   metafiles: results.map(({ metafile }) => metafile),
   outputs: [...results.map(({ outputFiles: [{ path, contents }] }) => replaceFile(path, contents)), ...otherOutputs],

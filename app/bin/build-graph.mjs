@@ -7,7 +7,7 @@ import { join, relative, resolve } from "node:path";
  * @typedef {object} Step
  * @property {string[]} after the steps that must run first; list those of their outputs that matter in `inputs`
  * @property {string[]} inputs files and folders, relative to the course
- * @property {(options: { lostOutput: boolean }) => Promise<StepResult>} run
+ * @property {(options: { lostOutput: boolean }) => Promise<StepResult>} run `lostOutput`: an earlier output is missing
  *
  * @typedef {object} StepResult
  * @property {string[]} outputs the files and folders that the step wrote
@@ -26,7 +26,9 @@ const isSource = (path) => !/(?:^|\/)(?:dist|node_modules)(?:\/|$)/.test(path);
 export class BuildGraph {
   #root;
   #steps;
+  /** Named groups of steps: each target's name, with the names of its steps. */
   #targets;
+  /** The last finished run of each step, by name: the hash of its inputs, the files that it bundled, its outputs. */
   #records;
   /** File hashes by path, valid until a step finishes. */
   #hashes = new Map();
@@ -93,7 +95,7 @@ export class BuildGraph {
     const lostOutput = this.#hasMissingOutput(name);
     const initialInputs = this.#expandFolders(inputs);
     // A step that fails or is killed stays stale, even if the edit that caused it is undone.
-    this.#record(name, undefined);
+    this.#saveRecord(name, undefined);
     const { outputs, metafiles = [] } = await run({ lostOutput });
     this.#hashes.clear();
     const bundled = this.#bundledFiles(metafiles);
@@ -101,9 +103,10 @@ export class BuildGraph {
     const hash = this.#hash(files);
     const wasEditedDuringStep = [...initialInputs, ...files].some((path) => this.#wasEdited(path, inputs));
     const outputFiles = this.#expandFolders(outputs.map((path) => this.#relative(path)));
-    this.#record(name, { hash: wasEditedDuringStep ? null : hash, bundled, outputs: outputFiles });
+    this.#saveRecord(name, { hash: wasEditedDuringStep ? null : hash, bundled, outputs: outputFiles });
   }
 
+  /** Whether a source file has changed since the build began. @param inputs the step's declared inputs */
   #wasEdited(path, inputs) {
     const isWatched = [...sourceFolders, ...inputs].some((input) => `${path}/`.startsWith(`${input}/`));
     return isWatched && isSource(path) && this.#timestamp(path) !== this.#timestamps.get(path);
@@ -119,7 +122,7 @@ export class BuildGraph {
     return (this.#records[name]?.outputs ?? []).some((path) => !existsSync(`${this.#root}/${path}`));
   }
 
-  #record(name, record) {
+  #saveRecord(name, record) {
     this.#records[name] = record;
     const path = join(this.#root, recordFile);
     writeFileSync(`${path}.new`, JSON.stringify(this.#records));
@@ -159,6 +162,7 @@ export class BuildGraph {
     return statSync(resolve(this.#root, path), { throwIfNoEntry: false });
   }
 
+  /** A file's modification times and size as one string; undefined for a missing file. */
   #timestamp(path) {
     const stat = this.#stat(path);
     return stat && `${stat.mtimeMs} ${stat.ctimeMs} ${stat.size}`;

@@ -18,7 +18,10 @@ async function compile() {
   if (status !== 0) throw new Error("the library does not compile");
 }
 
-/** Removes the output of deleted source files, which the compiler leaves behind. Generated forwarding modules stay. */
+/**
+ * Removes the output of deleted source files, which the compiler leaves behind.
+ * @param {Set<string>} forwarders the paths of generated re-exporting modules, which have no source and must stay
+ */
 function removeOrphans(forwarders) {
   for (const builtFile of readdirSync(fromRoot("lib/dist"), { recursive: true })) {
     const source = builtFile.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
@@ -61,6 +64,7 @@ export async function buildForBrowsers() {
   return { metafiles: [metafile], outputs: [outdir] };
 }
 
+/** Compiles lib/ into lib/dist. `lostOutput` says that a file which the previous build wrote is missing. */
 export async function buildLibrary({ lostOutput }) {
   // The incremental compiler does not notice that a file which it wrote is gone.
   if (lostOutput) rmSync(fromRoot("lib/dist/.tsbuildinfo"), { force: true });

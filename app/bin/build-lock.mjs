@@ -20,6 +20,7 @@ function isRunning(pid) {
   }
 }
 
+/** Whether the lock file `name` ("pid@host") belongs to a running build. Deletes the file if it is stale. */
 function isHeld(folder, name) {
   const [pid, machine] = name.split("@");
   const heartbeat = statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs;

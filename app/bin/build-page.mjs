@@ -220,6 +220,7 @@ const prerenderPlugin = {
   },
 };
 
+/** Bundles the page's components for Node, which renders chapters to HTML with them. */
 export async function buildPrerender() {
   const outfile = join(root, "app/dist/prerender/main.js");
   const { metafile, outputFiles } = await build({
@@ -236,7 +237,7 @@ export async function buildPrerender() {
   return { metafiles: [metafile], outputs: [replaceFile(outfile, outputFiles[0].contents)] };
 }
 
-/** The name of the built file with this prefix and suffix. */
+/** The name of the built file with this prefix and suffix. @param outputs the `outputs` of esbuild's metafile */
 function findOutputFile(outputs, prefix, suffix) {
   const fileNames = Object.keys(outputs).map((path) => basename(path));
   const name = fileNames.find((file) => file.startsWith(prefix) && file.endsWith(suffix));
@@ -244,7 +245,7 @@ function findOutputFile(outputs, prefix, suffix) {
   return name;
 }
 
-/** A script's imports of one kind, with their transitive static imports. */
+/** A script's imports of one kind ("import-statement" or "dynamic-import"), with their transitive static imports. */
 function importedScripts(outputs, script, kind) {
   const entry = Object.entries(outputs).find(([path]) => basename(path) === script)[1];
   const directImports = entry.imports

@@ -11,11 +11,12 @@ const requestedTargets = process.argv.slice(2).filter((arg) => arg !== "--stale"
 const targets = requestedTargets.length === 0 ? ["all"] : requestedTargets;
 
 async function build() {
+  // Install missing devDependencies.
   addMissing();
   // Read the build's state only while holding the lock: another build may just have done the work.
   const graph = new BuildGraph(root, plan);
   try {
-    // `setUpToServe` starts the server when it gets this message.
+    // Under `distlab start`, build the server's steps first, and tell the parent process that it can start serving.
     if (process.connected) await graph.build(["server"]);
     if (process.connected) process.send("serves");
     await graph.build(targets);

@@ -8,7 +8,8 @@ import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
-const folder = join(root, "lib/protocols");
+const protocolsFolder = join(root, "lib/protocols");
+/** The two outputs: the instrumented JavaScript, and the source texts with the positions of their counters. */
 const [codePath, filesPath] = ["counted-protocols", "protocol-files"].map((name) =>
   join(root, `app/dist/${name}.json`),
 );
@@ -18,6 +19,7 @@ const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 const hashOf = (text) => createHash("sha256").update(text).digest("hex").slice(0, 8);
 const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
 
+/** Compiles one file. In the result, `source` maps a position in `code` back to the TypeScript. */
 function transpile(ts, text) {
   const compilerOptions = {
     target: "ES2022",
@@ -46,9 +48,9 @@ export function countProtocols() {
     ? [readJson(codePath), readJson(filesPath)]
     : [{}, {}];
   const [code, files] = [{}, {}];
-  const paths = readdirSync(folder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
+  const paths = readdirSync(protocolsFolder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
   for (const path of paths.filter(isProtocolFile).toSorted()) {
-    const [name, text] = [path.slice(0, -3), readText(join(folder, path))];
+    const [name, text] = [path.slice(0, -3), readText(join(protocolsFolder, path))];
     // The key lets a page verify that it shows the same source as the kernel runs.
     const key = `${name} ${hashOf(instrumenterSource + text)}`;
     if (oldFiles[key] && oldCode[name]?.includes(key)) {
@@ -57,6 +59,7 @@ export function countProtocols() {
     }
     const ts = require("typescript");
     const [sourceFile, script] = [{ name: `${protocolName(path)}.ts`, text }, transpile(ts, text)];
+    // A file that only forwards events to other files has no rules of its own, and gets no counters.
     const instrumentation = hasRules(path)
       ? require(instrumenterPath).withCounters(ts, sourceFile, "__code", script)
       : { file: { ...sourceFile, rules: [], sites: [] }, code: script.code };

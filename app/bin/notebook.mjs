@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { endQuietly, root } from "./setup.mjs";
 
+// Exit without an error if the output's pipe closes, as with `| head`.
 endQuietly();
 
 const outfile = join(root, "app/dist/notebook/main.js");

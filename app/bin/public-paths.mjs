@@ -34,7 +34,10 @@ function writeForwarder(path, mainFile, names = {}) {
   replaceFile(fromLib(`dist/${path}.d.ts`), `${types.join("\n")}\n`);
 }
 
-/** Appends a built file's former export names to it, replacing those that an earlier build appended. */
+/**
+ * Appends a built file's former export names to it, replacing those that an earlier build appended.
+ * @param list an export list, such as "newName as oldName"
+ */
 function appendAliases(path, list) {
   const marker = "\n// Former names\n";
   const assignments = valueExportsOf(list).map(([current, legacy]) => `exports.${legacy} = exports.${current};`);

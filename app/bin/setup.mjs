@@ -7,6 +7,7 @@ import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
+/** The course's folder. */
 export const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
 /** Ends the process with a message when this Node is older than package.json's `engines` allows. */
@@ -80,6 +81,7 @@ function arePackagesInstalled() {
   return statSync(marker).mtimeMs >= statSync(fromRoot("package-lock.json")).mtimeMs || matchesLockFile(marker);
 }
 
+/** Whether the installed versions are those of package-lock.json. @param marker the lock file in node_modules */
 function matchesLockFile(marker) {
   const installedPackages = JSON.parse(readFileSync(marker, "utf8")).packages;
   const lockedPackages = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8")).packages;
@@ -113,6 +115,7 @@ const cleanInstallArgs = "ci --include=dev --no-dry-run --no-global";
 
 /** The temporary lock file with tarball URLs. npm prefers it to package-lock.json. It exists only while npm runs. */
 const shrinkwrapPath = fromRoot("npm-shrinkwrap.json");
+/** The start of a shrinkwrap file that this script wrote, and may therefore delete. */
 const shrinkwrapMarker = '{"madeBy":"distlab"';
 
 /** Installs from predicted tarball URLs. @returns false if that fails, as when the registry uses other URLs */
@@ -176,7 +179,7 @@ function requireBuiltPackage() {
   process.exit(1);
 }
 
-/** Installs and builds if needed; says what it is doing, since both take a while. */
+/** Installs packages if needed. If a target is stale, calls `build` with the path of the build script. */
 function setUpWith(targets, build) {
   endQuietly();
   requireNode();

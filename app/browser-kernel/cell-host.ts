@@ -16,6 +16,7 @@ const maxPrintedBytes = 1_000_000;
 // The native `setTimeout`, saved before the timers are wrapped for cells.
 const nativeSetTimeout = setTimeout;
 
+/** A minimal header of a Jupyter execute request, for the run with the id `run`. */
 function headerOf(run: string): Header {
   return { msg_id: run, msg_type: "execute_request", session: "", username: "", date: "", version: "" };
 }
@@ -27,6 +28,7 @@ export class CellHost {
   #newestCell: CellExecution | undefined;
   /** Runs by execution count, which a rerun reuses. The references are weak, so that ended runs can be collected. */
   readonly #runs = new Map<number, WeakRef<CellExecution>>();
+  /** The running cell, and the function that ends it. Only the first call of `settle` takes effect. */
   #running: { readonly cell: CellExecution; settle(outcome: () => Outcome): void } | undefined;
 
   constructor(post: (message: FromCellsWorker) => void) {
@@ -48,6 +50,7 @@ export class CellHost {
     workerScope.addEventListener("unhandledrejection", (event) => this.#onUncaught(event.reason, "rejection", event));
   }
 
+  /** Runs a compiled cell. Posts a "said" message for each output and then "ended", all with the run's id, `run`. */
   run({ run, code, executionCount, cell: preparedCell, silent, controls }: RunMessage): void {
     const publish = (_: Header, type: string, content: object): void =>
       this.#post({ kind: "said", run, type, content: JSON.stringify(content) });

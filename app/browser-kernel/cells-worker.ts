@@ -41,6 +41,7 @@ registerModule("seedrandom", () => seedrandom);
 registerLibrary();
 const host = new CellHost(postToPage);
 
+/** Calls the library's handler named `target` with the argument `question`. `number` is the request's id. */
 function handleLibraryRequest({ number, target, question }: LibraryRequest): FromCellsWorker {
   let answer: unknown = null;
   try {
@@ -64,6 +65,7 @@ onPageMessage((data) => {
     case "file":
       return writeAnswer(message.path, message.content);
     case "judge":
+      // Runs an exercise's checks on a compiled answer.
       return judge(message.task);
     case "reply":
       return handlePageReply(message);

@@ -30,13 +30,17 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
   if (request.kind === "forget") return compiler.removeDeclarations(request.names, request.declarations);
   const { code, declarations } = request;
+  // "prepare" compiles a cell. `repeats` marks a rerun of the same code.
   if (request.kind === "prepare") return compiler.prepare(code, declarations, request.repeats);
   const content = { code, cursor_pos: request.position };
   const reply = request.kind === "complete" ? completeReply : inspectReply;
   return reply(compiler, declarations, content);
 }
 
-/** Compiles an exercise's answer to a script that counts its steps. */
+/**
+ * Compiles an exercise's answer to a script that counts its steps, so that an endless loop can be stopped.
+ * @param library a JavaScript expression for the library values that the answer may import
+ */
 function compileExerciseAnswer(compiler: Compiler, answer: BundleOptions, library: string | null): AnswerCompileResult {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
@@ -50,6 +54,7 @@ function warmUp(): void {
   if (!hasReceivedRequest) compilerInstance?.prepare('import * as distlab from "distlab";\ndistlab;', "");
 }
 
+/** Replies to one request with its result (`answer`) or an error message. `number` is the request's id. */
 function onMessage({ number, question: request }: ToCompiler): void {
   hasReceivedRequest = true;
   let reply: FromCompiler;

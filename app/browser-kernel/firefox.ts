@@ -10,13 +10,14 @@ import { createInterface } from "node:readline";
 import { WebSocket } from "ws";
 import type { Tab } from "./tab";
 
+/** The reply to a BiDi command: its `result`, or an error `message`. */
 interface Reply {
   readonly id?: number;
   readonly result?: { readonly [field: string]: unknown };
   readonly message?: string;
 }
 
-type Send = (method: string, params: object) => Promise<NonNullable<Reply["result"]>>;
+type SendCommand = (method: string, params: object) => Promise<NonNullable<Reply["result"]>>;
 
 /** Reads the WebDriver URL from Firefox's stderr. */
 async function readWebDriverUrl(firefox: ChildProcess): Promise<string> {
@@ -27,7 +28,7 @@ async function readWebDriverUrl(firefox: ChildProcess): Promise<string> {
   throw new Error("Firefox exited before it was ready");
 }
 
-async function connect(address: string): Promise<Send> {
+async function connect(address: string): Promise<SendCommand> {
   const socket = new WebSocket(address);
   await once(socket, "open");
   const pendingRequests = new Map<number, (reply: Reply) => void>();

@@ -41,7 +41,7 @@ const browserGraderParts: GraderParts = {
     });
     if (bundle.kind === "refused") throw new Error(bundle.problems.join("\n"));
     const program = evaluate(`(${bundle.script}\n)`, path) as Program;
-    // No step budget: an infinite loop is stopped by an interrupt, as in a cell.
+    // Let the answer take unlimited steps: an infinite loop is stopped by an interrupt, as in a cell.
     program.grant(Infinity);
     return program.run();
   },
@@ -57,11 +57,11 @@ const browserGraderParts: GraderParts = {
   },
 };
 
-/** Makes `check(id)` in a cell count as progress: see lib/grade/check.ts. */
+/** Asks the page to check an exercise and save its points, so that `check(id)` in a cell counts as progress. */
 const checkAndRecord = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
   requestFromPage({ recordedCheck: id, isQuick });
 
-/** Call this as soon as the grader's files are loaded. */
+/** Installs this file's functions in the grader. Call it as soon as the grader's files are loaded. */
 export function prepareGrader(): void {
   for (const path of ["/course/notebooks", "/course/test/exercises"]) mkdirSync(path, { recursive: true });
   (requireGrader("./parts") as typeof import("../../lib/grade/parts")).setGraderParts(browserGraderParts);
@@ -86,10 +86,14 @@ export function writeAnswer(path: string, content: string): void {
   writeFileSync(name, content);
 }
 
-/** Judges an answer in a dedicated worker, which the page terminates on timeout. */
+/**
+ * Runs an exercise's checks on the compiled answer in `judgement`, and posts progress and results as "told" messages.
+ * It runs in a dedicated worker, which the page terminates on timeout.
+ */
 export function judge({ checks: module, judgement }: Task): void {
   const { judgeScript } = requireGrader("./processes/judge") as typeof import("../../lib/grade/processes/judge");
   const { compiledAnswer } = requireGrader("./realm/direct") as typeof import("../../lib/grade/realm/direct");
+  // The answer needs no further sandbox or time limit, since the worker provides both.
   const confinement: Confinement = {
     load: (script) => compiledAnswer(evaluate(`(${script}\n)`, "answer.js") as Program),
     withTimeLimit: (_limitMs, run) => run(),

@@ -64,6 +64,7 @@ async function openChromium(executablePath: string, kernelFolder: string): Promi
 
 export class HeadlessKernel implements CellRunner {
   readonly #tab: Tab;
+  /** Listeners for output that arrives after a cell has ended, by run id. */
   readonly #lateOutputListeners = new Map<string, ExecuteLimits["onLate"]>();
   #runCount = 0;
 
@@ -88,6 +89,7 @@ export class HeadlessKernel implements CellRunner {
     const collector = new OutputCollector();
     for (const message of messages) collector.add(messageOf(message));
     const milliseconds = performance.now() - startTime;
+    // The outcome "late" means that the cell timed out.
     if (outcome !== "late")
       return { status: outcome === "ok" ? "ok" : "error", outputs: collector.outputs, milliseconds };
     const evalue = `the cell ran longer than ${timeoutMs} ms and was interrupted`;
@@ -96,6 +98,7 @@ export class HeadlessKernel implements CellRunner {
     return { status: "error", outputs: [...outputs, timeoutError], milliseconds };
   }
 
+  /** Waits briefly, then delivers the output that cells have produced since they ended. */
   async settle(): Promise<void> {
     await sleep(settleMs);
     for (const [id, listener] of this.#lateOutputListeners) {

@@ -26,6 +26,7 @@ export function registerLibrary(): void {
   prepareGrader();
 }
 
+/** Registers a lazily loaded group of the library's files. The group "library" has all of them, with the grader. */
 export function addLibraryPart(name: LibraryPart, script: string): void {
   registerFiles(evaluate(`(() => {${script};return distlabLaterFiles;})()`, `${name}.js`) as BundledFiles);
   if (name === "library") prepareGrader();

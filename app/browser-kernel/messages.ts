@@ -54,6 +54,7 @@ export interface PublishedExercise {
   readonly checks: string;
   /** The starter code of the answer. */
   readonly stub: string;
+  /** The exercise's metadata, with the names and points of its checks. */
   readonly outline: Outline;
   /** A JavaScript expression for an object with the library values that an answer may import. */
   readonly values: string | null;
@@ -70,17 +71,20 @@ export type ToCellsWorker =
   | { readonly kind: "file"; readonly path: string; readonly content: string }
   /** Runs an exercise's checks on a compiled answer. */
   | { readonly kind: "judge"; readonly task: Task }
+  /** The reply to the `PageRequest` with the id `number`. */
   | { readonly kind: "reply"; readonly number: number; readonly reply: PageReply }
   /** The page failed to handle the request. */
   | { readonly kind: "reply"; readonly number: number; readonly failure: string };
 
 /** A worker's request to the page, which owns the compiler and starts workers. */
 export type PageRequest =
+  /** Compiles an exercise's answer. */
   | { readonly compile: BundleOptions }
   /** Type-checks an answer. */
   | { readonly types: TypedFile }
   /** Checks the answer to the exercise with this id, and saves its points. */
   | { readonly recordedCheck: string; readonly isQuick: boolean }
+  /** Runs an exercise's checks on a compiled answer, in another worker. */
   | { readonly judge: Task; readonly limits: JudgeLimits };
 
 export type PageReply = AnswerCompileResult | readonly TypeFault[] | JudgeReport | ExerciseResult | null;
@@ -88,18 +92,20 @@ export type PageReply = AnswerCompileResult | readonly TypeFault[] | JudgeReport
 export type FromCellsWorker =
   /** An output of a run, as a Jupyter message whose content is JSON text. */
   | { readonly kind: "said"; readonly run: string; readonly type: string; readonly content: string }
+  /** The run with the id `run` has ended. `ok` is false if its cell failed. */
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
+  /** A request to the page, with the id `number`. */
   | ({ readonly kind: "request"; readonly number: number } & PageRequest)
   /** A progress report or result from the checks that a `judge` message started. */
   | { readonly kind: "told"; readonly told: JudgeMessage }
   /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
-  /** The reply to an `LibraryRequest`; `answer` is null if no handler replied. */
+  /** The reply to a `LibraryRequest`; `answer` is null if no handler replied. */
   | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
 
 /** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
 export type CompilerRequest =
-  /** Compiles an exercise's answer. */
+  /** Compiles an exercise's answer. `library` is the exercise's `values`: the code of what the answer may import. */
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
   /** Type-checks an answer. */
   | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
@@ -118,12 +124,15 @@ export type CompilerRequest =
     };
 
 export interface ToCompiler {
+  /** The request's id, which the reply repeats. */
   readonly number: number;
   readonly question: CompilerRequest;
 }
 
 export interface FromCompiler {
+  /** The id of the request. */
   readonly number: number;
+  /** The request's result. */
   readonly answer?: unknown;
   /** The error message, if the request failed. */
   readonly failure?: string;

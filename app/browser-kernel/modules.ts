@@ -8,14 +8,17 @@ type ModuleFunction = (exports: object, require: (id: string) => unknown, module
 
 export class CellModules implements ModuleLoader {
   readonly require: (id: string) => unknown;
+  /** The JavaScript of each cell marked `@module`, by the path under which other cells import it. */
   readonly #sources = new Map<string, string>();
   readonly #moduleCache = new Map<string, { exports: object }>();
 
+  /** @param write receives the rich output that cells display */
   constructor(write: (content: DisplayContent, isUpdate: boolean) => void) {
     connectDisplay(write);
     this.require = (id) => (id.startsWith(".") ? this.#load(id) : requireModule(id));
   }
 
+  /** Registers newly compiled module cells, which are reloaded at their next import. */
   update(outputs: readonly SideOutput[]): void {
     for (const { path, data } of outputs) {
       this.#moduleCache.delete(path);

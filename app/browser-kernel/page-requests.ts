@@ -2,6 +2,7 @@
 import type { FromCellsWorker, PageRequest, ToCellsWorker } from "./messages";
 import { postToPage } from "./worker-scope";
 
+/** The requests that await a reply, by id (the messages' `number`). */
 const pendingRequests = new Map<number, { resolve(reply: unknown): void; reject(error: Error): void }>();
 let requestCount = 0;
 

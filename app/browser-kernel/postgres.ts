@@ -19,7 +19,7 @@ export interface PGliteModule {
 /** Dumps of closed databases, by data folder. */
 const closedDatabases = new Map<string, Blob>();
 
-/** @param files PGlite's WebAssembly and data files, by name */
+/** Wraps PGlite's module so that data folders live in memory. @param files its WebAssembly and data files, by name */
 export function postgresInMemory(
   { PGlite }: PGliteModule,
   files: { readonly [name: string]: ArrayBuffer },

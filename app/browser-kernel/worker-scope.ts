@@ -17,7 +17,10 @@ export const workerScope = globalThis as unknown as WorkerScope;
 /** Posts a message to the page. */
 export const postToPage = (message: unknown): void => workerScope.postMessage(message, []);
 
-/** Sets the handler for the page's messages. It replaces the bootstrap handler, which would evaluate them as code. */
+/**
+ * Sets the handler for the page's messages. It replaces the worker's initial handler, which evaluates a message as code
+ * in order to load the worker's script.
+ */
 export function onPageMessage(listener: (message: unknown) => void): void {
   Reflect.set(globalThis, "onmessage", ({ data }: { readonly data: unknown }) => listener(data));
 }

@@ -149,6 +149,7 @@ export function installKernelspec(options: KernelspecOptions = {}): KernelspecRe
   return { folder, changed: true, messages };
 }
 
+/** Moves another program's kernelspec to the backup folder. @returns a message for the user */
 function backUpSpec(spec: KernelJson, folder: string, backupFolder: string): string {
   // An older backup is overwritten, so that removal restores the kernelspec that the user had last.
   rmSync(backupFolder, { recursive: true, force: true, maxRetries: 5 });

@@ -18,6 +18,7 @@ import { notebookWorkingFolder, findCourseFolders, homeVariable, workingFolder }
 import { phase, sharedBytes, slot } from "./threads/thread-messages";
 import type { CompilerThreadOptions, WatchOptions, SocketThreadOptions } from "./threads/thread-messages";
 
+/** The command-line options that are described above. */
 interface LauncherOptions {
   readonly connectionFile: string;
   readonly root: string;
@@ -54,10 +55,10 @@ function readArguments(): LauncherOptions {
  * notebook, and gets the learner's folder from the environment.
  */
 function chooseRoot(stock: boolean): string {
-  const places = findCourseFolders();
-  if (stock) return workingFolder(places);
-  process.env[homeVariable] ??= places.learner;
-  return notebookWorkingFolder(places, process.cwd());
+  const folders = findCourseFolders();
+  if (stock) return workingFolder(folders);
+  process.env[homeVariable] ??= folders.learner;
+  return notebookWorkingFolder(folders, process.cwd());
 }
 
 /** Starts the second thread. It gets separate stdout and stderr, since the main thread's go to the cells' output. */
@@ -89,13 +90,14 @@ async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherO
   const maxPrintedBytes = readOutputLimit(process.env);
   const { port1, port2 } = new MessageChannel();
   const shared = new SharedArrayBuffer(sharedBytes);
-  // Protect the start-up from interrupts, until the host is ready for requests.
+  // Protect the start-up from interrupts, by marking it in shared memory as the kernel's own code.
   Atomics.store(new Int32Array(shared), slot.phase, phase.kernel);
   const compilerChannel = new MessageChannel();
   // Created first, so that the cache hashes the compiler's input files before the compiler reads them.
   const compiler = new CompilerClient(compilerChannel.port1, shared);
   process.chdir(root);
   const compilerThread = { root, cwd: process.cwd(), port: compilerChannel.port2, shared, warmUp };
+  // The kind "wire" selects the socket thread.
   startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe, compilerThread }, [
     port2,
     compilerChannel.port2,

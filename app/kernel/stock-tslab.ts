@@ -13,6 +13,7 @@ import { nodeTypesFolder } from "../course/paths";
 
 const nodeRequire = createRequire(import.meta.url);
 
+/** A subclass of ZeroMQ's `Publisher` in which each send waits for the previous one. */
 function queuedPublisher({ Publisher }: typeof zeromq): typeof zeromq.Publisher {
   return class QueuedPublisher extends Publisher {
     /** The last pending send. Without one, a message is sent at once, since the cell may then block the thread. */

@@ -59,6 +59,7 @@ function parseExtendedColour(codes: readonly number[]): [colour: string | null, 
   return [null, codes.length];
 }
 
+/** The style change for each SGR code, the number in a sequence such as `ESC[1m`. */
 const stylesByCode: Readonly<Record<number, Partial<Style>>> = {
   0: defaultStyle,
   1: { bold: true },

@@ -18,6 +18,7 @@ interface CellStatement {
   /** The variables that the statement mutates (`seen.add(1)`, `count += 1`). Empty if it declares a name. */
   readonly changes: readonly string[];
   readonly usedNames: readonly string[];
+  /** Whether the statement is in a cell that is marked as the answer. */
   readonly isAnswer: boolean;
   /** Whether the statement is an import or a type, and so harmless if unused. */
   readonly isImportOrType: boolean;
@@ -70,6 +71,7 @@ function splitCell({ source, isAnswer }: AnswerCell): readonly CellStatement[] {
       // Include the comments above the statement.
       const text = source.slice(statements[index - 1]?.to ?? 0, to);
       const names = hasTopLevelAwait ? [] : [...declares.keys()];
+      // `use.changed` is the depth to which a value may be mutated, and 0 for a read.
       const changedNames = [...immediateUses]
         .filter(([, use]) => use.assigned || use.changed !== 0)
         .map(([name]) => name);

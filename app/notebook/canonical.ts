@@ -6,7 +6,7 @@
  * - every cell has a readable id that is unique in its notebook;
  * - execution counts run 1, 2, 3 … in the order of the cells, and results repeat their cell's count;
  * - adjacent streams are merged; nothing records when or on which machine a cell ran;
- * - no output is collapsed, since a collapsed heading hides the results of predictions instead (`jupyter-cells.ts`).
+ * - no output is collapsed: a result that readers must predict is under a collapsed heading (`jupyter-cells.ts`).
  *
  * Making a canonical notebook canonical changes nothing.
  */
@@ -42,11 +42,11 @@ export function trimBlankLines(source: string): string {
 /** The notebook in canonical form. Its texts must be single strings, as `parseNotebook` gives them. */
 export function canonicalNotebook(notebook: Notebook): Notebook {
   const ids = assignIds(notebook.cells);
-  let count = 0;
+  let executionCount = 0;
   const cells = notebook.cells.map((cell, index) => {
     const wasExecuted = cell.cell_type === "code" && typeof cell["execution_count"] === "number";
-    if (wasExecuted) count += 1;
-    return canonicalCell(cell, ids[index]!, wasExecuted ? count : null);
+    if (wasExecuted) executionCount += 1;
+    return canonicalCell(cell, ids[index]!, wasExecuted ? executionCount : null);
   });
   const metadata = { ...omit(notebook.metadata, transientNotebookFields), kernelspec, language_info: languageInfo };
   return { cells: cells.map(foldCode), metadata, nbformat: 4, nbformat_minor: 5 };
@@ -66,7 +66,7 @@ function assignIds(cells: readonly Cell[]): string[] {
   );
 }
 
-function canonicalCell(cell: Cell, id: string, count: number | null): Cell {
+function canonicalCell(cell: Cell, id: string, executionCount: number | null): Cell {
   const metadata = withoutFoldFlags(omit(cell.metadata, transientCellFields));
   const tags = metadata["tags"];
   if (Array.isArray(tags) && tags.length === 0) delete metadata["tags"];
@@ -74,11 +74,11 @@ function canonicalCell(cell: Cell, id: string, count: number | null): Cell {
   const attachments = cell["attachments"];
   const attachmentField = isObject(attachments) && Object.keys(attachments).length > 0 ? { attachments } : {};
   if (cell.cell_type !== "code") return { ...common, ...attachmentField };
-  return { ...common, execution_count: count, outputs: canonicalOutputs(cell["outputs"], count) };
+  return { ...common, execution_count: executionCount, outputs: canonicalOutputs(cell["outputs"], executionCount) };
 }
 
 /** Outputs as they are committed: streams joined, nothing transient, results with their cell's count. */
-export function canonicalOutputs(outputs: Json | undefined, count: number | null): JsonObject[] {
+export function canonicalOutputs(outputs: Json | undefined, executionCount: number | null): JsonObject[] {
   const result: JsonObject[] = [];
   for (const output of Array.isArray(outputs) ? outputs : []) {
     if (!isObject(output)) continue;
@@ -87,7 +87,7 @@ export function canonicalOutputs(outputs: Json | undefined, count: number | null
     if (type === "stream" && last?.["output_type"] === "stream" && last["name"] === output["name"]) {
       result[result.length - 1] = { ...last, text: multilineText(last["text"]) + multilineText(output["text"]) };
     } else if (type === "execute_result") {
-      result.push({ ...omit(output, new Set(["transient"])), execution_count: count });
+      result.push({ ...omit(output, new Set(["transient"])), execution_count: executionCount });
     } else result.push(omit(output, new Set(["transient"])));
   }
   return result;

@@ -62,6 +62,7 @@ function comparableOutputs(outputs: Json | undefined, withChecks: boolean): read
   return canonicalOutputs(outputs, null).filter((output) => withChecks || !isCheck(output["data"]));
 }
 
+/** Splits outputs for the mode `exact`: one labelled text per stream, error and MIME type. */
 function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): LabelledText[] {
   return outputs.flatMap((output, index) => {
     const name = `output ${index + 1}`;
@@ -87,6 +88,7 @@ function errorText(output: JsonObject, cleanPaths: PathCleaner): string {
   return normaliseText(lines.join("\n"), cleanPaths);
 }
 
+/** One labelled text per MIME type of an output's data. @param name the start of each label */
 function bundleParts(data: Json | undefined, name: string, cleanPaths: PathCleaner): LabelledText[] {
   const bundle = isObject(data) ? data : {};
   // Plain text comes first, so that a difference is reported readably where possible.

@@ -3,11 +3,15 @@ import { stripAnsi } from "./ansi";
 import { joinMultiline, type MimeBundle, type Output } from "./notebook";
 import { isObject } from "./json";
 
+/** An interactive view that steps through a simulation run. */
 export const playerMime = "application/vnd.distlab.player+json";
+/** A reference to the simulation run that a diagram shows. */
 export const runMime = "application/vnd.distlab.run+json";
 export const figureMime = "application/vnd.distlab.figure+json";
 export const tableMime = "application/vnd.distlab.table+json";
+/** A multiple-choice question that the reader answers before a run. */
 export const predictMime = "application/vnd.distlab.predict+json";
+/** A slider or a choice. */
 export const controlMime = "application/vnd.distlab.control+json";
 export const vegaLiteMime = "application/vnd.vegalite.v5+json";
 export const vegaMime = "application/vnd.vega.v5+json";
@@ -48,7 +52,7 @@ export function showsOnlyFigures({ outputs }: { readonly outputs: readonly Outpu
 
 /**
  * The names under which the kernel stores the simulation runs that an output shows. A player or a diagram has one run,
- * and a table of verdicts has one per verdict.
+ * and a table may refer to several.
  */
 export function runNamesIn(
   output: Output | Pick<Extract<Output, { data: unknown }>, "data"> | undefined,
@@ -87,6 +91,7 @@ export interface ClippedText {
   readonly hidden: number;
 }
 
+/** How many lines are shown at each end of a clipped text. */
 const visibleLines = { head: 40, tail: 20 };
 /** Text with fewer lines and characters than this is shown whole. */
 export const clipThreshold = { lines: 80, characters: 12_000 };

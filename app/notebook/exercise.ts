@@ -6,6 +6,7 @@ import { isObject } from "./json";
 /** Matches `check("13-paxos/acceptor")`. Captures the quote, the id, and the comma before any second argument. */
 const checkCallPattern = /(?<![\w.])check\(\s*(["'`])(\d\d-[a-z0-9-]+\/[a-z0-9-]+)\1\s*(,)?/;
 
+/** The id of the exercise whose answer file a cell checks; null if there is none. */
 export function exerciseOf(cell: Cell): string | null {
   if (cell.kind !== "code") return null;
   const distlab = cell.metadata["distlab"];

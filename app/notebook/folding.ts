@@ -15,12 +15,13 @@ export function withoutFoldFlags(cellMetadata: JsonObject): Record<string, Json>
   return Object.keys(rest).length > 0 ? { ...metadata, jupyter: rest } : metadata;
 }
 
+/** The course's metadata of a cell. `fold` is a label to show instead of its code; `answers` lists exercise ids. */
 const courseMetadataOf = ({ metadata }: Cell): JsonObject => (isObject(metadata["distlab"]) ? metadata["distlab"] : {});
 
 const isFigure = (output: Json): boolean =>
   isObject(output) && isObject(output["data"]) && figureMime in output["data"];
 
-/** A canonical cell, with its code folded if it draws a figure or answers an exercise. */
+/** Collapses a cell's code if it draws a figure and has a `fold` label, or if it answers an exercise. */
 export function foldCode(cell: Cell): Cell {
   const { fold, answers } = courseMetadataOf(cell);
   const drawsFigure = fold !== undefined && Array.isArray(cell["outputs"]) && cell["outputs"].some(isFigure);

@@ -23,6 +23,7 @@ const sectionLevel = 3;
 export function withGeneratedCells(allCells: readonly JsonObject[]): JsonObject[] {
   const cells = allCells.filter((cell) => !isGeneratedCell(cell));
   const ids = new Set(cells.map((cell) => cell["id"]));
+  /** Creates a Markdown cell with the id `kind-neighbourId`. Returns an empty list if that id is taken. */
   const generate = (
     kind: string,
     neighbourId: string,

@@ -6,7 +6,9 @@ import { canonicalNotebook } from "./canonical";
 import { fromText, toText } from "./text-form";
 
 interface ToTextFlags {
+  /** Whether to include the cells' outputs. */
   readonly outputs?: true;
+  /** The file to write instead of stdout. */
   readonly out?: string;
 }
 

@@ -58,6 +58,7 @@ export function withRejectedText(cell: Cell, rejected: string): Cell {
   return { ...cell, metadata: { ...cell.metadata, distlab: { ...distlab, rejected } } };
 }
 
+/** The text that the reader rejected in a conflict; null if there is none, or if it equals the cell's source. */
 export function rejectedTextOf(cell: Cell): string | null {
   const distlab = cell.metadata["distlab"];
   const text = isObject(distlab) ? distlab["rejected"] : undefined;
@@ -97,6 +98,7 @@ function insertionIndex(into: readonly string[], order: readonly string[], id: s
   return 0;
 }
 
+/** The `ids` that `other` has too, joined into one string so that two orders can be compared. */
 function orderOfCommonIds(ids: readonly string[], other: readonly string[]): string {
   return ids.filter((id) => other.includes(id)).join("\n");
 }

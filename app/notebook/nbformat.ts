@@ -89,6 +89,7 @@ const splitLines = (value: Json): Json => (typeof value === "string" ? linesOf(v
 
 const isJsonMime = (mime: string): boolean =>
   mime === "application/json" || (mime.startsWith("application/") && mime.endsWith("+json"));
+/** Whether Jupyter stores data of this type as a list of lines. */
 const isSplitMime = (mime: string): boolean =>
   mime.startsWith("text/") || mime === "application/javascript" || mime === "image/svg+xml";
 
@@ -124,6 +125,10 @@ function mapCell(cell: Cell, transform: TextTransform, appliesTo: (mime: string)
   return changed as Cell;
 }
 
+/**
+ * Transforms every text of a notebook: sources, streams, and the data whose MIME type satisfies `appliesTo`. Also drops
+ * the metadata that Jupyter never saves.
+ */
 function mapNotebook(notebook: Notebook, transform: TextTransform, appliesTo: (mime: string) => boolean): Notebook {
   const { orig_nbformat: _1, orig_nbformat_minor: _2, signature: _3, ...metadata } = notebook.metadata;
   return { ...notebook, metadata, cells: notebook.cells.map((cell) => mapCell(cell, transform, appliesTo)) };

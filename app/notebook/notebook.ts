@@ -39,6 +39,7 @@ export interface Cell {
 export interface Notebook {
   readonly cells: readonly Cell[];
   readonly metadata: JsonObject;
+  /** The minor version of nbformat: 5 for 4.5. */
   readonly formatMinor: number;
 }
 
@@ -115,7 +116,7 @@ function readCell(raw: Json, position: number, usedIds: Set<string>): Cell {
   };
 }
 
-/** `baseId`, or the first of `wanted-2`, `wanted-3`, … that no other cell has. */
+/** `baseId`, or the first of `baseId-2`, `baseId-3`, … that no other cell has. */
 export function uniqueCellId(baseId: string, usedIds: ReadonlySet<string>): string {
   if (!usedIds.has(baseId)) return baseId;
   for (let number = 2; ; number += 1) {

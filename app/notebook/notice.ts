@@ -8,6 +8,7 @@ const courseMetadataOf = ({ metadata }: Notebook): JsonObject => {
   return isObject(courseMetadata) ? courseMetadata : {};
 };
 
+/** Stores a notice in the notebook. @param news the notice's text */
 export function withNotebookNotice(notebook: Notebook, news: string): Notebook {
   const distlab = { ...courseMetadataOf(notebook), news };
   return { ...notebook, metadata: { ...notebook.metadata, distlab } };

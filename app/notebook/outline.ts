@@ -17,7 +17,10 @@ export function slug(text: string): string {
     .replace(/^-|-$/g, "");
 }
 
-/** A new notebook's file name, from its title. Accents are removed here, since `slug` must keep heading URLs stable. */
+/**
+ * A new notebook's file name, from its title. Accents are removed here and not in `slug`, where that would change the
+ * URLs of existing headings.
+ */
 export const fileNameFor = (title: string): string =>
   slug(title.normalize("NFKD").replace(/[\u0300-\u036F]/g, "")).slice(0, 80) || "notebook";
 

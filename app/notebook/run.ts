@@ -28,9 +28,11 @@ export interface ExecuteLimits {
 export interface CellResult {
   readonly status: "ok" | "error" | "aborted";
   readonly outputs: readonly unknown[];
+  /** How long the cell ran. */
   readonly milliseconds: number;
 }
 
+/** The delay before an aborted cell is retried. Unmodified tslab aborts all requests for 200 ms after an error. */
 const abortWindowMs = 250;
 
 export interface RunOptions {
@@ -47,9 +49,11 @@ export interface RunOptions {
 }
 
 export interface Progress {
+  /** The number of code cells that have been handled. */
   readonly done: number;
+  /** The total number of code cells. */
   readonly cells: number;
-  /** The cell that runs now; empty at the end. */
+  /** The id of the cell that runs now; empty at the end. */
   readonly id: string;
 }
 
@@ -70,10 +74,11 @@ export interface CellReport {
 }
 
 export interface NotebookReport {
+  /** Whether every cell ran without an unexpected error or a difference in its outputs. */
   readonly ok: boolean;
   readonly cells: readonly CellReport[];
   readonly milliseconds: number;
-  /** The notebook with this run's outputs, canonical. */
+  /** The notebook with this run's outputs, in the canonical form in which notebooks are committed. */
   readonly executed: Notebook;
 }
 

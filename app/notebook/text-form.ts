@@ -109,6 +109,7 @@ function parseUnquoted(word: string): Json {
   return /^(?:null|true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?)$/.test(word) ? parseJson(word) : word;
 }
 
+/** Formats the `%% kind id tag … {metadata}` line that starts a cell. */
 function formatCellLine(cell: Cell): string {
   const { tags, ...metadata } = withoutFoldFlags(cell.metadata);
   const hasSimpleTags = Array.isArray(tags) && tags.every((tag) => typeof tag === "string" && /^[^\s{]\S*$/.test(tag));
@@ -141,6 +142,7 @@ export function fromText(source: string, previous?: Notebook): Notebook {
   return copyPreviousOutputs(canonicalNotebook(notebook), previous);
 }
 
+/** Parses the header between the two `---` lines. `end` is the index of the first line after it. */
 function readHeader(lines: readonly string[]): { readonly metadata: JsonObject; readonly end: number } {
   const start = lines.findIndex((line) => line.trim() !== "");
   if (start < 0 || lines[start]!.trim() !== "---") throw new TextFormError(Math.max(start, 0) + 1, "expected ---");
@@ -180,6 +182,7 @@ function parseJson(value: string, line = 0): Json {
   }
 }
 
+/** A cell being parsed: the fields from its `%%` line, and its source lines so far. */
 interface PartialCell {
   readonly cell: Omit<Cell, "source">;
   readonly body: string[];
@@ -201,6 +204,7 @@ function readCells(lines: readonly string[], from: number): Cell[] {
     .map(({ cell, body }) => ({ ...cell, source: unescapeLines(trimBlankLines(body.join("\n"))) }) as Cell);
 }
 
+/** Parses the `%%` line that starts a cell. @param linesById the line of each id so far, to report duplicates */
 function readCellLine(line: string, lineNumber: number, linesById: Map<string, number>): Omit<Cell, "source"> {
   const match = /^%%\s*(\S+)(?:\s+([^\s{]\S*))?((?:\s+[^\s{]\S*)*)\s*(\{.*\})?\s*$/s.exec(line);
   if (match === null) throw new TextFormError(lineNumber, "expected %% kind id tag … {metadata}");

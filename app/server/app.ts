@@ -35,10 +35,13 @@ const maxBodyBytes = 1024 * 1024;
 const maxMessageBytes = 32 * 1024 * 1024;
 
 export interface AppOptions {
+  /** The course's folder. */
   readonly root: string;
+  /** The folder in which the learner's work is saved. */
   readonly learner: string;
+  /** The folder of the built page. */
   readonly pageFolder: string;
-  /** A getter, because it depends on the port, which is known only after the routes are registered. */
+  /** Returns the login and origin checks. They need the port, which is known only after the routes are registered. */
   readonly security: () => Security;
   readonly kernels: Kernels;
   readonly grader: Grader | null;

@@ -15,15 +15,20 @@ import { SerialisedJson } from "./large-notebooks";
 import { routeParameter } from "./requests";
 
 export interface ChapterPageServices {
+  /** Reads the notebooks' files. */
   readonly contents: Contents;
+  /** The learner's answer files for exercises. */
   readonly answers: Answers;
   readonly grader: Grader | null;
+  /** Lists the chapters with the learner's progress. */
   readonly map: () => Promise<CourseMap>;
+  /** Reads the learner's answers to the chapters' prediction questions. */
   readonly predictions: () => Promise<ChapterHydrationData["predictions"]>;
   /** Called with internal server errors. */
   readonly report: (error: unknown) => void;
 }
 
+/** An exercise's answer file and grading state, as a list of one; empty if the file cannot be read. */
 async function loadExerciseData(
   id: string,
   { answers, grader }: ChapterPageServices,
@@ -62,6 +67,7 @@ export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, serv
       if (cachedPage !== null) return cachedPage;
       // The file may have changed since its hash was read.
       const { content, hash: version = "" } = await readNotebook(true);
+      // A very large notebook arrives already serialised, and is not prerendered.
       if (content instanceof SerialisedJson) return clientRenderedPage(index, id);
       return await prerenderer.chapterPage(index, { ...hydrationData, version }, content as object);
     } catch (error) {
@@ -72,6 +78,7 @@ export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, serv
 
   app.get(`/:chapter(^(?:${pageIdPatternSource}|failure-[a-z0-9-]+)).html`, async (request, reply) => {
     const name = routeParameter(request, "chapter");
+    // Each incident in the "Famous failures" gallery also has a page, /failure-ID.html.
     const failure = parseFailurePageName(name);
     const index = (): Promise<string> => readFile(join(pageFolder, "index.html"), "utf8");
     const page = failure === null ? await renderChapter(name) : toFailurePage(await index(), failure);

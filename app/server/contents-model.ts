@@ -34,7 +34,9 @@ export interface ModelQuery {
   readonly type: EntryType | null;
   /** The encoding of a file's content. With null, it is text if the file is valid UTF-8, and otherwise base64. */
   readonly format: "text" | "base64" | null;
+  /** Whether to include the content. */
   readonly content: boolean;
+  /** Whether to include a file's hash even without its content. */
   readonly hash: boolean;
 }
 
@@ -70,7 +72,9 @@ function mayWrite(location: CoursePath, stats: Stats): boolean {
   return isAccessAllowed(stats.isDirectory() ? `${location.apiPath}/name` : location.apiPath, "write");
 }
 
+/** The fields that files, notebooks and folders have in common. */
 async function baseModel(location: CoursePath, stats: Stats): Promise<Omit<ContentsModel, "type">> {
+  // A course file is saved as a copy in the learner's folder (`saveFolder`), so that folder must be writable.
   const hasWritePermission = await access(location.saveFolder ?? location.absolute, constants.W_OK).then(
     () => true,
     () => false,
@@ -139,6 +143,7 @@ async function folderModel(location: CoursePath, stats: Stats, query: ModelQuery
   if (!query.content) return base;
   const children: ContentsModel[] = [];
   const names = await readdir(location.absolute);
+  // A learner's folder also lists the entries of the same folder in the course (`fallbackPath`).
   const courseNames = location.fallbackPath === undefined ? [] : await readdir(location.fallbackPath);
   for (const name of [...new Set([...names, ...courseNames])].toSorted()) {
     const apiPath = location.apiPath === "" ? name : `${location.apiPath}/${name}`;

@@ -14,9 +14,10 @@ import { requestBody, queryChoice, routeParameter, queryField } from "./requests
 /** The body size limit for saving a file. A chapter with its outputs is below 2 MB, but pasted pictures add to that. */
 const maxSaveBytes = 64 * 1024 * 1024;
 
-/** Notifies open pages that a file has changed. */
+/** Notifies open pages that a file has changed. `sourcePath` is the old path of a renamed file. */
 export type FileChangeNotifier = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
 
+/** The file or checkpoint that a request's URL refers to. */
 interface Target {
   readonly path: string;
   /** The id of a checkpoint. It is "" for the file's list of checkpoints, and undefined for the file itself. */

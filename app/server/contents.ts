@@ -61,6 +61,7 @@ export class Contents {
     return withHttpErrors(path, () => readModel(location, query));
   }
 
+  /** Whether a path is a file or a folder; null if it does not exist. */
   async kind(path: string): Promise<"file" | "directory" | null> {
     return entryKindOf((await this.paths.resolve(path, "read")).absolute);
   }
@@ -128,6 +129,7 @@ export class Contents {
     if ((await entryKindOf(this.checkpointPath(location))) === null) await this.createCheckpoint(location.apiPath);
   }
 
+  /** Writes a file atomically. @param base the hash that the file must still have, as in `SaveRequest` */
   private async write(location: CoursePath, bytes: Buffer, base: string | null | undefined): Promise<void> {
     const verify = base === undefined ? async () => {} : () => requireUnchanged(location, base);
     await withHttpErrors(location.apiPath, () =>
@@ -159,6 +161,7 @@ export class Contents {
     return this.create(folder, name, source.type, await withHttpErrors(from, () => readFile(location.absolute)));
   }
 
+  /** Creates an entry in `folder`, under the first of `name(0)`, `name(1)`, … that is unused. */
   private async create(
     folder: string,
     name: (attempt: number) => string,
@@ -256,6 +259,7 @@ function numberedNames(stem: string, extension: string, separator = ""): (attemp
   return (attempt) => (attempt === 0 ? `${stem}${extension}` : `${stem}${separator}${attempt}${extension}`);
 }
 
+/** @throws HttpError 409 unless the file's hash is `base`, where null stands for a missing file */
 async function requireUnchanged(location: CoursePath, base: string | null): Promise<void> {
   const bytes = await readIfPresent(location.absolute);
   const hash = bytes === null ? null : digest(bytes);

@@ -22,11 +22,15 @@ import { frameDocument, framePolicy } from "../site/frame";
 import { linkRoutes } from "./link-routes";
 
 export interface CourseServices {
+  /** Reads the chapters' metadata from disk. */
   readonly reader: CourseReader;
+  /** The learner's saved progress and predictions. */
   readonly records: ProgressRecords;
   /** The library's folder. */
   readonly library: string;
+  /** The course's folder and the learner's folder. */
   readonly places: CourseFolders;
+  /** The learner's answer files for exercises. */
   readonly answers: Answers;
   readonly kernels: Kernels;
   readonly grader: Grader | null;
@@ -47,7 +51,7 @@ export async function courseMap({
 }: Pick<CourseServices, "answers" | "grader" | "places" | "reader" | "records">): Promise<CourseMap> {
   const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.bestScores() ?? {}]);
   const courseInfo = { title: courseTitle, homepage: homepageOf(places.course) };
-  const chapters = infos.map(({ searchEntries: _places, ...info }) => info);
+  const chapters = infos.map(({ searchEntries: _searchEntries, ...info }) => info);
   return courseMapWithProgress(courseInfo, chapters, { answers, records, scores: bestScores });
 }
 
@@ -55,6 +59,9 @@ function isId(value: unknown): value is string {
   return typeof value === "string" && value.length <= maxIdLength;
 }
 
+/**
+ * Validates a progress update: the reader's current `cell`, the cells that `ran`, and whether the chapter is finished.
+ */
 function parseProgressChange(request: FastifyRequest): ProgressChange {
   const { cell, ran, finished } = requestBody(request);
   if (cell !== undefined && cell !== null && !isId(cell)) throw badRequest("cell must be a cell's id or null.");
@@ -85,6 +92,7 @@ function parsePrediction(request: FastifyRequest): NewPrediction {
 function chapterRoutes(app: FastifyInstance, { reader, library, places }: CourseServices): void {
   app.get("/course/search", async () => buildSearchIndex(await reader.chapters(), join(library, "dist")));
   app.get("/course/summaries", async () => {
+    // `own` marks a notebook that the learner has created.
     const chapters = (await reader.chapters()).filter(({ own }) => !own);
     return readSummaries(places.course, chapters, true);
   });

@@ -5,6 +5,7 @@ import type { WebSocket } from "@fastify/websocket";
 import type { FileChangeNotifier } from "./contents-routes";
 
 const schema = "https://events.jupyter.org/jupyter_server/contents_service/v1";
+/** A page with more unsent data than this is disconnected. */
 const maxUnsentBytes = 1024 * 1024;
 
 /** Adds the stream's route. @returns a function that broadcasts a file's change */

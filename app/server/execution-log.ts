@@ -10,13 +10,18 @@ const maxRunBytes = 8 * 1024 * 1024;
 const maxTotalBytes = 32 * 1024 * 1024;
 const maxFinishedRuns = 200;
 
+/** One execution of a cell. */
 interface Run {
   readonly request: Message;
   readonly startedAt: string;
   readonly messages: { readonly message: ChannelMessage; readonly bytes: number }[];
+  /** The estimated total size of `messages`. */
   bytes: number;
+  /** Whether the oldest messages were dropped to stay within the limit. */
   truncated: boolean;
+  /** Whether the kernel has sent the request's reply. */
   replied: boolean;
+  /** Whether the kernel has published the `idle` status that follows the run's outputs. */
   idle: boolean;
 }
 
@@ -38,6 +43,7 @@ const isDone = (run: Run): boolean => run.replied && run.idle;
 export class ExecutionLog {
   /** The recorded executions, keyed by the request's msg_id, oldest first. */
   private readonly runs = new Map<string, Run>();
+  /** The estimated size of all recorded runs. */
   private bytes = 0;
 
   /** Starts recording an execute request. */

@@ -8,6 +8,7 @@ import { requestBody, routeParameter } from "./requests";
 import { withPathLock } from "../work/disk/files";
 
 export interface ExerciseServices {
+  /** The learner's answer files. */
   readonly answers: Answers;
   readonly grader: Grader | null;
   /** The timeout for checking an exercise. */
@@ -44,6 +45,7 @@ class RunningChecks {
 
   constructor(private readonly checkMsMax: number) {}
 
+  /** Checks an exercise once its earlier checks have ended. @param isThorough whether to run the much longer check */
   run(grader: Grader, id: string, isThorough: boolean): Promise<ExerciseResult> {
     // Cancel a running thorough check, which can take minutes and would delay this one. Its page may be closed.
     if (this.running.get(id)?.isThorough === true) this.stop(id);
@@ -92,6 +94,7 @@ function contentOf(request: FastifyRequest): string {
   return content;
 }
 
+/** Adds the routes that read, save and reset an answer file. Those under `/kept` list and create its backups. */
 function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void {
   const save: Action = async (id, request) => {
     const content = contentOf(request);

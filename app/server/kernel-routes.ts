@@ -85,10 +85,10 @@ export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
 
 /** Connects a page's WebSocket to its kernel until either closes. */
 function connectSocket(kernels: Kernels, id: string, session: string, socket: WebSocket): void {
-  let alive = true;
+  let hasAnsweredPing = true;
   const pingTimer = setInterval(() => {
-    if (!alive) return socket.terminate();
-    alive = false;
+    if (!hasAnsweredPing) return socket.terminate();
+    hasAnsweredPing = false;
     socket.ping();
   }, pingIntervalMs);
   const connection = kernels.connect(id, session, {
@@ -99,7 +99,7 @@ function connectSocket(kernels: Kernels, id: string, session: string, socket: We
     close: (code, reason) => socket.close(code, reason),
   });
   socket.on("pong", () => {
-    alive = true;
+    hasAnsweredPing = true;
   });
   socket.on("message", (data, isBinary) => {
     try {

@@ -18,6 +18,7 @@ export interface KernelProcessHandle {
   readonly pid: number;
   /** The Jupyter session id with which the process's messages are sent to pages. */
   readonly session: string;
+  /** Resolves when the process accepts requests. */
   readonly ready: Promise<void>;
   readonly ended: Promise<KernelExit>;
   listen(listener: (channel: Channel, message: Message) => void): void;
@@ -42,13 +43,16 @@ export class Kernel {
   private state: KernelState = "starting";
   private lastActivity = new Date();
   private currentProcess: KernelProcessHandle | null = null;
+  /** Whether the kernel has been shut down for good. */
   private closed = false;
   /** Messages queued until the process is ready. */
   private queuedMessages: { readonly channel: "shell" | "control" | "stdin"; readonly message: Message }[] = [];
+  /** The pages, by their session id. Includes disconnected pages whose messages are being buffered. */
   private readonly subscribers = new Map<string, Subscriber>();
   private readonly log = new ExecutionLog();
   /** The session that sent each pending request, by msg_id. A reply goes only to that session's page. */
   private readonly requestSessions = new Map<string, string>();
+  /** The current process's session id, which all messages to pages carry. */
   private session = "";
   /** Serialises start, restart and shutdown. */
   private readonly withLifecycleLock = pLimit(1);
@@ -71,6 +75,7 @@ export class Kernel {
     };
   }
 
+  /** The number of connected pages. */
   get connections(): number {
     return [...this.subscribers.values()].filter((subscriber) => subscriber.connected).length;
   }
@@ -84,6 +89,7 @@ export class Kernel {
     return this.currentProcess?.pid ?? null;
   }
 
+  /** The recent cell executions with their output messages, for a page that has been reloaded. */
   executions(): Execution[] {
     return this.log.list();
   }
@@ -130,6 +136,7 @@ export class Kernel {
     }
   }
 
+  /** Forwards a page's message to the process, or queues it while the process starts. */
   private receive(session: string, { channel, message }: ChannelMessage): void {
     if (channel === "iopub" || this.state === "dead" || this.closed) return;
     this.lastActivity = new Date();

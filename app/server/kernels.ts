@@ -20,6 +20,7 @@ export interface PooledKernelProcess extends KernelProcessHandle {
 }
 
 export interface KernelsOptions {
+  /** Starts a kernel process. */
   readonly start: () => Promise<PooledKernelProcess>;
   /** Whether to keep a spare process running, which costs memory but saves start-up time. */
   readonly spare: boolean;
@@ -53,6 +54,7 @@ export class Kernels {
     if (this.spare === spare) this.spare = null;
   }
 
+  /** Takes the spare process, or else starts a new one, and schedules the next spare. */
   private async acquireProcess(): Promise<PooledKernelProcess> {
     const spare = this.spare;
     this.spare = null;
@@ -89,6 +91,7 @@ export class Kernels {
     return [...this.kernels.values()].map((kernel) => kernel.model);
   }
 
+  /** Connects a page to the kernel `id`. `receive` forwards a message from the page, and `leave` disconnects it. */
   connect(id: string, session: string, socket: PageSocket): { receive(message: ChannelMessage): void; leave(): void } {
     const connection = this.get(id).connect(session, socket);
     return {

@@ -14,7 +14,9 @@ export type LargeFileRequest =
   | { readonly kind: "read"; readonly path: string };
 
 export type LargeFileResponse =
+  /** `bytes` is the notebook's JSON or the content to write. `fields` is the rest of a save request's body. */
   | { readonly kind: "done"; readonly fields: unknown; readonly bytes?: Uint8Array }
+  /** "refused" means invalid input, and "failed" an internal error. */
   | { readonly kind: "refused" | "failed"; readonly message: string };
 
 /** JSON that is already serialised. */

@@ -6,6 +6,7 @@ import { encodeContent } from "./contents-model";
 import { HttpError } from "./errors";
 import type { LargeFileResponse, LargeFileRequest } from "./large-notebooks";
 
+/** In the response, `bytes` is the notebook's JSON or the content to write, and `fields` is the rest of the body. */
 function handleRequest(request: LargeFileRequest): LargeFileResponse {
   if (request.kind === "read") {
     return { kind: "done", fields: {}, bytes: Buffer.from(JSON.stringify(parseNotebook(readText(request.path)))) };
@@ -26,6 +27,7 @@ function handleRequest(request: LargeFileRequest): LargeFileResponse {
 /** Reads a UTF-8 file and drops its byte order mark. */
 const readText = (path: string): string => new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path));
 
+/** Converts an exception to a response: "refused" for invalid input, "failed" for an internal error. */
 function handleRequestSafely(request: LargeFileRequest): LargeFileResponse {
   try {
     return handleRequest(request);

@@ -12,7 +12,9 @@ import { workerFrame, workerFramePolicy } from "../site/frame";
 import { requestBody, routeParameter } from "./requests";
 
 interface LinkServices {
+  /** Reads the chapters' metadata from disk. */
   readonly reader: CourseReader;
+  /** The course's folder and the learner's folder. */
   readonly places: CourseFolders;
 }
 
@@ -20,6 +22,7 @@ interface LinkServices {
 const waitForBuild = (): Promise<unknown> | undefined => Reflect.get(globalThis, Symbol.for("distlab.building"));
 
 export function linkRoutes(app: FastifyInstance, { reader, places }: LinkServices): void {
+  /** The chapter id in the URL. @throws HttpError 404 if it is unknown, or one of the learner's `own` notebooks */
   const chapterOf = async (request: FastifyRequest): Promise<string> => {
     const id = routeParameter(request, "id");
     const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id && !chapter.own);
@@ -34,6 +37,7 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
   });
   app.post("/course/chapters/:id/one-file", async (request, reply) => {
     const chapter = await chapterOf(request);
+    // `opens` is the URL fragment at which the exported file opens.
     const { opens = "", notebook } = requestBody(request);
     if (typeof opens !== "string") throw badRequest("opens must be a string.");
     if (notebook !== undefined && typeof notebook !== "string") throw badRequest("notebook must be a notebook's text.");

@@ -78,6 +78,7 @@ function toStartError(error: unknown, host: string, port: number): unknown {
   }
 }
 
+/** The host name to put in the page's URL, for the address that the server listens on. */
 function urlHost(host: string): string {
   if (host === "0.0.0.0" || host === "::") return "localhost";
   return host.includes(":") ? `[${host}]` : host;

@@ -45,6 +45,7 @@ export interface StartServerOptions {
   readonly checkMsMax?: number;
 }
 
+/** The validated `StartServerOptions`, with defaults filled in. Fields of the same name mean the same. */
 export interface Settings {
   readonly root: string;
   readonly learner: string;
@@ -55,6 +56,7 @@ export interface Settings {
   readonly port: number | null;
   readonly socket: string | null;
   readonly token: string;
+  /** The key that signs login cookies. */
   readonly secret: string;
   readonly origins: readonly string[];
   readonly pageFolder: string;

@@ -99,8 +99,11 @@ function realPathOf(folder: string): string {
 const topFolderOf = (path: string): string => (path.split("/")[0] ?? "").toLowerCase();
 
 export class CoursePaths implements CourseFolders {
+  /** The course's folder, with symlinks resolved. */
   readonly course: string;
+  /** The folder of the learner's work, with symlinks resolved. */
   readonly learner: string;
+  /** Manages the learner's edited copies of chapters. */
   private readonly copies: ChapterCopies;
 
   /**
@@ -146,6 +149,7 @@ export class CoursePaths implements CourseFolders {
     };
   }
 
+  /** Resolves a path below the course's or the learner's folder, and checks access to the file that it leads to. */
   private async resolveInRoot(
     root: string,
     apiPath: string,

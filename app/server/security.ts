@@ -71,6 +71,7 @@ export class Security {
   /** Whether requests need the token or the login cookie. False on a private Unix socket. */
   readonly needsToken: boolean;
   private readonly cookieValue: string;
+  /** The accepted values of the Host header, in lower case. */
   private readonly hosts: ReadonlySet<string>;
   private readonly acceptsAnyIpAddress: boolean;
 
@@ -99,6 +100,7 @@ export class Security {
     return this.isCrossSiteFetch(request) ? "Requests from other sites are not accepted." : null;
   }
 
+  /** Whether to accept a host name that is not in `hosts`. */
   private allowsOtherName(name: string): boolean {
     return !this.needsToken || (this.acceptsAnyIpAddress && isIpAddress(name));
   }

@@ -94,6 +94,7 @@ export class Sessions {
     return this.model(session);
   }
 
+  /** The id of the requested kernel if it exists, or else of a newly started one. */
   private kernelFor(requestedKernel: SessionRequest["kernel"]): string {
     if (isString(requestedKernel?.id) && this.kernels.has(requestedKernel.id)) return requestedKernel.id;
     requireKernelName(requestedKernel?.name);
@@ -130,6 +131,7 @@ export class Sessions {
     await this.release(session.kernelId);
   }
 
+  /** Shuts down a kernel unless a session still uses it. */
   private async release(kernelId: string): Promise<void> {
     const isInUse = [...this.sessions.values()].some((session) => session.kernelId === kernelId);
     if (!isInUse && this.kernels.has(kernelId)) await this.kernels.shutdown(kernelId);

@@ -50,6 +50,7 @@ export class Subscriber {
     return true;
   }
 
+  /** Sends a message to the page, or buffers it while the page is disconnected. */
   deliver(message: ChannelMessage): void {
     if (this.socket !== null) return this.socket.send(message);
     const bytes = estimateMessageBytes(message.message);

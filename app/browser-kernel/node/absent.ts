@@ -5,6 +5,7 @@ export class NotInBrowser extends Error {
   override readonly name = "NotInBrowser";
 }
 
+/** Creates the stub for the module with this name. */
 export function absent(module: string): object {
   const throwingStub = (member: string) =>
     function refused(): never {

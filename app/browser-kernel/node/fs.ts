@@ -6,12 +6,12 @@ interface Entry {
   mtimeMs: number;
 }
 
-const entries = new Map<string, Entry>([
+const entriesByPath = new Map<string, Entry>([
   ["/", { content: undefined, mtimeMs: 0 }],
   ["/tmp", { content: undefined, mtimeMs: 0 }],
   ["/course", { content: undefined, mtimeMs: 0 }],
 ]);
-let temporaryCount = 0;
+let temporaryFolderCount = 0;
 
 type Encoding = string | { readonly encoding?: string | null } | null | undefined;
 type Data = string | Uint8Array;
@@ -34,13 +34,13 @@ function throwFsError(code: string, text: string, syscall: string, path: string)
 }
 
 function requireEntry(path: string, syscall: string): Entry {
-  return entries.get(path) ?? throwFsError("ENOENT", "no such file or directory", syscall, path);
+  return entriesByPath.get(path) ?? throwFsError("ENOENT", "no such file or directory", syscall, path);
 }
 
-export const existsSync = (path: unknown): boolean => entries.has(toAbsolute(path));
+export const existsSync = (path: unknown): boolean => entriesByPath.has(toAbsolute(path));
 
 export function statSync(path: unknown, options: { readonly throwIfNoEntry?: boolean } = {}): object | undefined {
-  const entry = entries.get(toAbsolute(path));
+  const entry = entriesByPath.get(toAbsolute(path));
   if (entry === undefined) return options.throwIfNoEntry === false ? undefined : requireEntry(toAbsolute(path), "stat");
   const { content, mtimeMs } = entry;
   return {
@@ -64,14 +64,14 @@ export function readFileSync(path: unknown, encoding?: Encoding): Data {
 export function writeFileSync(path: unknown, data: Data): void {
   const name = toAbsolute(path);
   requireEntry(folderOf(name), "open");
-  if (entries.has(name) && entries.get(name)!.content === undefined) {
+  if (entriesByPath.has(name) && entriesByPath.get(name)!.content === undefined) {
     throwFsError("EISDIR", "illegal operation on a directory", "open", name);
   }
-  entries.set(name, { content: bytesOf(data), mtimeMs: Date.now() });
+  entriesByPath.set(name, { content: bytesOf(data), mtimeMs: Date.now() });
 }
 
 export function appendFileSync(path: unknown, data: Data): void {
-  const oldBytes = entries.get(toAbsolute(path))?.content ?? new Uint8Array();
+  const oldBytes = entriesByPath.get(toAbsolute(path))?.content ?? new Uint8Array();
   const newBytes = bytesOf(data);
   const allBytes = new Uint8Array(oldBytes.length + newBytes.length);
   allBytes.set(oldBytes);
@@ -81,18 +81,18 @@ export function appendFileSync(path: unknown, data: Data): void {
 
 export function mkdirSync(path: unknown, options: { readonly recursive?: boolean } = {}): void {
   const name = toAbsolute(path);
-  if (entries.has(name)) {
+  if (entriesByPath.has(name)) {
     if (options.recursive !== true) throwFsError("EEXIST", "file already exists", "mkdir", name);
     return;
   }
   if (options.recursive === true) mkdirSync(folderOf(name), options);
   else requireEntry(folderOf(name), "mkdir");
-  entries.set(name, { content: undefined, mtimeMs: Date.now() });
+  entriesByPath.set(name, { content: undefined, mtimeMs: Date.now() });
 }
 
 export function mkdtempSync(prefix: string): string {
-  temporaryCount += 1;
-  const name = toAbsolute(`${prefix}${String(temporaryCount).padStart(6, "0")}`);
+  temporaryFolderCount += 1;
+  const name = toAbsolute(`${prefix}${String(temporaryFolderCount).padStart(6, "0")}`);
   mkdirSync(name);
   return name;
 }
@@ -101,7 +101,9 @@ export function readdirSync(path: unknown): string[] {
   const name = toAbsolute(path);
   requireEntry(name, "scandir");
   const prefix = name === "/" ? "/" : `${name}/`;
-  const descendants = [...entries.keys()].filter((entryPath) => entryPath !== "/" && entryPath.startsWith(prefix));
+  const descendants = [...entriesByPath.keys()].filter(
+    (entryPath) => entryPath !== "/" && entryPath.startsWith(prefix),
+  );
   return descendants
     .flatMap((entryPath) => (entryPath.slice(prefix.length).includes("/") ? [] : [entryPath.slice(prefix.length)]))
     .toSorted();
@@ -109,11 +111,11 @@ export function readdirSync(path: unknown): string[] {
 
 export function rmSync(path: unknown, options: { readonly recursive?: boolean; readonly force?: boolean } = {}): void {
   const name = toAbsolute(path);
-  if (!entries.has(name)) return options.force === true ? undefined : void requireEntry(name, "lstat");
-  const isFolder = entries.get(name)!.content === undefined;
+  if (!entriesByPath.has(name)) return options.force === true ? undefined : void requireEntry(name, "lstat");
+  const isFolder = entriesByPath.get(name)!.content === undefined;
   if (isFolder && options.recursive !== true) throwFsError("ERR_FS_EISDIR", "path is a directory", "rm", name);
-  for (const entryPath of Array.from(entries.keys()))
-    if (entryPath === name || entryPath.startsWith(`${name}/`)) entries.delete(entryPath);
+  for (const entryPath of Array.from(entriesByPath.keys()))
+    if (entryPath === name || entryPath.startsWith(`${name}/`)) entriesByPath.delete(entryPath);
 }
 
 export const unlinkSync = (path: unknown): void => rmSync(path);
@@ -121,9 +123,9 @@ export const unlinkSync = (path: unknown): void => rmSync(path);
 export function renameSync(from: unknown, to: unknown): void {
   const [oldPath, newPath] = [toAbsolute(from), toAbsolute(to)];
   requireEntry(oldPath, "rename");
-  for (const [path, entry] of Array.from(entries)) {
+  for (const [path, entry] of Array.from(entriesByPath)) {
     if (path !== oldPath && !path.startsWith(`${oldPath}/`)) continue;
-    entries.delete(path);
-    entries.set(newPath + path.slice(oldPath.length), entry);
+    entriesByPath.delete(path);
+    entriesByPath.set(newPath + path.slice(oldPath.length), entry);
   }
 }

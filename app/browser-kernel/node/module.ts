@@ -11,6 +11,7 @@ interface Payload {
 
 /** Maps a position in generated code to its source. Lines and columns count from 0. */
 export class SourceMap {
+  /** The decoded mappings of each generated line. */
   readonly #lines: ReturnType<typeof decode>;
   readonly #sources: readonly string[];
 

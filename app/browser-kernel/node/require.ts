@@ -16,8 +16,11 @@ export interface Require {
   readonly cache: { [path: string]: { readonly exports: unknown } };
 }
 
+/** The function that creates each registered module, by module name. */
 const factories = new Map<string, () => unknown>();
+/** The exports of the registered modules that have been required, by module name. */
 const instances = new Map<string, unknown>();
+/** The library's files, by absolute path. */
 const files = new Map<string, ModuleFunction>();
 
 export const requireCache: Require["cache"] = {};

@@ -1,4 +1,4 @@
-/** `node:timers/promises` in a tab. */
+/** `node:timers/promises` in a tab. `soon` and `later` are the callback forms of the two timers. */
 import { setImmediate as soon, setTimeout as later } from "./timers";
 
 export const setTimeout = <Value>(milliseconds?: number, value?: Value) =>

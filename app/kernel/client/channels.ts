@@ -23,6 +23,7 @@ export class KernelChannels extends EventEmitter<ChannelEvents> {
   readonly #connection: Connection;
   readonly #dealers: { readonly shell: Dealer; readonly control: Dealer; readonly stdin: Dealer };
   readonly #iopub: Subscriber;
+  /** The latest send on each socket. The next one waits for it, since ZeroMQ allows only one at a time. */
   readonly #lastSends = new Map<Dealer, Promise<void>>();
   #closed = false;
 

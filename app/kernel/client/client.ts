@@ -204,7 +204,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     }
   }
 
-  /** Retries a skipped request: stock tslab skips all requests for 200 ms after an error. */
+  /** Sends an execute request, and retries it if skipped: unmodified tslab skips all for 200 ms after an error. */
   async #executeRequest(content: Message["content"], options: RequestOptions): Promise<Message> {
     for (;;) {
       const reply = await this.#request("shell", "execute_request", content, options);
@@ -313,6 +313,7 @@ function errorOutput(ename: string, evalue: string): NotebookOutput {
   return { output_type: "error", ename, evalue, traceback: [`\u001B[31m${ename}\u001B[39m: ${evalue}`] };
 }
 
+/** Builds a cell's result from the kernel's reply. @param timedOutMs the time limit, if the cell exceeded it */
 function resultOf(
   reply: Message,
   outputs: readonly NotebookOutput[],

@@ -32,6 +32,7 @@ export interface KernelExit {
 }
 
 const maxStderrLength = 8192;
+/** How long to wait for the rest of stderr after the process has exited. */
 const stderrTimeoutMs = 500;
 /**
  * Node options that the kernel needs. Code that an interrupt terminates leaves an entry on Node's stack of async

@@ -17,7 +17,7 @@ const startTimeoutMs = 60_000;
 const pollIntervalMs = 50;
 /** Until the kernel's first reply, only one in this many polls is sent. */
 const slowPollFactor = 20;
-/** The grace period for a shutdown or interrupt request. */
+/** How long the kernel gets to obey a shutdown or interrupt request, before it is sent a signal. */
 const gracePeriodMs = 1000;
 
 /** The kernel's process is gone. */

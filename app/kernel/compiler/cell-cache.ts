@@ -49,7 +49,9 @@ export interface Compilation {
 }
 
 export class CellCache {
+  /** The cache's folder; undefined while the cache is off. */
   #folder: string | undefined;
+  /** Whether old entries have been evicted, which happens once, before the first write. */
   #isPruned = false;
 
   /**

@@ -9,7 +9,9 @@ import { slot } from "../threads/thread-messages";
 
 export class CompilerClient {
   readonly #port: MessagePort;
+  /** Memory shared with the compiler's thread. The entry at `slot.compiling` is 1 while a call is in progress. */
   readonly #flags: Int32Array;
+  /** A hash of the compiler's and the library's files. If they cannot be read, it is undefined and the cache is off. */
   readonly #inputs = tryOrUndefined(readCompilerInputs);
   readonly #cache = new CellCache(this.#inputs && cacheFolder(), this.#inputs?.fingerprint ?? "");
 
@@ -18,7 +20,7 @@ export class CompilerClient {
     this.#flags = new Int32Array(sharedMemory);
   }
 
-  /** Compiles a cell with `Compiler.prepare`, unless it is in the cache. */
+  /** Compiles a cell, unless it is in the cache. @param declarations the .d.ts text of the earlier cells */
   prepare(code: string, declarations: string, isRerun: boolean): PreparedCell {
     return this.#cache.prepare(code, declarations, () => {
       const { cell, isCacheable } = this.call("prepare", code, declarations, isRerun);

@@ -42,6 +42,7 @@ export function readCompilerInputs(): CompilerInputs {
 /** Matches library files that import TypeScript's own types. Whether those resolve depends on the notebook's folder. */
 const typescriptImporterPattern = /^distlab\/dist\/(?:lines\/counters|grade\/compiler)/;
 
+/** Whether the types of an imported module are among the hashed files. */
 const isInFingerprint = (module: string): boolean =>
   isBuiltin(module) ||
   (!typescriptImporterPattern.test(module) &&

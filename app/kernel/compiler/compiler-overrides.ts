@@ -72,6 +72,7 @@ interface Timer {
 
 /** Overrides the two compiler functions and `sys`, and records the source maps and exports of each transpilation. */
 export class CompilerOverrides implements Overrides {
+  /** The source maps and exported names of each transpilation, keyed by its JavaScript text. */
   readonly #emitInfos = new Map<string, EmitInfo>();
   readonly #files = new PolledFiles();
   readonly #queuedTimers = new Set<Timer>();
@@ -181,6 +182,7 @@ export class CompilerOverrides implements Overrides {
     for (const { callback } of timers) this.#rebuild(callback);
   }
 
+  /** Runs the callback of a compiler timer, which updates the program. Stores its error for `takeRebuildError`. */
   #rebuild(callback: () => void): void {
     try {
       callback();

@@ -11,9 +11,11 @@ import { slot } from "../threads/thread-messages";
 import type { CompilerThreadOptions } from "../threads/thread-messages";
 import { nodeCompilerDependencies } from "./tslab";
 
+/** The content of a Jupyter message. */
 type Content = { readonly [field: string]: unknown };
 
 const { root, cwd, port, shared, warmUp } = workerData as CompilerThreadOptions;
+/** Memory shared with the other threads, which shows whether the compiler is busy. `slot` names its indices. */
 const flags = new Int32Array(shared);
 // Imports resolve from the kernel's initial folder, even if a cell calls `process.chdir` before the compiler loads.
 process.cwd = () => cwd;
@@ -23,6 +25,7 @@ const compiler = (): Compiler => (instance ??= new Compiler(root, nodeCompilerDe
 
 /** The operations that the main thread calls by name. `declarations` is the .d.ts text of the earlier cells. */
 const methods = {
+  /** Compiles a cell, and says whether the result may be cached on disk. */
   prepare(code: string, declarations: string, isRerun: boolean): Compilation {
     const cell = compiler().prepare(code, declarations, isRerun);
     // Diagnostics are not cached, because they may contain the path of the notebook's folder.

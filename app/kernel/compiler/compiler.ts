@@ -14,6 +14,7 @@ import type { CodeMetadata, CompilerDependencies, ConvertResult, Converter, Diag
 /** A cell marked `@module`, which other cells import like a file. */
 interface ModuleCell {
   readonly code: string;
+  /** The tags in the cell's opening comment, as tslab parses them. */
   readonly meta: CodeMetadata;
 }
 
@@ -53,7 +54,7 @@ export class Compiler {
 
   /**
    * Classifies and compiles a cell: code to run, a module, shell commands, or nothing.
-   * @param declarations what the cells before it have declared
+   * @param declarations the .d.ts text of the earlier cells
    * @param isRerun true when the same code ran before: it need not be compiled again
    * @throws CompilerCrash
    */
@@ -82,7 +83,7 @@ export class Compiler {
     return compiled.declarations.split("\n").slice(dummyDeclarations.length).join("\n");
   }
 
-  /** The diagnostics for a draft of a cell. Nothing is emitted, because tslab emits each imported file only once. */
+  /** The diagnostics for a cell being edited. Nothing is emitted, since tslab emits each imported file only once. */
   diagnose({ code, imports }: CellDraft, declarations: string): readonly CellDiagnostic[] {
     const { module, mode } = this.tslab.getCodeMetadata(code);
     if (module !== undefined || mode === "browser" || parseShellCommands(code) !== undefined) return [];

@@ -7,6 +7,7 @@ import { parseShellCommands } from "../runtime/shell-commands";
 import type { Compiler } from "./compiler";
 import type { TypeScript } from "./tslab";
 
+/** The content of a Jupyter message. */
 type Content = { readonly [field: string]: unknown };
 
 /** The UTF-16 position of a position in Unicode characters. */
@@ -26,12 +27,14 @@ export function toCodePointOffset(code: string, units: number): number {
   return Array.from(code.slice(0, units)).length;
 }
 
+/** A request's code, and its cursor as a UTF-16 offset. */
 function cursorOf(content: Content): { readonly code: string; readonly cursor: number } {
   const code = String(content["code"] ?? "");
   const position = Number(content["cursor_pos"] ?? code.length);
   return { code, cursor: toUtf16Offset(code, position) };
 }
 
+/** Answers a `complete_request` with completions. @param declarations the .d.ts text of the earlier cells */
 export function completeReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
   const { start, end, candidates, original } = compiler.complete(code, declarations, cursor);
@@ -43,6 +46,7 @@ export function completeReply(compiler: Compiler, declarations: string, content:
   return { status: "ok", matches: candidates, cursor_start: from, cursor_end: until, metadata };
 }
 
+/** Answers an `inspect_request` with the type and documentation of the name or call at the cursor. */
 export function inspectReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
   const inspect = (offset: number | undefined) =>

@@ -13,7 +13,9 @@ const handlerCodePattern = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*
 export function withLineCounters(typescript: TypeScript, text: string, cell: CompiledCell): CompiledCell {
   if (cell.output === undefined || !handlerCodePattern.test(text)) return cell;
   const map = new CellSourceMap(cell.emitted);
+  // `source` maps a position in the JavaScript back to the cell's TypeScript.
   const compiled = { code: cell.output, source: map.source.bind(map) };
   const { file, code } = withCounters(typescript, { name: "a cell", text }, "__code", compiled);
+  // `sites` are the positions that got a counter. `written` carries them with the cell's source.
   return file.sites.length === 0 ? cell : { ...cell, output: code, written: file };
 }

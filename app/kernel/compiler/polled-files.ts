@@ -75,9 +75,10 @@ function candidatePaths(name: string, folder: string, root: string): string[] {
   }
 }
 
-/** Tracks unresolved imports. The compiler caches such failures for ever, so it must be recreated when one appears. */
+/** Tracks unresolved imports. The compiler caches failures for ever, so it must be recreated once one resolves. */
 export class MissingImports {
   readonly #root: string;
+  /** The paths at which a new file would satisfy an unresolved import. */
   readonly #paths = new Set<string>();
 
   constructor(root: string) {
@@ -94,7 +95,10 @@ export class MissingImports {
     }
   }
 
-  /** Whether a missing import now exists, as a file or a module cell. If so, clears the list. */
+  /**
+   * Whether a missing import now exists. If so, forgets all recorded imports.
+   * @param modules the names of the cells that can be imported like files
+   */
   hasAppeared(modules: Iterable<string>): boolean {
     const modulePaths = new Set(Array.from(modules, (name) => join(this.#root, name)));
     const appeared = [...this.#paths].some((path) => modulePaths.has(path) || importExists(path));

@@ -5,6 +5,7 @@
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
 
+/** Replaces the code between the offsets `start` and `end` with `text`. */
 interface Edit {
   readonly start: number;
   readonly end: number;
@@ -22,6 +23,7 @@ export function withoutExports(typescript: TypeScript, code: string): string {
   return result;
 }
 
+/** The edits that remove one statement's `export`. */
 function editsOf(typescript: TypeScript, statement: ts.Statement, file: ts.SourceFile): Edit[] {
   const start = statement.getStart(file);
   const blankOut = (from: number, end: number): Edit => ({

@@ -22,6 +22,7 @@ export interface DisplayContent {
   readonly transient?: { readonly display_id?: string | undefined };
 }
 
+/** The parts of tslab that the kernel uses. Its "converter" compiles cells to JavaScript. */
 export interface Tslab {
   readonly version: string;
   readonly typescript: TypeScript;

@@ -33,6 +33,7 @@ function colourLines(paint: (text: string) => string, text: string): string[] {
 /** Formats cells' exceptions and compiler diagnostics. */
 export class ErrorReporter {
   readonly #stacks: StackTraces;
+  /** The cells' working directory, to which the file names in diagnostics are relative. */
   readonly #root: string;
   /** The source of recent cells by name, used to quote the line that failed. */
   readonly #sources = new Map<string, string>();
@@ -59,6 +60,7 @@ export class ErrorReporter {
     return { ename, evalue, traceback: this.#traceback(value, "", 0) };
   }
 
+  /** Formats an error and its causes. `label` prefixes the first line, and `depth` counts the enclosing errors. */
   #traceback(error: Error, label: string, depth: number): string[] {
     const message = tryOr(() => String(error.message), "");
     const [first = "", ...otherLines] = message.split("\n");
@@ -99,7 +101,7 @@ export class ErrorReporter {
     return excerpt(code, { ...cell.position, length: 1 });
   }
 
-  /** Formats the compiler's diagnostics. */
+  /** Formats the compiler's diagnostics. @param cell the cell's name, such as "cell [3]" */
   formatDiagnostics(cell: string, diagnostics: readonly Diagnostic[]): ErrorReport {
     const groups = groupByPosition(diagnostics);
     const lines = groups.slice(0, maxDiagnostics).flatMap((group) => this.#formatDiagnostic(cell, group));
@@ -153,6 +155,7 @@ function formatLocation({ fileName, start }: Diagnostic): string {
   return `${fileName === undefined ? "" : `${fileName} `}${start.line + 1}:${start.character + 1}`;
 }
 
+/** The characters to underline. `line` and `column` count from 1. */
 interface Span {
   readonly line: number;
   readonly column: number;

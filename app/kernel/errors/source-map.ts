@@ -36,6 +36,7 @@ export class CellSourceMap {
   readonly #emitInfo: EmitInfo | undefined;
   readonly #wrapperLines: number;
   readonly #instrumentedCode: string | undefined;
+  /** The two maps, parsed on first use: from CommonJS to the ES module, and from that to the TypeScript. */
   #maps: { readonly toModule: SourceMap; readonly toSource: SourceMap } | undefined;
 
   /**

@@ -26,7 +26,9 @@ export interface Frame {
 export const maxStoredCells = 500;
 
 export class StackTraces {
+  /** The source maps of recent cells, by cell name. */
   readonly #maps = new Map<string, CellSourceMap>();
+  /** The cells' working directory, which is stripped from paths. */
   readonly #root: string;
   /** The frames of each error whose `stack` has been read. */
   readonly #frames = new WeakMap<Error, readonly Frame[]>();

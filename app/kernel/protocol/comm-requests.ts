@@ -16,7 +16,7 @@ export function callCommHandler(target: unknown, request: unknown): unknown {
   return typeof handler === "function" ? (handler as (request: unknown) => unknown)(request) : undefined;
 }
 
-/** The page asks the kernel itself to forget names whose declarations the reader has deleted. */
+/** The comm target that makes the kernel forget names whose declarations the reader has deleted. */
 export const forgetTarget = "distlab.forget";
 
 /** The names in a `distlab.forget` request; null for any other target. */

@@ -8,6 +8,7 @@ export interface HistoryEntry {
   readonly output: string | null;
 }
 
+/** The content of a Jupyter message. */
 type Content = { readonly [field: string]: unknown };
 
 const maxEntries = 1000;

@@ -73,6 +73,7 @@ export class OutputCollector {
   readonly #outputs: NotebookOutput[] = [];
   /** Positions in `#outputs` by display id, for updates. */
   readonly #displays = new Map<string, number[]>();
+  /** Set by a `clear_output` with `wait`: the outputs are cleared when the next one arrives. */
   #clearBeforeNext = false;
 
   get outputs(): readonly NotebookOutput[] {

@@ -4,7 +4,11 @@ import { extractAnswerSource, type AnswerCell } from "../../notebook/answer-cell
 import { parseNotebook } from "../../notebook/nbformat";
 import { statementsOf } from "../../notebook/dependencies/parse-cell";
 
-/** @param inputs the code of the cells that have run, oldest first, including those that did not compile */
+/**
+ * @param id the exercise's id
+ * @param exports the names that the answer must declare
+ * @param inputs the code of the cells that have run, oldest first, including those that did not compile
+ */
 export function answerSource(id: string, exports: readonly string[], inputs: readonly string[]): string {
   const cellsOnDisk = savedCells(id);
   return extractAnswerSource(

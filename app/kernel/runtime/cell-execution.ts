@@ -15,7 +15,9 @@ export interface CellExecutionOptions {
   readonly maxPrintedBytes: number;
   /** The current values of the cell's controls (sliders and choices). */
   readonly controlValues: ControlRequest["controlValues"];
+  /** Sends an output message of this Jupyter type to the clients. */
   readonly publish: (parent: Header, type: string, content: { readonly [field: string]: unknown }) => void;
+  /** Sends printed text to the clients. */
   readonly print: (parent: Header, name: "stdout" | "stderr", text: string) => void;
 }
 
@@ -78,6 +80,7 @@ export class CellExecution {
     if (!this.#stopped) this.publish("clear_output", { wait: false });
   }
 
+  /** Publishes rich output, up to the size limit. @param isUpdate whether it replaces an earlier display */
   display(content: DisplayContent, isUpdate: boolean): void {
     if (this.#stopped) return;
     const maxBytes = this.#options.maxPrintedBytes * displayLimitFactor;

@@ -69,6 +69,7 @@ export class CellRunner {
   declarations = "";
   readonly reporter: ErrorReporter;
   readonly #options: RunnerOptions;
+  /** The top-level variables of all cells, by name. Compiled code accesses them as `exports.x`. */
   readonly #exports: Exports = {};
   readonly #stacks: StackTraces;
 
@@ -76,6 +77,7 @@ export class CellRunner {
     this.#options = options;
     this.#stacks = new StackTraces(options.root, options.kernelFolder);
     this.#stacks.install();
+    // Define the global that instrumented code uses to record which lines run.
     allowCounters();
     this.reporter = new ErrorReporter(this.#stacks, options.root);
   }
@@ -122,6 +124,7 @@ export class CellRunner {
       this.declarations = compiled.declarations;
       return { kind: "done", value: undefined };
     }
+    // `written` (the cell's source) is set only if the output has line counters, which shift its columns.
     this.#stacks.addCell(
       name,
       new CellSourceMap(compiled.emitted, this.#options.wrapperLines, compiled.written && compiled.output),

@@ -9,6 +9,10 @@ function isControlValue(item: unknown): item is CurrentControl {
   return typeof item === "object" && item !== null && "control" in item && "initial" in item && "value" in item;
 }
 
+/**
+ * Reads an execute request's metadata. If a changed control caused the run, `repeats` is the original's execution
+ * count.
+ */
 export function readControls(metadata: { readonly [field: string]: unknown }): ControlRequest {
   const { controls, repeats } = metadata;
   return {

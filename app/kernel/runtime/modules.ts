@@ -14,9 +14,12 @@ interface LoadedModule {
 
 export class CellModules {
   readonly require: NodeJS.Require;
+  /** The module that cells get from `require("tslab")`. */
   readonly #tslab: unknown;
+  /** The compiled JavaScript of the local files that cells import, by path. */
   readonly #sources = new Map<string, string>();
   readonly #moduleCache = new Map<string, LoadedModule>();
+  /** The exports of `distlab`, once loaded. */
   #library: unknown;
 
   constructor(root: string, tslab: unknown) {
@@ -67,6 +70,7 @@ export class CellModules {
     for (const [path, module] of candidates) if (staleModules.has(module)) delete cache[path];
   }
 
+  /** Extends Node's `require` for a folder with tslab, the library and the compiled local files. */
   #wrapRequire(nodeRequire: NodeJS.Require, folder: string): NodeJS.Require {
     return new Proxy(nodeRequire, {
       apply: (target, self, args: [string]) => {

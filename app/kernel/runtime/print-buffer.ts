@@ -60,15 +60,18 @@ export class PrintBuffer {
     stdout: new TextDecoder("utf-8", { ignoreBOM: true }),
     stderr: new TextDecoder("utf-8", { ignoreBOM: true }),
   };
+  /** The stream that the buffered text belongs to. */
   #streamName: StreamName = "stdout";
   #buffer = "";
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #flushTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The `performance.now()` of the last flush. */
   #sentAt = 0;
   #writeCount = 0;
   #acceptedBytes = 0;
   #droppedBytes = 0;
   /** The stream that has the truncation notice, once the limit is reached. */
   #noticeStream: StreamName | undefined;
+  /** Whether the cell has ended. */
   #ended = false;
 
   constructor(options: PrintBufferOptions) {
@@ -94,15 +97,16 @@ export class PrintBuffer {
     this.#startTruncationNotice(name);
   }
 
+  /** Prints the first half of the notice that output was cut. `end` completes it with the number of dropped bytes. */
   #startTruncationNotice(name: StreamName): void {
     this.#noticeStream = name;
     const limit = formatMegabytes(this.#options.maxBytes);
     this.#add(name, `\n[This cell printed more than ${limit}; the rest is left out`);
-    if (this.#ended) this.#add(name, `. ${this.#advice()}]\n`);
+    if (this.#ended) this.#add(name, `. ${this.#adviceOnLimit()}]\n`);
     this.flush();
   }
 
-  #advice(): string {
+  #adviceOnLimit(): string {
     const totalMegabytes = Math.ceil((this.#options.maxBytes + this.#droppedBytes) / 1_000_000);
     return `To see all of it, write it to a file, or start the course with ${outputLimitVariable}=${totalMegabytes} in the environment.`;
   }
@@ -115,13 +119,13 @@ export class PrintBuffer {
     this.#writeCount += 1;
     const shouldFlush = this.#writeCount <= maxUnbufferedWrites || this.#buffer.length >= maxBufferLength;
     if (shouldFlush || performance.now() - this.#sentAt >= flushDelayMs) this.flush();
-    else this.#timer ??= setTimeout(() => this.flush(), flushDelayMs);
+    else this.#flushTimer ??= setTimeout(() => this.flush(), flushDelayMs);
   }
 
   /** Sends the buffered text. */
   flush(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    clearTimeout(this.#flushTimer);
+    this.#flushTimer = undefined;
     if (this.#buffer === "") return;
     const text = this.#buffer;
     this.#buffer = "";
@@ -133,7 +137,7 @@ export class PrintBuffer {
   end(): void {
     this.#ended = true;
     if (this.#noticeStream !== undefined)
-      this.#add(this.#noticeStream, `: ${formatMegabytes(this.#droppedBytes)}. ${this.#advice()}]\n`);
+      this.#add(this.#noticeStream, `: ${formatMegabytes(this.#droppedBytes)}. ${this.#adviceOnLimit()}]\n`);
     this.flush();
   }
 }

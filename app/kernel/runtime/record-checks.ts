@@ -5,7 +5,10 @@ import type { ExerciseResult } from "../../course/contract";
 const warnUnsaved = (path: string, code: string): void =>
   console.warn(`Your points could not be saved in ${path} (${code}).`);
 
-/** Checks the answer at `path` to the exercise `id` if the learner has edited it, and saves the points. */
+/**
+ * Checks the answer at `path` to the exercise `id` if the learner has edited it, and saves the points.
+ * @param course the course's folder
+ */
 async function checkAndRecord(
   course: string,
   id: string,

@@ -32,6 +32,7 @@ import { courseRoot } from "../../course/paths";
 import { formatUncaughtError } from "../../notebook/uncaught";
 import { installInterruptCheck, cleanUpTo } from "../../../lib/step/interrupt";
 
+/** The content of a Jupyter message. */
 type Content = { readonly [field: string]: unknown };
 
 /** A request and the channel for its reply. The channel is null for a rerun that a widget has triggered. */
@@ -44,6 +45,7 @@ interface Request {
 interface RunningCell {
   readonly request: Request;
   readonly cell: CellExecution;
+  /** Ends the cell with the outcome that the callback computes. */
   readonly settle: (outcome: () => Outcome) => void;
   /** Produces the cell's outcome if it is interrupted while awaiting a promise. */
   interruptedOutcome: () => Outcome;
@@ -56,9 +58,12 @@ interface SendOptions {
 }
 
 export interface HostOptions {
+  /** The cells' working directory. */
   readonly root: string;
+  /** The port to the socket thread. */
   readonly port: MessagePort;
   readonly compiler: CompilerClient;
+  /** The memory through which the threads coordinate interrupts. */
   readonly shared: SharedArrayBuffer;
   readonly maxPrintedBytes: number;
 }
@@ -75,6 +80,7 @@ export class Host {
   readonly #widgets = new Widgets((parent, type, content, metadata) =>
     this.#send("iopub", type, content, parent, { metadata }),
   );
+  /** The execute requests that have not started yet. */
   readonly #queue: Request[] = [];
   #running: RunningCell | undefined;
   /** The newest cell, which receives output that belongs to no cell. */
@@ -154,8 +160,10 @@ export class Host {
         this.#interrupt();
         return this.#runDeferredTasks();
       case "swept":
+        // The reply to "sweep": the socket thread has forwarded all requests that it had received.
         return this.#drainCallbacks.shift()?.();
       case "answered":
+        // The socket thread has answered a request itself, and published `idle`.
         return this.#republishBusy();
       case "shutdown":
         this.#widgets.shutDown();
@@ -241,6 +249,10 @@ export class Host {
     }
   }
 
+  /**
+   * Computes a comm's reply: lists a cell's compile errors ("objections"), removes names from the declarations
+   * ("without"), or calls a handler of the library.
+   */
   #commReplyTo(target: unknown, data: unknown): unknown {
     if (target === diagnosticsTarget)
       return { found: this.#compiler.call("objections", data as CellDraft, this.#runner.declarations) };
@@ -331,6 +343,7 @@ export class Host {
     this.#lastRuns.set(id, cell);
   }
 
+  /** Registers a cell as the running one. */
   #start(request: Request, cell: CellExecution): RunningCell {
     let settled = false;
     const running: RunningCell = {
@@ -466,6 +479,7 @@ export class Host {
 
   /** Cleans up after terminated code, whose `finally` blocks have not run. */
   #cleanUpAfterTermination(): void {
+    // Run all of the library's pending clean-ups.
     cleanUpTo(0);
     this.#modules.evictPartiallyLoaded();
   }

@@ -11,6 +11,7 @@ import { Script } from "node:vm";
 import { Interrupted } from "../errors/interrupted";
 import { phase, slot } from "./thread-messages";
 
+/** The key of the global through which the boundary script calls the cell's code. */
 const hook: unique symbol = Symbol.for("distlab.kernel.guarded");
 type WithHook = typeof globalThis & { [hook]?: () => void };
 const boundaryScript = new Script(`globalThis[Symbol.for("distlab.kernel.guarded")]()`, {
@@ -18,6 +19,7 @@ const boundaryScript = new Script(`globalThis[Symbol.for("distlab.kernel.guarded
 });
 
 export class InterruptGuard {
+  /** The memory shared with the socket thread. `slot` names its indices. */
   readonly #sharedState: Int32Array;
   readonly #onTerminated: () => void;
 
@@ -47,7 +49,10 @@ export class InterruptGuard {
     Atomics.store(this.#sharedState, slot.phase, phase.idle);
   }
 
-  /** Acknowledges a message from the socket thread. False for a duplicate, or after a gap (it will be resent). */
+  /**
+   * Records the receipt of a numbered message from the socket thread. Returns false if the message must be ignored: it
+   * is a duplicate, or an earlier one was lost and both will be resent.
+   */
   acknowledge(sequenceNumber: number): boolean {
     return (
       Atomics.compareExchange(this.#sharedState, slot.lastAcknowledged, sequenceNumber - 1, sequenceNumber) ===

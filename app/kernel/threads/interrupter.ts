@@ -29,6 +29,10 @@ function cpuTimeMs(): number {
 }
 
 export class Interrupter {
+  /**
+   * The memory shared with the main thread. `slot` names its indices. Its "phase" says which code that thread runs: a
+   * cell's synchronous code (`user`), the kernel's own (`kernel`), or at most a cell's callback (`idle`).
+   */
   readonly #sharedState: Int32Array;
   readonly #postToMain: (message: ToMainThread) => void;
   /** The timer that polls until the main thread has handled the interrupt. */

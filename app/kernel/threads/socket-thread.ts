@@ -37,9 +37,11 @@ class SocketServer {
   readonly #port: MessagePort;
   readonly #interrupter: Interrupter;
   readonly #session = randomUUID();
+  /** The memory shared with the main thread. `slot` names its indices. */
   readonly #sharedState: Int32Array;
   /** Messages to the main thread that it may not have received yet. */
   readonly #unacknowledged: SequencedMessage[] = [];
+  /** The number of the last message posted to the main thread. */
   #sequenceNumber = 0;
   readonly #sockets: { readonly [name in Channel]: Socket };
   readonly #heartbeat: Reply;
@@ -70,7 +72,7 @@ class SocketServer {
     this.#sequenceNumber += 1;
     const envelope = { number: this.#sequenceNumber, message };
     this.#unacknowledged.push(envelope);
-    // Termination may have interrupted a delivery, so all unacknowledged messages are resent.
+    // When an interrupt terminates the main thread's code, a message may be lost, so resend all unacknowledged ones.
     const batch = message.kind === "terminated" ? this.#unacknowledged : [envelope];
     for (const item of batch) this.#port.postMessage(item, []);
   }
@@ -126,6 +128,7 @@ class SocketServer {
     const reply = createMessage({ type, content, session: this.#session, parent });
     this.#send(channel, request.identities, serialiseParts(reply), []);
     this.#publish("status", { execution_state: "idle" }, parent);
+    // The main thread must publish `busy` again if a cell is running.
     this.#postToMain({ kind: "answered" });
   }
 

@@ -7,8 +7,10 @@ import type { Channel, Header, RoutedMessage } from "../protocol/messages";
 
 /** The socket thread's `workerData`. */
 export interface SocketThreadOptions {
+  /** Distinguishes these options from `WatchOptions`, since both threads run the same script. */
   readonly kind: "wire";
   readonly connectionFile: string;
+  /** The port to the main thread. */
   readonly port: MessagePort;
   /** Shared memory: see `slot` and `phase`. */
   readonly shared: SharedArrayBuffer;
@@ -19,11 +21,13 @@ export interface SocketThreadOptions {
 }
 
 export interface CompilerThreadOptions {
+  /** The cells' working directory. */
   readonly root: string;
   /** `root` as `process.cwd()` gives it, with symbolic links resolved. */
   readonly cwd: string;
   /** Calls from the main thread arrive here. */
   readonly port: MessagePort;
+  /** Shared memory: see `slot`. */
   readonly shared: SharedArrayBuffer;
   /** Load the compiler and the library's types at once, instead of at the first call. */
   readonly warmUp: boolean;
@@ -60,6 +64,7 @@ export type ToSocketThread =
   | {
       readonly kind: "send";
       readonly channel: Channel;
+      /** ZeroMQ's routing frames: the recipient of a reply, or the topic of a published message. */
       readonly identities: readonly Uint8Array[];
       /** Header, parent header, metadata and content as JSON, so that serialisation errors occur in the sender. */
       readonly parts: readonly string[];

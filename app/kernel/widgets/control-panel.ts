@@ -9,10 +9,13 @@ export interface Control extends CurrentControl {
   readonly min?: number;
   readonly max?: number;
   readonly step?: number;
+  /** The values that a choice offers. Undefined for a slider. */
   readonly options?: readonly unknown[];
+  /** Whether a slider reruns the cell only when it is released, and not while it is dragged. */
   readonly onRelease?: boolean;
 }
 
+/** The widget of one control. `id` is its model's id. */
 interface Input {
   readonly id: string;
   control: Control;
@@ -25,6 +28,7 @@ const disconnectedStyle = `<style>
 .distlab-controls > .widget-html { display: none }
 </style>`;
 
+/** Identifies a control between runs, by its kind (`control`), label and initial value. */
 const keyOf = ({ control, label, initial }: Control): string => JSON.stringify([control, label, initial]);
 
 function widgetStateOf({ label = "Value", unit, min, max, step, value, options, onRelease }: Control): Fields {
@@ -35,6 +39,7 @@ function widgetStateOf({ label = "Value", unit, min, max, step, value, options, 
 }
 
 export class ControlPanel {
+  /** The model id of the box that contains the whole panel. */
   readonly id: string;
   /** Whether a control has moved since the cell's last run began. */
   isStale = false;
@@ -97,6 +102,7 @@ export class ControlPanel {
     } else this.#outputs.push(output);
   }
 
+  /** Sends the collected controls and outputs to the browser. */
   show(): void {
     // If the run failed before its first control, show all inputs, so that the reader can undo the change.
     const inputs = this.#visibleInputs.length > 0 ? this.#visibleInputs : this.#inputs;

@@ -2,9 +2,11 @@
 import { randomUUID } from "node:crypto";
 
 export type Fields = { readonly [field: string]: unknown };
+/** Sends a Jupyter message to the clients. */
 export type Publish = (type: string, content: Fields, metadata?: Fields) => void;
 
 export const viewMime = "application/vnd.jupyter.widget-view+json";
+/** The comm target of widget models. */
 export const widgetTarget = "jupyter.widget";
 
 /** The MIME bundle entry that displays a widget. With an empty id, JupyterLab hides the output. */
@@ -38,6 +40,7 @@ interface Model {
   state: Fields;
   /** The id of the cell that shows the widget. */
   readonly cellId: string;
+  /** Called when the reader changes the widget. Only inputs have it. */
   readonly onChange?: ((state: Fields) => void) | undefined;
 }
 
@@ -50,7 +53,7 @@ export class WidgetModels {
     return [...this.#models].map(([id, { state }]) => [id, state]);
   }
 
-  /** Makes a model here and in the browser. @returns its id */
+  /** Creates a model here and in the browser. @param name the widget's class, such as "VBox" @returns its id */
   open(cellId: string, name: string, fields: Fields, onChange?: Model["onChange"]): string {
     const [id, state] = [randomUUID(), { ...classFields(name), ...fields }];
     this.#models.set(id, { state, cellId, onChange });
@@ -67,6 +70,7 @@ export class WidgetModels {
     };
   }
 
+  /** Merges fields into a model's state, and sends them to the browser. @param method the widget protocol's method */
   update(id: string, state: Fields, method = "update"): void {
     const model = this.#models.get(id);
     if (model === undefined) return;
@@ -88,6 +92,7 @@ export class WidgetModels {
     for (const [id, { onChange }] of this.#models) if (onChange !== undefined) this.update(id, { disabled: true });
   }
 
+  /** Closes all widgets of a cell. */
   closeCell(cellId: string): void {
     for (const [id, model] of this.#models) {
       if (model.cellId !== cellId) continue;

@@ -10,15 +10,15 @@ import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
 import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
-const markdown = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });
+const markdownOutputState = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });
 
 /** @returns the widget's id */
 export function predictionWidget(models: WidgetModels, cellId: string, { id, question, choices }: Question): string {
-  const heading = models.open(cellId, "Output", markdown(`**Predict.** ${question}`));
+  const heading = models.open(cellId, "Output", markdownOutputState(`**Predict.** ${question}`));
   const box = models.open(cellId, "VBox", { children: [modelReference(heading)] });
   const showChildren = (...ids: string[]): void =>
     models.update(box, { children: [heading, ...ids].map(modelReference) });
-  const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdown(text)));
+  const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdownOutputState(text)));
   let warning = "";
   const records = new ProgressRecords(
     new DiskStore(findCourseFolders()),

@@ -17,6 +17,7 @@ function savedCells(): readonly Cell[] {
   }
 }
 
+/** The model id and placeholder state of each widget in the saved notebook. */
 export function savedWidgets(): readonly (readonly [id: string, state: Fields])[] {
   return savedCells().flatMap((cell) => {
     const widgets: { id: string; outputs: Fields[] }[] = [];
@@ -24,6 +25,7 @@ export function savedWidgets(): readonly (readonly [id: string, state: Fields])[
       if (!("data" in output)) continue;
       const { [viewMime]: view, ...data } = output.data;
       if (!isObject(view)) continue;
+      // An output with an empty id was shown inside the preceding widget.
       if (view["model_id"] !== "") widgets.push({ id: String(view["model_id"]), outputs: [] });
       widgets.at(-1)?.outputs.push(displayOutput(data, output.metadata));
     }

@@ -23,7 +23,9 @@ export interface WidgetOutputs {
 
 interface CellRun {
   readonly request: Message;
+  /** The execution count, which reruns reuse. They send it as `repeats` in their metadata. */
   readonly count: number;
+  /** The widget with the cell's controls, once it has displayed one. */
   panel?: ControlPanel;
 }
 
@@ -31,8 +33,9 @@ export class Widgets {
   /** The header of the message being handled. As a parent header, it lets the browser recognise its own change. */
   #parent: Header | undefined;
   readonly #models = new WidgetModels((...message) => this.publish(this.#parent, ...message));
-  /** The clients that have a widget manager. */
+  /** The session ids of the clients that have a widget manager. */
   readonly #sessions = new Set<string>();
+  /** The last run of each cell that a client requested, by cell id. Reruns for changed controls are not recorded. */
   readonly #runs = new Map<string, CellRun>();
 
   constructor(
@@ -80,7 +83,10 @@ export class Widgets {
     });
   }
 
-  /** Called as a cell starts. Undefined for a client without widgets. */
+  /**
+   * Creates the output interceptor for a cell that is starting. Undefined for a client without widgets.
+   * @param count the cell's execution count
+   */
   outputsOf(request: Message, count: number): WidgetOutputs | undefined {
     const { cellId, repeats } = request.metadata;
     if (typeof cellId !== "string" || !this.#sessions.has(request.header.session)) return undefined;
@@ -118,6 +124,7 @@ export class Widgets {
   /** Shows an unanswered prediction as a widget. @returns false for any other output */
   #showPrediction(parent: Header, cellId: string, data: Fields): boolean {
     const question = readPrediction(data[predictMime]);
+    // `mine` is an answer that the reader has written into the cell's code.
     if (question?.mine !== null) return false;
     this.#publishWithView(parent, "display_data", { data }, predictionWidget(this.#models, cellId, question));
     return true;

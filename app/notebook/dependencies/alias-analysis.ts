@@ -6,11 +6,16 @@ import type { Depth } from "./statement";
 import { childrenOf } from "./syntax-tree";
 
 const primitiveNodes = new Set(["Number", "String", "TemplateString", "BooleanLiteral", "UnaryExpression", "null"]);
+/** Node types whose value is that of an operand, such as `(x)` and `await x`. */
 const wrapperNodes = new Set(["ParenthesizedExpression", "AwaitExpression", "PostfixExpression", "SequenceExpression"]);
+/** Node types whose value contains their operands, such as `[x]` and `new Box(x)`. */
 const collectionNodes = new Set(["ArrayExpression", "ObjectExpression", "Property", "NewExpression", "ArgList"]);
 const noAliases: Aliases = new Map();
 
-/** The union of several expressions' aliases. */
+/**
+ * The union of several expressions' aliases. Aliases map a variable to a depth: 1 if the value may be that variable's
+ * object, 2 if it may only contain it. The smaller depth wins.
+ */
 export function mergeAliases(aliasMaps: Iterable<Aliases>): Aliases {
   const result = new Map<ResolvedName, Depth>();
   for (const aliases of aliasMaps) {
@@ -26,6 +31,7 @@ export function asContained(aliases: Aliases): Aliases {
 
 export class AliasAnalyser {
   constructor(
+    /** The cell's source. */
     readonly text: string,
     /** Resolves an identifier to its local variable, or to a top-level name. */
     readonly resolve: (node: SyntaxNode) => ResolvedName,

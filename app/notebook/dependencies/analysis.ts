@@ -19,7 +19,7 @@ export { simulateCell, type CellCode, type MutableKernelValues, type Snapshot, t
 /** The variables of a kernel that has just started. */
 export const emptyKernelValues: KernelValues = new Map();
 
-/** The snapshot that each cell would have in a run from the top, by cell id. */
+/** The snapshot (the fingerprints of code and inputs) that each cell would have in a run from the top, by cell id. */
 export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
   const result = new Map<string, Snapshot>();
   const values: MutableKernelValues = new Map();
@@ -63,7 +63,7 @@ export interface Plan {
  * @param targetIds the ids of the cells to run
  */
 export function planOf(allCells: readonly CellCode[], values: KernelValues, targetIds: readonly string[]): Plan {
-  // Cells below the last wanted one are not analysed.
+  // Cells below the last target are not analysed.
   const cells = allCells.slice(0, allCells.findLastIndex(({ id }) => targetIds.includes(id)) + 1);
   const declaredValues: MutableKernelValues = new Map();
   const expected = new Map(cells.map((cell) => [cell.id, simulateCell(declaredValues, cell)]));
@@ -75,6 +75,7 @@ export function planOf(allCells: readonly CellCode[], values: KernelValues, targ
     const missing = firstMissingInputs(cells, kernelValues, expected, { plannedIds, imports });
     const staleNames = missing.length > 0 ? [] : findStaleNames(cells, kernelValues, declaredValues, plannedIds);
     if (missing.length + staleNames.length === 0) break;
+    // An imported name needs only its import statement (`importOf`), and not the whole cell.
     for (const { cell, importOf } of missing) {
       if (importOf === null || imports.has(importOf)) plannedIds.add(cell);
       else imports.add(importOf);
@@ -89,7 +90,7 @@ export function planOf(allCells: readonly CellCode[], values: KernelValues, targ
 }
 
 /**
- * Stale names that the chosen cells use: the kernel has them, but no cell above declares them. Includes functions that
+ * Stale names that planned cells use: the kernel has them, but no cell above declares them. Includes functions that
  * use such a name, since their cell would fail in a run from the top.
  */
 function findStaleNames(
@@ -106,13 +107,14 @@ function findStaleNames(
     for (const name of [...inputs.keys(), ...names.keys()]) usedNames.add(name);
   }
   const isStale = (name: string): boolean => kernelValues.has(name) && !declaredValues.has(name);
+  // `later` holds the names that a function uses when it is called.
   return [...usedNames].filter(
     (name) =>
       kernelValues.has(name) && (isStale(name) || [...(kernelValues.get(name)?.later.keys() ?? [])].some(isStale)),
   );
 }
 
-/** The missing or outdated inputs of the first chosen cell that has any. */
+/** The missing or outdated inputs of the first planned cell that has any. `expected` is from a run from the top. */
 function firstMissingInputs(
   cells: readonly CellCode[],
   initialValues: KernelValues,
@@ -127,6 +129,7 @@ function firstMissingInputs(
     const outdatedInputs = [...inputs].filter(
       ([name, { fingerprint }]) => values.get(name)?.fingerprint !== fingerprint,
     );
+    // `names` are used only when the cell's functions are called, so they need only exist.
     const absentInputs = [...names].filter(([name]) => !values.has(name));
     const missing = [...outdatedInputs, ...absentInputs]
       .map(([name, input]) => (values.has(name) ? input : { ...input, cell: input.declaredIn ?? input.cell }))
@@ -139,6 +142,7 @@ function firstMissingInputs(
 
 /** The fingerprints of a cell's last run, as plain data that can be stored. */
 export interface RunFingerprints {
+  /** The fingerprint of the whole run. Two runs with the same one have the same output. */
   readonly fingerprint: string;
   /** The fingerprint of the cell's code together with the values of its sliders and choices. */
   readonly code: string;

@@ -63,6 +63,11 @@ function stripComments(code: string, from: number, to: number, comments: readonl
   return result.includes("`") ? result : result.replaceAll(/\s*\n\s*/g, "\n");
 }
 
+/**
+ * Represents a module cell as one statement. It declares the cell's import path as an immutable value (`isPlain`), and
+ * immediately (`now`) uses the relative paths in its code. It has no deferred uses (`later`), aliases (`holds`) or
+ * top-level `await` (`waits`).
+ */
 function moduleStatement(name: string, code: string): LocatedStatement {
   const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;
   return {

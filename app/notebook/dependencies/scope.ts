@@ -3,7 +3,7 @@ import type { Depth } from "./statement";
 
 /** A name that is declared inside a statement, so that no other cell sees it. */
 export interface LocalVariable {
-  /** The names whose objects the variable may alias (depth 1) or contain (depth 2). */
+  /** The variables whose objects this one may alias (depth 1, as in `w = v`) or contain (depth 2, as in `w = [v]`). */
   readonly aliases: Map<ResolvedName, Depth>;
   /** Whether the variable is a parameter of a function that other statements may call. */
   readonly isArgument: boolean;
@@ -19,6 +19,7 @@ export class Scope {
 
   constructor(
     readonly parent: Scope | null,
+    /** Whether this is the scope of a function, and not of a block or a type. */
     readonly isFunction: boolean,
   ) {}
 

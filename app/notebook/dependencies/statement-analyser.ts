@@ -27,14 +27,21 @@ const scopeNodePattern =
 const primitiveTypePattern = /^:\s*(?:number|string|boolean|bigint)$/;
 
 export class StatementAnalyser {
+  /** The top-level names that the statement declares. In a declaration, `isPlain` means an immutable value. */
   readonly #declares = new Map<string, Declaration>();
+  /** The top-level names that the statement uses as it runs. */
   readonly #immediateUses = new Map<string, Use>();
+  /** The top-level names that the statement's functions use when they are called. */
   readonly #deferredUses = new Map<string, Use>();
+  /** For each top-level name that is written, the names whose objects it may be (depth 1) or contain (depth 2). */
   readonly #aliases = new Map<string, TopLevelAliases>();
+  /** The top-level functions to which the statement's functions forward their arguments. */
   readonly #passesTo = new Set<string>();
   readonly #aliasAnalyser: AliasAnalyser;
+  /** Whether the statement's functions may mutate their arguments. */
   #changesArguments = false;
   #hasTopLevelAwait = false;
+  /** The scope being visited; null at the top level. */
   #scope: Scope | null = null;
   /** The maps in which uses are currently recorded: the immediate uses, the deferred uses, or both. */
   #activeUseMaps: readonly Map<string, Use>[] = [this.#immediateUses];
@@ -73,6 +80,10 @@ export class StatementAnalyser {
 
   // Recording uses
 
+  /**
+   * Records a use of a name. `use.changed` is 0 for a read, 1 if the object itself may be mutated, and 2 if nested
+   * objects may be too. `givenTo` and `givenToMethodsOf` name the functions and objects that get it as an argument.
+   */
   #recordUse(name: ResolvedName, use: Use, seen: ReadonlySet<ResolvedName> = new Set()): void {
     if (typeof name === "string") {
       for (const uses of this.#activeUseMaps) uses.set(name, mergeUses(uses.get(name), use));
@@ -90,6 +101,7 @@ export class StatementAnalyser {
     for (const [name, depth] of local.aliases) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
   }
 
+  /** Records a use for each variable that a value refers to. A shallow mutation skips those that it only contains. */
   #recordAliasUses(aliases: Aliases, use: Partial<Use>): void {
     for (const [name, depth] of aliases) {
       if (use.changed !== 1 || depth === 1) this.#recordUse(name, { ...readOnlyUse, ...use });
@@ -226,6 +238,7 @@ export class StatementAnalyser {
     for (const child of childrenOf(node)) this.#visit(child);
   }
 
+  /** Calls `visit` in a new scope with the names that the node declares. */
   #inScope(node: SyntaxNode, visit: () => void, isFunction = false): void {
     const outer = this.#scope;
     this.#scope = new Scope(outer, isFunction);

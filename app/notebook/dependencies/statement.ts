@@ -15,6 +15,7 @@ export interface Use {
   readonly givenToMethodsOf: ReadonlySet<string>;
 }
 
+/** How each name is used, by name. */
 export type Uses = ReadonlyMap<string, Use>;
 
 /** The names whose objects a value may alias (1) or contain (2): `const w = v` and `const w = [v]`. */
@@ -30,6 +31,7 @@ export interface Declaration {
 export interface Statement {
   /** A hash of the statement's code, ignoring comments and the whitespace around line ends. */
   readonly code: string;
+  /** The top-level names that the statement declares. */
   readonly declares: ReadonlyMap<string, Declaration>;
   /** The names that the statement uses immediately. */
   readonly now: Uses;

@@ -32,9 +32,11 @@ interface AbstractValue extends Input {
   readonly object: string;
   /** The other objects that the value may alias (depth 1) or contain (depth 2). */
   readonly holds: ReadonlyMap<string, Depth>;
+  /** Whether the value is immutable, such as a number or a string. */
   readonly isPlain: boolean;
   /** If the value is or contains a function, the names that the function uses when it is called. */
   readonly later: Uses;
+  /** Whether such a function may mutate its arguments. */
   readonly changesArguments: boolean;
   /** The functions to which such a function forwards its arguments. */
   readonly passesTo: ReadonlySet<string>;
@@ -59,7 +61,7 @@ export interface Snapshot {
   readonly names: ReadonlyMap<string, Input>;
 }
 
-/** The statement that is changing values, and the names that its cell has written so far. */
+/** The fingerprint of the statement being applied, its cell's id, and the names that the cell has written so far. */
 interface WriteContext {
   readonly fingerprint: string;
   readonly cell: string;
@@ -67,6 +69,7 @@ interface WriteContext {
 }
 
 const controlImportPattern = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
+/** The name of a pseudo-variable that a cell sets when it runs. Cells that list it under `needs` read that variable. */
 const cellKey = (id: string): string => `cell ${id}`;
 
 /** Simulates a run of a cell: updates the fingerprints in `values`, and returns the run's snapshot. */
@@ -100,6 +103,7 @@ export function simulateCell(values: MutableKernelValues, cell: CellCode): Snaps
   return { fingerprint, code, text: fingerprintOf(codeFingerprints.join(" ")), inputs, names };
 }
 
+/** The variables of earlier cells that the statements' functions use when they are called. */
 function deferredInputsOf(values: KernelValues, statements: readonly Statement[]): ReadonlyMap<string, Input> {
   const declaredNames = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
   const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !declaredNames.has(name));
@@ -121,6 +125,7 @@ export function simulateFailedCell(values: MutableKernelValues, cell: CellCode):
   return snapshot;
 }
 
+/** The fields of a value or statement without aliases, functions or top-level `await`. */
 const emptyDefaults = {
   holds: new Map(),
   isPlain: true,
@@ -131,6 +136,7 @@ const emptyDefaults = {
   waits: false,
 };
 
+/** A statement without code, whose only effect is to use the names in `now` immediately. */
 const syntheticStatement = (now: Uses): Statement => ({ ...emptyDefaults, code: "", declares: new Map(), now });
 
 /** The names that code uses, directly or through functions. Built-in names are omitted. */
@@ -163,6 +169,7 @@ function mayMutateArguments(values: KernelValues, name: string, seen: ReadonlySe
   return [...value.passesTo].some((next) => mayMutateArguments(values, next, new Set([...seen, name])));
 }
 
+/** Whether a use may mutate a variable's object: directly, or by passing it to a function or method that does. */
 function mayBeMutated(values: KernelValues, name: string, use: Use): boolean {
   if (values.get(name)!.isPlain) return false;
   if (use.changed !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
@@ -217,6 +224,7 @@ function applyStatement(
   }
 }
 
+/** The identities of a value's object and of those that it refers to, each at a depth of at least `depth`. */
 function reachableObjects(value: AbstractValue | undefined, depth: Depth): [string, Depth][] {
   if (value === undefined || value.isPlain) return [];
   const aliases = [...value.holds].map(([object, inner]): [string, Depth] => [object, Math.max(depth, inner) as Depth]);

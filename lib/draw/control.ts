@@ -90,6 +90,7 @@ export function choice<const Option extends ControlValue>(
 
 /** The description of a slider or a choice that is sent to the page. */
 interface Control extends ChoiceOptions {
+  /** The kind of control. */
   readonly control: "slider" | "choice";
   /** The value written in the code. */
   readonly initial: ControlValue;

@@ -77,6 +77,9 @@ function withoutTooltips(diagram: Shape): Shape {
   };
 }
 
+/**
+ * The player's model and its self-contained HTML, by MIME type. Also caches the run, so that a reader can change it.
+ */
 function interactiveOutputs(
   run: Traced,
   options: PlayerOptions,
@@ -89,7 +92,7 @@ function interactiveOutputs(
   return { [playerMimeType]: model, "text/html": html };
 }
 
-/** The plan (resolved options and items to draw) of a run's diagram, with the player's defaults. */
+/** The plan of a run's diagram, with the player's defaults: the resolved options, and the items to draw (`story`). */
 export function playerPlan(run: Traced, options: PlayerOptions): Plan {
   const nodeCount = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
   const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodeCount * 46));
@@ -98,8 +101,8 @@ export function playerPlan(run: Traced, options: PlayerOptions): Plan {
 }
 
 /**
- * Builds the models of two runs with a common prefix, for comparison: both have the same time window and scale.
- * `options.highlight` is an event of the first run.
+ * Builds the models of two runs with a common prefix, for comparison: both have the same time window and scale, and
+ * open with the `whole` run in view. `options.highlight` is an event of the first run.
  */
 export function playerModels(
   firstRun: Traced,

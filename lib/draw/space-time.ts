@@ -112,7 +112,10 @@ interface TimeWindow {
   readonly note?: string;
 }
 
-/** Shrinks a window to about `maxEvents` messages, marks and operations. Simultaneous ones are never separated. */
+/**
+ * Shrinks a window to about `maxEvents` messages, marks (symbols for events such as crashes) and operations (`bars`).
+ * Simultaneous ones are never separated.
+ */
 function limitWindow(story: Story, window: TimeWindow, maxEvents: number, part: "beginning" | "end"): TimeWindow {
   const times = [
     ...story.messages.map(({ sentAt }) => sentAt),

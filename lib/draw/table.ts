@@ -42,10 +42,14 @@ const tableOptions = {
 export interface TableOptions extends OptionsOf<typeof tableOptions> {}
 
 interface FormattedTable {
+  /** The column headers. */
   readonly heads: readonly string[];
+  /** For each column, whether it holds only numbers and is therefore aligned at the right. */
   readonly numeric: readonly boolean[];
+  /** The cells' texts, by row and then by column. */
   readonly cells: readonly (readonly string[])[];
   readonly caption: string | undefined;
+  /** The ✓ and ✗ cells made by `verdict`, with their positions. */
   readonly verdicts: readonly { readonly row: number; readonly column: number; readonly verdict: TableVerdict }[];
 }
 

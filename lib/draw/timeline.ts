@@ -66,6 +66,7 @@ function checkArguments(history: readonly Operation[], options: TimelineOptions)
   }
 }
 
+/** Resolves the options into the input of both renderers. Its `effects` are the times of the linearization points. */
 function planOf(history: readonly Operation[], options: TimelineOptions): TimelinePlan {
   const {
     wrong = [],

@@ -155,32 +155,33 @@ interface CrashPoint {
 
 const idOf = (message: Data): Data | undefined => (message as { readonly id?: Data } | null)?.id;
 
+/** Replays a node's handlers in a run without faults, and lists a crash point for each save, message and call. */
 function findCrashPoints(run: Run, node: NodeId): readonly CrashPoint[] {
   const points = new Set<CrashPoint>();
   /** Each request's crash point, by receiver and id. The point moves from the send to the reply, if one arrives. */
   const requests = new Map<string, CrashPoint | undefined>();
   let state: Data = null;
-  let event = 0;
+  let stepNumber = 0;
   for (const traceEvent of run.trace.events) {
     if (
       (traceEvent.kind !== "start" && traceEvent.kind !== "deliver" && traceEvent.kind !== "timer") ||
       traceEvent.node !== node
     )
       continue;
-    event += 1;
+    stepNumber += 1;
     if (traceEvent.kind === "deliver" && kindOf(traceEvent.message) === "ok") {
       const key = JSON.stringify([traceEvent.from, idOf(traceEvent.message)]);
       const requestPoint = requests.get(key);
       if (requestPoint) points.delete(requestPoint);
-      if (requestPoint) points.add({ after: requestPoint.after, event, effects: 0 });
+      if (requestPoint) points.add({ after: requestPoint.after, event: stepNumber, effects: 0 });
       requests.set(key, undefined);
     }
     const transition = stepAgain(run, state, traceEvent);
     state = transition.state;
     for (const [index, effect] of transition.effects.entries()) {
-      const position = { event, effects: index + 1 };
+      const position = { event: stepNumber, effects: index + 1 };
       // Skip the initial save at boot, which precedes all of the node's work.
-      if (effect.kind === "save" && (event > 1 || index > 0)) points.add({ after: "saving", ...position });
+      if (effect.kind === "save" && (stepNumber > 1 || index > 0)) points.add({ after: "saving", ...position });
       if (effect.kind !== "send") continue;
       const [kind, id] = [kindOf(effect.message), idOf(effect.message)];
       const point = { after: kind === "ok" ? `reply to ${effect.to}` : `${effect.to}.${kind}`, ...position };

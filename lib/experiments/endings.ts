@@ -44,6 +44,7 @@ export interface Endings<Value extends Data = Data> extends Drawing {
 
 /** The checker's limit on `canAlwaysReach` properties in one search. */
 const maxGoalsPerSearch = 30;
+/** The maximum number of distinct values that the measure may take, in final and other states. */
 const maxValues = 300;
 
 /**
@@ -115,10 +116,11 @@ export function endings<System extends Nodes, Value extends Data>(
   return createEndings(values, runs, formatBounds(bounds, network, firings), protocolRemarks);
 }
 
+/** Builds the result. `runs` has a run for each final value, by its canonical text; `remarks` are warnings to print. */
 function createEndings<Value extends Data>(
   values: readonly Value[],
   runs: ReadonlyMap<string, Traced>,
-  bounds: string,
+  boundsText: string,
   remarks: readonly string[],
 ): Endings<Value> {
   const runTo = (value: Value): Traced => {
@@ -126,7 +128,7 @@ function createEndings<Value extends Data>(
     if (run) return run;
     throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runs.keys()])}`);
   };
-  const text = [`${bounds} → ${formatValues(values)}`, ...remarks.map(remarkLine)].join("\n");
+  const text = [`${boundsText} → ${formatValues(values)}`, ...remarks.map(remarkLine)].join("\n");
   return withFields(
     textual(
       () => ({}),
@@ -172,6 +174,7 @@ function compareValues(left: Data, right: Data): number {
   return canonical(left) < canonical(right) ? -1 : 1;
 }
 
+/** Describes the limits of the search: `at most 1 crash, ordered links`. `firings` is the limit on timeouts. */
 function formatBounds(faults: FaultBounds, network: string, firings: number): string {
   const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
   const boundTexts = (bound: Bound, noun: string): readonly string[] =>

@@ -16,7 +16,9 @@ export type LocalEntry = null | readonly [Data] | string;
 export type ThrownErrors = Map<string, unknown>;
 
 /**
- * Runs the callback, and returns its outcome as a journal entry.
+ * Runs the callback `run`, and returns its outcome as a journal entry. `state.running` is the bookkeeping that
+ * `sequential` adds to the user's state, and its `boot` counts the node's starts. `ownFields` strips that bookkeeping
+ * from whatever the callback saves or returns.
  * @throws any error of a method of `out`, even if `run` catches it; also where the result is not plain data
  */
 export function runLocal(

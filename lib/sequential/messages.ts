@@ -83,7 +83,7 @@ type Receipt = {
   readonly result?: Data;
   /** The whole request, stored only if the sender chose the id itself. */
   readonly request?: CallRequest;
-  /** The ranges of earlier ids that, in this slot, never arrived. ` 1.2<1.5` stands for 1.3 and 1.4. */
+  /** The earlier ids that never arrived in this slot, as exclusive ranges: ` 1.2<1.5` stands for 1.3 and 1.4. */
   readonly gaps?: string;
 };
 
@@ -120,6 +120,7 @@ function storeReceipt(
   return tree;
 }
 
+/** The ids between two ids, as a range for a receipt's `gaps`; empty if there are none. */
 const gapBetween = (low: ParsedCallId, high: ParsedCallId): string =>
   isBefore([low[0], low[1] + 1], high) ? ` ${low[0]}.${low[1]}<${high[0]}.${high[1]}` : "";
 

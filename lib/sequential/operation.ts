@@ -34,6 +34,7 @@ let currentContext: { readonly host: Diagnostics; readonly created: Operation[] 
 let collectedFrames: Steps<unknown>[] | undefined;
 
 class Operation {
+  /** `reported` means that a warning has said that the operation was created but not run. */
   status: "new" | "reported" | "started" = "new";
 
   constructor(
@@ -42,6 +43,7 @@ class Operation {
   ) {}
 
   get neverRunWarning(): string {
+    /** Ends the operation, unless `stackOf` is using `return` to collect the call stack. */
     return `${this.name}(…) was created but not run. In sequential code, write yield* before it.`;
   }
 

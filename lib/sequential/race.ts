@@ -10,6 +10,7 @@ import type { Steps, StepCommand } from "./operation";
 /** Passed to a waiting branch instead of a result, to cancel the branch. */
 const abandonSignal = Symbol("abandon");
 
+/** The input that resumes a waiting branch: a finished call or sleep with its result, or the signal to cancel. */
 type Wakeup = readonly [ticket: number, result: Data] | typeof abandonSignal;
 
 /** Starts a call or a sleep, and waits for it. */
@@ -60,6 +61,7 @@ export function* race<Result>(
   const isDecided = (): boolean =>
     isAbandoned || errors.length > 0 || results.length >= Math.min(count, branches.length);
 
+  /** Runs a branch until it waits, returns or throws. */
   function* advance(index: number, steps: Steps<unknown>, wakeup?: Wakeup): Steps {
     try {
       let next = steps.next(wakeup);
@@ -75,6 +77,7 @@ export function* race<Result>(
     waitingBranches.delete(index);
   }
 
+  /** Waits for any pending call or sleep to finish, and resumes its branch. */
   function* advanceNext(): Steps {
     const pendingTickets = [...waitingBranches.values()].flatMap(({ tickets }) => tickets);
     const wakeup = (yield { kind: "wait", tickets: pendingTickets }) as Wakeup;

@@ -47,6 +47,7 @@ export interface SequentialOptions<State, Requests> {
   readonly retryMs?: Millis;
 }
 
+/** The methods of the client stub that `.at(node)` returns: one for each request handler. */
 type SequentialCalls<Requests> = {
   readonly [Kind in keyof Requests]: Requests[Kind] extends (
     request: infer Fields,
@@ -138,7 +139,10 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
 type Options = SequentialOptions<StateFields, {}>;
 type Main = NonNullable<Options["main"]>;
 
-/** Decides whether a request is new, a duplicate to ignore, or a duplicate that gets the returned reply again. */
+/**
+ * Decides whether a request is new, a duplicate to ignore, or a duplicate that gets the returned reply again. `tasks`
+ * includes the requests in progress, and `answered` stores earlier replies if `once` is set.
+ */
 function deduplicateRequest(
   { tasks, answered }: ExecutionState,
   from: NodeId,
@@ -153,6 +157,7 @@ function deduplicateRequest(
   return "ignored";
 }
 
+/** The node's displayed state: the user's fields, and the calls and sleeps that the node waits for. */
 function view({ running, ...userFields }: StateFields & { running: ExecutionState }): NodeView {
   const waits = running.waits.flatMap((wait) =>
     wait ? [wait.request ? `${wait.to}.${wait.request.kind}` : "sleep"] : [],

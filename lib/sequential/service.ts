@@ -34,6 +34,7 @@ export interface ServiceDefinition<State, Requests> {
   readonly durable?: boolean;
 }
 
+/** The methods of the client stub that `.at(node)` returns: one for each request handler. */
 type ServiceCalls<Requests> = {
   readonly [Kind in keyof Requests]: Requests[Kind] extends (
     state: never,
@@ -117,6 +118,7 @@ const maxCheckedRetries = 32;
 
 /** Executes, holds and deduplicates the requests of a service. */
 class Server {
+  /** How often held requests have been retried on each state object; see `maxCheckedRetries`. */
   private readonly retryCounts = new WeakMap<ServiceState, number>();
 
   constructor(
@@ -145,13 +147,17 @@ class Server {
     for (let index = serveNextHeld(); index >= 0; index = serveNextHeld()) serving.held.splice(index, 1);
   }
 
+  /** Runs the handler of a held request again. Returns whether the request was executed this time. */
   private retry(state: ServiceState, held: IncomingRequest, out: ServiceOut): boolean {
     const retries = this.retryCounts.get(state) ?? 0;
     this.retryCounts.set(state, retries + 1);
     return this.serve(state, held, out, this.durable || retries < maxCheckedRetries);
   }
 
-  /** @returns whether the request was executed, and not held */
+  /**
+   * Runs a request's handler, saves and replies. Returns false if the handler postponed the request. With
+   * `detectsChanges`, the state is compared before and after the handler.
+   */
   private serve(
     state: ServiceState,
     { from, request }: IncomingRequest,

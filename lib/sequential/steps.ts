@@ -86,6 +86,7 @@ function local(run: (state: never, out: LocalOut) => unknown): Steps<unknown> {
   });
 }
 
+/** Implements `node.send`: sends a message once, without waiting for a reply. */
 export function send(to: NodeId, message: CallRequest): Steps {
   return operation(`${to}.${message?.kind ?? "send"}`, runLocally((_state, out) => out.send(to, message)) as Steps);
 }

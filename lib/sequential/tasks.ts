@@ -17,7 +17,7 @@ import type { DeduplicationTable, CallRequest } from "./messages";
 import { isSteps, remark, watchingOperations } from "./operation";
 import type { Steps, StepCommand } from "./steps";
 
-/** One running generator. `request` is null for the main code. */
+/** One running generator. It serves a `request` that the node `from` sent; `request` is null for the main code. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
 
 /** A pending call, or a pending sleep, whose `request` is null. */
@@ -26,6 +26,7 @@ export type Wait = {
   readonly task: number;
   /** The number that identifies this call or sleep within its task. */
   readonly ticket: number;
+  /** The node that was called; empty for a sleep. */
   readonly to: NodeId;
   readonly request: CallRequest | null;
 };
@@ -57,6 +58,7 @@ interface LiveGenerator {
 
 /** The code and caches that all nodes of a protocol share. */
 export interface Program {
+  /** How long a call waits for its reply before it is sent again. */
   readonly retryMs: Millis;
   /** Creates the generator for a task. */
   begin(self: NodeId, task: Task): Steps<unknown>;
@@ -65,6 +67,7 @@ export interface Program {
    * another run from the same state replays the journal instead.
    */
   readonly waiting: WeakMap<Journal, LiveGenerator>;
+  /** The errors that callbacks of `node.local` threw, so that a replay can throw the same objects. */
   readonly errors: ThrownErrors;
 }
 
@@ -83,6 +86,7 @@ export class Tasks {
     this.running = state.running;
   }
 
+  /** Starts a task for a request, or for the main code if `request` is null, and runs it until it waits. */
   start(from: NodeId, request: CallRequest | null): void {
     const task = { from, request, journal: emptyJournal() };
     const taskIndex = findFreeSlot(this.running.tasks);
@@ -116,6 +120,7 @@ export class Tasks {
     throw new TypeError(`${task.request?.kind ?? "main"} is a plain function; write it as a generator, with a star`);
   }
 
+  /** Ends the call or sleep in a slot, and continues its task with the result. */
   private resume(slot: number, result: Data): void {
     const { task: taskIndex, ticket } = this.running.waits[slot]!;
     const task = this.running.tasks[taskIndex]!;
@@ -233,6 +238,7 @@ const replayMismatchMessage =
   "object's fields: loop over Object.keys(…).sort(). Nor does it restore variables that other code changes: keep " +
   "those in the node's state, and return them from node.local(…)";
 
+/** Whether a journal entry is the `[ticket, result]` of one of these calls or sleeps. */
 const isWakeup = (entry: Data | undefined, tickets: readonly number[]): boolean =>
   Array.isArray(entry) && entry.length === 2 && tickets.includes(entry[0]);
 

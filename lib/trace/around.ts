@@ -7,7 +7,10 @@ import { snapshots, viewOf } from "./replay";
 import type { Traced } from "./replay";
 import type { TraceEvent } from "./trace";
 
-/** A field of a node's view, before and after; a dash where the node was down or did not show it. */
+/**
+ * A displayed field of a node, before and after the event that caused the violation; a dash where the node was down or
+ * did not show it.
+ */
 export interface ChangedRow {
   readonly node: NodeId;
   readonly field: string;

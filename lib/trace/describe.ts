@@ -16,8 +16,11 @@ export interface MoveDescription {
 
 /** How the values in a move are written. */
 export interface ValueFormats {
+  /** Formats a message that is delivered or lost. */
   received(message: Data): string;
+  /** Formats a message that is sent. */
   sent(message: Data): string;
+  /** Formats the data that a node writes to its disk. */
   saved(saved: Data): string;
 }
 
@@ -49,6 +52,7 @@ export function describeMove(events: readonly TraceEvent[], formats: ValueFormat
   return { event, effects };
 }
 
+/** Whether the event is a save that reached the disk. A save has a `fate` only if it was lost or torn. */
 const isSuccessfulSave = (event: TraceEvent | undefined): boolean => event?.kind === "save" && event.fate === undefined;
 
 /**

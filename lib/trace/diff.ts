@@ -32,6 +32,7 @@ export function differences(before: Data | undefined, after: Data | undefined, p
 
 function describeListChanges(before: readonly Data[], after: readonly Data[]): readonly string[] {
   const formatItems = (items: readonly Data[]): string => briefData(items, maxValueWidth);
+  /** How many leading items of the new list equal the old list's items from the index `from` on. */
   const matchLengthFrom = (from: number): number => {
     let count = 0;
     const maxCount = Math.min(before.length - from, after.length);

@@ -53,6 +53,7 @@ export function momentsOf<Run extends Traced>(run: Run): (event: number) => RunM
         stepAgain(run, null, { kind: "start", at: 0, node: event.node, saved: null }).state,
       );
   const nodes = trace.nodes.filter((node) => initialStates.has(node));
+  /** A cursor holds the nodes' states, disks and crashes before the event with the index `next`. */
   const createCursor = () => ({
     next: 0,
     states: new Map<NodeId, Data>(nodes.map((node) => [node, initialStates.get(node)!])),

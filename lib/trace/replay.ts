@@ -90,6 +90,7 @@ function inputOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer
   }
 }
 
+/** Gives a replayed handler the clock reading and the random choices that the event recorded. */
 function environmentOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>): Environment {
   let choiceIndex = 0;
   return {

@@ -96,6 +96,7 @@ function formatLinks(links: readonly (readonly [string, string])[]): string {
   return links.map(([from, to]) => `${from}→${to}`).join(" ");
 }
 
+/** Formats a handler's random choices, its clock reading, and how many of its effects preceded a crash. */
 function formatDetails(event: Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }>): string {
   const parts = [
     ...(event.choices ? [`chose ${event.choices.join(", ")}`] : []),

@@ -46,6 +46,7 @@ export interface StartEvent extends HandlerEvent {
 /** A timer fired. */
 export interface TimerEvent extends HandlerEvent {
   readonly kind: "timer";
+  /** The timer's name. */
   readonly timer: string;
 }
 
@@ -68,6 +69,7 @@ export interface SendEvent extends EventAtNode {
 /** A copy of a message will never arrive. */
 export interface LoseEvent extends TimedEvent {
   readonly kind: "lose";
+  /** The id of the message's `send` event. */
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -79,6 +81,7 @@ export interface LoseEvent extends TimedEvent {
 /** The network duplicated or corrupted a message. */
 export interface MeddleEvent extends TimedEvent {
   readonly kind: "duplicate" | "corrupt";
+  /** The id of the message's `send` event. */
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;

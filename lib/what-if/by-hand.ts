@@ -18,13 +18,17 @@ export function isPlayable(run: Traced): boolean {
   return run instanceof ScheduledRun || run.trace.time === "steps";
 }
 
+/** Replays a `Prefix`, the beginning of a run: its nodes and properties (`participants`), and its moves so far. */
 function replayOf({ participants, schedule }: Prefix): ScheduleReplayer {
   const replay = new ScheduleReplayer(participants, schedule);
   for (const move of schedule.moves) replay.play(move);
   return replay;
 }
 
-/** The candidate moves after a schedule's last move, and the status of each property at that point. */
+/**
+ * The candidate moves after a schedule's last move, and the status of each property at that point (`standings`). A
+ * property is broken if it is the failure that ended the replay (`replay.wrong`).
+ */
 export function nextStep(prefix: Prefix): Pick<NextStep, "moves" | "standings"> {
   const replay = replayOf(prefix);
   const statusOf = ({ kind, name }: Property): Standing["state"] => {
@@ -58,7 +62,7 @@ function labelOf(move: Move, message: string): string {
   }
 }
 
-/** The message that a move is about. */
+/** The message that a move is about: the `nth` one sent on its link. Null for a move without a message. */
 function messageOf(move: Move, events: Traced["trace"]["events"]): Data {
   if (!("nth" in move)) return null;
   const sendEvents = events.filter(
@@ -114,7 +118,8 @@ export function inOrderDeliveries(prefix: Prefix, maxDeliveries = maxOnwardDeliv
 }
 
 /**
- * Searches breadth first for the fewest steps after which a property fails, without any further fault.
+ * Searches breadth first for the fewest steps after which a property fails, without any further fault. The result has
+ * that number of `steps` if there is a failure, and the depth searched (`tried`) unless all runs passed.
  * @param maxRuns how many runs are played at most
  */
 export function searchForFailure(prefix: Prefix, maxRuns = 4000): Omit<Outlook, "kind"> {

@@ -34,6 +34,7 @@ export function isSimulation(run: Traced): run is Run {
   return "options" in run && "endedAtMs" in run;
 }
 
+/** Whether a change steps a run by hand: `play` makes one move, and `onward` delivers several messages in order. */
 export const isHandMove = <Change extends Intervention | HandMove>(change: Change): change is Change & HandMove =>
   change.kind === "play" || change.kind === "onward";
 
@@ -94,6 +95,10 @@ export function applyRunChange(before: Changed, change: RunChange): Changed {
   };
 }
 
+/**
+ * Simulates again with a guard (a named `out.guard` condition of the protocol) switched off. The change gets the time
+ * at which the runs first differ.
+ */
 function withoutGuard({ run, changes, story }: Changed, change: RunChange & GuardRemoval): Changed {
   if (!isSimulation(run)) throw new RangeError("A guard can be switched off only in a simulated run.");
   const { guard } = change;
@@ -122,6 +127,7 @@ export function eventFrom({ trace: { events } }: Traced, time: number): number {
   return index < 0 ? events.length : index;
 }
 
+/** The beginning of a run: its nodes and properties, and its first `steps` moves. */
 function prefixAfterSteps(run: Traced, steps: number): Prefix {
   const { participants, schedule } = prefixOf(run, run.trace.events.length - 1);
   if (!Number.isInteger(steps) || steps > schedule.moves.length)
@@ -178,6 +184,7 @@ export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
   };
 }
 
+/** Describes cut links in symbols (`text`: `A ‖ B C`) and as a phrase (`words`: `that isolates A`). */
 function describeCut(
   { groups, links }: Moment["cuts"][number],
   bothWays: boolean,

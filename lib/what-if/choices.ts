@@ -7,6 +7,7 @@ import type { Possibilities } from "./messages";
 /** The default message delay and clock jump. */
 export const usualMs = 100;
 
+/** One entry of the menu. */
 export interface Choice {
   /** The button's text, such as `crashes`. It follows the name of the node, message or links. */
   readonly verb: string;
@@ -18,7 +19,7 @@ type Condition = Possibilities["nodes"][number]["condition"];
 const durationOption = (forMs: number | undefined): { readonly forMs?: number } =>
   forMs === undefined ? {} : { forMs };
 
-/** @param forMs the fault's duration; default: until the reader ends it */
+/** The menu for a node that is up, down or paused. A fault lasts `forMs`, or by default until the reader ends it. */
 export function choicesOfNode(
   node: NodeId,
   condition: Condition,
@@ -37,6 +38,7 @@ export function choicesOfNode(
   ];
 }
 
+/** The menu for a message in flight. `message` is its id, and `byMs` the delay on offer. */
 export function choicesOfMessage(message: number, byMs = usualMs): readonly Choice[] {
   return [
     { verb: "is lost", change: { kind: "drop", message } },

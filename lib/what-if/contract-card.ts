@@ -47,6 +47,7 @@ function chooseOption(label: string, noneLabel: string, options: readonly string
   return index < 0 ? undefined : index;
 }
 
+/** A table with the model checker's result for each property. Its caption names the system (`subject`). */
 function verdictTableOf(exploration: Exploration): ReturnType<typeof table> {
   const { verdicts, counterexample, failure, subject, stoppedBy } = exploration;
   // The search stops at a counterexample, so leave out the properties that it had not decided by then.

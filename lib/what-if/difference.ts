@@ -1,6 +1,7 @@
 /**
  * Describes how a changed run differs from the original, most important first: properties that now fail or hold,
- * clients' results, leaders and decisions, final states, and mere delays. Each kind has its file in `findings/`.
+ * clients' results, leaders and decisions, final states, and mere delays. Each kind has its file in `findings/`. A
+ * `Finding` is one such difference, and its `subject` is its kind (`answer` for clients' results).
  */
 import type { Traced } from "../trace/replay";
 import { clientFindings, clientsOf } from "./findings/clients";
@@ -33,7 +34,8 @@ export function differencesBetween(
   const isComparable = ({ subject, was: originalFact, isGain }: Finding): boolean => {
     if (isTimed || subject === "property") return true;
     if (subject === "delay" || failureTimeOf(changed) < Infinity) return false;
-    // Events after the point where the original failed cannot be attributed to the change.
+    // If the original stopped at a failure, it might have gone on to the same new events, or to a reply that it was
+    // still waiting for (`isGain`). So these cannot be attributed to the change.
     return (originalFact !== undefined && !isGain) || failureTimeOf(original) === Infinity;
   };
   const shouldReport = (finding: Finding): boolean =>
@@ -41,11 +43,11 @@ export function differencesBetween(
   const [before, after] = [new ComparedRun(original, until), new ComparedRun(changed, until)];
   const clients = clientsOf(before, after);
   const decisions = decisionFindings(before, after, clients.all);
-  const answers = clientFindings(before, after, clients);
+  const clientResultFindings = clientFindings(before, after, clients);
   const mainFindings = [
     ...propertyFindings(before, after),
     ...decisions.filter(({ subject }) => subject === "answer"),
-    ...answers,
+    ...clientResultFindings,
     ...leaderFindings(before, after),
     ...decisions.filter(({ subject }) => subject !== "answer"),
     ...stateFindings(before, after, clients),
@@ -56,7 +58,7 @@ export function differencesBetween(
   if (findings.length === 0) return [];
   const summaryFindings = selectForSummary(findings, isTimed);
   const unchangedText =
-    clients.all.length > 0 && !answers.some(({ subject }) => subject === "detail")
+    clients.all.length > 0 && !clientResultFindings.some(({ subject }) => subject === "detail")
       ? "clients get the same answers"
       : stoppedIn(before, after).length > 0
         ? "the other nodes reach the same result"
@@ -86,7 +88,10 @@ function failureTimeOf({ trace: { events } }: Traced): number {
 /** The length limit of the summary sentence, in characters. */
 const maxSummaryLength = 190;
 
-/** For each subject: the most findings that the summary may have, and the most findings that may precede one. */
+/**
+ * Limits on the summary sentence, for each category (`subject`) of finding. The sentence has at most `maxCount`
+ * findings of the category, and takes one only while it has at most `maxPreceding` findings in all.
+ */
 const summaryLimits = {
   property: { maxCount: 1, maxPreceding: 0 },
   answer: { maxCount: 2, maxPreceding: 2 },
@@ -106,9 +111,9 @@ function selectForSummary(findings: readonly Finding[], isTimed: boolean): reado
     const { maxCount, maxPreceding } = summaryLimits[candidate.subject];
     const countOf = (subject: Finding["subject"]): number =>
       selection.filter((finding) => finding.subject === subject).length;
-    const isSecondary =
+    const isCoveredByProperty =
       countOf("property") > 0 && candidate.subject !== "answer" && (isTimed || candidate.subject !== "protocol");
-    if (countOf(candidate.subject) >= maxCount || selection.length > maxPreceding || isSecondary) continue;
+    if (countOf(candidate.subject) >= maxCount || selection.length > maxPreceding || isCoveredByProperty) continue;
     const totalLength = [...selection, candidate].reduce((sum, { clause }) => sum + clause.length, 0);
     if (totalLength > maxSummaryLength && selection.length > countOf("property")) break;
     selection.push(candidate);
@@ -124,10 +129,12 @@ function summaryOf(findings: readonly Finding[], unchangedText: string): string 
   const [first, ...others] = findings;
   if (!first) return unchangedText;
   // Do not repeat a shared beginning: `C ends with …, and with …`.
-  const opening = /^.*? ends? (?=with )/.exec(first.clause)?.[0];
+  const sharedBeginning = /^.*? ends? (?=with )/.exec(first.clause)?.[0];
   const clauses = [
     first.clause,
-    ...others.map(({ clause }) => (opening && clause.startsWith(opening) ? clause.slice(opening.length) : clause)),
+    ...others.map(({ clause }) =>
+      sharedBeginning && clause.startsWith(sharedBeginning) ? clause.slice(sharedBeginning.length) : clause,
+    ),
   ];
   const sentence = clauses.length === 1 ? clauses[0]! : `${clauses.slice(0, -1).join(", ")}, and ${clauses.at(-1)!}`;
   const affectsUsers = first.subject === "property" || first.subject === "answer";
@@ -136,6 +143,7 @@ function summaryOf(findings: readonly Finding[], unchangedText: string): string 
     : `${unchangedText}, but ${sentence}`;
 }
 
+/** Turns a finding into a full sentence for the page, with the event that shows the difference. */
 function differenceOf(
   { subject, clause, was: originalFact, is: changedFact }: Finding,
   after: ComparedRun,

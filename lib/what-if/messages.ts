@@ -17,6 +17,7 @@ export interface WhatIfRequest {
   readonly changes?: readonly RunChange[];
   /** An index into the trace's events: the change comes after it. */
   readonly event: number;
+  /** The new change to make: a fault or a repair, a move chosen by hand, or a guard to switch off. */
   readonly change?: Intervention | HandMove | GuardRemoval;
   /** Marks a preview. Its result is not cached, so it evicts no other run. */
   readonly tentative?: boolean;
@@ -50,6 +51,7 @@ export interface Possibilities {
     readonly to: NodeId;
     readonly sentAt: Millis;
   }[];
+  /** The partitions and cut links that are in effect. */
   readonly cuts: readonly {
     readonly id: number;
     /** The cut's ids in the trace: two for a cut in both directions. */
@@ -88,6 +90,7 @@ export interface Outlook {
 
 /** A difference between two runs. `changed` or `original` is undefined if that run has no such event. */
 export interface Difference {
+  /** The time at which the difference shows, in the run's unit. */
   readonly at: number;
   /** The difference as a sentence: `Sam's “get seat” returns Sam instead of Ben.` */
   readonly text: string;
@@ -97,6 +100,7 @@ export interface Difference {
   readonly where: { readonly run: "before" | "after"; readonly event: number };
   /** The changed run's event, without a full stop, for example `C becomes leader at 350 ms`. */
   readonly changed: string | undefined;
+  /** The original run's event, in the same form. */
   readonly original: string | undefined;
 }
 
@@ -113,6 +117,7 @@ export interface OtherPart {
 /** The response with a changed run, as a player that can be changed in turn. */
 export interface ChangedRun {
   readonly kind: "changed";
+  /** The name of the changed run's player, for further requests. */
   readonly player: string;
   /** The name of the player whose run was changed first. */
   readonly original: string;

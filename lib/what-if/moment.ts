@@ -18,7 +18,9 @@ type CutEvent = Extract<TraceEvent, { kind: "cut" | "heal" }>;
 /** The status of nodes, messages and cuts at one moment. */
 export interface Moment {
   readonly conditions: ReadonlyMap<NodeId, "up" | "down" | "paused">;
+  /** The messages in flight, in the order in which they were sent. */
   readonly underway: readonly Underway[];
+  /** The `cut` events whose links have not been restored yet. */
   readonly cuts: readonly CutEvent[];
 }
 

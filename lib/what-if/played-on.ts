@@ -1,6 +1,7 @@
 /**
  * Finds the consequences of a move that the reader chose by hand. The run stops right after that move, so it is
- * continued internally with the original's remaining moves, and then compared with the original.
+ * continued internally with the original's remaining moves, and then compared with the original. A move is one choice
+ * of what happens next, such as a delivery or a crash; a `Prefix` is a run's nodes and its moves so far.
  */
 import { canonical } from "../model/data";
 import type { Prefix } from "../seeds/prefix";
@@ -14,6 +15,7 @@ import type { Difference } from "./messages";
 /** The limit on deliveries when a run is continued, since some protocols never stop sending. */
 const maxDeliveries = 200;
 
+/** Identifies a move across runs. A message is identified by its link and its number (`nth`) on that link. */
 const keyOf = (move: Move): string =>
   canonical(
     "nth" in move ? [move.kind, move.from, move.to, move.nth] : [move.kind, move.node, "timer" in move && move.timer],
@@ -48,7 +50,7 @@ export function differencesByHand(original: Prefix, run: ScheduledRun): readonly
   const [originalKeys, chosenKeys] = [original.schedule.moves.map(keyOf), run.schedule.moves.map(keyOf)];
   const divergenceIndex = chosenKeys.findIndex((key, index) => key !== originalKeys[index]);
   if (divergenceIndex < 0) return [];
-  // The original has no steps left to compare with.
+  // The original has no steps left to compare with, so leave out differences in states and delays (`onlyNews`).
   if (divergenceIndex === originalKeys.length)
     return differencesBetween(extendRun(original, []), run, { onlyNews: true });
   const continuedRun = playAndDrain(run, remainingMoves(original, run));

@@ -32,7 +32,10 @@ import { differencesByHand } from "./played-on";
 import { OptionError } from "../options/errors";
 import { failureOf } from "./rescue";
 
-/** The run that a request is about: one that a cell shows, or a changed version of it. */
+/**
+ * The run that a request is about: one that a cell shows, or a changed version of it. It comes with its player's
+ * `options`, the reader's `changes`, and a description of each change (`story`).
+ */
 interface TargetRun extends ShownRun, Changed {
   /** The run that the cell shows, and its player's name. */
   readonly original: Traced;
@@ -72,6 +75,11 @@ function cacheRun(target: TargetRun): TargetRun {
   return target;
 }
 
+/**
+ * Answers according to the field that the request sets: the `lines` of code that ran, a search `query`, the run as a
+ * player (`show`), a `part` of a long run, whether it can still fail (`outlook`), or the run after a `change`, which is
+ * not cached if it is a preview (`tentative`). Without any of these, it lists the possible changes.
+ */
 function dispatchRequest(target: TargetRun, request: WhatIfRequest): WhatIfAnswer {
   const { event, change, tentative, lines, outlook, part, show, query } = request;
   const { run, original, options } = target;
@@ -206,6 +214,7 @@ function drawChangedRun(target: TargetRun): ChangedRun {
   };
 }
 
+/** The sentences that the player's `outcome` option gives for the original and the changed run. */
 function outcomesOf({ run, original, options }: TargetRun): Pick<ChangedRun, "outcome"> {
   const before = outcomeOf(original, options);
   if (before === undefined) return {};
@@ -250,6 +259,7 @@ function guardRemovalCodeOf(changes: readonly RunChange[]): string {
   return names.length === 0 ? "" : `,\nprotocol: withoutGuards(protocol, [${names.join(", ")}])`;
 }
 
+/** Source code that reproduces a run: its `moves` if it was played by hand, and otherwise its `faults`. */
 function codeOf(run: Traced): string {
   if (run instanceof ScheduledRun) {
     const lines = movesAsCode(run.schedule.moves, run.headlines).map((line) => `  ${line}\n`);

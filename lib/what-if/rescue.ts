@@ -19,6 +19,7 @@ interface RecordedStates {
   readonly crashed: (readonly [NodeId, Data])[];
 }
 
+/** A copy of the system's state as a property sees it (`World`), with one node's state replaced. */
 function withState(world: World, node: NodeId, state: Data): World {
   const { nodes, messages, history } = world;
   const stateOf = (queriedNode: NodeId): Data => (queriedNode === node ? state : world.state(queriedNode));
@@ -58,6 +59,7 @@ export interface Witnesses {
   readonly [node: NodeId]: string;
 }
 
+/** The time and the message (`what`) of a run's first violation or failed handler. */
 export function failureOf(run: Traced): Pick<FailureEvent, "at" | "what"> | undefined {
   const event = run.trace.events.find(
     (candidate): candidate is FailureEvent => candidate.kind === "violation" || candidate.kind === "fail",

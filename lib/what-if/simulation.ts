@@ -78,7 +78,10 @@ function faultsWithChange(run: Run, atMs: Millis, change: Intervention): readonl
   }
 }
 
-/** Adds a scaling that lasts to the end of the run, and removes later scalings of the same kind. */
+/**
+ * Adds a scaling (a factor on the load or the latency) that lasts to the end of the run, and removes later scalings of
+ * the same kind.
+ */
 function withScaling({ options, scalings }: Run, atMs: Millis, change: ScaleIntervention): readonly Fault[] {
   if (scalings?.[change.kind] === undefined)
     throw new RangeError("This run has no load to change, because none of its protocols has a workTimer.");
@@ -87,6 +90,7 @@ function withScaling({ options, scalings }: Run, atMs: Millis, change: ScaleInte
   return [...otherFaults, { kind, atMs, factor: change.factor }];
 }
 
+/** For each kind of change, the conditions in which a node allows it: only a node that is down can restart. */
 const requiredConditions = {
   crash: ["up", "paused"],
   restart: ["down"],
@@ -162,6 +166,7 @@ function withLinkChange(
   return [...faults, { kind: "cut", from, to, ...timing }, ...reverseCuts];
 }
 
+/** Adds a fault for one of the messages in flight (`underway`), identified as the `nth` on its link. */
 function withMessageChange(
   faults: readonly Fault[],
   atMs: Millis,

@@ -35,6 +35,7 @@ export function turningPoints(original: Traced, changed: Traced): readonly numbe
   return [];
 }
 
+/** For each item whose sequence of values differs between the runs, the time of the first difference. */
 function valueDivergences(before: Timelines, after: Timelines): readonly number[] {
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((subject) => {
     const [oldTimeline = [], newTimeline = []] = [before.get(subject), after.get(subject)];

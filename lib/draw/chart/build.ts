@@ -42,6 +42,7 @@ interface PlotData {
   readonly x: Axis;
   readonly y: Axis;
   readonly series: readonly Series[];
+  /** The reference values, such as a paper's results. */
   readonly published: readonly PublishedPoint[];
 }
 
@@ -105,6 +106,7 @@ function categoriesOf(groups: readonly SeriesRows[], field: string): readonly st
   return [...numbers, ...values.filter((value) => typeof value !== "number")].map(String);
 }
 
+/** One point for each row that fits the axes, without aggregation. */
 function rawPoints(
   rows: readonly ChartRow[],
   x: ResolvedAxis,

@@ -21,6 +21,7 @@ export function captionOf(
 
 const errorBarNames = { interval: "95% interval", quartiles: "quartiles", range: "minimum to maximum" } as const;
 
+/** Names the statistic and the error bars (the option `limits`), for example `mean and 95% interval`. */
 function describeAggregation(
   kind: ChartKind,
   rows: readonly ChartRow[],

@@ -101,6 +101,7 @@ export function logTicks([low, high]: readonly [number, number]): readonly numbe
   return ticks;
 }
 
+/** The tooltip channel: a point's series, x and y, and the ends of its error bar if the chart has any (`limits`). */
 export function tooltip({ x, y, series, limits }: Figure): readonly Spec[] {
   const formatOf = (axis: Axis): Spec =>
     axis.scale === "category" ? { type: "nominal" } : { type: "quantitative", format: axis.percent ? ".3~%" : ",.5~g" };

@@ -42,6 +42,7 @@ export interface PublishedPoint {
 
 export type ChartKind = "line" | "points" | "bar" | "histogram" | "cdf";
 
+/** A whole chart, ready to be rendered as Vega-Lite or as text. */
 export interface Figure {
   readonly kind: ChartKind;
   readonly x: Axis;

@@ -4,6 +4,7 @@ import type { Figure } from "./figure";
 
 export interface EndLabel {
   readonly text: string;
+  /** The index of the series' colour in the palette. */
   readonly colour: number;
   /** The label's position in data coordinates. */
   readonly x: number | string;

@@ -101,7 +101,7 @@ export function resolveAxis(
   };
 }
 
-/** @throws RangeError where no row has `field` */
+/** Checks that some row has the field that an option names. @throws RangeError where no row has `field` */
 export function needField(optionName: string, field: string, rows: readonly ChartRow[]): void {
   if (rows.some((row) => ownField(row, field) !== undefined)) return;
   const fieldNames = [...new Set(rows.flatMap((row) => Object.keys(row)))];

@@ -23,6 +23,7 @@ export function publishedLayers(figure: Figure, isHorizontal: boolean): readonly
   return [...diamondLayers(figure, isHorizontal, marks), ...ruleLayers(figure, rules)];
 }
 
+/** The diamonds and their labels. Only the `first` of the marks with the same label shows that label. */
 function diamondLayers(
   figure: Figure,
   isHorizontal: boolean,

@@ -115,6 +115,7 @@ function applyLightTheme(spec: Spec): Spec {
   return { ...(recoloured(spec, lightColour) as Spec), config };
 }
 
+/** Whether a Vega-Lite title is the caption under the chart. Only a caption sets `orient`. */
 function isCaption(title: Json): boolean {
   return typeof title === "object" && title !== null && "orient" in title;
 }

@@ -86,7 +86,7 @@ function layersOf(figure: Figure, isHorizontal: boolean): readonly Spec[] {
     case "bar":
       return [
         barLayer(figure, isHorizontal),
-        ...errorLayer(figure, isHorizontal),
+        ...errorBarLayer(figure, isHorizontal),
         ...valueLayer(figure, isHorizontal),
         ...referenceLayers,
       ];
@@ -164,7 +164,8 @@ function barLayer(figure: Figure, isHorizontal: boolean): Spec {
   };
 }
 
-function errorLayer(figure: Figure, isHorizontal: boolean): readonly Spec[] {
+/** The error bars of a bar chart, if it has any (`figure.limits`). */
+function errorBarLayer(figure: Figure, isHorizontal: boolean): readonly Spec[] {
   if (!figure.limits) return [];
   const encoding = { ...barChannels(figure, isHorizontal, "low"), [isHorizontal ? "x2" : "y2"]: { field: "high" } };
   return [

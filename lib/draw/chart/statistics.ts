@@ -19,6 +19,7 @@ export type Limits = "interval" | "quartiles" | "range";
 /** The z-score of a 95% confidence interval: 97.5% of a standard normal distribution lies below it. */
 const z = 1.959964;
 
+/** Computes a sample's mean or median, and an error bar of the kind that `limits` names. */
 export function summarise(values: readonly number[], statistic: Middle, limits: Limits): Summary {
   const sorted = values.toSorted((a, b) => a - b);
   const runs = sorted.length;

@@ -20,6 +20,7 @@ function formatValue(value: number, axis: Axis): string {
   return axis.percent ? `${number(value * 100, 3)}%` : number(value, 4);
 }
 
+/** The size of the plot and the length of the longest bar, in characters. */
 const size = { columns: 56, rows: 14, bar: 32 } as const;
 /** The plot symbols of the series. */
 const seriesSymbols = "●○▲△■□×+";

@@ -80,6 +80,7 @@ function drawSteps(steps: readonly FigureContent[], width: number): readonly She
   });
 }
 
+/** Renders each step of an animation as an SVG for wide screens, and as one for phones if that is too wide for them. */
 function layoutsOf(steps: readonly FigureContent[], wide = drawSteps(steps, widths.wide)): readonly FigureLayouts[] {
   const boundsOf = (sheets: readonly Sheet[]) => ({ bounds: union(sheets.map(({ bounds }) => bounds)) });
   const narrow = boundsOf(wide).bounds.width > widths.narrow ? drawSteps(steps, widths.narrow) : undefined;

@@ -25,6 +25,7 @@ export function vertexText({ name, text = name, detail, tone, down, shape }: Ver
   );
 }
 
+/** The total horizontal and vertical padding around a box's text, in pixels, by shape. */
 const paddings = { box: [18, 18], round: [26, 26], store: [18, 34], queue: [18, 34], text: [4, 4] } as const;
 
 function sizeOf(vertex: Vertex, wrapWidth: number): Size {
@@ -73,7 +74,10 @@ export const groupPadding = 10;
 /** The height reserved for a group's name. */
 export const groupHeading = 18;
 
-/** The gap after a column (axis 0) or a row (axis 1): space for arrow labels and for the borders of groups. */
+/**
+ * The gap after the column (axis 0) or the row (axis 1) with the index `track`: space for arrow labels and for the
+ * borders of groups.
+ */
 function gapAfter(track: number, axis: 0 | 1, graph: Graph, cells: Cells, spacing: Spacing): number {
   const trackOf = (name: string): number => cells.get(name)!.at[axis]!;
   const labelGaps = graph.arrows.map((arrow) => {

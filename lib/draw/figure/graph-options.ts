@@ -35,7 +35,7 @@ export type BoxesOptions = FigureOptions & { readonly boxes: readonly (string | 
     groups: readonly Group[];
   }>;
 
-/** The options of `figure.states`. */
+/** The options of `figure.states`. `start` names the initial state, and `current` a state to highlight. */
 export type StatesOptions = FigureOptions & {
   readonly states: readonly (string | Vertex)[];
   readonly transitions: Edges;
@@ -46,6 +46,7 @@ export type Graph = FigureOptions & {
   readonly boxes: readonly Vertex[];
   readonly arrows: readonly Edge[];
   readonly groups: readonly Group[];
+  /** The name of a state machine's initial state. */
   readonly start?: string | undefined;
 };
 

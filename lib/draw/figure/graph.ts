@@ -68,6 +68,10 @@ function drawGroups(sheet: Sheet, { groups }: Graph, boxes: ReadonlyMap<string, 
     });
 }
 
+/**
+ * Draws one graph, and records on the sheet how cramped the result is. `maxAmount` is the largest flow (`amount`) along
+ * any arrow; that arrow is the widest.
+ */
 function drawGraph(
   sheet: Sheet,
   spec: Graph,
@@ -93,6 +97,7 @@ function drawGraph(
   return sheet;
 }
 
+/** Widths for wrapping text, and gaps between columns and between rows, in pixels. Earlier presets are preferred. */
 const spacingPresets = [
   { boxWidth: 140, labelWidth: 130, gaps: [40, 24] },
   { boxWidth: 110, labelWidth: 90, gaps: [28, 24] },

@@ -60,6 +60,7 @@ export const pair =
     return [first(value[0], `${path}[0]`), second(value[1], `${path}[1]`)];
   };
 
+/** Accepts an object with these required and optional fields, and no others. */
 export const record =
   (required: FieldChecks, optional: FieldChecks): Check =>
   (value, path) => {

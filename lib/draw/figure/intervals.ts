@@ -113,9 +113,12 @@ const timesOf = (spec: IntervalsOptions): readonly number[] => [
 
 /** The time axis and the sizes that all frames (panels) of a figure share. */
 interface Axis {
+  /** The time at the start of the axis; `to` is the time at its end. */
   readonly from: number;
   readonly to: number;
+  /** The x coordinate at which the time lines begin, to the right of the rows' names. */
   readonly left: number;
+  /** The width of the whole frame, including the rows' names. */
   readonly width: number;
   /** The widths at which the rows' names and the labels are wrapped. */
   readonly nameWidth: number;
@@ -127,7 +130,7 @@ class IntervalsPainter {
   private readonly sheet: Sheet;
   /** Functions that write the labels. They run last, so that the labels can avoid all lines. */
   private readonly labelWriters: ((width: number) => void)[] = [];
-  /** The y coordinate of each row's time line, and its bars. */
+  /** The y coordinate of each row's time line, and the boxes of its bars, by the row's name. */
   private readonly rows = new Map<string, { readonly y: number; readonly boxes: readonly Box[] }>();
 
   constructor(
@@ -159,6 +162,7 @@ class IntervalsPainter {
     return sheet;
   }
 
+  /** Converts a time to an x coordinate. */
   private x(at: number): number {
     const { from, to, left, width } = this.axis;
     return left + 6 + ((at - from) / (to - from)) * (width - left - 24);

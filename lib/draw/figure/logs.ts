@@ -110,6 +110,7 @@ const columnName = ({ columns, first = 1 }: LogsSpec, column: number): FigureTex
   columns === false ? "" : columns === undefined ? first + column : (columns[column] ?? "");
 const headingOf = ({ heading, columns }: LogsSpec): FigureText => heading ?? (columns === undefined ? "position" : "");
 const rowIndexOf = ({ rows }: LogsSpec, name: string): number => rows.findIndex((row) => row.name === name);
+/** Whether an arrow connects two rows that are not neighbours. */
 const skipsRows = (spec: LogsSpec, { from, to }: LogArrow): boolean =>
   Math.abs(rowIndexOf(spec, from) - rowIndexOf(spec, to)) > 1;
 
@@ -121,7 +122,9 @@ function entryText(entry: Entry | null | undefined, wrapWidth: number, isSolid =
   );
 }
 
+/** The gap between two columns, in pixels. */
 const gap = 3;
+/** The width at which the labels of arrows and pointers are wrapped. */
 const labelWidth = 120;
 
 /** The sizes that all frames (panels) of a figure share. */
@@ -130,7 +133,9 @@ interface Grid {
   readonly palette: (name: string) => Colour;
   /** The width at which texts are wrapped. */
   readonly wrapWidth: number;
+  /** The x coordinate of the first column, to the right of the rows' names. */
   readonly left: number;
+  /** The width at which a row's note is wrapped. */
   readonly noteWidth: number;
   readonly boxHeight: number;
   /** The columns, wrapped into several blocks, one below the other, if they do not fit the width. */

@@ -71,6 +71,7 @@ export function drawDownMarker(sheet: Sheet, box: Box): void {
   drawCross(sheet, corner);
 }
 
+/** An arrow's style, with its number of arrowheads and its stroke width (`weight`) in pixels. */
 export type Arrow = ArrowStyle & Optional<{ heads: 0 | 1 | 2; weight: number }>;
 
 export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: number): TextBlock =>

@@ -82,6 +82,7 @@ function arcsOf({ nodes, arcs }: Ring): readonly { readonly owner: PositionedNod
   }));
 }
 
+/** Each key with its owner: the next running node clockwise. */
 function ownedKeys(spec: Ring): readonly (Key & { readonly owner: PositionedNode | undefined })[] {
   const arcs = arcsOf(spec);
   return (spec.keys ?? []).map((key) => ({
@@ -91,6 +92,7 @@ function ownedKeys(spec: Ring): readonly (Key & { readonly owner: PositionedNode
 }
 
 const origin = point(0, 0);
+/** The point at a fraction of a full turn, clockwise from the top. */
 const onCircle = (turn: number, radius: number): Point => movePoint(origin, directionAtTurn(turn), radius);
 
 /** The path of an arc. A long one has four pieces, because one arc of SVG cannot be a whole circle. */

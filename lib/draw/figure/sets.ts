@@ -55,6 +55,7 @@ export function readSets(options: SetsOptions): SetsSpec {
   return spec;
 }
 
+/** The names of the nodes that are in several sets (`shared`), and the note about them. */
 function overlapOf({ nodes, sets, overlap }: SetsSpec): {
   readonly shared: readonly string[];
   readonly text: FigureText;
@@ -175,17 +176,18 @@ export const sets: FigureKind<SetsSpec> = {
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
     const palette = paletteOf(nodes);
-    const pitch = Math.floor(width / largest(frames.map((frame) => frame.nodes.length)));
-    const gap = pitch > 90 ? 24 : 12;
-    const wrapWidth = Math.min(110, pitch - gap);
+    const widthPerNode = Math.floor(width / largest(frames.map((frame) => frame.nodes.length)));
+    const gap = widthPerNode > 90 ? 24 : 12;
+    const wrapWidth = Math.min(110, widthPerNode - gap);
     const texts = nodes.map((node) => cardText(node, "ink", wrapWidth));
     const maxTextWidth = largest(texts.map((text) => text.width));
-    const cardWidth = Math.max(maxTextWidth, Math.min(Math.max(maxTextWidth + 20, 52), pitch - gap));
+    const cardWidth = Math.max(maxTextWidth, Math.min(Math.max(maxTextWidth + 20, 52), widthPerNode - gap));
     const height = largest(texts.map((text) => text.height)) + 16;
     return frames.map((spec) => {
       const sheet = new Sheet(width);
       sheet.isSqueezed =
-        pitch < 44 || (width < 320 && height > largest(nodes.map((node) => cardText(node, "ink", 110).height)) + 16);
+        widthPerNode < 44 ||
+        (width < 320 && height > largest(nodes.map((node) => cardText(node, "ink", 110).height)) + 16);
       const cards = spec.nodes.map((_, nodeIndex) => ({
         x: nodeIndex * (cardWidth + gap),
         y: -height / 2,

@@ -27,15 +27,19 @@ export interface Paint {
 }
 
 export class Sheet {
+  /** The colours used so far, which the SVG's style sheet must define. */
   readonly colours = new Set<Colour>();
   /** A penalty for labels that lie on a line or far from their subject. The layout with less crowding is preferred. */
   crowding = 0;
   /** Whether the figure had to be wrapped, transposed or cramped to fit. Fewer frames are then put side by side. */
   isSqueezed = false;
+  /** The shapes that are drawn behind the texts. */
   private readonly graphics: Shape[] = [];
   private readonly texts: Shape[] = [];
   private readonly reservedBoxes: Box[] = [];
+  /** The line segments that labels should not cover. */
   private readonly lines: Segment[] = [];
+  /** The bounding box of the contents; undefined while the sheet is empty. */
   private extent: Box | undefined;
 
   /** @param widthMax labels avoid making the figure wider than this */
@@ -77,6 +81,7 @@ export class Sheet {
     this.graphics.push(element("path", { d, ...this.attributes(paint) }));
   }
 
+  /** Draws a straight line. `weight` is the penalty for a label that covers it, not the stroke width. */
   line(from: Point, to: Point, paint: Paint, weight = 1): void {
     this.path(`M${xy(from)}L${xy(to)}`, paint);
     this.avoid([from, to], weight);
@@ -114,6 +119,7 @@ export class Sheet {
     }
   }
 
+  /** Writes a text centred in a box. */
   writeIn(text: TextBlock, box: Box): void {
     this.write(text, centreOf(box).x, centreOf(box).y - text.height / 2);
   }

@@ -10,12 +10,15 @@ import { textBlock, largest } from "./text";
 import type { FigureOptions } from "./types";
 
 export interface Frame {
+  /** The renderer for this kind of figure, such as logs or a ring. */
   readonly kind: FigureKind<FigureOptions>;
+  /** The validated options that say what the frame shows. */
   readonly spec: FigureOptions;
 }
 
 interface DrawnFrame {
   readonly spec: FigureOptions;
+  /** The drawing surface with the frame's shapes. */
   readonly sheet: Sheet;
   /** The union of the bounds of all frames of the same kind. */
   readonly bounds: Box;

@@ -14,6 +14,7 @@ export type Font = keyof typeof fonts;
 
 interface Line {
   readonly text: string;
+  /** The font size, in pixels. */
   readonly size: number;
   readonly isBold: boolean;
   readonly colour: Colour;

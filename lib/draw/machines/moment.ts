@@ -28,6 +28,7 @@ export interface Machine {
   readonly colour: number;
   /** Empty if the node has no role, or the role equals its name. */
   readonly role: string;
+  /** Whether the node is up, down or paused. */
   readonly condition: ShownNode["condition"];
   /** Whether the current step involves this node. */
   readonly isCurrent: boolean;
@@ -38,6 +39,7 @@ export interface Machine {
 
 /** A message, drawn as a dot on a link. */
 export interface Point {
+  /** The message's arrow in the space-time diagram, which has its sender, its receiver and its steps. */
   readonly arrow: Arrow;
   readonly label: string;
   /** The message's progress along the link, from 0 to 1. */
@@ -47,6 +49,7 @@ export interface Point {
 
 /** A line between two machines, with the ids of the cuts that block each direction. */
 export interface Link {
+  /** The indices of the two machines, the lower one first. */
   readonly ends: Pair;
   /** The cuts that block messages from `ends[0]` to `ends[1]`; `back` has those of the opposite direction. */
   readonly there: readonly number[];
@@ -55,6 +58,7 @@ export interface Link {
 
 export interface MachinesMoment {
   readonly machines: readonly Machine[];
+  /** The visible messages. */
   readonly points: readonly Point[];
   readonly links: readonly Link[];
 }
@@ -98,7 +102,9 @@ const finalProgressByFate = { cut: 0.38, down: 0.94, loss: 0.55, drop: 0.55, del
 
 /** The playback position: at a step, or at a time between it and the next. */
 export interface Position {
+  /** The index of the current step. */
   readonly index: number;
+  /** The current time, in the run's unit. */
   readonly at: number;
   /** Whether playback is running. A lost message then stays visible for a while, and a delivered one does not. */
   readonly isMoving: boolean;

@@ -29,7 +29,7 @@ const truncate = (text: string, width: number, size = 11.5): string => truncateT
 
 /**
  * Paints the links between the machines. A cut link gets a red bar across it, or half a bar if only one direction is
- * cut.
+ * cut. A link's `there` and `back` list the cuts that block each direction.
  */
 export function paintLinks(links: readonly Link[], { boxes }: MachinesLayout): readonly Shape[] {
   return links.flatMap(({ ends, there, back }) => {
@@ -111,6 +111,7 @@ function paintField({ name, value, isNew }: ShownField, { x, width }: Box, y: nu
   ];
 }
 
+/** Paints a node's role, fields and lists (`stacks`). `box.fields` and `box.stacks` say how many of each fit. */
 function paintContents({ role, fields, stacks, colour }: Machine, box: Box): readonly Shape[] {
   const { x, y, width, height } = box;
   const top = y - height / 2 + boxPartHeights.name;
@@ -182,7 +183,7 @@ export function paintMachine(machine: Machine, box: Box): Shape {
 /** How far to the right of its link a message is drawn, so that messages in opposite directions do not overlap. */
 const dotOffset = 7;
 
-/** The coordinates of a message's dot. */
+/** The coordinates of a message's dot. `share` is the message's progress along its link, from 0 to 1. */
 export function spotOf({ arrow, share }: Point, { boxes }: MachinesLayout): Spot {
   return pointBetweenBoxes(boxes[arrow.from]!, boxes[arrow.to]!, share, dotOffset);
 }

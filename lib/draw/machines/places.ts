@@ -31,7 +31,7 @@ export interface MachinesLayout {
   readonly boxes: readonly Box[];
 }
 
-/** The heights of the parts of a box, in pixels. `below` is the bottom padding. */
+/** The heights of the parts of a box, in pixels. `caption` is the text under a pile, and `below` the bottom padding. */
 export const boxPartHeights = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as const;
 
 type DetailLevel = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
@@ -93,13 +93,16 @@ function layOutHorizontally(
   boxes: readonly Box[],
   tiers: readonly (readonly number[])[],
   width: number,
-  isLow: boolean,
+  isHeightScarce: boolean,
 ): MachinesLayout | undefined {
-  const size = boxes[0]!.width;
-  const gap = Math.min(260, (width - (isLow ? 1 : 3) * margin - tiers.length * size) / Math.max(1, tiers.length - 1));
+  const boxWidth = boxes[0]!.width;
+  const gap = Math.min(
+    260,
+    (width - (isHeightScarce ? 1 : 3) * margin - tiers.length * boxWidth) / Math.max(1, tiers.length - 1),
+  );
   const heights = tiers.map((tier) => sum(tier.map((nodeIndex) => boxes[nodeIndex]!.height + 44)) - 44);
-  const height = Math.max(isLow ? 0 : 150, ...heights) + 4 * margin;
-  if (gap < (isLow ? 24 : 110) || height > maxPictureHeight) return undefined;
+  const height = Math.max(isHeightScarce ? 0 : 150, ...heights) + 4 * margin;
+  if (gap < (isHeightScarce ? 24 : 110) || height > maxPictureHeight) return undefined;
   const placedBoxes = [...boxes];
   for (const [index, tier] of tiers.entries()) {
     let top = (height - heights[index]!) / 2;
@@ -107,7 +110,7 @@ function layOutHorizontally(
       const box = boxes[nodeIndex]!;
       placedBoxes[nodeIndex] = {
         ...box,
-        x: width / 2 + (index - (tiers.length - 1) / 2) * (size + gap),
+        x: width / 2 + (index - (tiers.length - 1) / 2) * (boxWidth + gap),
         y: top + box.height / 2,
       };
       top += box.height + 44;
@@ -165,8 +168,9 @@ function layOutRing(boxes: readonly Box[], width: number, maxHeight: number): Ma
   return undefined;
 }
 
+/** The options of `layOutMachines`. */
 export interface Arrangement {
-  /** The scene that determines the machines' order, so that a changed run looks like its original. */
+  /** The nodes and links from which the tiers are derived. Pass the original run's to lay out a changed run like it. */
   readonly order?: Scene;
   /** Whether height is scarce: then the tiers stay side by side, with short links. */
   readonly isLow?: boolean;

@@ -38,12 +38,13 @@ export interface Outage {
 export interface Scene {
   /** The nodes' full names; the diagram's are truncated. */
   readonly names: readonly NodeId[];
-  /** The nodes that run the same program as the first sender. */
+  /** The lanes of the nodes that run the same program as the first sender. The layout puts them first. */
   readonly sources: readonly number[];
   /** Which nodes exchange messages anywhere in the run, each pair once. */
   readonly links: readonly Pair[];
   /** One flight for each message arrow of the diagram's layout, in the same order. */
   readonly flights: readonly Flight[];
+  /** Every change of a list in a node's state. */
   readonly stacks: readonly StackChange[];
   readonly outages: readonly Outage[];
   /**
@@ -55,7 +56,7 @@ export interface Scene {
 /** The maximum length of a stack whose items are labelled. With more items, each is too thin for text. */
 export const maxLabelledItems = 4;
 
-/** @param stepOf the step in which an event takes place */
+/** Builds the scene for the nodes and the time window in `plan`. `stepOf` maps an event's index to its step's. */
 export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => number): Scene {
   const laneOf = new Map(plan.nodes.map((node, lane) => [node, lane]));
   const pairOf = (from: NodeId, to: NodeId): Pair[] =>

@@ -23,9 +23,13 @@ const maxValueLength = 72;
 
 /** A step that is still being built, and has no y coordinate yet. */
 interface StepDraft {
+  /** The step's time, in the run's unit. */
   readonly at: number;
+  /** The trace index of the step's first event. */
   readonly event: number;
+  /** The step's title. */
   readonly text: string;
+  /** Whether the step is a crash, a lost message or a failure. */
   readonly bad: boolean;
   readonly changes: NodeState[];
   readonly log: LogLine[];
@@ -77,6 +81,7 @@ export function stepsOf(run: Traced, names: readonly NodeId[] = run.trace.nodes)
 /** The maximum number of landmarks (notable events, marked on the player's slider) of each kind. */
 const maxLandmarksPerKind = 100;
 
+/** Collects the notable events from the diagram's symbols (`marks`) and its partitions or cut links (`walls`). */
 function landmarksOf(run: Traced, nodes: readonly NodeId[]): readonly Landmark[] {
   const { marks, walls } = storyOf(run);
   const markLandmarks = marks.flatMap(
@@ -129,12 +134,14 @@ class StepBuilder {
   readonly drafts: StepDraft[] = [];
   readonly initialStates: NodeState[];
   private readonly laneOf: ReadonlyMap<NodeId, number>;
+  /** Each node's current state, by lane. `order` lists the field names, and `values` has each field's text. */
   private readonly displayedStates: {
     role: string;
     condition: "up" | "down" | "paused";
     order: readonly string[];
     values: Map<string, string>;
   }[];
+  /** A node's new role and fields, by the trace index of the event that led to them. */
   private readonly changes: ReadonlyMap<number, Change>;
   /** For each node, the last skipped event that changed its view (its displayed role and fields). */
   private readonly skippedViewEvents = new Map<NodeId, readonly [event: TraceEvent, index: number]>();
@@ -284,6 +291,7 @@ function fieldsOf(view: NodeView): { readonly [name: string]: string } {
   return fields;
 }
 
+/** The changed fields with their new values; null for a removed field. */
 function differencesOf(
   before: ReadonlyMap<string, string>,
   after: { readonly [name: string]: string },

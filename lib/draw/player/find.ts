@@ -14,7 +14,7 @@ export interface SearchableSteps {
 }
 
 export interface StepMatches {
-  /** The trace indices of the first matching steps' events. */
+  /** The trace index at which each matching step begins, for at most `maxMatches` steps. */
   readonly events: readonly number[];
   /** How many steps match. */
   readonly count: number;

@@ -43,6 +43,7 @@ export interface LogLine {
 
 /** One step of the player: an event and its handler's effects. */
 export interface Step {
+  /** The step's time, in the unit that the model's `time` names. */
   readonly at: number;
   /** The trace index of the step's first event. The step lasts until the next step's event. */
   readonly event: number;
@@ -50,6 +51,7 @@ export interface Step {
   readonly y: number;
   /** The step's title: `RequestVote · C → A`. */
   readonly text: string;
+  /** Whether the step is a crash, a lost message or a failure, and is shown in red. */
   readonly bad?: boolean;
   readonly changes: readonly NodeState[];
   readonly log: readonly LogLine[];
@@ -57,6 +59,7 @@ export interface Step {
 
 /** A moment that a reader may want to jump to. */
 export interface Landmark {
+  /** The kind of event. `broken` is a violated property or a handler that failed. */
   readonly kind: "crash" | "pause" | "cut" | "leader" | "decision" | "broken";
   /** The index of the landmark's event in the trace. */
   readonly event: number;
@@ -67,6 +70,7 @@ export interface Landmark {
 /** The verdict on a run that a reader has changed. */
 export interface FutureVerdict {
   readonly text: string;
+  /** Whether the verdict reports a success. */
   readonly good: boolean;
 }
 
@@ -74,6 +78,7 @@ export interface FutureVerdict {
 export interface PlayerModel {
   readonly version: number;
   readonly title: string;
+  /** The unit of time: milliseconds, or steps of the model checker. */
   readonly time: "ms" | "steps";
   /** The index of the step that the player opens with. */
   readonly first: number;

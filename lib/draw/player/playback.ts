@@ -22,6 +22,7 @@ export interface ShownNode {
   readonly fields: readonly ShownField[];
   /** Whether the current step involves this node. */
   readonly isCurrent: boolean;
+  /** Whether the current step changed the node's role or its `condition`. */
   readonly roleChanged: boolean;
 }
 
@@ -29,7 +30,9 @@ export interface ShownNode {
 interface AccumulatedState {
   role: string;
   condition: "up" | "down" | "paused";
+  /** The field names, in display order. */
   order: readonly string[];
+  /** Each field's formatted value, by name. */
   readonly values: Map<string, string>;
 }
 

@@ -10,6 +10,7 @@ import type { TraceEvent } from "../../trace/trace";
 
 /** A node's view after an event; undefined while it is down. */
 export interface Change {
+  /** The event's index in the trace. */
   readonly event: number;
   readonly node: NodeId;
   readonly view: NodeView | undefined;
@@ -42,7 +43,7 @@ export function replayFrom(original: Traced, run: Traced, prefixLength: number):
   replayCache.set(run, replay(run, { changes: commonChanges, checkpoints }, checkpoint));
 }
 
-/** The nodes' states before an event. */
+/** The nodes' states before the event with the trace index `event`. */
 interface Checkpoint {
   readonly event: number;
   readonly states: ReadonlyMap<NodeId, Data>;
@@ -51,6 +52,7 @@ interface Checkpoint {
 interface ReplayResult {
   readonly changes: readonly Change[];
   readonly checkpoints: readonly Checkpoint[];
+  /** The same changes by event index, built on first use. */
   byEvent?: ReadonlyMap<number, Change>;
 }
 
@@ -70,6 +72,7 @@ function cachedReplay(run: Traced): ReplayResult {
   return result;
 }
 
+/** Replays a run from its start or from a checkpoint. `prefix` has the results up to that point. */
 function replay(run: Traced, prefix: ReplayResult, from?: Checkpoint): ReplayResult {
   const viewChanges = [...prefix.changes];
   const checkpoints = [...prefix.checkpoints];

@@ -25,11 +25,13 @@ export interface Line {
   readonly y2: number;
 }
 
+/** A message, drawn from its sender at (x1, y1) to where it arrives or is lost. */
 export interface Arrow {
   /** The trace index of the event that sent the message. */
   readonly sent: number;
   /** The trace index of the event that delivered or lost the message, or -1. */
   readonly ended: number;
+  /** The sender's lane; `to` is the receiver's. */
   readonly from: number;
   readonly to: number;
   readonly x1: number;
@@ -57,20 +59,24 @@ export interface PlacedMark {
     | "condition"
     | "value"
     | "more";
+  /** The event's index in the trace. */
   readonly event: number;
   /** The node's lane, or -1 for no particular node. */
   readonly lane: number;
   readonly x: number;
   readonly y: number;
+  /** The tooltip. */
   readonly title: string;
 }
 
 export interface Label {
+  /** The trace index of the event that the label describes. */
   readonly event: number;
   readonly text: string;
   /** The left end of the text's baseline. */
   readonly x: number;
   readonly y: number;
+  /** The colour: normal text (`ink`), grey (`soft`), red (`bad`), or that of the node in `lane`. */
   readonly tone: "ink" | "soft" | "bad" | "lane";
   readonly lane: number;
   readonly bold?: boolean;
@@ -78,6 +84,7 @@ export interface Label {
 
 /** A vertical barrier between two lanes, which shows a partition or cut links. */
 export interface PlacedWall {
+  /** The trace index of the event that cut the links. */
   readonly event: number;
   /** The id of the `cut` event in the trace. */
   readonly cut?: number;
@@ -88,23 +95,27 @@ export interface PlacedWall {
   readonly ways: "both" | "right" | "left";
   /** Whether only some of the links that cross the barrier are cut. */
   readonly partial?: boolean;
+  /** The tooltip. */
   readonly title: string;
 }
 
 /** A client's operation, from its call to its return. It is `open` if it never returned. */
 export interface PlacedBar {
+  /** The trace index of the call. */
   readonly event: number;
   readonly lane: number;
   readonly x: number;
   readonly y1: number;
   readonly y2: number;
   readonly open: boolean;
+  /** The tooltip. */
   readonly title: string;
 }
 
-/** A line of a note. */
+/** A line of text under the diagram. */
 export interface Note {
   readonly text: string;
+  /** Whether the line reports a failure, and is shown in red. */
   readonly bad?: boolean;
   /** Whether this line continues the previous one after wrapping. */
   readonly continues?: boolean;
@@ -113,12 +124,15 @@ export interface Note {
 export interface Layout {
   readonly width: number;
   readonly height: number;
+  /** The y coordinate at which the time axis starts; it ends at `bottom`. */
   readonly top: number;
   readonly bottom: number;
+  /** The x coordinate of the time axis. */
   readonly left: number;
   /** The accessible title; `description` is the alt text. */
   readonly title: string;
   readonly description: string;
+  /** The heading of the time axis: `ms` or `step`. */
   readonly unit: string;
   readonly lanes: readonly Lane[];
   readonly ticks: readonly { readonly y: number; readonly text: string }[];

@@ -25,6 +25,10 @@ function paintViolationLine(y: number, left: number, right: number): Shape {
   });
 }
 
+/**
+ * The shapes of a mark. `more` stands for a label that did not fit, `save` for a lost or torn save, and `condition` for
+ * a change such as a pause.
+ */
 function shapesOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] {
   const path = (paint: Shape["attributes"], d: string, width?: number): Shape =>
     element("path", { ...paint, d, "stroke-width": width });

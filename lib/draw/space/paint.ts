@@ -17,11 +17,16 @@ export interface Painted {
   readonly ground: readonly Shape[];
   /** The column headings. */
   readonly heads: readonly Shape[];
+  /** The barriers that show partitions and cut links. */
   readonly walls: readonly Shape[];
+  /** The nodes' lifelines. */
   readonly lines: readonly Shape[];
+  /** The breaks in the time axis where idle time is skipped. */
   readonly cuts: readonly Shape[];
+  /** The clients' operations. */
   readonly bars: readonly Shape[];
   readonly arrows: readonly Shape[];
+  /** The symbols of events, such as crashes and timers. */
   readonly marks: readonly Shape[];
   readonly labels: readonly Shape[];
   readonly notes: readonly Shape[];
@@ -83,10 +88,12 @@ const textStyles = {
   verdict: { "font-size": 12, "font-weight": 600 },
 };
 
+/** Whether the highlighted event is the sending of this message, or its delivery or loss. */
 function isCurrent({ highlight }: Layout, { sent, ended }: Arrow): boolean {
   return highlight !== undefined && (sent === highlight || ended === highlight);
 }
 
+/** The colour of the node in a lane (column), or red for -1, which stands for the whole system. */
 function colourOf(layout: Layout, lane: number): Colour {
   return lane < 0 ? "bad" : nodeColour(layout.lanes[lane]!.colour);
 }
@@ -173,7 +180,10 @@ function hatch(colour: Colour, x: number, halfWidth: number, y1: number, y2: num
   return element("path", { ...stroked(colour), d, fill: "none", "stroke-width": 1.1, opacity });
 }
 
-/** A vertical barrier for a partition or cut links: hatched, or dashed if some messages still pass. */
+/**
+ * A vertical barrier for a partition or cut links: hatched, or dashed if some messages still pass (`partial`). `ways`
+ * names the blocked directions.
+ */
 function paintWall({ x, y1, y2, ways, partial, title }: PlacedWall): Shape {
   const middle = (y1 + y2) / 2;
   const directionArrow =

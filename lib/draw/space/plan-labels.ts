@@ -12,10 +12,15 @@ import type { ScaledPlan } from "./shown";
 /** The diagram's positioned shapes, which labels describe and must avoid. */
 export interface PlacedShapes {
   readonly arrows: readonly Arrow[];
+  /** The symbols of events, such as crashes and timers. */
   readonly marks: readonly PlacedMark[];
+  /** The clients' operations. */
   readonly bars: readonly PlacedBar[];
+  /** The barriers that show partitions and cut links. */
   readonly walls: readonly PlacedWall[];
+  /** The nodes' lifelines. */
   readonly lines: readonly Line[];
+  /** The y coordinate at which the time axis ends. */
   readonly bottom: number;
 }
 
@@ -71,6 +76,7 @@ function boxOfBar(bar: PlacedBar): Box {
   return { x: bar.x - 5, y: bar.y1 - 1, width: 10, height: bar.y2 - bar.y1 + 2 };
 }
 
+/** The lines that labels should avoid, each with the penalty (`weight`) for covering it. */
 function segmentsOf(plan: ScaledPlan, { arrows, lines, walls }: PlacedShapes): readonly Segment[] {
   return [
     ...arrows.map(({ x1, y1, x2, y2 }) => ({ x1, y1, x2, y2 })),
@@ -122,6 +128,7 @@ function candidatesBeside(
   ]);
 }
 
+/** The priority of each kind of label. Higher ones are placed first. */
 const importance = {
   violation: 9,
   crash: 8,
@@ -209,6 +216,7 @@ const arrowFractions = [0.5, 0.36, 0.64, 0.25, 0.75];
 
 /** In a diagram with at most this many arrows, repeated messages are labelled too, if the label crosses few lines. */
 const maxSparseArrows = 40;
+/** The label of a repeated message is left out if its best position has at least this penalty. */
 const repeatCostLimit = 3;
 
 /** Penalises a position on another message's arrow, where the label would seem to name that message. */
@@ -269,9 +277,12 @@ function messageLabels(plan: ScaledPlan, { arrows }: PlacedShapes): readonly Pen
  * once.
  */
 class RepeatDetector {
+  /** Each sender's last label. */
   private readonly bySender = new Map<string, { readonly text: string; readonly y: number }>();
+  /** The y coordinate of the last label, by receiver and label text. */
   private readonly byReceiver = new Map<string, number>();
 
+  /** Records a label, and returns whether it repeats one shortly above it. */
   checkRepeat(text: string, { from, to }: Message, y: number): boolean {
     const lastSent = this.bySender.get(from);
     const lastReceivedY = this.byReceiver.get(`${to} ${text}`);

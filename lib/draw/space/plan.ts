@@ -17,6 +17,7 @@ import type { Plan, ScaledPlan } from "./shown";
 
 export type { Plan } from "./shown";
 
+/** The margins around the plot, in pixels. `note` is the height of a line of the notes below it. */
 const margin = { left: 58, right: 18, top: 46, bottom: 16, note: 17 } as const;
 
 export function layoutOf(plan: Plan): Layout {
@@ -90,6 +91,7 @@ export function scaledHeights(plan: Plan): (at: number) => number {
   return (at) => clampedY(scale, at, from, to);
 }
 
+/** Adds the time scale, lanes and walls to a plan. The scale also fits `plan.beside`, a run shown for comparison. */
 function scalePlan(plan: Plan): ScaledPlan {
   const { story, nodes, width, from, to } = plan;
   const laneWidth = (width - margin.left - margin.right) / nodes.length;
@@ -121,6 +123,7 @@ function scalePlan(plan: Plan): ScaledPlan {
   return { ...scaledPlan, walls: wallsOf(scaledPlan) };
 }
 
+/** The time from sending to delivery or loss, for each copy of a message (a duplicated one has several). */
 function flightSpansOf(message: Message): (readonly [number, number])[] {
   if (message.copies.length === 0) return [[message.sentAt, message.sentAt]];
   return message.copies.map((copy) => [message.sentAt, copy.at] as const);
@@ -136,6 +139,7 @@ function eventTimesOf({ story, from, to }: Plan): readonly number[] {
   ].filter((at) => at >= from && at <= to);
 }
 
+/** Positions the segments (`stretches`) of the nodes' lifelines. */
 function linesOf({ story, laneOf, scale, from, to }: ScaledPlan): readonly Line[] {
   return story.stretches
     .filter((stretch) => laneOf.has(stretch.node) && stretch.to >= from && stretch.from <= to)
@@ -148,6 +152,7 @@ function linesOf({ story, laneOf, scale, from, to }: ScaledPlan): readonly Line[
     .filter((line) => line.y2 > line.y1);
 }
 
+/** Positions the symbols of events, such as crashes and timers. */
 function marksOf({ story, laneOf, lanes, scale, from, to, width }: ScaledPlan): readonly PlacedMark[] {
   return story.marks
     .filter((mark) => mark.at >= from && mark.at <= to && (mark.node === undefined || laneOf.has(mark.node)))
@@ -171,6 +176,7 @@ export function markText(kind: PlacedMark["kind"], text: string): string {
   return text;
 }
 
+/** Positions the bars that show the clients' operations. */
 function barsOf({ story, laneOf, lanes, scale, from, to }: ScaledPlan): readonly PlacedBar[] {
   return story.bars
     .filter((bar) => laneOf.has(bar.client) && bar.from <= to && (bar.to ?? to) >= from)
@@ -194,10 +200,12 @@ function arrowsOf(scaledPlan: ScaledPlan): readonly Arrow[] {
   return drawnCopies(scaledPlan).map(({ message, copy, isCopy }) => arrowOf(scaledPlan, message, copy, isCopy));
 }
 
-/** One arrow of a message; `copy` is undefined while it is still on its way at the end of the trace. */
+/** One arrow of a message. A duplicated message has several. */
 interface DrawnCopy {
   readonly message: Message;
+  /** The delivery or loss that ends the arrow; undefined if the message is in flight at the end of the trace. */
   readonly copy: Copy | undefined;
+  /** Whether this is a duplicate, that is, not the message's first arrow. */
   readonly isCopy: boolean;
 }
 

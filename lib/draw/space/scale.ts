@@ -23,13 +23,17 @@ export interface Tick {
 export interface Scale {
   readonly pieces: readonly Piece[];
   readonly height: number;
+  /** Converts a time to a y coordinate. */
   y(at: number): number;
 }
 
 export interface ScaleOptions {
+  /** The first time on the axis; `to` is the last. */
   readonly from: number;
   readonly to: number;
+  /** The y coordinate of `from`. */
   readonly top: number;
+  /** The unit of time: milliseconds, or steps of the model checker. */
   readonly time: "ms" | "steps";
   /** The times at which something is drawn. */
   readonly moments: readonly number[];
@@ -108,17 +112,17 @@ function splitAtIdlePeriods(
   return [...pieces, { from: at, to, quiet: false }];
 }
 
-function buildScale(intervals: readonly Omit<Piece, "y1" | "y2">[], top: number, factor: number): Scale {
+function buildScale(intervals: readonly Omit<Piece, "y1" | "y2">[], top: number, pixelsPerUnit: number): Scale {
   let y = top;
   const pieces = intervals.map((piece) => {
     const y1 = tenth(y);
-    y = y1 + (piece.quiet ? pixels.quiet : (piece.to - piece.from) * factor);
+    y = y1 + (piece.quiet ? pixels.quiet : (piece.to - piece.from) * pixelsPerUnit);
     return { ...piece, y1, y2: tenth(y) };
   });
-  return { pieces, height: tenth(y - top), y: (at) => heightAt(pieces, at) };
+  return { pieces, height: tenth(y - top), y: (at) => yAtTime(pieces, at) };
 }
 
-function heightAt(pieces: readonly Piece[], at: number): number {
+function yAtTime(pieces: readonly Piece[], at: number): number {
   const piece = pieces.find(({ to }) => at <= to) ?? pieces.at(-1)!;
   const fraction = piece.to === piece.from ? 0 : (at - piece.from) / (piece.to - piece.from);
   return tenth(piece.y1 + fraction * (piece.y2 - piece.y1));
@@ -157,6 +161,7 @@ function tickText(at: number): string {
   return number(Number(at.toFixed(decimals)), 8);
 }
 
+/** A round interval between ticks, of about `minStep` or more. */
 function roundStep(minStep: number, time: "ms" | "steps"): number {
   if (time === "steps" && minStep <= 2) return Math.max(1, Math.ceil(minStep - 0.7));
   const power = Math.floor(Math.log10(minStep));
@@ -165,6 +170,7 @@ function roundStep(minStep: number, time: "ms" | "steps"): number {
   return time === "steps" ? Math.max(1, multiple * unit) : multiple * unit;
 }
 
+/** The roundest time within a piece that contains no multiple of `step`. */
 function finerTime(piece: Piece, step: number): number {
   for (let finerStep = step / 10; finerStep > step / 1e6; finerStep /= 10) {
     const at = Math.ceil(piece.from / finerStep) * finerStep;

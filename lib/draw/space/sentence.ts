@@ -5,6 +5,7 @@ import type { Plan } from "./shown";
 
 const maxDescribedEvents = 12;
 
+/** Summarises the messages and notable events (`marks`) of a run's drawable items (`story`) between two times. */
 export function describe({ story, nodes, from, to, title }: Plan): {
   readonly title: string;
   readonly description: string;

@@ -13,6 +13,7 @@ export interface Plan {
   readonly story: Story;
   /** Another run that is drawn to the same scale. */
   readonly beside?: Story;
+  /** The start of the drawn time window; `to` is its end. */
   readonly from: number;
   readonly to: number;
   readonly nodes: readonly NodeId[];
@@ -22,7 +23,9 @@ export interface Plan {
   readonly cutQuiet: boolean;
   readonly label: (message: Message) => string;
   readonly title: string | undefined;
+  /** The trace index of the event to show as the current one. */
   readonly highlight: number | undefined;
+  /** Remarks to print under the diagram, for example on omitted parts. */
   readonly notes: readonly string[];
 }
 
@@ -30,6 +33,7 @@ export interface Plan {
 export interface ScaledPlan extends Plan {
   readonly scale: Scale;
   readonly lanes: readonly Lane[];
+  /** Each drawn node's index in `lanes`. */
   readonly laneOf: ReadonlyMap<NodeId, number>;
   readonly walls: readonly PlacedWall[];
 }

@@ -15,6 +15,9 @@ import { changesByEvent } from "./changes";
  * loss.
  */
 export interface Copy {
+  /**
+   * Delivered, or lost: by the network (`loss`), by a scheduled `drop`, on a `cut` link, or at a node that is `down`.
+   */
   readonly fate: "delivered" | "loss" | "drop" | "cut" | "down";
   readonly at: number;
   readonly event: number;
@@ -24,6 +27,7 @@ export interface Message {
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The payload. */
   readonly message: Data;
   readonly kind: string;
   readonly sentAt: number;
@@ -61,6 +65,7 @@ export interface Mark {
     | "condition"
     | "value";
   readonly at: number;
+  /** The event's index in the trace. */
   readonly event: number;
   /** Missing for a violation of the whole system. */
   readonly node: NodeId | undefined;
@@ -73,9 +78,12 @@ export interface Mark {
 export interface Wall {
   /** The id of the `cut` event in the trace. */
   readonly cut: number;
+  /** The index of the `cut` event in the trace. */
   readonly event: number;
   readonly links: readonly (readonly [from: NodeId, to: NodeId])[];
+  /** The sides of a partition; undefined if individual links were cut. */
   readonly groups: readonly (readonly NodeId[])[] | undefined;
+  /** The time when the links were cut. */
   readonly from: number;
   /** The time when the links were restored, or the end of the trace. */
   to: number;
@@ -86,7 +94,9 @@ export interface Wall {
 export interface Bar {
   readonly client: NodeId;
   readonly operation: Data;
+  /** The trace index of the call. */
   readonly event: number;
+  /** The time of the call. */
   readonly from: number;
   /** The time of its return; missing if the operation never returned. */
   to?: number;
@@ -95,13 +105,16 @@ export interface Bar {
 
 export interface Story {
   readonly nodes: readonly NodeId[];
+  /** The unit of time: milliseconds, or steps of the model checker. */
   readonly time: Trace["time"];
+  /** A text that says how the run was produced, shown under the diagram. */
   readonly origin: string;
   readonly messages: readonly Message[];
   readonly stretches: readonly Stretch[];
   readonly marks: readonly Mark[];
   readonly walls: readonly Wall[];
   readonly bars: readonly Bar[];
+  /** The time of the run's first event; `to` is that of its last. */
   readonly from: number;
   readonly to: number;
 }
@@ -144,12 +157,16 @@ export function within(story: Story, from: number, to: number): Story {
 }
 
 class StoryBuilder {
+  /** The messages, by id. */
   private readonly messages = new Map<number, Message>();
   private readonly stretches: Stretch[] = [];
   private readonly currentStretches = new Map<NodeId, Stretch>();
   private readonly marks: Mark[] = [];
+  /** The partitions and cuts, by the id of their `cut` event. */
   private readonly walls = new Map<number, Wall>();
+  /** The operations, by id. */
   private readonly bars = new Map<number, Bar>();
+  /** Each node's latest displayed role and fields. */
   private readonly views = new Map<NodeId, NodeView>();
   private readonly startedNodes = new Set<NodeId>();
   private readonly changesByEvent: ReadonlyMap<number, Change>;
@@ -271,6 +288,7 @@ class StoryBuilder {
     }
   }
 
+  /** Records that a node starts, with a mark if it is a restart. */
   private boot(node: NodeId, at: number, index: number): void {
     if (this.startedNodes.has(node) || this.currentStretches.get(node)?.weight === "down") {
       this.startStretch(node, "thin", undefined, at);

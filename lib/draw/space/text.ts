@@ -10,6 +10,7 @@ import type { Copy, Mark, Message, Story, Weight } from "./story";
 
 interface TextLine {
   readonly at: number;
+  /** The event's index in the trace, which orders lines with the same time `at`. */
   readonly event: number;
   readonly description: string;
   /**
@@ -79,6 +80,7 @@ function drawArrow(characters: string[], { from, to, ends }: NonNullable<TextLin
   characters[stop] = ends !== "head" ? "✕" : direction > 0 ? "▶" : "◀";
 }
 
+/** The style of a node's lifeline at a time, from the segments (`stretches`) of that line. */
 function lineStyleAt(story: Story, node: string, at: number): Weight {
   let weight: Weight = "thin";
   for (const stretch of story.stretches) if (stretch.node === node && stretch.from <= at) weight = stretch.weight;
@@ -107,6 +109,7 @@ const fateTexts: { readonly [fate in Copy["fate"]]: string } = {
   down: "lost: its receiver is down",
 };
 
+/** The line for one delivery or loss (`copy`) of a message. */
 function arrivalLine({ story }: Plan, message: Message, copy: Copy, laneOf: ReadonlyMap<string, number>): TextLine {
   const notes = [
     fateTexts[copy.fate],

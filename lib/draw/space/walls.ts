@@ -42,6 +42,7 @@ export function wallsOf(plan: Omit<ScaledPlan, "walls">): readonly PlacedWall[] 
     );
 }
 
+/** The gaps in which one partition or cut is drawn. */
 function gapsOf({ lanes, laneOf }: Omit<ScaledPlan, "walls">, wall: Wall): readonly Gap[] {
   const nodes = [...laneOf.keys()];
   const groupOf = new Map(wall.groups?.flatMap((group, index) => group.map((node) => [node, index] as const)));

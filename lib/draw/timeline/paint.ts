@@ -24,6 +24,9 @@ export interface TimelinePlan {
   readonly effects: ReadonlyMap<number, number>;
 }
 
+/**
+ * In pixels: the `top` and `right` margins, the heights of a `row` and a `bar`, and the font sizes of labels and names.
+ */
 const sizes = { top: 16, row: 44, bar: 20, right: 22, font: 11.5, name: 13 } as const;
 
 /** The plot's edges, and the mappings from a time to x and from a row to y. */
@@ -128,6 +131,7 @@ function paintClientNames({ plan: { rows, width }, left, y }: PlotArea): readonl
   });
 }
 
+/** A bar's colour, opacity and stroke width. An operation that is part of a violation (`wrong`) is red. */
 function barStyleOf({ tone, client }: TimelineBar): {
   readonly colour: Colour;
   readonly opacity: number;

@@ -8,12 +8,17 @@ import { formatCompactData, operation as formatOperation } from "../words";
 export interface TimelineBar {
   /** Index into the history. */
   readonly index: number;
+  /** The client's index in `TimelineRows.clients`. */
   readonly client: number;
+  /** The row's index, counted across all clients. */
   readonly row: number;
+  /** The time of the call. */
   readonly from: number;
   /** The time of its return; undefined if the operation never returned. */
   readonly to: number | undefined;
+  /** The label on the bar. */
   readonly text: string;
+  /** The tooltip. */
   readonly title: string;
   /** The bar's emphasis: `wrong` is part of a violation, and `origin` shows where one of its values came from. */
   readonly tone: "plain" | "wrong" | "origin" | "faded";
@@ -24,6 +29,7 @@ export interface TimelineRows {
   /** For each client its first row and how many it has. */
   readonly spans: readonly { readonly first: number; readonly count: number }[];
   readonly bars: readonly TimelineBar[];
+  /** The first time on the axis; `to` is the last. */
   readonly from: number;
   readonly to: number;
 }
@@ -34,7 +40,10 @@ export function operationText({ operation, result, returned }: Operation): strin
   return returned === undefined ? call : `${call} → ${formatCompactData(result ?? null, 24)}`;
 }
 
-/** @param visibleIndices indices of the operations to show */
+/**
+ * Arranges the operations at `visibleIndices` in rows. `wrong` has the indices of those in a violation, and `origins`
+ * of those that only show where a value came from.
+ */
 export function rowsOf(
   history: readonly Operation[],
   visibleIndices: readonly number[],

@@ -6,8 +6,10 @@ import type { TimelinePlan } from "./paint";
 import type { TimelineBar } from "./rows";
 import { short } from "./rows";
 
+/** The length of the time axis, in characters. */
 const width = 72;
 
+/** Renders the timeline. `why` is the explanation under it, and `isWrong` says that the history has a violation. */
 export function timelineText({ rows, title, why, isWrong, notes, unit }: TimelinePlan): string {
   const nameWidth = Math.max(...rows.clients.map((name) => columns(name)));
   const numberByIndex = new Map(

@@ -35,6 +35,7 @@ const brokerOptions = {
 /** Options of `logBroker`. */
 export interface LogBrokerOptions extends OptionsOf<typeof brokerOptions> {}
 
+/** The broker's state: its log, and the consumer group's `committed` offset. */
 type Topic = { records: string[]; committed: number };
 
 /**

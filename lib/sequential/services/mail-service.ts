@@ -16,6 +16,7 @@ export interface MailCalls {
   sendAndWait(text: string, options?: { readonly key?: string }): Steps;
 }
 
+/** The service's state: how often each text was `delivered`, and the idempotency `keys` seen so far. */
 type Mailbox = { delivered: { [text: string]: number }; keys: string[] };
 
 function deliver({ delivered, keys }: Mailbox, { text, key }: { text: string; key?: string }): void {

@@ -1,6 +1,7 @@
 /**
  * Identifies a run's clients, and compares their results in the original (`before`) and the changed run (`after`). A
- * client that records no operations in the history is compared by its messages.
+ * client that records no operations in the history is compared by its messages. Each difference is a `Finding`, with a
+ * category (`subject`) and the relevant event (`Fact`) of the original run (`was`) and of the changed one (`is`).
  */
 import { canonical } from "../../model/data";
 import { valuesLabel } from "../../draw/space/values";
@@ -26,6 +27,7 @@ interface TracedMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Data;
+  /** The trace index of the sending or the delivery. */
   readonly event: number;
 }
 
@@ -98,6 +100,9 @@ export function clientFindings(
   ];
 }
 
+/**
+ * Compares the clients that have no history: the `calling` ones by their calls, the `sending` ones by their messages.
+ */
 function callFindings(
   before: ComparedRun,
   after: ComparedRun,
@@ -130,19 +135,19 @@ interface Exchange {
 }
 
 /** Groups messages by client and server. A reply from a node that was never asked joins the client's first group. */
-function exchangesOf(side: ComparedRun, clients: readonly NodeId[]): ReadonlyMap<string, Exchange> {
+function exchangesOf(run: ComparedRun, clients: readonly NodeId[]): ReadonlyMap<string, Exchange> {
   const exchanges = new Map<string, Exchange>();
   const factOf = ({ message, event }: TracedMessage): MessageFact => ({
-    ...side.fact(event, valuesLabel(message)),
+    ...run.fact(event, valuesLabel(message)),
     kind: kindOf(message),
   });
-  for (const envelope of messagesIn(side, "send").filter(({ from }) => clients.includes(from))) {
+  for (const envelope of messagesIn(run, "send").filter(({ from }) => clients.includes(from))) {
     const key = canonical([envelope.from, envelope.to]);
     if (!exchanges.has(key))
       exchanges.set(key, { client: envelope.from, server: envelope.to, requests: [], replies: [] });
     exchanges.get(key)!.requests.push(factOf(envelope));
   }
-  for (const envelope of messagesIn(side, "deliver").filter(({ to }) => clients.includes(to))) {
+  for (const envelope of messagesIn(run, "deliver").filter(({ to }) => clients.includes(to))) {
     const first = [...exchanges.values()].find(({ client }) => client === envelope.to);
     (exchanges.get(canonical([envelope.to, envelope.from])) ?? first)?.replies.push(factOf(envelope));
   }

@@ -15,11 +15,15 @@ export interface Fact {
   readonly text: string;
 }
 
-/** The categories of findings, the most important first. A `detail` is never part of the summary sentence. */
+/**
+ * The categories of findings, the most important first. `answer` is a client's result, and `protocol` a leader, a
+ * decision or a service's data. A `detail` is never part of the summary sentence.
+ */
 export const subjects = ["property", "answer", "protocol", "state", "delay", "detail"] as const;
 
 /** One difference between the runs. At least one of `was` and `is` is set. */
 export interface Finding {
+  /** The finding's category. */
   readonly subject: (typeof subjects)[number];
   /** The description, without a capital or full stop, so that it can be joined with others. */
   readonly clause: string;
@@ -34,6 +38,7 @@ export interface Finding {
 /** One of the two runs, up to the moment at which the comparison ends. */
 export class ComparedRun {
   readonly events: readonly TraceEvent[];
+  /** Every change of a node's view (its displayed role and fields), in order. */
   readonly changes: readonly Change[];
   /** The nodes that are down or paused in the end. */
   readonly absent: ReadonlySet<NodeId>;
@@ -52,10 +57,12 @@ export class ComparedRun {
     for (const { node, view } of this.changes) if (view) this.views.set(node, view);
   }
 
+  /** Creates a `Fact` for the event with this index. */
   fact(event: number, text: string): Fact {
     return { event, at: this.run.trace.events[event]!.at, text };
   }
 
+  /** Formats a time in the run's unit: `12.5 ms` or `step 7`. */
   time(at: number): string {
     return timeText(this.run.trace.time, Math.round(at * 10) / 10);
   }

@@ -1,4 +1,8 @@
-/** Compares clients' operations in an original and a changed run: those in the history, and `sequential` calls. */
+/**
+ * Compares clients' operations in an original and a changed run: those in the history, and `sequential` calls. Each
+ * difference is a `Finding`, with the relevant event (`Fact`) of the original run (`was`) and of the changed one
+ * (`is`). Its `isGain` marks a reply that the original run was still waiting for.
+ */
 import { canonical } from "../../model/data";
 import { count, formatCompactData, list, operation as formatOperation, formatKindAndFields } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
@@ -9,6 +13,7 @@ interface Operation {
   readonly client: NodeId;
   /** The operation's label in quotes, such as `“get seat”`. */
   readonly name: string;
+  /** The event in which the client made the call. */
   readonly begun: Fact;
   /** The reply, if there was one. Its `text` is, for example, `returns Ben` or `is acknowledged`. */
   answer?: Fact & { readonly result: Data };
@@ -16,8 +21,10 @@ interface Operation {
 
 /** Operations keyed by client, request, and the number of earlier identical requests. */
 export class Operations extends Map<string, Operation> {
+  /** How often each client has made each request so far. */
   private readonly requestCounts = new Map<string, number>();
 
+  /** Adds an operation that begins at the trace index `event`. */
   begin(run: ComparedRun, event: number, client: NodeId, request: Data, label: string): Operation {
     const key = canonical([client, request]);
     const nth = (this.requestCounts.get(key) ?? 0) + 1;
@@ -36,16 +43,17 @@ function recordAnswer(run: ComparedRun, event: number, operation: Operation, res
 
 const formatResult = (result: Data): string => (result === null ? "nothing" : formatKindAndFields(result, 40));
 
+/** The operations that these clients recorded with `invoke` and `complete` events. */
 export function historyIn(run: ComparedRun, clients: readonly NodeId[]): Operations {
   const operations = new Operations();
-  const byNumber = new Map<number, Operation>();
+  const operationsById = new Map<number, Operation>();
   for (const [event, traceEvent] of run.events.entries()) {
     if ((traceEvent.kind !== "invoke" && traceEvent.kind !== "complete") || !clients.includes(traceEvent.node))
       continue;
-    if (traceEvent.kind === "complete") recordAnswer(run, event, byNumber.get(traceEvent.op)!, traceEvent.result);
+    if (traceEvent.kind === "complete") recordAnswer(run, event, operationsById.get(traceEvent.op)!, traceEvent.result);
     if (traceEvent.kind !== "invoke") continue;
     const label = formatOperation(traceEvent.operation, 30).replace(/^\{(.*)\}$/, "$1");
-    byNumber.set(traceEvent.op, operations.begin(run, event, traceEvent.node, traceEvent.operation, label));
+    operationsById.set(traceEvent.op, operations.begin(run, event, traceEvent.node, traceEvent.operation, label));
   }
   return operations;
 }

@@ -12,6 +12,10 @@ import type { Fact, Finding, ComparedRun } from "./finding";
 /** A failed property or handler. `text` names it, as in `the property “one leader”`, and `why` gives the reason. */
 type Failure = Fact & { readonly why: string };
 
+/**
+ * Reports new, fixed and changed failures. A finding's `was` is the failure in the original run (`before`), and `is`
+ * that in the changed run (`after`).
+ */
 export function propertyFindings(before: ComparedRun, after: ComparedRun): readonly Finding[] {
   const [originalFailures, changedFailures] = [failuresOf(before.run), failuresOf(after.run)];
   const includesFailure = (failures: readonly Failure[], { text }: Failure): boolean =>

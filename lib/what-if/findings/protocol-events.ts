@@ -9,23 +9,23 @@ import type { Fact, Finding, ComparedRun } from "./finding";
 
 const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
+/** An event in which a node takes on one of the leading roles. */
 type Takeover = Fact & { readonly node: NodeId; readonly role: string };
 
-function takeoversIn(side: ComparedRun): readonly Takeover[] {
+function takeoversIn(run: ComparedRun): readonly Takeover[] {
   const roles = new Map<NodeId, string>();
-  return side.changes.flatMap(({ event, node, view }) => {
+  return run.changes.flatMap(({ event, node, view }) => {
     const [previousRole, role = ""] = [roles.get(node), view?.role];
     roles.set(node, role);
     return role !== previousRole && leaderRoles.has(role)
-      ? { ...side.fact(event, `${node} becomes ${role}`), node, role }
+      ? { ...run.fact(event, `${node} becomes ${role}`), node, role }
       : [];
   });
 }
 
 /** The nodes that are running and leading at the end, each with the event in which it last became leader. */
-function leadersOf(side: ComparedRun, takeovers: readonly Takeover[]): readonly Takeover[] {
-  const stillLeads = ({ node, role }: Takeover): boolean =>
-    !side.absent.has(node) && side.views.get(node)?.role === role;
+function leadersOf(run: ComparedRun, takeovers: readonly Takeover[]): readonly Takeover[] {
+  const stillLeads = ({ node, role }: Takeover): boolean => !run.absent.has(node) && run.views.get(node)?.role === role;
   return [...new Map(takeovers.filter(stillLeads).map((takeover) => [takeover.node, takeover])).values()];
 }
 
@@ -70,16 +70,16 @@ export function leaderFindings(before: ComparedRun, after: ComparedRun): readonl
 type Decision = Fact & { readonly words: string };
 
 /** Each node's last decision, even if the node has crashed since. */
-function decisionsIn(side: ComparedRun): ReadonlyMap<NodeId, Decision> {
+function decisionsIn(run: ComparedRun): ReadonlyMap<NodeId, Decision> {
   const decisions = new Map<NodeId, Decision>();
   const values = new Map<NodeId, unknown>();
-  for (const { event, node, view } of side.changes) {
+  for (const { event, node, view } of run.changes) {
     // Most events leave the decision unchanged.
     if (view?.decided === undefined || view.decided === values.get(node)) continue;
     values.set(node, view.decided);
     const words = decisionText(view);
     if (words !== decisions.get(node)?.words)
-      decisions.set(node, { ...side.fact(event, `${node} ${toThirdPerson(words)}`), words });
+      decisions.set(node, { ...run.fact(event, `${node} ${toThirdPerson(words)}`), words });
   }
   return decisions;
 }

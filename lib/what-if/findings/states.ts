@@ -18,6 +18,7 @@ type FinalField = Fact & {
   readonly longest: number;
 };
 
+/** The final value of every displayed field in one run, keyed by node and field name. */
 function finalFieldsOf(side: ComparedRun): ReadonlyMap<string, FinalField> {
   const fields = new Map<string, FinalField>();
   for (const { event, node, view } of side.changes) {

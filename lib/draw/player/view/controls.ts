@@ -4,9 +4,12 @@ import { html, svgElement } from "./dom";
 
 /** The toolbar's callbacks. */
 export interface Actions {
+  /** Starts or pauses playback. */
   play(): void;
+  /** Moves by this many steps; backwards if negative. */
   step(by: number): void;
   goTo(index: number): void;
+  /** Sets the playback speed; 1 is normal. */
   speed(factor: number): void;
 }
 
@@ -51,6 +54,7 @@ export class Controls {
   protected readonly now: HTMLElement;
 
   constructor(
+    /** The number of steps on the slider. */
     protected steps: number,
     actions: Actions,
     /** An extra element, shown beside the speed menu. */
@@ -89,6 +93,7 @@ export class Controls {
     );
   }
 
+  /** Updates the toolbar for the step at `index`. */
   show(index: number, time: string, title: string, isFailure: boolean): void {
     this.scrub.value = String(index);
     this.scrub.setAttribute("aria-valuetext", `${time}, ${title}`);

@@ -13,6 +13,7 @@ import { html, svgElement } from "./dom";
 export interface Moment {
   /** The index of the current step, or -1 before the first step. */
   readonly index: number;
+  /** The y coordinate of the current time. */
   readonly y: number;
   /** Whether the whole run is shown, with nothing hidden or faded. */
   readonly whole: boolean;
@@ -26,7 +27,11 @@ const bottomPadding = 14;
 
 export class Diagram {
   readonly element: HTMLElement;
+  /** The SVG with everything but the nodes' names, which stay in view above it. */
   protected readonly main: SVGElement;
+  /**
+   * Each message's arrow with its normal element (`plain`), and a highlighted one while it ends in the `current` step.
+   */
   private readonly arrows: readonly { readonly arrow: Arrow; plain: SVGElement; current: SVGElement | undefined }[];
   private readonly veil = svgElement(element("rect", { ...filled("bg"), class: "dlp-line" }));
   /** The nodes' lifelines, drawn on top of the veil. */
@@ -35,9 +40,11 @@ export class Diagram {
   private readonly line = svgElement(
     element("path", { ...stroked("accent"), class: "dlp-line", "stroke-width": 1.5, "stroke-dasharray": "2 3" }),
   );
+  /** The circle around the node of the current step. */
   private readonly ring = svgElement(
     element("circle", { ...stroked("accent"), class: "dlp-line", fill: "none", r: 10, "stroke-width": 2 }),
   );
+  /** The dots of the messages in flight. */
   private readonly dots = svgElement(element("g", { class: "dlp-line" }));
   private readonly layout: Layout;
 
@@ -119,6 +126,7 @@ export class Diagram {
     if (follow) this.follow(y);
   }
 
+  /** Highlights an arrow in the step in which its message arrives or is lost (`ended`), and fades it afterwards. */
   private showArrow(entry: (typeof this.arrows)[number], { index, whole }: Moment): void {
     const { arrow, plain } = entry;
     const isCurrent = arrow.ended === index && index >= 0;

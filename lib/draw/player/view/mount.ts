@@ -70,12 +70,14 @@ export class Player implements MountedPlayer {
     place.replaceChildren(this.root);
   }
 
+  /** Renders the player for the first time. Call it once, after construction. */
   begin(): this {
     this.draw();
     this.show(true);
     return this;
   }
 
+  /** Creates the diagram, the side panel, the toolbar and the notes. */
   protected draw(): void {
     const { model } = this;
     this.diagram = new Diagram(model);
@@ -96,6 +98,7 @@ export class Player implements MountedPlayer {
     };
   }
 
+  /** Starts or pauses playback. */
   protected toggle(): void {
     if (this.frame === undefined) this.play();
     else this.pause();
@@ -132,6 +135,7 @@ export class Player implements MountedPlayer {
     this.controls.showPlaying(false);
   }
 
+  /** Handles one animation frame of playback. */
   protected tick(atMs: number): void {
     const seconds = this.lastFrameMs === undefined ? 0 : Math.min(0.1, (atMs - this.lastFrameMs) / 1000);
     const ended = prefersReducedMotion() ? this.tickStill(atMs) : this.tickMoving(seconds, atMs);
@@ -143,6 +147,7 @@ export class Player implements MountedPlayer {
     } else this.frame = requestAnimationFrame((at) => this.tick(at));
   }
 
+  /** Advances smooth playback by `seconds`. Returns whether the run has ended. */
   protected tickMoving(seconds: number, atMs: number): boolean {
     this.lastFrameMs = atMs;
     const next = advance(this.model, { y: this.y, index: this.index }, seconds, this.speed);
@@ -150,7 +155,7 @@ export class Player implements MountedPlayer {
     return next.ended;
   }
 
-  /** Playback with reduced motion: jumps from step to step. */
+  /** Playback with reduced motion: jumps from step to step. Returns whether the run has ended. */
   protected tickStill(atMs: number): boolean {
     this.lastFrameMs ??= atMs;
     if (atMs - this.lastFrameMs < (stepSeconds * 1000) / this.speed) return false;
@@ -163,6 +168,7 @@ export class Player implements MountedPlayer {
   /** The step that the panel and the toolbar last rendered. */
   protected shownIndex: number | undefined;
 
+  /** Renders the current position. With `follow`, the diagram scrolls to keep that position in view. */
   protected show(follow: boolean): void {
     const whole = this.untouched || this.index >= this.model.steps.length - 1;
     this.diagram.show({ index: this.index, y: this.y, whole }, follow);

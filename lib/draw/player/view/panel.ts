@@ -9,8 +9,10 @@ const maxLogLines = 14;
 
 export class Panel {
   readonly element: HTMLElement;
+  /** The list element with one item per node. */
   private readonly nodes: HTMLElement;
   private readonly log: HTMLElement;
+  /** The elements of each node's list item, by the node's index (its lane). */
   private readonly items: readonly {
     readonly item: HTMLElement;
     readonly role: HTMLElement;
@@ -45,6 +47,7 @@ export class Panel {
     this.element = html("div", { class: "dlp-side" }, this.nodes, this.log);
   }
 
+  /** Shows the states and the log after the step at `index`. */
   show(index: number): void {
     for (const node of statesAt(this.model, index)) this.showNode(node);
     this.showLog(index);

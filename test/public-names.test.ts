@@ -20,7 +20,8 @@ for (const { path, names } of lines) listed.set(path, [...(listed.get(path) ?? [
 
 /** These start working when they are loaded. */
 const isProgram = (path: string): boolean => /(?:worker|judge-process)$/.test(path);
-const declarationsOf = (path: string): string => load.resolve(`distlab/dist/${path}.d.ts`);
+/** The compiler of cells ignores the package's `exports`, and reads this file. Other compilers are forwarded to it. */
+const declarationsOf = (path: string): string => join(library, `dist/${path}.d.ts`);
 
 test("every listed name is exported, and the entry points export nothing else", { tags: "long" }, () => {
   const program = ts.createProgram([...listed.keys()].map(declarationsOf), {

@@ -8,26 +8,28 @@ import { root } from "./setup.mjs";
 
 const fromLib = (path) => join(root, "lib", path);
 
+/** The quoted specifier with which the module `path` imports `file`. */
+const importPathOf = (path, file) => JSON.stringify(`./${posix.relative(posix.dirname(path), file)}`);
+
 /** Parses an export list without its types: "a as b, type C, d" gives `[["a", "b"], ["d"]]`. */
 const valueExportsOf = (list) =>
-  list.split(/,\s+/).flatMap((entry) => (entry.startsWith("type ") ? [] : [entry.split(" as ")]));
+  list.split(/,\s+/).flatMap((entry) => (entry === "" || entry.startsWith("type ") ? [] : [entry.split(" as ")]));
 
 /**
  * Writes `dist/<path>.js` and its declarations, which re-export all of the file `mainFile`, and `names` of other files.
  */
 function writeForwarder(path, mainFile, names = {}) {
-  const importPathOf = (file) => JSON.stringify(`./${posix.relative(posix.dirname(path), file)}`);
-  const types = mainFile === undefined ? [] : [`export * from ${importPathOf(mainFile)};`];
+  const types = mainFile === undefined ? [] : [`export * from ${importPathOf(path, mainFile)};`];
   const values = [];
   for (const [file, list] of Object.entries(names)) {
-    types.push(`export { ${list} } from ${importPathOf(file)};`);
+    types.push(`export { ${list} } from ${importPathOf(path, file)};`);
     for (const [currentName, legacyName = currentName] of valueExportsOf(list)) {
-      values.push(`module.exports.${legacyName} = require(${importPathOf(file)}).${currentName};`);
+      values.push(`module.exports.${legacyName} = require(${importPathOf(path, file)}).${currentName};`);
     }
   }
   // Node can detect the named exports for `import { … }` in both of these forms of `module.exports`.
   if (mainFile !== undefined) {
-    const requireCall = `require(${importPathOf(mainFile)})`;
+    const requireCall = `require(${importPathOf(path, mainFile)})`;
     values.unshift(`module.exports = ${values.length === 0 ? requireCall : `{ ...${requireCall} }`};`);
   }
   replaceFile(fromLib(`dist/${path}.js`), `${values.join("\n")}\n`);
@@ -36,15 +38,18 @@ function writeForwarder(path, mainFile, names = {}) {
 
 /**
  * Appends a built file's former export names to it, replacing those that an earlier build appended.
- * @param list an export list, such as "newName as oldName"
+ * @param renamed an export list of the file's own names, such as "newName as oldName"
+ * @param moved export lists by the file that has them now. Only their types are appended, for the compiler of cells,
+ *   which ignores `exports`. Their values are in `public/`, where loading them cannot cause an import cycle.
  */
-function appendAliases(path, list) {
+function appendAliases(path, renamed = "", moved = {}) {
   const marker = "\n// Former names\n";
-  const assignments = valueExportsOf(list).map(([current, legacy]) => `exports.${legacy} = exports.${current};`);
-  for (const [extension, text] of Object.entries({ js: assignments.join("\n"), "d.ts": `export { ${list} };` })) {
+  const values = valueExportsOf(renamed).map(([current, legacy]) => `exports.${legacy} = exports.${current};`);
+  const types = Object.entries(moved).map(([file, list]) => `export { ${list} } from ${importPathOf(path, file)};`);
+  for (const [extension, lines] of Object.entries({ js: values, "d.ts": [`export { ${renamed} };`, ...types] })) {
     const file = fromLib(`dist/${path}.${extension}`);
     const [code] = readFileSync(file, "utf8").split(marker);
-    replaceFile(file, `${code}${marker}${text}\n`);
+    replaceFile(file, `${code}${marker}${lines.join("\n")}\n`);
   }
 }
 
@@ -54,7 +59,9 @@ export function writePublicPaths() {
   const { movedFiles } = load(fromLib("dist/aliases/files.js"));
   const { movedNames } = load(fromLib("dist/aliases/moved-names.js"));
   const { renamedExports } = load(fromLib("dist/aliases/renamed-exports.js"));
-  for (const [path, list] of Object.entries(renamedExports)) appendAliases(path, list);
+  for (const path of Object.keys({ ...renamedExports, ...movedNames })) {
+    if (existsSync(fromLib(`${path}.ts`))) appendAliases(path, renamedExports[path], movedNames[path]);
+  }
   const writtenPaths = new Set();
   for (const path of new Set(readFileSync(fromLib("public-names.txt"), "utf8").match(/^[\w/-]+/gm))) {
     const hasSource = existsSync(fromLib(`${path}.ts`));

@@ -87,7 +87,8 @@ async function examineAll(
   const typeErrors = await typeCheckMutants(root, ids);
   return concurrencyLimit.map(ids, async (id) => {
     const checkResults = await examine(root, id, show);
-    const examination = { ...checkResults, missing: [...checkResults.otherProblems, ...(typeErrors.get(id) ?? [])] };
+    const otherProblems = [...checkResults.otherProblems, ...(typeErrors.get(id) ?? [])];
+    const examination: Examination = { ...checkResults, otherProblems };
     if (!json) console.log(show ? formatFeedback(examination) : formatSummary(examination));
     return examination;
   });

@@ -5,13 +5,13 @@
  */
 export const serviceWorker = `// Lets the course be read and run without a connection.
 const cacheName = "distlab:" + new URL(registration.scope).pathname;
-const patienceMs = 4000;
+const networkTimeoutMs = 4000;
 
 addEventListener("install", () => void skipWaiting());
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 
-async function keep(request, response) {
-  // A host that is asked too much answers with a page of its own.
+async function store(request, response) {
+  // A host that limits requests answers with an error page, which must not be cached.
   if (response.status !== 200 || response.redirected) return;
   const copy = response.clone();
   await caches.open(cacheName).then((cache) => cache.put(request, copy)).catch(() => undefined);
@@ -19,19 +19,19 @@ async function keep(request, response) {
 
 async function load(request) {
   const response = await fetch(request);
-  await keep(request, response);
+  await store(request, response);
   return response;
 }
 
-const known = (request) => caches.match(request, { cacheName, ignoreSearch: true });
+const fromCache = (request) => caches.match(request, { cacheName, ignoreSearch: true });
 
-async function newest(request) {
+async function networkFirst(request) {
   const answer = load(request);
-  const late = new Promise((resolve) => setTimeout(resolve, patienceMs));
-  const first = await Promise.race([answer.catch(() => undefined), late]);
+  const timeout = new Promise((resolve) => setTimeout(resolve, networkTimeoutMs));
+  const first = await Promise.race([answer.catch(() => undefined), timeout]);
   // A host that limits requests, or has failed, answers with a page of its own.
   const isUsable = first !== undefined && first.status !== 429 && first.status < 500;
-  return isUsable ? first : ((await known(request)) ?? answer);
+  return isUsable ? first : ((await fromCache(request)) ?? answer);
 }
 
 addEventListener("fetch", (event) => {
@@ -39,6 +39,6 @@ addEventListener("fetch", (event) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
   const isPart = pathname.includes("/parts/");
-  event.respondWith(isPart ? known(request).then((found) => found ?? load(request)) : newest(request));
+  event.respondWith(isPart ? fromCache(request).then((found) => found ?? load(request)) : networkFirst(request));
 });
 `;

@@ -37,7 +37,7 @@ export interface ReadersWork {
   /** Loads the table of contents. `isCourse` is false on a Jupyter server, which has no exercises or progress. */
   loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
   /** Loads the search index. */
-  findables(): Promise<readonly SearchIndexEntry[]>;
+  searchEntries(): Promise<readonly SearchIndexEntry[]>;
   /** Loads each chapter's "Summary" section. */
   summaries(): Promise<readonly ChapterSummary[]>;
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
@@ -53,9 +53,9 @@ export interface ReadersWork {
   saveExercise(id: string, content: string, baseVersion: string): Promise<ExerciseSaveResult>;
   resetExercise(id: string): Promise<ExerciseReset>;
   /** The backups of an answer, newest first. */
-  keptTexts(id: string): Promise<readonly AnswerBackup[]>;
+  answerBackups(id: string): Promise<readonly AnswerBackup[]>;
   /** Backs up a text of the answer, and returns all its backups. */
-  keepText(id: string, content: string): Promise<readonly AnswerBackup[]>;
+  backUpAnswer(id: string, content: string): Promise<readonly AnswerBackup[]>;
 
   /** This method and the next four return null if the server has no grader. */
   exerciseState(id: string): Promise<ExerciseState | null>;
@@ -65,7 +65,7 @@ export interface ReadersWork {
   /** The reference solution, for a reader who has passed or explicitly asked for it. */
   showSolution(id: string): Promise<ReferenceSolution | null>;
   /** Type-checks a text of the answer, which need not be saved. */
-  typeFaults(id: string, content: string): Promise<readonly AnswerTypeError[] | null>;
+  typeErrors(id: string, content: string): Promise<readonly AnswerTypeError[] | null>;
 
   /** A chapter's original text. Also backs up the reader's version. */
   originalChapter(id: string): Promise<OriginalChapter>;

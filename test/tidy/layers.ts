@@ -153,7 +153,7 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
     return undefined;
   if (/^app\/(?:grade|browser-kernel)\//.test(file.path) && to.startsWith("lib/grade/")) return undefined;
   // The page's types come with the contract's, and must not bring Node's along, as all of the library would.
-  const isShared = /^app\/(?:course\/contract|work\/attempts|site\/contents)\.ts$/.test(file.path);
+  const isShared = /^app\/(?:course\/contract|work\/attempts|site\/formats)\.ts$/.test(file.path);
   if ((page || isShared) && /^lib\/grade\/(?:result|stages|processes\/messages)$/.test(to)) return undefined;
   if (page && to === "lib/labs/evidence") return undefined;
   // The run on the first page needs no kernel.

@@ -37,7 +37,7 @@ const delegate = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name]
 
 /** Loads the list of chapters with the reader's progress. */
 export const loadMap = delegate("loadMap");
-export const loadSearchEntries = delegate("findables");
+export const loadSearchEntries = delegate("searchEntries");
 /** Loads the summaries of all chapters. */
 export const summaries = delegate("summaries");
 export const changeProgress = delegate("changeProgress");
@@ -51,15 +51,15 @@ export const loadExercise = delegate("loadExercise");
 export const saveExercise = delegate("saveExercise");
 export const resetExercise = delegate("resetExercise");
 /** Lists the backed-up earlier versions of an answer. */
-export const loadAnswerBackups = delegate("keptTexts");
+export const loadAnswerBackups = delegate("answerBackups");
 /** Backs up a text as an earlier version of an answer. */
-export const backUpAnswer = delegate("keepText");
+export const backUpAnswer = delegate("backUpAnswer");
 /** Loads an exercise's points, opened hints and stage. */
 export const exerciseState = delegate("exerciseState");
 export const checkExercise = delegate("checkExercise");
 export const openHint = delegate("openHint");
 export const showSolution = delegate("showSolution");
-export const findAnswerTypeErrors = delegate("typeFaults");
+export const findAnswerTypeErrors = delegate("typeErrors");
 /** Backs up the reader's version of a chapter, and loads the course's version. */
 export const originalChapter = delegate("originalChapter");
 export const deleteNotebook = delegate("deleteNotebook");

@@ -89,7 +89,7 @@ export const serverWork: ReadersWork = {
   },
   summaries: () => requestJson("course/summaries"),
   // The entries of the search index.
-  findables: () => requestJson("course/search"),
+  searchEntries: () => requestJson("course/search"),
   changeProgress: (chapter, body) =>
     requestJson(`course/progress/${encodeURIComponent(chapter)}`, "PATCH", { body, keepalive: true }),
 
@@ -107,15 +107,14 @@ export const serverWork: ReadersWork = {
     }
   },
   resetExercise: (id) => requestJson(`${exerciseUrl(id)}/reset`, "POST"),
-  // `keptTexts` lists the backups of an answer, and `keepText` adds one.
-  keptTexts: (id) => requestJson(`${exerciseUrl(id)}/kept`),
-  keepText: (id, content) => requestJson(`${exerciseUrl(id)}/kept`, "POST", { body: { content } }),
+  answerBackups: (id) => requestJson(`${exerciseUrl(id)}/kept`),
+  backUpAnswer: (id, content) => requestJson(`${exerciseUrl(id)}/kept`, "POST", { body: { content } }),
 
   exerciseState: (id) => requestGrader(id, "state", "GET"),
   checkExercise,
   openHint: (id) => requestGrader(id, "hint"),
   showSolution: (id) => requestGrader(id, "solution", "POST", { show: true }),
-  typeFaults: (id, content) => requestGrader(id, "types", "POST", { content }),
+  typeErrors: (id, content) => requestGrader(id, "types", "POST", { content }),
 
   originalChapter: (id) => requestJson(`course/chapters/${encodeURIComponent(id)}/original`, "POST"),
   courseText: (id) => requestJson(`course/chapters/${encodeURIComponent(id)}/text`),

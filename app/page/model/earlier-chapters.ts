@@ -5,8 +5,8 @@
 import { isObject } from "../../notebook/json";
 import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { outline } from "../../notebook/outline";
-import form3 from "./earlier-chapters-3.json";
-import form2 from "./earlier-chapters.json";
+import chaptersOfFormat3 from "./earlier-chapters-3.json";
+import chaptersOfFormat2 from "./earlier-chapters.json";
 import type { LegacyLinkVersion } from "./link";
 
 interface LegacyChapter {
@@ -18,8 +18,8 @@ interface LegacyChapter {
 
 /** The earlier chapters, by link format version. */
 const legacyChapters = {
-  2: new Map<string, LegacyChapter>(Object.entries(form2)),
-  3: new Map<string, LegacyChapter>(Object.entries(form3)),
+  2: new Map<string, LegacyChapter>(Object.entries(chaptersOfFormat2)),
+  3: new Map<string, LegacyChapter>(Object.entries(chaptersOfFormat3)),
 };
 
 /** A chapter's code cells in the release that made links of this format version; null if there were none. */

@@ -39,7 +39,7 @@ export interface Copies {
 interface PlannedStep extends Omit<CaseStep, "hits"> {
   readonly calls: readonly Call[];
   /** The node steps, used instead of `calls` if the answer is a whole system. */
-  readonly nodeSteps?: readonly NodeStep[];
+  readonly ofNodes?: readonly NodeStep[];
 }
 
 /** The calls and steps to replay for a failing case. */
@@ -230,7 +230,7 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
     const isFailure = first.kind === "violation" || first.kind === "fail";
     return {
       calls,
-      nodeSteps,
+      ofNodes: nodeSteps,
       event,
       node: isOneNode ? node : "",
       when: timeText(run.trace.time, first.at),
@@ -270,7 +270,7 @@ const maxEndlessCallSteps = 10_000;
 
 /** Replays a plan in the instrumented copy. @throws AnswerError if the copy behaves differently from the judged one */
 function replayPlan({ before, steps }: Plan, instrumented: JudgedAnswer): readonly CaseStep[] {
-  if (steps.some(({ nodeSteps = [] }) => nodeSteps.length > 0))
+  if (steps.some(({ ofNodes: nodeSteps = [] }) => nodeSteps.length > 0))
     return steps.map((step) => replayNodeSteps(step, instrumented));
   const first = before[0] ?? steps.find(({ calls }) => calls.length > 0)?.calls[0];
   if (first === undefined) return [];
@@ -288,7 +288,7 @@ function replayPlan({ before, steps }: Plan, instrumented: JudgedAnswer): readon
   });
 }
 
-function replayNodeSteps({ nodeSteps = [], ...step }: PlannedStep, instrumented: JudgedAnswer): CaseStep {
+function replayNodeSteps({ ofNodes: nodeSteps = [], ...step }: PlannedStep, instrumented: JudgedAnswer): CaseStep {
   const observations = nodeSteps.map((item) => item.seenIn(instrumented) as StepObservation);
   const hits = new Map(observations.flatMap((item) => item.hits).map((hit) => [String(hit), hit]));
   const locals = observations.length === 1 ? observations[0]!.locals.map(([name, value]) => `${name} = ${value}`) : [];

@@ -86,7 +86,7 @@ describe("the gateway", () => {
         success: [{ requestPut: { key: "aw==", value: "Yg==" } }],
       },
     ]);
-    expect(await statusOf(address)).toEqual({ version: "3.4", leads: true });
+    expect(await statusOf(address)).toEqual({ version: "3.4", isLeader: true });
     const older = address.replace("/v3", "/v3beta");
     expect(await executeOperation(older, { kind: "get", key: "k" }, "linearizable", 5000)).toBe("old");
   });

@@ -99,7 +99,7 @@ describe("a course's wrong answers", () => {
     const whole = "```ts\nexport const add = (left: number) => left;\n```";
     put("test/mutants/01-sums/add.md", `Of sums.\n\n${section("left", change)}${section("short", whole)}`);
     expect(readMutants(root, "01-sums/add")).toEqual({
-      faults: [],
+      errors: [],
       mutants: [
         { name: "left", ...about, source: solution.replace("left + right", "left") },
         { name: "short", ...about, source: "export const add = (left: number) => left;\n" },
@@ -110,7 +110,7 @@ describe("a course's wrong answers", () => {
   test("or in a folder, one file for each", () => {
     const source = "// Adds only the first.\n// caught by: one and two are three\nexport const add = 1;\n";
     put("test/mutants/01-sums/old/left.ts", source);
-    expect(readMutants(root, "01-sums/old")).toEqual({ faults: [], mutants: [{ name: "left", ...about, source }] });
+    expect(readMutants(root, "01-sums/old")).toEqual({ errors: [], mutants: [{ name: "left", ...about, source }] });
   });
 
   test("in a folder may have errors in types, as they always could; a compiler that does not run is told", async () => {

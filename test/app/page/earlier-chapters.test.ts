@@ -22,7 +22,7 @@ test.each(chapters)("a link of format 3 to any cell of %s brings the code of its
   const now = today(chapter);
   for (const { id, source } of kept.notebooks[`${chapter}.ipynb`]) {
     const { link: linked, course } = await resolveSharedLink(chapter, now, linkOf(2, id));
-    expect(linked).toMatchObject({ isWhole: true, cells: [{ source, original: source }] });
+    expect(linked).toMatchObject({ appliesCleanly: true, cells: [{ source, original: source }] });
     expect(course).toEqual(legacyCodeOf(chapter, "2"));
     expect(now.cells.map((cell) => cell.id)).toContain(resolveLegacyAnchor(chapter, `cell-${id}`, now));
   }

@@ -26,7 +26,7 @@ test.each([
   expect(hash).toMatch(/^[A-Za-z0-9_-]+$/);
   expect(await read(`#${hash}`, course)).toEqual({
     cells: [{ cell: "two-bobs", original: course, source, controls: [seed] }],
-    isWhole: true,
+    appliesCleanly: true,
   });
 });
 
@@ -41,15 +41,15 @@ test("a link of the first version still opens, also where the course has changed
     cells: [{ cell: "two-bobs", source: "const a = 1;\nconst b = 3;" }],
   });
   const renewed = await decodeLink(parseLinkAddress(hash)!, () => ["const all = 0;", "const a = 1;\nconst b = 2;"]);
-  expect(renewed).toMatchObject({ isWhole: true, cells: [{ source: "const a = 1;\nconst b = 3;" }] });
+  expect(renewed).toMatchObject({ appliesCleanly: true, cells: [{ source: "const a = 1;\nconst b = 3;" }] });
 });
 
 test("when the course has changed the cell, what was written can still be read", async () => {
   const hash = await encodeLink({ cells: [{ cell: "two-bobs", original, source: edited, controls: [seed] }] });
   for (const text of [original.replace("line7", "another"), undefined]) {
-    const { appliesCleanly: isWhole, cells } = await read(hash, text);
+    const { appliesCleanly, cells } = await read(hash, text);
     const { source, controls } = cells[0]!;
-    expect({ isWhole, controls }).toEqual({ isWhole: false, controls: [] });
+    expect({ appliesCleanly, controls }).toEqual({ appliesCleanly: false, controls: [] });
     expect(source).toBe(
       "const line3 = simulate({ seed: 417, loss: 0.3 });\nconst line4 = simulate({ seed: 4 });\n// Zoë: »why?«",
     );
@@ -87,7 +87,7 @@ test("a run of the course's own cell is plain data, and opens whatever the cell'
   expect(await read(hash, edited)).toEqual({
     cells: [{ cell: "cut", original: edited, source: edited, controls: [] }],
     run,
-    isWhole: true,
+    appliesCleanly: true,
   });
 });
 

@@ -37,6 +37,6 @@ test("the kernel gets its imports before the first cell that is added", () => {
 test("the count is of the reader's own cells, until the queue is empty", () => {
   const end: QueueEvent = { kind: "end", outcome: "ok" };
   expect(batchOf(after(add("c"), next))).toBeNull();
-  expect(batchOf(after(add("AB"), add("c"), next, end, next))).toEqual({ ids: ["a", "b"], ended: 1 });
+  expect(batchOf(after(add("AB"), add("c"), next, end, next))).toEqual({ ids: ["a", "b"], finishedCount: 1 });
   expect(batchOf(after(add("A"), next, end, next))).toBeNull();
 });

@@ -179,7 +179,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
   return {
     loadMap: async () => ({ map: await courseMap(), isCourse: true }),
     summaries: async () => JSON.parse(await siteFiles.text("summaries.json")),
-    findables: loadSiteSearchEntries,
+    searchEntries: loadSiteSearchEntries,
     changeProgress: (chapter, change) => records.changeProgress(chapter, change),
 
     predictions: () => records.predictions(),
@@ -189,14 +189,14 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     loadExercise: (id) => answers.read(id),
     saveExercise: (id, content, base) => withPersistence(answers.save(id, content, base)),
     resetExercise: (id) => answers.reset(id),
-    keptTexts: (id) => answers.backups(id),
-    keepText: (id, content) => answers.backUp(id, content),
+    answerBackups: (id) => answers.backups(id),
+    backUpAnswer: (id, content) => answers.backUp(id, content),
 
     exerciseState: (id) => attempts.state(id),
     checkExercise: (id, request = {}) => attempts.check(id, request),
     openHint: (id) => attempts.hint(id),
     showSolution: (id) => attempts.solution(id, true),
-    typeFaults: findTypeErrors,
+    typeErrors: findTypeErrors,
 
     async originalChapter(id) {
       const path = `notebooks/${id}.ipynb`;

@@ -28,14 +28,14 @@ vi.mock("../../../../app/page/client/course", () => {
     saveExercise: (_id: string, text: string, base: string) =>
       served(() => (base === file().version ? { kind: "saved", file: write(text) } : { kind: "newer", file: file() })),
     resetExercise: () => served(() => write(`stub ${server.texts.length}`)),
-    keepText: (_id: string, text: string) => served(() => (server.kept.push(text), server.kept)),
+    backUpAnswer: (_id: string, text: string) => served(() => (server.kept.push(text), server.kept)),
   };
 });
 vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ namespacedKey: (key: string) => key }));
 vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {
     write = (draft: object) => Boolean((server.draft = draft));
-    left = async () => (server.draft === null ? [] : [{ draft: server.draft, taken() {} }]);
+    findOrphans = async () => (server.draft === null ? [] : [{ draft: server.draft, remove() {} }]);
     clear() {}
     release() {}
   },

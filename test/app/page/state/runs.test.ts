@@ -91,7 +91,7 @@ test.each(moments)("an interrupt $wait ms after Run ends an endless cell (shared
 test("the cells behind a queued cell that is deleted still get their imports", async () => {
   beginAnew();
   const kernel = new StubKernel(true, () => 100);
-  const [chapter, prepare] = [await openTab(kernel), vi.spyOn(kernel, "prepare")];
+  const [chapter, prepare] = [await openTab(kernel), vi.spyOn(kernel, "executeSilently")];
   void chapter.runner.run(["base"]);
   void chapter.runner.run(["a", "b"], { imports: "the imports", namesToForget: [] });
   chapter.deleteCell("a");

@@ -186,7 +186,7 @@ export class StubKernel {
 
   async start() {}
   release() {}
-  prepare = () => sleep(this.arrivesIn).then(() => true);
+  executeSilently = () => sleep(this.arrivesIn).then(() => true);
   close() {}
 
   execute(code: string, id: string, say: (message: Message) => void, given: RunInputs) {

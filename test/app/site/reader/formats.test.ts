@@ -38,7 +38,7 @@ test.each([
     if (work) expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
     const file = await reader.loadExercise(id);
     expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
-    expect((await reader.keptTexts(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
+    expect((await reader.answerBackups(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
     const state = await reader.exerciseState(id);
     expect(state).toMatchObject({ best: 10, passed: true, hints: ["Look."], last: { version: file.version } });
     expect(await reader.predictions()).toMatchObject([{ id: "05-two-generals/x", answer: "never", confidence: 0.8 }]);

@@ -17,16 +17,16 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 type Reader = Awaited<ReturnType<typeof newReader>>;
-const earlier = async ({ keptTexts }: Reader) => (await keptTexts(id)).map(({ content }) => content);
+const earlier = async ({ answerBackups }: Reader) => (await answerBackups(id)).map(({ content }) => content);
 const at = (minute: number): string => `2026-12-01T10:0${minute}:00.000Z`;
 
 test("the newer answer counts, and the other one is among the earlier versions, with those of both", async () => {
   const [home, work] = [await newReader(), await newReader()];
   vi.setSystemTime(at(3));
-  await home.keepText(id, "first at home");
+  await home.backUpAnswer(id, "first at home");
   await home.store.write(path, "at home", at(1));
   vi.setSystemTime(at(4));
-  await work.keepText(id, "first at work");
+  await work.backUpAnswer(id, "first at work");
   await work.store.write(path, "at work", at(2));
 
   const saved = await (await home.createWorkFile()).text();
@@ -44,9 +44,9 @@ test("the newer answer counts, and the other one is among the earlier versions, 
 test("earlier versions from the same millisecond are all kept", async () => {
   const [home, work] = [await newReader(), await newReader()];
   vi.setSystemTime(at(1));
-  await home.keepText(id, "one");
-  await work.keepText(id, "two");
-  await work.keepText(id, "three");
+  await home.backUpAnswer(id, "one");
+  await work.backUpAnswer(id, "two");
+  await work.backUpAnswer(id, "three");
   await work.importWorkText(await (await home.createWorkFile()).text());
   expect((await earlier(work)).toSorted()).toEqual(["one", "three", "two"]);
 });

@@ -7,6 +7,7 @@
  * digit.
  */
 
+/** A scratch buffer for reading and writing the bits of one double. */
 const bits = new DataView(new ArrayBuffer(8));
 
 /** The upper 32 bits of a double: the sign, the exponent and the first 20 bits of the fraction. */

@@ -85,7 +85,7 @@ export interface Out<Message extends Data, Timer extends string = never, Saved e
   save(saved: Saved): void;
   /** A nondeterministic choice: the simulator picks an option at random, the checker tries them all. */
   choose<Option>(options: readonly Option[]): Option;
-  /** Returns `condition`, or `true` if the guard of this name is disabled (knocked out): see `explore`. */
+  /** Names a safety condition, so that experiments can disable it. Returns `condition`, or `true` if it is disabled. */
   guard(name: string, condition: boolean): boolean;
   /** Records the invocation of a client operation in the history. */
   invoke(operation: Data): void;
@@ -107,10 +107,13 @@ export interface NodeView {
 
 /** A contract card: the assumptions under which a protocol's properties hold. */
 export interface Contract {
+  /** The timing model: message delays are never bounded, bounded from some moment on, or always bounded. */
   readonly time: "asynchronous" | "partially synchronous" | "synchronous";
+  /** How nodes may fail: crash for ever (`stop`), crash and restart (`recovery`), omit messages, or act arbitrarily. */
   readonly failures: "none" | "stop" | "recovery" | "omission" | "Byzantine";
   /** Nodes that are assumed never to fail, whatever `failures` says of the others. Default: none. */
   readonly spared?: readonly NodeId[];
+  /** Which faults the network may have: `loss: true` means that messages may be lost. */
   readonly links: { readonly loss: boolean; readonly duplication: boolean; readonly reordering: boolean };
   /** The safety properties: nothing bad ever happens. */
   readonly safety: readonly Property[];

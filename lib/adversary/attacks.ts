@@ -14,8 +14,13 @@ const leaderRoles: ReadonlySet<string | undefined> = new Set([
   "holder",
 ]);
 
+/**
+ * Injects faults into one run. Each begins at `run.soonMs`, the earliest time allowed, and lasts up to `forMs`. Only
+ * the nodes in `limits.victims` may crash or pause.
+ */
 export class Attacks {
   readonly random: Random;
+  /** How many more servers may crash without a restart. It starts at the limit `stopsMax`. */
   private permanentCrashesLeft: number;
 
   constructor(
@@ -95,6 +100,7 @@ export class Attacks {
     this.separate(side, rest, forMs);
   }
 
+  /** The start and end of a fault that begins now and lasts `forMs`, or until the fault period ends. */
   private window(forMs: Millis): { readonly atMs: Millis; readonly untilMs: Millis } {
     const atMs = this.run.soonMs;
     return { atMs, untilMs: Math.min(Math.round((atMs + forMs) * 100) / 100, this.limits.untilMs) };

@@ -12,13 +12,14 @@ export function degradeLinks({ run, limits, random }: Attacks): void {
   if (limits.loss && random.chance(0.65)) inject({ loss: random.pick([0.02, 0.05, 0.2, 0.4]) });
   if (limits.duplication && random.chance(0.75)) inject({ duplication: random.pick([0.1, 0.3]) });
   if (!limits.delays || !limits.reordering) return;
-  // Stragglers: messages that outlive the term, the ballot or the incarnation in which they were sent.
+  // Stragglers: messages that outlive their term, ballot or sender. `spanMs` is how long faults are injected.
   if (random.chance(0.85)) {
     inject({ reordering: random.pick([0.02, 0.1, 0.3]), reorderingMs: limits.spanMs / random.pick([2, 2, 2, 4, 10]) });
   }
   if (random.chance(0.25)) inject({ latencyMs: [0, limits.spanMs / random.pick([25, 60])] });
 }
 
+/** Gives a random clock drift to each node that the adversary may attack (`limits.victims`). */
 export function driftClocks({ run, limits, random }: Attacks): void {
   if (limits.driftPpm === 0) return;
   for (const node of limits.victims) {

@@ -1,4 +1,4 @@
-/** The options of `adversary`, and the limits for one run that follow from them and the contract card. */
+/** The options of `adversary`, and a run's limits, which follow from them and the protocol's `contract` (its card). */
 import { checkBoolean, checkCount, checkList, checkPositive, OptionError } from "../options/errors";
 import { option, readOptions, unchecked, uncheckedOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
@@ -69,8 +69,9 @@ export function checkOptions(options: AdversaryOptions): void {
 
 /** What the adversary may do in one run. */
 export interface Limits extends Readonly<Contract["links"]> {
-  /** The end of the fault period, and its length. */
+  /** The time at which the adversary stops injecting faults. */
   readonly untilMs: Millis;
+  /** The length of the period in which faults are injected. */
   readonly spanMs: Millis;
   readonly servers: readonly NodeId[];
   /** All nodes that are not servers, whether protocols or scripts. */
@@ -83,6 +84,7 @@ export interface Limits extends Readonly<Contract["links"]> {
   readonly restarts: boolean;
   /** How many servers may crash permanently. */
   readonly stopsMax: number;
+  /** The maximum clock drift in either direction, in parts per million. */
   readonly driftPpm: number;
 }
 

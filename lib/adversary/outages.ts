@@ -5,6 +5,7 @@ import type { Attacks } from "./attacks";
 /** Starts an outage that targets this server, and returns its duration. */
 type Outage = (attacks: Attacks, server: NodeId, forMs: Millis) => Millis;
 
+/** Crashes the server for a `moment`: a random time that is too short to trigger a timeout. */
 const restartQuickly: Outage = (attacks, server) => {
   const forMs = attacks.moment();
   attacks.crash(server, forMs);
@@ -63,6 +64,7 @@ export function chainOutages(attacks: Attacks): void {
   );
   const kinds = [restartQuickly, restartQuickly, isolate, isolate, ...rareKinds];
   const maxGap = random.pick([1 / 40, 1 / 10, 1 / 5]);
+  /** Starts an outage and schedules the next, until the period for faults is over (`isCalm`). */
   const startNextOutage = (): void => {
     if (attacks.isCalm) return;
     const server = (random.chance(0.75) ? attacks.leader() : undefined) ?? random.pick(limits.servers);

@@ -48,11 +48,15 @@ export const sceneOf = (challenge: Challenge, trial: Trial, seed: number): Scene
   cast: challengeNodesOf(challenge, trial),
 });
 
+/** Converts to the shared judge's input. The protocol also serves as `withStates`, the variant used for drawing. */
 function setupOf({ challenge, trial, seed }: Scene, protocol: AnyProtocol): judge.Setup {
   const { trials } = planOf(challenge, { title: "", claim: "", trials: [trial] });
   return { systems: systemsOf(() => ({ protocol, withStates: protocol })), trial: trials[0]!, seed, omitted: [] };
 }
 
+/**
+ * The `simulate` options for one run, which lasts until the faults end (`calmAtMs`) plus the time allowed to recover.
+ */
 export function simulationOf(scene: Scene, server: AnyProtocol): SimulateOptions {
   const staged = judge.prepareRun(setupOf(scene, server));
   const untilMs = scene.trial.calmAtMs + judge.deadlineOf(staged.scene);

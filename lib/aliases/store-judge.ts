@@ -52,9 +52,11 @@ export interface Attempt extends Played {
 /** The saved steps that reproduce a failure. */
 export interface Replay {
   readonly schedule: KeptSchedule;
+  /** Set if the failure is a lack of progress. */
   readonly stall?: LabStall;
 }
 
+/** Prepares one run of a test scenario with this seed. */
 export function castOf(systems: StoreSystems, conditions: Conditions, trial: Trial, seed: number): Cast {
   const staged = judge.prepareRun({
     systems: systems as LabSystems,
@@ -90,6 +92,7 @@ export function attempt(systems: StoreSystems, seed: number): Attempt {
   return { ...play(cast, trial.script), cast, trial };
 }
 
+/** Wraps a run and its failure as a result of the shared judge. */
 const playedOf = (cast: Cast, run: Run, finding?: judge.Finding): judge.JudgedRun => ({
   ...cast,
   run,
@@ -138,6 +141,7 @@ export function haveCommitted(ledger: Ledger, connected: readonly NodeId[], posi
 /** The store's safety rules as `always` properties, which share one ledger per run. */
 export class LedgerProperties {
   readonly properties: readonly Property[];
+  /** Each run's ledger and the rule violation (`breach`) that its last update found, by the run's `World`. */
   private readonly runs = new WeakMap<World, { ledger: Ledger; breach?: Breach | undefined }>();
 
   /**

@@ -42,6 +42,7 @@ export function frozenCopy<T>(value: T, path = "value"): T {
 /** The sentinel that the copy functions return for a value that is not plain data. */
 const notPlain = Symbol("not plain data");
 
+/** Whether a value is plain data, without looking inside it: every object passes. */
 function isPlainLeaf(value: unknown): boolean {
   switch (typeof value) {
     case "string":

@@ -25,6 +25,7 @@ export function formatForError(value: unknown): string {
   return text.length > 200 ? `${text.slice(0, 199)}…` : text;
 }
 
+/** Requires a finite number, 0 or more. In all these validators, `option` is the option's name for the error. */
 export function checkTime(option: string, value: unknown): void {
   if (typeof value === "number" && value >= 0 && value < Infinity) return;
   throw new OptionError(option, value, "0 or more");
@@ -45,6 +46,7 @@ export function checkFinite(option: string, value: unknown): void {
   throw new OptionError(option, value, "a finite number");
 }
 
+/** Requires an integer of at least `min`. */
 export function checkCount(option: string, value: unknown, min: number): void {
   if (typeof value === "number" && Number.isInteger(value) && value >= min) return;
   throw new OptionError(option, value, `a whole number, ${min} or more`);

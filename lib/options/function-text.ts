@@ -112,6 +112,7 @@ function findLocalNames(tokens: readonly string[]): ReadonlySet<string> {
   return names;
 }
 
+/** An assignment to the variable `name`, or a mutation of its value. */
 interface Write {
   readonly name: string;
   /** Whether the variable itself is assigned to, and not a part of what it holds. */

@@ -8,8 +8,10 @@ import { nearest } from "./nearest";
 import { reassignedText } from "./protocols";
 import { userCode } from "./user-code";
 
+/** The warning for a check without properties. */
 export const noProperty = 'No property was checked. Add the option properties: [always("a claim", (world) => …)].';
 
+/** The warning for a run in which no message arrived and no timer fired. */
 export const nothingHappens =
   "Nothing happened after the nodes started: no message arrived and no timer fired. " +
   "Call out.send or out.setTimer in start, and check that no bound ends the run at once.";
@@ -37,9 +39,10 @@ export interface Weakening {
   readonly reached: Set<string>;
 }
 
-/** The metadata of each such protocol, keyed by its `onMessage`, which a shallow copy of the protocol shares. */
+/** The metadata of each protocol from `withoutGuards`, keyed by its `onMessage`, which a shallow copy shares. */
 export const weakenings = new WeakMap<object, Weakening>();
 
+/** The metadata of each `withoutGuards` call that wraps this protocol, outermost first. */
 function weakeningsOf(protocol: AnyProtocol): readonly Weakening[] {
   const weakening = weakenings.get(protocol.onMessage);
   return weakening ? [weakening, ...weakeningsOf(weakening.inner)] : [];

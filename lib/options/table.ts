@@ -21,6 +21,7 @@ export type Members = { readonly members: readonly NodeId[] };
 /** One option's schema: parses the caller's `Input` into a `Value`. `isNeeded` says whether the option is required. */
 export class Option<Input, Value = Input, IsRequired extends boolean = true> {
   constructor(
+    /** Validates the input and returns the parsed value. `name` is the option's name for errors. */
     readonly read: (input: Input, name: string, earlier: EarlierOptions) => Value,
     readonly isNeeded = true as IsRequired,
   ) {}
@@ -148,6 +149,7 @@ export const option = {
     (value) => [true, false, 1, 0, "true", "yes", "on"].includes(value),
     "true or false",
   ),
+  /** A node's name: any non-empty string. */
   name: typeCheckedOption<NodeId>((value) => typeof value === "string" && value !== "", "a node's name"),
   /** Any number, with a fraction or without, of 0 or more. */
   number: typeCheckedOption<number>((value) => isNonNegative(value) && value < Infinity, "a number, 0 or more"),
@@ -168,7 +170,9 @@ export const option = {
     ([min, max]) => min >= 0 && min <= max && max < Infinity,
     "[min, max] with 0 <= min <= max",
   ),
+  /** An integer of at least `min`. */
   count: (min: number): Option<number> => checkedOption((n) => isCount(n, min), `a whole number, ${min} or more`),
+  /** An integer from 1 to `max`. */
   upTo: (max: number): Option<number> =>
     checkedOption((n) => isCount(n, 1) && n <= max, `a whole number from 1 to ${max}`),
   /** A quorum size: from 1 to the number of nodes in the earlier option named `nodesOption`. */

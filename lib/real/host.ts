@@ -63,9 +63,12 @@ export interface HostStatus {
   readonly counts: {
     readonly sent: number;
     readonly delivered: number;
+    /** Timers that fired. */
     readonly timers: number;
+    /** Client operations that were invoked, and that completed. */
     readonly invoked: number;
     readonly completed: number;
+    /** Saves that the disk has confirmed, and the fsync calls that they took. */
     readonly saves: number;
     readonly syncs: number;
     /** Connections and messages that were rejected as invalid. */
@@ -249,6 +252,7 @@ export class RealHost {
     resumeIfDrained();
   }
 
+  /** Counts, traces and reports a connection or message that was rejected as invalid. */
   private refuse(reason: string): void {
     this.refusalCount += 1;
     const [node] = this.nodes.keys();
@@ -268,6 +272,7 @@ export function traceFileName(process: string, life: number): string {
   return `${process}.${life}.trace`;
 }
 
+/** How many random numbers are fetched from the operating system at once. */
 const randomBatchSize = 512;
 let randomBuffer = new DataView(new ArrayBuffer(0));
 let randomOffset = 0;

@@ -52,8 +52,11 @@ const isEffect = (event: TraceEvent | undefined): boolean =>
 /** The global state that properties read, rebuilt from a trace one event at a time. */
 class TracedWorld implements World {
   private readonly states = new Map<NodeId, Data>();
+  /** Each node's last saved value. */
   private readonly disks = new Map<NodeId, Data>();
+  /** The messages in flight, by message id. */
   private readonly inFlight = new Map<number, Envelope>();
+  /** Each operation's index in `history`, by its id in the trace. */
   private readonly historyIndexByOp = new Map<number, number>();
   readonly history: Operation[] = [];
 
@@ -96,6 +99,7 @@ class TracedWorld implements World {
     }
   }
 
+  /** Runs the event's handler again, and stores the node's new state. */
   private step(event: Parameters<typeof stepAgain>[2]): void {
     if (ownField(this.run.protocols, event.node) === undefined) return;
     try {

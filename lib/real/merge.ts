@@ -46,14 +46,17 @@ export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptio
 /** A cursor in one process's events. */
 interface Cursor {
   readonly events: readonly TraceEvent[];
+  /** The index of the first event that has not been merged yet. */
   next: number;
 }
 
 class TraceMerger {
   private readonly cursors: readonly Cursor[];
+  /** The merged events so far. */
   private readonly events: TraceEvent[] = [];
   /** The new id of each message, by its sender and its process-local id. */
   private readonly messageIds = new Map<string, number>();
+  /** The new id of each operation, by its client and its process-local id. */
   private readonly operationIds = new Map<string, number>();
   /** The keys of the messages whose send event is in one of the traces. */
   private readonly recordedSends: ReadonlySet<string>;

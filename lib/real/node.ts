@@ -35,19 +35,23 @@ export interface RealNodeOptions {
 type QueuedEffect = Exclude<Effect, { kind: "setTimer" | "cancelTimer" }>;
 
 export class RealNode implements EffectSink {
+  /** Totals of messages sent and delivered, timers fired, and client operations invoked and completed. */
   readonly counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0 };
   /** The result of the last completed operation. */
   result: Data = null;
   private state: Data = null;
   private up = false;
+  /** Calls the protocol's handlers, and passes their effects to this node's `send`, `save` and so on. */
   private readonly recorder: Recorder;
   private readonly timers: Timers;
   /** Effects that are queued until the disk confirms the save before them. */
   private effectQueue: QueuedEffect[] = [];
   /** The index of the first queued effect that has not been performed yet. */
   private queueHead = 0;
+  /** The ids for the next message and the next client operation. */
   private nextId: number;
   private nextOperation: number;
+  /** The id of the operation that was invoked last. */
   private pendingOperation = 0;
   /** The local time of the running handler: constant during the step, as in a simulation. */
   private stepTimeMs = 0;
@@ -106,6 +110,7 @@ export class RealNode implements EffectSink {
     this.handle({ kind: "timer", timer }, (at) => ({ kind: "timer", at, node: this.id, timer }));
   }
 
+  /** Runs the handler for `input`. `eventAt` creates the step's trace event, given its time. */
   private handle(input: Input, eventAt: (at: number) => TraceEvent): void {
     const { protocol, trace, clock } = this.options;
     this.stepTimeMs = clock.nowMs();
@@ -238,6 +243,7 @@ interface TimersOptions {
   /** Returns a number in [0, 1), for random durations. */
   readonly random: () => number;
   readonly onTimer: (timer: string) => void;
+  /** A replacement for `setTimeout`, for tests. */
   readonly later?: Later;
 }
 

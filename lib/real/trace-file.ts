@@ -21,6 +21,7 @@ interface SaveLine {
   readonly kind: "save";
   readonly at: number;
   readonly node: NodeId;
+  /** The patch from the node's previous save; null if the value is the same. */
   readonly change: Difference | null;
 }
 
@@ -61,6 +62,7 @@ export function parseTraceFile(text: string, name: string): ProcessTrace {
 export class LineMaker {
   private readonly lastSaves = new Map<NodeId, Data>();
 
+  /** Serialises one event. A save that was lost or torn, which has a `fate`, is written in full. */
   line(event: TraceEvent): string {
     if (event.kind !== "save" || event.fate !== undefined) return JSON.stringify(event);
     const { at, node, saved } = event;
@@ -100,7 +102,9 @@ export interface TraceSink {
 
 /** Writes a trace to a new file. After a write error it stops, and calls `onFailure` once. */
 export class TraceWriter implements TraceSink {
+  /** The file descriptor. */
   private readonly file: number;
+  /** The lines that the next `flush` will write. */
   private lines: string[];
   private failed = false;
   private readonly serialiser = new LineMaker();

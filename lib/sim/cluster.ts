@@ -24,12 +24,14 @@ export class Cluster<Node extends SimulatedNode> {
   readonly sharedParts = new SharedParts();
   private readonly byName: ReadonlyMap<NodeId, Node>;
   private readonly effects: Effects<Node>;
+  /** Calls the protocols' handlers, and passes what they request through `out` to `effects`. */
   readonly recorder: Recorder;
   private readonly scripts: Scripts<Node>;
 
   constructor(
     /** Nodes with a protocol, then scripted clients. */
     readonly nodes: readonly Node[],
+    /** The run's trace, history and counts. The trace is stored, in `columns`, only if `recording.on` is set. */
     readonly recording: Recording,
     private readonly scheduler: Scheduler<Node>,
     seed: number | string,
@@ -76,10 +78,12 @@ export class Cluster<Node extends SimulatedNode> {
     return this.nodes.map(({ id }) => id).join(", ");
   }
 
+  /** Sets the observer of all later steps, through which an adversary reacts to them. */
   watch(watcher: StepWatcher): void {
     this.effects.watcher = watcher;
   }
 
+  /** Starts the node's client script (`plays`), or else its protocol, with the content of its disk. */
   boot(node: Node): void {
     node.up = true;
     if (node.plays) return this.scripts.start(node, node.plays);
@@ -88,13 +92,17 @@ export class Cluster<Node extends SimulatedNode> {
     this.sharedParts.add(node.protocol!.name, node.state);
   }
 
-  /** @param checkMutation whether to check that the handler does not change the message, and stores only plain data */
+  /**
+   * Passes a message to the node's handler or script. With `checkMutation`, also checks that the handler does not
+   * change the message, and stores only plain data.
+   */
   deliver(node: Node, arrival: Arrival, checkMutation = false): void {
     this.recording.counts.delivered += 1;
     if (node.protocol) this.runHandler(node, arrival, checkMutation);
     else this.scripts.deliver(node, arrival);
   }
 
+  /** Runs the node's handler for a timer that has expired. */
   fire(node: Node, firing: TimerInput): void {
     this.recording.counts.timers += 1;
     this.runHandler(node, firing, false);

@@ -3,6 +3,7 @@ import type { Millis, NodeId } from "../protocol";
 import type { CrashFault, Fault, MessageFault, RestartFault } from "./faults";
 import { OptionError } from "../options/errors";
 
+/** A fault with its name in error messages, such as `faults[2]`. */
 type FaultEntry<F extends Fault> = { readonly fault: F; readonly path: string };
 
 /**

@@ -84,8 +84,9 @@ function logUniformMs(random: Random, maxMs: Millis): Millis {
   return maxMs * exp(-7 * random.next());
 }
 
-/** The remaining budget of a bound. */
+/** Counts faults of one kind against their maximum. */
 class Budget {
+  /** How many faults each node has left, or one fixed maximum for all nodes, which `usedCount` counts against. */
   private readonly remaining: Map<NodeId, number> | number;
   private usedCount = 0;
 

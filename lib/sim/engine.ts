@@ -41,11 +41,14 @@ const maxEventsPerInstant = 1_000_000;
 const eventsPerProgressCheck = 100_000;
 
 export class Engine implements Scheduler<TimedNode> {
+  /** The number of events handled so far. */
   events = 0;
   /** Why the run ended; undefined while it is running. */
   why: Ending | undefined;
+  /** The error of the handler or script that ended the run, if any. */
   failure: HandlerError | undefined;
   violation: Violation | undefined;
+  /** The run's trace, history and counts. The trace is stored, in `columns`, only if `recording.on` is set. */
   readonly recording: Recording;
   readonly cluster: Cluster<TimedNode>;
   readonly properties: Properties;
@@ -56,11 +59,13 @@ export class Engine implements Scheduler<TimedNode> {
   private readonly watchedRun: WatchedRun | undefined;
   /** Holds back the events of paused and slow nodes. */
   private readonly gate: Gate;
+  /** The user's stop condition, in the shape of a property. */
   private readonly until: { readonly name: string; holds(world: World): boolean } | undefined;
   private readonly countsBytes: boolean;
   /** Whether properties are checked: only after every node's first boot, and only if there are any. */
   private checksProperties = false;
   private lastMessageId = 0;
+  /** The virtual time and the number of events when `checkProgress` last ran. */
   private lastCheckMs: Millis = 0;
   private eventsAtLastCheck = 0;
   /** The number of events at the current instant, counted in units of `eventsPerProgressCheck`. */
@@ -117,6 +122,7 @@ export class Engine implements Scheduler<TimedNode> {
     return this.why!;
   }
 
+  /** Ends a run that has no more events up to its time limit. */
   private end(untilMs: Millis): void {
     if (this.queue.isEmpty) this.why = "quiet";
     else {
@@ -125,7 +131,7 @@ export class Engine implements Scheduler<TimedNode> {
     }
   }
 
-  /** A protocol whose messages take no time can send them for ever without time passing. */
+  /** Ends the run if time has stopped advancing, as it does when messages without latency are sent for ever. */
   private checkProgress(): void {
     this.eventsThisInstant = this.now === this.lastCheckMs ? this.eventsThisInstant + eventsPerProgressCheck : 0;
     if (this.eventsThisInstant >= maxEventsPerInstant) {
@@ -228,14 +234,17 @@ export class Engine implements Scheduler<TimedNode> {
       .map(({ from, message, link }) => ({ from, to: link.to.id, message }));
   }
 
+  /** The node's local time. */
   clockOf(node: TimedNode): Millis {
     return node.clock.shows(this.now);
   }
 
+  /** Decides an `out.choose`: returns a random index below `options`. */
   choose(node: TimedNode, options: number): number {
     return node.choices.index(options);
   }
 
+  /** The crash that is scheduled within the node's next step, if any. */
   crashWithin(node: TimedNode): StepCrash | undefined {
     return this.faults.crashWithin(node);
   }
@@ -300,6 +309,7 @@ export class Engine implements Scheduler<TimedNode> {
     node.timers.delete(timer);
   }
 
+  /** Resumes the node's client script after `ms`, unless `stopWaiting` cancels that first. */
   wakeAfter(node: TimedNode, ms: Millis): void {
     node.wake = this.queue.add(this.now + ms, new Wake(node));
   }
@@ -308,6 +318,7 @@ export class Engine implements Scheduler<TimedNode> {
     this.queue.cancel(node.wake);
   }
 
+  /** Cleans up after a crash: cancels the node's timers, drops its waiting messages, and schedules any restart. */
   crashed(node: TimedNode, { restartAfterMs }: Partial<StepCrash> = {}): void {
     const { queue } = this;
     if (node.boot >= 0) queue.cancel(node.boot);

@@ -15,6 +15,7 @@ export class Copying {
   constructor(
     readonly delivery: Delivery,
     readonly copyArrivesMs: Millis,
+    /** When a scheduled drop loses the copy, if it is still in flight; Infinity if there is no such drop. */
     readonly copyLostAtMs: Millis,
   ) {}
 }
@@ -31,7 +32,7 @@ export class DelayedHandling {
   constructor(
     /** The delayed message or timer. */
     readonly what: Delivery | TimerFiring,
-    /** The node's incarnation when the event was queued. A crash since then loses it, even after a restart. */
+    /** How many times the node had crashed when the event was queued. A further crash loses the event. */
     readonly incarnation: number,
   ) {}
 }
@@ -63,6 +64,7 @@ export class EventQueue {
   /** The virtual time, which is the time of the event that was taken last. */
   nowMs: Millis = 0;
   private readonly heap = new EventHeap();
+  /** The event in each slot; undefined if the slot is free or its event was cancelled. */
   private readonly events: (QueuedEvent | undefined)[] = [];
   private readonly freeSlots: number[] = [];
   /** How many slots in the heap were cancelled. */
@@ -126,6 +128,7 @@ export class EventQueue {
     return inFlight.toSorted((left, right) => left.id - right.id);
   }
 
+  /** Removes the cancelled entries from the heap, and frees their slots. */
   private compact(): void {
     this.heap.retain((slot) => {
       if (this.events[slot] !== undefined) return true;
@@ -146,6 +149,7 @@ export class EventQueue {
 export class EventHeap {
   length = 0;
   // The arrays start small: most simulations are short, and there are many of them.
+  /** Each entry's time and slot number, by its position in the heap. */
   private times = new Float64Array(64);
   private slots = new Int32Array(64);
   /** Each slot's insertion sequence number. */

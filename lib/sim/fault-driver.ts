@@ -34,6 +34,7 @@ export class FaultDriver {
   private readonly faults: Fault[] = [];
   /** The end times that `endAt` has given to open-ended faults. */
   private readonly endTimes = new Map<Fault, Millis>();
+  /** The scheduled crashes that happen in the middle of a handler call. */
   private readonly stepCrashes: CrashInStepFault[] = [];
   /** The node on which each fault began. The fault ends on the same node, even if its role has moved. */
   private readonly nodeByFault = new Map<Fault, TimedNode>();
@@ -79,6 +80,7 @@ export class FaultDriver {
     return canEnd && this.faults.includes(fault) && endTimeOf(this.withEnd(fault)) === undefined;
   }
 
+  /** Schedules the end of a fault that was added without one. */
   endAt(fault: Fault, atMs: Millis): void {
     this.endTimes.set(fault, atMs);
     this.queue.addFirst(atMs, new FaultChange(fault, false), 2 * this.faults.indexOf(fault) + 1);
@@ -215,6 +217,7 @@ export class FaultDriver {
     this.cluster.recording.add({ kind, at: this.queue.nowMs, node: node.id });
   }
 
+  /** Adds a trace event that describes a change in the node's health, such as "is back to normal speed". */
   private recordCondition(node: TimedNode, description: string): void {
     this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: description });
   }
@@ -256,9 +259,10 @@ function describeClock({ skewMs, driftPpm, jumpMs }: ClockFault): string {
   return parts.join(", ");
 }
 
+/** The links that one fault has cut. */
 interface Cut {
   readonly links: readonly Link<TimedNode>[];
-  /** Set only for a partition. */
+  /** The groups of nodes that are separated, if the fault is a partition. */
   readonly groups?: readonly (readonly NodeId[])[];
 }
 
@@ -267,11 +271,15 @@ const releasedMessageRank = 1_000_000_000;
 
 /** Faults of links: cuts, partitions, and links that are held or behave differently for a while. */
 class LinkFaults {
+  /** The messages that `holdLinks` faults are holding back, in order of arrival. */
   waiting: Delivery[] = [];
+  /** How many held messages have been given a queue rank. Counting them preserves their order. */
   private releasedCount = 0;
+  /** When each node last resumed from a pause. */
   private readonly resumedAtMs = new Map<TimedNode, Millis>();
   /** The links on which each fault began. The fault ends on the same links, even if roles have moved. */
   private readonly cuts = new Map<Fault, Cut>();
+  /** The links on which each `holdLinks` or `linkFault` fault began. */
   private readonly linksByFault = new Map<Fault, readonly Link<TimedNode>[]>();
 
   constructor(
@@ -332,6 +340,7 @@ class LinkFaults {
     this.waiting = held.concat(this.waiting);
   }
 
+  /** Adds a trace event at each receiver of these links. `describe` makes its text from the senders' names. */
   private recordAtReceivers(links: readonly Link<TimedNode>[], describe: (senders: string) => string): void {
     const { recording } = this.cluster;
     if (!recording.on) return;
@@ -341,6 +350,7 @@ class LinkFaults {
     }
   }
 
+  /** Overrides the options of the fault's links, such as their loss rate, until `restore` is called. */
   change(fault: LinkFault): void {
     const links = this.linksBetween(this.resolveNodes(fault, fault.from), this.resolveNodes(fault, fault.to));
     for (const link of links) link.override(fault.options);
@@ -351,7 +361,7 @@ class LinkFaults {
     for (const link of this.linksByFault.get(fault)!) link.restore(fault.options);
   }
 
-  /** Nodes with a protocol that are in no group form one more group. */
+  /** The links that a partition cuts. Nodes with a protocol that are in no group form one more group. */
   private partition(fault: PartitionFault): Cut {
     const groups = fault.groups.map((group) => this.resolveNodes(fault, group)).filter((group) => group.length > 0);
     const groupedNodes = new Set(groups.flat());

@@ -33,7 +33,7 @@ export class Gate {
     return false;
   }
 
-  /** Handles an event that a slow node had delayed. */
+  /** Handles an event that a slow node had delayed, unless the node has crashed since (its `incarnation` differs). */
   late({ what: event, incarnation }: DelayedHandling): void {
     const { node } = event;
     if (incarnation !== node.incarnation) {

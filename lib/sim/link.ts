@@ -24,6 +24,7 @@ interface SendOutcome {
   lateCopies: readonly InFlightCopy[];
 }
 
+/** A duplicate that is created at the time `madeMs`, while the original message is in flight. */
 interface InFlightCopy {
   readonly madeMs: Millis;
   arrivesMs: Millis;
@@ -31,8 +32,13 @@ interface InFlightCopy {
 
 const noCopies: readonly InFlightCopy[] = [];
 
+/** The arrival time of a lost message, or of a duplicate that does not exist. */
 const noArrival = -1;
 
+/**
+ * What a stream of random numbers decides. `copies` is the latency of duplicates. `corruption` is whether a message is
+ * changed, and `garbling` is how.
+ */
 type StreamPurpose = "latency" | "loss" | "duplication" | "copies" | "reordering" | "corruption" | "garbling";
 
 /** Applies a `delay` fault. With `atMs`, it delays every copy of the message that is still in flight at that time. */
@@ -60,6 +66,7 @@ export class Link<Node extends SimulatedNode> {
     lateCopies: noCopies,
   };
   private readonly streams = new Map<StreamPurpose, Random>();
+  /** The options of the active link faults. Later ones take precedence. */
   private readonly overrides: LinkOptions[] = [];
   private sampleLatency!: () => number;
   private sampleCopyLatency!: () => number;
@@ -71,6 +78,7 @@ export class Link<Node extends SimulatedNode> {
   private latencyFactor = 1;
   private sentCount = 0;
   private readonly sentCountByKind = new Map<string, number>();
+  /** The latest arrival time so far on an ordered link. */
   private lastArrivalMs = 0;
   /** When a link with limited bandwidth will have transmitted all earlier messages. */
   private freeAtMs = 0;
@@ -162,6 +170,7 @@ export class Link<Node extends SimulatedNode> {
     return outcome;
   }
 
+  /** Applies everything but latency: loss, reordering, corruption, bandwidth, duplication, faults and FIFO order. */
   private applyImpairments(outcome: SendOutcome, nowMs: number, message: Data, bytes: number): void {
     const { loss, duplication, reordering, corruption, ordered } = this.effectiveOptions;
     const isLost = loss > 0 && this.lossRandom() < loss;

@@ -38,6 +38,7 @@ export interface LiveRun {
   /** Nodes with a protocol, then scripted clients. */
   readonly nodes: readonly NodeId[];
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
+  /** The clients' operations so far. */
   readonly history: readonly Operation[];
   readonly nowMs: Millis;
   /** The earliest moment for a new fault: 0 before the run, and then just after now. */
@@ -50,7 +51,7 @@ export interface LiveRun {
   inject<F extends TimedFault>(fault: F): F;
   /** Ends, at `soonMs`, a crash, partition, cut or hold that was injected without an end. @throws OptionError */
   end(fault: TimedFault): void;
-  /** Adds a sentence to the run's `remarks`. */
+  /** Adds a warning to the finished run's `remarks`. */
   remark?(text: string): void;
   /** Sets an alarm: calls the function at that virtual time. This does not count as an event. @throws OptionError */
   at(atMs: Millis, ring: () => void): void;

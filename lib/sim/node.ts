@@ -15,6 +15,7 @@ export interface Arrival {
   readonly kind: "message";
   readonly from: NodeId;
   readonly message: Data;
+  /** The message's id in the trace. */
   readonly id: number;
   readonly sender: SimulatedNode;
 }
@@ -28,6 +29,7 @@ export class SimulatedNode {
   steps = 0;
   /** The history index of the node's pending operation; -1 if there is none. */
   openOperation = -1;
+  /** The progress of the node's client script, once that has started. */
   script: ScriptState | undefined;
 
   constructor(

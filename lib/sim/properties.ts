@@ -5,8 +5,9 @@ import type { Cluster } from "./cluster";
 import type { SimulatedNode } from "./node";
 import type { Scheduler } from "./scheduler";
 
-/** A violated invariant: an `invariants` property that does not hold. */
+/** A violated invariant: an `always` property that does not hold. */
 export interface BrokenProperty {
+  /** The property's name. */
   readonly property: string;
   /** A sentence that describes the violation. */
   readonly what: string;
@@ -37,7 +38,7 @@ export class Properties {
     return this.pendingSometimes.map((property) => property.name);
   }
 
-  /** Checks all properties, and returns the first `invariants` that fails. */
+  /** Checks all properties, and returns the first invariant (`always` property) that fails. */
   judge(): BrokenProperty | undefined {
     if (this.pendingSometimes.length > 0) {
       const stillPending = this.pendingSometimes.filter((property) => this.ask(property) !== true);

@@ -27,10 +27,13 @@ export interface Counts {
 type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 export class Recording {
+  /** The trace's events. */
   readonly columns: TraceColumns;
   readonly history: MutableOperation[] = [];
+  /** Sentences for the run's summary, for example that a fault had no effect. */
   readonly notes: string[] = [];
   readonly counts = { sent: 0, delivered: 0, lost: 0, duplicated: 0, corrupted: 0, timers: 0, steps: 0, saves: 0 };
+  /** The size of the messages sent so far. It is complete only if `countsBytes` is set. */
   bytes = 0;
 
   constructor(
@@ -62,6 +65,7 @@ export class Recording {
     return op;
   }
 
+  /** Records the result of the operation at index `op` of the history. */
   complete(at: Millis, op: number, result: Data): void {
     const operation = this.history[op]!;
     operation.result = result;
@@ -98,11 +102,16 @@ const objectTag = 0;
 class TraceColumns {
   length = 0;
   private capacity = 64;
+  /** Each event's tag, such as `sendTag`. */
   private kinds = new Uint8Array(this.capacity);
   private times = new Float64Array(this.capacity);
+  /** Each event's node, as an index into `names`. */
   private nodes = new Int32Array(this.capacity);
+  /** The receiver of each send and the sender of each delivery, as an index into `names`. */
   private peers = new Int32Array(this.capacity);
+  /** The message id of each send and delivery. */
   private ids = new Int32Array(this.capacity);
+  /** Each event's message or timer name, or the whole event if it has `objectTag`. */
   private readonly references: unknown[] = [];
   /** The event objects created so far. */
   private readonly events: TraceEvent[] = [];

@@ -3,7 +3,7 @@ import { nothingHappens, remarksOnProperties, remarksOnProtocols } from "../opti
 import type { CheckedOptions } from "./options";
 import type { Run } from "./run";
 
-/** @param isChecked whether properties or other checks were applied to the run */
+/** The warnings about a run and its code. `isChecked` says whether properties or other checks were applied to it. */
 export function remarksOnRun(run: Run, isChecked: boolean): readonly string[] {
   const { counts, options, protocols, timeStopped, violation, failure } = run;
   const isIdle = counts.delivered + counts.lost + counts.timers === 0 && !violation && !failure;
@@ -16,6 +16,7 @@ export function remarksOnRun(run: Run, isChecked: boolean): readonly string[] {
   ];
 }
 
+/** Warns if the run was cut off by `maxEvents`, or ended before its first fault. */
 function remarksOnEnding({ why, endedAtMs, options: { faults = [] } }: Run): readonly string[] {
   if (why === "events") return ["The limit maxEvents ended a run early, so later events were not checked."];
   const isTooShort = faults.length > 0 && faults.every((fault) => "atMs" in fault && fault.atMs > endedAtMs);
@@ -26,6 +27,10 @@ const noFaultRemark = "No fault was injected by the function given as faults. Wh
 const unorderedLinksRemark =
   "The contract card assumes ordered links, but this network may reorder. Add network: { ordered: true }.";
 
+/**
+ * Warns if a function given as `faults` injected none, or if a violation may be due to reordering that the protocol's
+ * contract rules out.
+ */
 export function remarksOnAdversary(
   run: Run,
   { adversary, properties, network, protocols }: CheckedOptions,

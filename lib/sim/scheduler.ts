@@ -11,6 +11,7 @@ import type { SimulatedNode } from "./node";
 export interface StepCrash {
   /** How many of the step's effects still take place. */
   readonly effects: number;
+  /** What is left on the node's disk. Default `kept`. */
   readonly saved?: Survives;
   readonly restartAfterMs?: Millis;
 }

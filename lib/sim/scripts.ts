@@ -58,6 +58,7 @@ export class Scripts<Node extends SimulatedNode> {
     return isAccepted;
   }
 
+  /** Continues the script, with `resumeValue` as the result of its `yield`, until it has to wait or ends. */
   private resume(node: Node, resumeValue: Data): void {
     let nextValue = resumeValue;
     this.runCatching(node, () => {
@@ -101,6 +102,7 @@ export class Scripts<Node extends SimulatedNode> {
     }
   }
 
+  /** Records the call's operation and sends its request. Returns false, since the script must wait for the reply. */
   private call(node: Node, call: Call): boolean {
     const { scheduler, recording } = this;
     const operation = frozenCopy(call.operation ?? call.request, "operation");
@@ -112,6 +114,10 @@ export class Scripts<Node extends SimulatedNode> {
     return false;
   }
 
+  /**
+   * Suspends the script for up to `ms`. `option` names that duration in errors, and `operation` is a call's index in
+   * the history. Returns false, as the result of `startCommand`.
+   */
   private wait(node: Node, command: ScriptCommand, ms: Millis, option: string, operation = -1): false {
     checkTime(option, ms);
     this.scheduler.wakeAfter(node, ms);

@@ -48,11 +48,14 @@ export function simulate<
   return run as unknown as Run<Data, Saved, StatesOf<Protocols, State>>;
 }
 
+/** The result of `simulate`, collected from the engine. `Run` documents the fields. */
 class FinishedRun implements Run {
+  /** Why the run ended. */
   readonly why: Ending;
   readonly nodes: readonly NodeId[];
   readonly seed: number | string;
   readonly endedAtMs: Millis;
+  /** How many events there were. */
   readonly events: number;
   readonly counts: Readonly<Counts>;
   readonly states: { readonly [node: NodeId]: Data };
@@ -60,11 +63,14 @@ class FinishedRun implements Run {
   readonly history: readonly Operation[];
   declare readonly failure?: SimulationFailure;
   declare readonly violation?: Violation;
+  /** The names of the `sometimes` properties that never held. */
   readonly neverHeld: readonly string[];
+  /** The names of the `canAlwaysReach` properties, which one run cannot decide. */
   readonly notJudged: readonly string[];
   readonly notes: readonly string[];
   /** The warnings collected during the run. `remarks` adds those that follow from its result. */
   readonly #engineRemarks: readonly string[];
+  /** A warning if endless events at one instant stopped time from advancing. */
   declare readonly timeStopped?: string;
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
   readonly trace: Trace;

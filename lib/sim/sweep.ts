@@ -68,6 +68,7 @@ function measureOne(measure: Measure, seed: number, settings: Readonly<Record<st
   }
 }
 
+/** A measurement as fields of a row: an object's own fields, or else one field `value`. */
 function fieldsOf(measurement: unknown): Record<string, unknown> {
   return typeof measurement === "object" && measurement !== null && !Array.isArray(measurement)
     ? (measurement as Record<string, unknown>)
@@ -96,6 +97,7 @@ function combinations(grid: Grid): readonly Readonly<Record<string, Data>>[] {
   return settingsList;
 }
 
+/** How long a task runs before its progress line appears. */
 const initialDelayMs = 2000;
 const updateIntervalMs = 100;
 
@@ -108,6 +110,7 @@ export class Progress {
   constructor(
     /** The task's label, for example `sweep`. */
     private readonly label: string,
+    /** How many pieces of work the task has. */
     private readonly total: number,
   ) {}
 

@@ -31,6 +31,7 @@ export class TimedNode extends SimulatedNode {
 
   /** Whether the node's events may be delayed by the `Gate`: while it is paused or slow, and until it has caught up. */
   gated = false;
+  /** The active pause faults. The node is paused while there is at least one. */
   readonly pausedBy = new Set<Fault>();
   /** The events that became due while the node was paused. */
   readonly waiting: (Delivery | TimerFiring | Boot)[] = [];
@@ -66,8 +67,10 @@ export class TimedNode extends SimulatedNode {
 
 /** A node's own clock: at first it shows the true time; faults set it, and make it run fast or slow. */
 export class Clock {
+  /** The true time of the last clock fault. */
   private changedAtMs: Millis = 0;
   private localMsAtChange: Millis = 0;
+  /** Local milliseconds per true millisecond. */
   private rate = 1;
 
   /** The local time when the true time is `nowMs`. */
@@ -119,6 +122,7 @@ export class Delivery implements Arrival {
   constructor(
     readonly from: NodeId,
     readonly message: Data,
+    /** The message's id in the trace. Duplicates share it. */
     readonly id: number,
     readonly link: Link<TimedNode>,
   ) {}
@@ -127,6 +131,7 @@ export class Delivery implements Arrival {
     return this.link.from;
   }
 
+  /** The receiver. */
   get node(): TimedNode {
     return this.link.to;
   }

@@ -38,6 +38,7 @@ interface NodeNames {
   readonly clients: readonly NodeId[];
 }
 
+/** Validates one field of a fault, or throws. `option` is the field's path for the error: `faults[2].node`. */
 type FieldCheck = (option: string, value: unknown, names: NodeNames) => void;
 
 const checkNodeOrRole: FieldCheck = (option, value, { nodes, clients }) => {
@@ -175,6 +176,7 @@ export function checkFault(fault: Fault, path: string, names: NodeNames): void {
   checkHasEffect(fault, path);
 }
 
+/** Requires a fault's end time, if it has one, to be after its start time. */
 function checkAfter(option: string, from: unknown, until: unknown): void {
   if (until === undefined || (until as number) > (from as number)) return;
   throw new OptionError(option, until, `a time after atMs, which is ${String(from)}`);

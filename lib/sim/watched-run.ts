@@ -26,7 +26,9 @@ export class WatchedRun implements LiveRun, StepWatcher {
   readonly untilMs: Millis;
   readonly nodes: readonly NodeId[];
   readonly protocols: LiveRun["protocols"];
+  /** The names of the nodes with a protocol and of the scripted clients, for validating faults. */
   private readonly names: { readonly nodes: readonly NodeId[]; readonly clients: readonly NodeId[] };
+  /** Whether the adversary's initial call has returned. Until then, faults may start at time 0. */
   private hasBegun = false;
   /** Pending alarms, the latest first. `ring` is the callback. */
   private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
@@ -35,6 +37,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   private readonly effectListeners: Parameters<LiveRun["beforeEffect"]>[0][] = [];
   /** Crashes and changes of clocks that are not over yet: only these can contradict a new fault. */
   private activeFaults: TimedFault[] = [];
+  /** The handler call that is running, with its effects so far. */
   private step!: LiveStep & { readonly effects: Effect[] };
   /**
    * An error that a listener threw within a handler. It is not the protocol's failure, and is thrown after the step.
@@ -62,6 +65,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     return Math.max(this.queue.nowMs, this.lastAlarmMs);
   }
 
+  /** The earliest time at which a new fault may start. */
   get soonMs(): Millis {
     return this.hasBegun ? justAfter(this.nowMs) : 0;
   }
@@ -103,6 +107,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     return (this.faults.withEnd(fault).restartAtMs ?? Infinity) <= this.nowMs;
   }
 
+  /** Ends a crash, partition, cut or hold that was injected without an end time. */
   end(fault: TimedFault): void {
     if (!this.faults.isOpen(fault)) {
       throw new OptionError("end(fault)", fault, "a crash, partition, cut or hold from inject that has no end yet");
@@ -110,10 +115,12 @@ export class WatchedRun implements LiveRun, StepWatcher {
     this.faults.endAt(fault, justAfter(Math.max(this.nowMs, fault.atMs)));
   }
 
+  /** Adds a warning to the run's result. */
   remark(text: string): void {
     this.cluster.remarks.add(text);
   }
 
+  /** Sets an alarm: calls `ring` at this virtual time. */
   at(atMs: Millis, ring: () => void): void {
     checkTime("at(atMs)", atMs);
     if (atMs < this.nowMs) throw new OptionError("at(atMs)", atMs, `run.nowMs, which is ${this.nowMs}, or later`);
@@ -132,6 +139,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
 
   // Methods for the engine and the cluster.
 
+  /** Calls the adversary once, before any node starts. */
   begin(adversary: Adversary): void {
     adversary(this);
     this.hasBegun = true;
@@ -147,10 +155,12 @@ export class WatchedRun implements LiveRun, StepWatcher {
     }
   }
 
+  /** Called before each handler runs. */
   begins(node: NodeId, input: Input): void {
     this.step = { node, input: toPlainInput(input), effects: [] };
   }
 
+  /** Called before each effect. Returns the crash that a listener wants instead of the effect, if any. */
   interrupts(effect: Effect, mayCrash: boolean): StepCrash | undefined {
     try {
       const crash = mayCrash ? this.crashBefore(effect) : undefined;
@@ -162,6 +172,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     return undefined;
   }
 
+  /** Asks the listeners whether the node crashes before this effect, and records the first such crash. */
   private crashBefore(effect: Effect): CrashInStepFault | undefined {
     const { node, effects } = this.step;
     for (const listener of this.effectListeners) {
@@ -176,6 +187,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
     return undefined;
   }
 
+  /** Called after each handler has run. */
   ends(): void {
     if (this.listenerFailure) throw this.listenerFailure.error;
     for (const listener of this.stepListeners) listener(this.step);

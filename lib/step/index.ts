@@ -67,6 +67,10 @@ export function outcomes(
   return transitions;
 }
 
+/**
+ * The choices with which the next combination begins: `[0, 1]`, with two options each, is followed by `[1]`. Undefined
+ * after the last combination.
+ */
 function nextPrefix(choices: readonly number[], optionCounts: readonly number[]): number[] | undefined {
   for (let index = choices.length - 1; index >= 0; index--) {
     const choice = choices[index]!;

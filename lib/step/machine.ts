@@ -10,7 +10,7 @@ interface HandlerMonitor {
   handling: number;
   /** The `out` object of the handler that is running, or ran last. Its `handler` describes that call. */
   recorder: { readonly handler: string } | undefined;
-  /** The error text for that handler's forbidden call. The wrappers write it, and the recorder reads it. */
+  /** The error text if the handler has called a forbidden built-in: "used Math.random(); …". `Recorder` throws it. */
   asked: string | undefined;
   /** Functions that cancel the real timers that the handler has set. */
   readonly cancels: (() => void)[];

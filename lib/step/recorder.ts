@@ -56,8 +56,10 @@ export class Recorder implements Out<Data, string, Data> {
   /** The input of the last handler call. */
   input: Input | undefined;
   private protocol: AnyProtocol | undefined;
+  /** The node whose handler is running, or ran last. */
   private self: NodeId = "";
   private running = false;
+  /** How many messages this step has sent. */
   private sentCount = 0;
   /** How many times a handler has returned an object. */
   private returnedObjectCount = 0;
@@ -118,6 +120,7 @@ export class Recorder implements Out<Data, string, Data> {
     }
   }
 
+  /** Calls the handler for `input`, which is either `original` or an unfrozen copy that is checked for changes. */
   private dispatch(protocol: AnyProtocol, self: NodeId, draft: Data, input: Input, original: Input): Data {
     let returnValue: unknown;
     let state = draft;
@@ -182,6 +185,7 @@ export class Recorder implements Out<Data, string, Data> {
     return error instanceof HandlerError ? error : this.failure(reasonOf(error), error);
   }
 
+  /** Creates the error for the current handler, and records it so that the step fails even if it is caught. */
   private failure(reason: string, cause?: unknown): HandlerError {
     const { protocol, self, input } = this;
     return this.recordError(
@@ -199,6 +203,7 @@ export class Recorder implements Out<Data, string, Data> {
     this.environment.remark?.(`${this.protocol!.name}: ${text}`);
   }
 
+  /** Removes a warning that has turned out to be unfounded. */
   withdrawRemark(text: string): void {
     this.environment.withdrawRemark?.(`${this.protocol!.name}: ${text}`);
   }
@@ -271,6 +276,7 @@ export class Recorder implements Out<Data, string, Data> {
     return options[index]!;
   }
 
+  /** Returns `condition`, or true if the host has disabled (`knockedOut`) the condition of this name. */
   guard(name: string, condition: boolean): boolean {
     return condition || this.environment.knockedOut?.has(name) === true;
   }

@@ -5,8 +5,9 @@
 import type { Data } from "../model/data";
 
 export class SharedParts {
+  /** Every state that `start` has returned, and the objects in its top-level fields. */
   private readonly seen = new Set<object>();
-  /** The objects that `start` returned twice, each with a description and its JSON at that time. */
+  /** The objects that `start` returned twice, each with a description (`what`) and its JSON at that time (`text`). */
   private readonly shared = new Map<object, { readonly what: string; readonly text: string }>();
 
   /** Registers a state that `start` has returned, and its top-level fields. */

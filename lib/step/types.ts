@@ -26,7 +26,7 @@ export interface Environment {
   localTime(): Millis;
   /** Decides an `out.choose`: returns an index from 0 to `options` − 1. */
   choose(options: number): number;
-  /** The names of disabled guards. The name `save` makes every save a no-op. */
+  /** The names for which `out.guard` returns true whatever its condition. The name `save` makes every save a no-op. */
   readonly knockedOut?: Pick<ReadonlySet<string>, "has">;
   /** Receives a warning about handler code that has no effect, but is not necessarily a mistake. */
   remark?(remark: string): void;
@@ -39,7 +39,8 @@ export interface Diagnostics {
   remark?(text: string): void;
   withdrawRemark?(text: string): void;
   /**
-   * Receives each function that sequential code passes to `node.local`. A replay of that code skips these functions.
+   * Receives each function that a `sequential` protocol passes to `node.local`, to check it for writes to outer
+   * variables. A replay of the protocol's code skips these functions.
    */
   inspectLocal?(run: (...args: never[]) => unknown): void;
 }
@@ -94,6 +95,7 @@ export class HandlerError extends Error {
     readonly protocol: string,
     readonly node: NodeId,
     readonly input: Input,
+    /** What the handler did wrong, as the end of the message: "threw TypeError: …". */
     readonly reason: string,
     options?: ErrorOptions,
   ) {

@@ -43,10 +43,13 @@ export type ContentionResult = {
   readonly completedMs: number;
 };
 
+/** A client's request, which reaches the server at `atMs`. */
 type Call = {
   readonly atMs: number;
+  /** The client's index. */
   readonly client: number;
   readonly kind: "read" | "write";
+  /** For a write, the row version that the client has read. */
   readonly version: number;
 };
 

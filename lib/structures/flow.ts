@@ -13,6 +13,7 @@ import type { OptionsOf } from "../options/table";
 /** A rate limiter. Tokens are added at a fixed rate, up to the capacity; a request takes some or is refused. */
 export type TokenBucket = {
   readonly capacity: number;
+  /** How many tokens are added per second. */
   readonly perSecond: number;
   readonly tokens: number;
   /** The time at which `tokens` was last updated. */
@@ -157,7 +158,9 @@ export type CircuitBreaker = {
   /** Failures in a row. */
   readonly failures: number;
   readonly openedAtMs: number;
+  /** How many failures in a row open the breaker. */
   readonly threshold: number;
+  /** How long the breaker stays open before it allows a trial call. */
   readonly cooldownMs: number;
 };
 

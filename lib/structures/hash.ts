@@ -31,6 +31,7 @@ export function hashUnit(text: string, seed = 0): number {
   return hash53(text, seed) / 0x20000000000000;
 }
 
+/** MurmurHash3's finaliser: makes every output bit depend on every input bit. */
 function mix(value: number): number {
   let hash = value | 0;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);

@@ -14,6 +14,7 @@ export type ChunkedLog<Entry> = {
   readonly base: number;
   /** Every chunk but the last holds `chunkSize` entries; the last holds from 0 to `chunkSize`. */
   readonly chunks: readonly (readonly Entry[])[];
+  /** The number of entries in `chunks`, without those that were discarded. */
   readonly length: number;
 };
 

@@ -129,7 +129,9 @@ export function copysets(nodes: readonly string[], options: CopysetOptions): rea
  */
 export function chanceOfDataLoss(options: {
   readonly nodes: number;
+  /** Copies of each chunk (R). */
   readonly replicas: number;
+  /** How many nodes fail at once. */
   readonly down: number;
   /** How many different copysets there are; for scatter width R − 1 it is nodes / R. */
   readonly sets: number;

@@ -96,7 +96,7 @@ type RunningTransaction = {
   /** The number of commits when the transaction began. Its snapshot includes these, and no later ones. */
   readonly snapshot: number;
   locks: Lock[];
-  /** The rows and ranges that the transaction has read. */
+  /** What the transaction has read: the row named `on`, or, if `range` is set, all rows with that prefix. */
   read: { readonly on: string; readonly range: boolean }[];
   /** The statement that has to wait for a lock. */
   waitsWith: Statement | null;
@@ -104,6 +104,7 @@ type RunningTransaction = {
 
 /** A multi-version database with its running transactions. It is plain data, so it can be a node's state. */
 export type VersionedRows = {
+  /** How many transactions have committed. */
   commits: number;
   /** Each row's versions, from the oldest to the newest. */
   versions: { [row: string]: RowVersion[] };
@@ -250,6 +251,7 @@ function tryStatement(
   }
 }
 
+/** Aborts the transaction, and returns the answer that says why. */
 function refuse(
   database: VersionedRows,
   transaction: RunningTransaction,

@@ -72,6 +72,7 @@ export function contextOf<Value>(siblings: readonly Version<Value>[]): VectorClo
   );
 }
 
+/** Whether a writer with this causal context had seen the version. */
 function hasRead<Value>(context: VectorClock, { dot }: Version<Value>): boolean {
   return dot.number <= countOf(context, dot.replica);
 }

@@ -70,7 +70,7 @@ function failOversOf(events: readonly TraceEvent[]): readonly FailOver[] {
   let highestTerm = 0;
   /** A leader's crash that no new leader has followed yet. */
   let pendingCrash: { readonly at: number; readonly from: NodeId } | undefined;
-  /** A fail-over after which no operation has completed yet. */
+  /** A fail-over after which no operation has completed yet: the crash's time, and the index in `failOvers`. */
   let unansweredFailOver: { readonly at: number; readonly index: number } | undefined;
   for (const event of events) {
     const term = leaderTermOf(event);
@@ -98,6 +98,7 @@ function failOversOf(events: readonly TraceEvent[]): readonly FailOver[] {
   return failOvers;
 }
 
+/** Computes latencies and message counts from the events before the first crash. */
 function steadyStateFigures(events: readonly TraceEvent[]): Omit<ClusterFigures, "failOvers"> {
   const invokeTimes = new Map<number, number>();
   const operationMs: number[] = [];

@@ -22,9 +22,11 @@ export interface Address {
 export type LossCause = "loss" | "cut" | "down";
 
 export interface LinkOptions {
+  /** The cluster's name, which is sent in the handshake. */
   readonly cluster: string;
   /** This process's name. */
   readonly process: string;
+  /** Returns a number in [0, 1), for the jitter of the reconnect backoff. */
   readonly random: () => number;
   readonly limits?: OutboxLimits;
   /** A connection that does not drain for this long is closed, and queued messages are lost. Default 5,000 ms. */
@@ -44,17 +46,22 @@ export class Link {
   private readonly outbox: Outbox;
   private socket: Socket | undefined;
   private connected = false;
+  /** How many connections have closed or failed since the last successful connect. It determines the backoff. */
   private failures = 0;
   private isFlushScheduled = false;
+  /** Whether the socket's buffer is full, so that writing must wait for its `drain` event. */
   private awaitsDrain = false;
   private closed = false;
   private hasBackPressure = false;
   private reconnectTimer: NodeJS.Timeout | undefined;
+  /** Closes the connection if the socket's buffer stays full for `stalledMs`. */
   private stallTimer: NodeJS.Timeout | undefined;
+  /** The messages that `delayMs` holds back, in order, each with its release time by the machine's clock. */
   private readonly delayedParcels: { readonly parcel: Parcel; readonly dueMs: number }[] = [];
   private delayTimer: NodeJS.Timeout | undefined;
 
   constructor(
+    /** Looks up the peer's current address; undefined if it is not known. */
     private readonly address: () => Address | undefined,
     private readonly options: LinkOptions,
   ) {
@@ -73,6 +80,7 @@ export class Link {
     if (this.delayedParcels.length === 1) this.waitForDelayed();
   }
 
+  /** Sets a timer that moves the delayed messages to the outbox when they are due. */
   private waitForDelayed(): void {
     const [first] = this.delayedParcels;
     if (first === undefined) return;

@@ -9,6 +9,7 @@ export interface OutboxLimits {
   readonly pushBackFrom: number;
 }
 
+/** The default limits. */
 export const outboxLimits: OutboxLimits = { messagesMax: 50_000, pushBackFrom: 10_000 };
 
 export class Outbox {

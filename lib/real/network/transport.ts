@@ -14,10 +14,13 @@ import type { AddressInfo, Server, Socket } from "node:net";
 import { FrameDecoder, FrameError } from "./frames";
 
 export interface TransportOptions {
+  /** The cluster's name. Connections from other clusters are refused. */
   readonly cluster: string;
   /** This process's name. */
   readonly process: string;
+  /** Returns a number in [0, 1), for the jitter of the reconnect backoff. */
   readonly random: () => number;
+  /** The limits of each link's send queue. */
   readonly limits?: OutboxLimits;
   readonly frameBytesMax?: number;
   /** A connection that does not drain for this long is closed. */
@@ -38,8 +41,10 @@ export interface Directory {
 
 export class Transport {
   private directory: Directory = { addresses: {}, processOf: {} };
+  /** The outgoing links, by the name of the receiving process. */
   private readonly links = new Map<string, Link>();
   private readonly listener: Listener;
+  /** The cut links, each as its sender and receiver with a space between them: "A B". */
   private cuts: ReadonlySet<string> = new Set();
 
   constructor(private readonly options: TransportOptions) {
@@ -119,7 +124,7 @@ export class Transport {
     return link;
   }
 
-  /** The receiver enforces cuts too, so that messages in flight are also lost. */
+  /** Passes on a peer's messages. Those on a cut link are dropped here too, since they may have been in flight. */
   private receive(parcels: readonly Parcel[], process: string): void {
     for (const parcel of parcels) {
       if (ownField(this.directory.processOf, parcel.from) !== process) {

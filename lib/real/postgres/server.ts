@@ -10,6 +10,7 @@ import type { PostgresDatabase } from "./database";
 const packageName = "pg";
 const connectTimeoutMs = 10_000;
 
+/** The part of the `pg` package's client that is used. */
 interface Client {
   connect(): Promise<void>;
   query(sql: string): Promise<{ rows: { [column: string]: unknown }[] }>;

@@ -40,6 +40,7 @@ interface FileHeader {
 
 interface PendingSave {
   readonly saved: Data;
+  /** Called once the save is durable. */
   readonly onDisk: () => void;
 }
 
@@ -50,8 +51,11 @@ export class SaveFile {
   /** Called once, when the disk fails. */
   onFailure: (error: Error) => void = () => undefined;
   private pendingSaves: PendingSave[] = [];
+  /** The loop that is writing the pending saves; undefined while idle. */
   private writeLoop: Promise<void> | undefined;
+  /** Why no more saves are accepted: the disk has failed, or the file is closed. */
   private failure: Error | undefined;
+  /** How many bytes at the start of the file are confirmed. */
   private confirmedLength: number;
   /** The file's length after opening or the last compaction. */
   private baselineLength: number;
@@ -61,6 +65,7 @@ export class SaveFile {
     private file: OpenFile,
     /** The value that is on the disk. */
     private durableValue: Data,
+    /** The file's length in bytes, including unconfirmed writes. */
     private length: number,
     /** How many bytes of a torn write were cut off when the file was opened. */
     readonly tornBytes: number,
@@ -206,6 +211,7 @@ export class SaveFile {
   }
 }
 
+/** Encodes a record for the byte `offset` in the file. `confirmed` is how many of the file's bytes are durable. */
 function encodeJsonRecord(content: unknown, confirmed: number, offset: number): Uint8Array {
   return encodeRecord({ body: Buffer.from(JSON.stringify(content)), confirmed }, offset);
 }

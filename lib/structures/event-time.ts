@@ -50,7 +50,7 @@ const windowOptions = {
   /** An early pane comes this long after the first value that no pane contains yet. Default: no early panes. */
   earlyAfter: option.that<number>((after) => after > 0, "a number above 0").optional(),
   /** Whether late values give late panes (`emit`) or are ignored (`drop`). Default `drop`. */
-  late: option.oneOf("emit", "drop").optional(),
+  late: option.oneOf("emit", "drop").or("drop"),
   /** Whether a pane sums all values so far (`accumulate`) or only the new ones (`discard`). Default `accumulate`. */
   panes: option.oneOf("accumulate", "discard").optional(),
 };

@@ -41,8 +41,11 @@ export function nextStatement(steps: readonly Step[], state: Progress): Statemen
   const seen: Seen = (rows) => values.get(rows) ?? 0;
   const locked: Locked = (rows) => locks.get(rows) ?? null;
   const statementOf = (step: Step): Statement | null => (typeof step === "function" ? step(seen, locked) : step);
-  // A null result may come from a read or from a lock, so the earlier steps are replayed to find its statement.
-  const earlierSteps = steps.slice(0, state.steps).toReversed();
+  // A null result may come from a read or from a lock. That matters only if the same rows have another result: then the
+  // earlier steps are evaluated again, to find the statement of each result.
+  const foundRows = new Set(state.found.flatMap(({ by, value }) => (value === null ? [] : [by])));
+  const isAmbiguous = state.found.some(({ by, value }) => value === null && foundRows.has(by));
+  const earlierSteps = isAmbiguous ? steps.slice(0, state.steps).toReversed() : [];
   for (const { by, value } of state.found) {
     let kind = "";
     while (earlierSteps.length > 0 && !["Read", "Count", "Lock"].includes(kind))

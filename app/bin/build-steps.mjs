@@ -21,6 +21,7 @@ export const steps = {
     inputs: ["lib", "app/bin/public-paths.mjs", "node_modules/typescript-native/package.json"],
   }),
   "library-modules": step("build-library.mjs", "buildForBrowsers", { inputs: ["lib/package.json"] }),
+  // Instruments the protocols with counters that record which lines run.
   protocols: step("count-protocols.mjs", "countProtocols", {
     after: ["library"],
     inputs: ["lib/protocols", "lib/dist/lines"],

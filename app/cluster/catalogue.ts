@@ -91,6 +91,7 @@ export const catalogue: readonly ClusterProtocol[] = [
     name: "raft-paper",
     summary: "the same with the timeouts of the Raft paper",
     defaultNodeCount: 5,
+    // The server and the client that the library's `measureCluster` runs.
     servers: (count) => assignToNodes(nodeNames(count), measuredRaft(count)),
     client: (servers, operations, pauseMs) => asAnyProtocol(measuredClient(servers, operations, pauseMs)),
   },

@@ -116,6 +116,7 @@ export async function judgeAnswers(jobs: readonly JudgeJob[], settings: JudgeSet
 function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, bundlingMs: number): Verdict {
   const { results, printed, problems, unfinished, milliseconds } = report;
   const remarks: string[] = [];
+  // Set after a timeout, which leaves the score incomplete.
   const unjudgedFlag = unjudgedBy(unfinished);
   if (unfinished.length > 0) {
     const reason = `${unfinished.join("; ")}, twice, the second time with nothing else running`;

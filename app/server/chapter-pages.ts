@@ -79,9 +79,9 @@ export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, serv
   app.get(`/:chapter(^(?:${pageIdPatternSource}|failure-[a-z0-9-]+)).html`, async (request, reply) => {
     const name = routeParameter(request, "chapter");
     // Each incident in the "Famous failures" gallery also has a page, /failure-ID.html.
-    const failure = parseFailurePageName(name);
+    const incidentId = parseFailurePageName(name);
     const index = (): Promise<string> => readFile(join(pageFolder, "index.html"), "utf8");
-    const page = failure === null ? await renderChapter(name) : toFailurePage(await index(), failure);
+    const page = incidentId === null ? await renderChapter(name) : toFailurePage(await index(), incidentId);
     return reply.header("Cache-Control", "no-store").type("text/html; charset=utf-8").send(page);
   });
 }

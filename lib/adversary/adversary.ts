@@ -24,6 +24,7 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
   checkOptions(options);
   const attack = (run: LiveRun): void => {
     const attacks = new Attacks(run, limitsOf(options, run));
+    // `isCalm`: the period for faults is already over.
     if (attacks.isCalm) return;
     const { random, limits } = attacks;
     const { servers, clients, victims } = limits;
@@ -35,10 +36,12 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
     if (reactsToSteps) attackAfterSteps(attacks);
     if (random.chance(0.35)) attackWithinSteps(attacks);
     if (!reactsToSteps || random.chance(0.5)) chainOutages(attacks);
+    // `churn` crashes nodes repeatedly. Its last argument is the longest gap, as a fraction of the fault period.
     if (random.chance(0.15)) churn(attacks, servers, random.pick([1 / 15, 1 / 4]));
     const crashableClients = clients.filter((client) => victims.includes(client));
     if (random.chance(0.3)) churn(attacks, crashableClients, 1 / 2);
   };
+  /** Whether the contract forbids reordering, so that the simulator's links are ordered by default. */
   const keepsOrder = (protocols: LiveRun["protocols"]): boolean =>
     (options.card?.links?.reordering ?? protocolContractOf(options, protocols)?.links.reordering) === false;
   return Object.assign(attack, { keepsOrder });

@@ -33,6 +33,7 @@ const singleFrameFigure = <Spec extends FigureOptions>(kind: FigureKind<Spec>, s
 
 /** A figure that shows several frames side by side. */
 function stripOf(frames: readonly Frame[], options: FigureOptions): Figure {
+  // Each `is.…` validator takes a value and its name, and throws if the value is invalid.
   is.between(1, maxFrames)(frames.length, "the number of frames");
   return figureOf({ ...(is.record({}, is.figureFields)(options, "") as FigureOptions), frames });
 }

@@ -1,4 +1,4 @@
-/** The types of answers that can be imported by name. An exercise may also say in its stub alone what is asked for. */
+/** The importable types of exercises' answers. Some exercises declare their types only in their starter file. */
 import type { AvailabilityAnswer, ScalabilityKnee } from "./01-why-distribute";
 import type {
   BackoffWithJitter,

@@ -43,7 +43,6 @@ class Operation {
   ) {}
 
   get neverRunWarning(): string {
-    /** Ends the operation, unless `stackOf` is using `return` to collect the call stack. */
     return `${this.name}(…) was created but not run. In sequential code, write yield* before it.`;
   }
 
@@ -62,6 +61,7 @@ class Operation {
     return this.body.throw(error);
   }
 
+  /** Ends the operation, unless `stackOf` is using `return` to collect the call stack. */
   return(value: unknown): unknown {
     if (!collectedFrames) return this.body.return(value);
     collectedFrames.push(this.body);

@@ -22,6 +22,7 @@ export class Gate {
     // A message that is lost because the node is down or cut off takes no service time.
     if (!node.up || (event.kind === "message" && event.link.cuts > 0)) return true;
     const { queue } = this;
+    // A slow node adds a latency (`delayMs`) and a service time (`busyMs`). Its backlog ends at `caughtUpMs`.
     const handledMs = Math.max(queue.nowMs + node.delayMs, node.caughtUpMs) + node.busyMs;
     if (handledMs <= queue.nowMs) {
       node.gated = node.delayMs > 0 || node.busyMs > 0;

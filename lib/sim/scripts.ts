@@ -37,6 +37,7 @@ export class Scripts<Node extends SimulatedNode> {
 
   deliver(node: Node, arrival: Arrival): void {
     const { recording, scheduler } = this;
+    // If tracing is on, record the delivery.
     if (recording.on) recording.handled(scheduler.now, node, arrival);
     const pending = node.script?.waitsFor;
     if (!pending || pending.command.kind === "sleep") return;

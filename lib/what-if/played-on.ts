@@ -56,6 +56,7 @@ export function differencesByHand(original: Prefix, run: ScheduledRun): readonly
   const continuedRun = playAndDrain(run, remainingMoves(original, run));
   const at = divergenceIndex + 1;
   const where = { run: "after", event: run.trace.events.findIndex((event) => event.at >= at) } as const;
+  // `opening` prefixes the description. `property` is set if the run has already failed.
   const opening = run.property === undefined ? { opening: "if the other steps stay the same, " } : {};
   return differencesBetween(playAndDrain(original, []), continuedRun, opening).map((difference) => ({
     ...difference,

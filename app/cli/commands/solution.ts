@@ -47,6 +47,7 @@ async function showSolution(arg: string, flags: Flags, context: Context): Promis
         `distlab solution ${id} --show shows the whole one.`,
       );
     }
+    // `continued` is the starter code for the next stage.
     const { path, kept: backupPath } = await answers.replace(id, stage.continued);
     const backupNote = backupPath === null ? "" : `; your text is in ${displayPath(context, backupPath)}`;
     return out.line(`${displayPath(context, path)} is now the course's solution of stage ${stage.number}${backupNote}`);

@@ -33,6 +33,7 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
   const header = ["learner", "score", "max_score", "sandbox", ...ids, "problems", "not_handed_in", ...extraColumns];
   const rows = results.map((result): Cell[] => {
     const { learner, maxScore, sandbox, exercises } = result;
+    // "Unjudged" means that checks timed out, so the score is not final.
     const score = isUnjudged(result) ? "" : result.score;
     const byId = new Map(exercises.map((exercise) => [exercise.id, exercise.unjudged ? "" : exercise.score]));
     const missing = exercises.filter((exercise) => exercise.missing).map(({ id }) => id);

@@ -60,12 +60,12 @@ export async function writeReports(
   const similarityRemarks =
     pairs.length === 0 ? [] : ["Some answers are very similar: similar.html shows them side by side"];
   const summary = classSummary(results, knownMistakes, [...remarks, ...similarityRemarks], ungraded);
-  const level = { level: sandbox.level, description: sandbox.description };
+  const sandboxInfo = { level: sandbox.level, description: sandbox.description };
   const submissions = results.map(withoutPictures);
   const incomplete = ungraded.length === 0 ? {} : { ungraded };
   await writeScores(out, { results, ungraded }, separator);
   const files: [string, string][] = [
-    ["results.json", formatJson({ sandbox: level, submissions, remarks, ...incomplete })],
+    ["results.json", formatJson({ sandbox: sandboxInfo, submissions, remarks, ...incomplete })],
     ["junit.xml", junitReport(results, ungraded)],
     ["summary.json", formatJson(summary)],
     ["summary.md", summaryMarkdown(summary)],
@@ -73,9 +73,9 @@ export async function writeReports(
     ["similar.html", similarHtml(pairs)],
   ];
   const run = classroomRun(environment, now);
-  const fileOf = fileNames(results.map(({ learner }) => learner));
+  const folderNameOf = fileNames(results.map(({ learner }) => learner));
   for (const result of results) {
-    const folder = join("learners", fileOf(result.learner));
+    const folder = join("learners", folderNameOf(result.learner));
     await mkdir(join(out, folder), { recursive: true });
     for (const [name, render] of Object.entries(learnerReports)) files.push([join(folder, name), render(result, run)]);
   }
@@ -84,8 +84,9 @@ export async function writeReports(
   if (isWholeClass)
     await removeStaleReports(
       join(out, "learners"),
-      results.map(({ learner }) => fileOf(learner)),
+      results.map(({ learner }) => folderNameOf(learner)),
     );
+  // Learners without manual marks get a row in the teacher's marking sheet, by-hand.csv.
   const unmarkedLearners = results.flatMap(({ learner, byHand }) => (byHand ? [] : [learner]));
   await addLearners(out, [...unmarkedLearners, ...ungraded], { assistants, separator });
 }

@@ -45,7 +45,10 @@ function teamsOf(people: readonly Person[]): ReadonlyMap<string, readonly Person
   return teams;
 }
 
-export function createOwnerFinder(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
+export function createOwnerFinder(
+  people: readonly Person[],
+  options: OwnerOptions = {},
+): (submissionName: string) => Owners {
   const { corrected = () => undefined, ids = [] } = options;
   const { find } = createPersonFinder(people);
   const teams = teamsOf(people);
@@ -69,15 +72,15 @@ export function createOwnerFinder(people: readonly Person[], options: OwnerOptio
     return parts.length > 1 && new Set(matchedPeople).size === parts.length ? matchedPeople : [];
   };
 
-  return (learner) => {
-    const correctedOwners = corrected(learner);
+  return (submissionName) => {
+    const correctedOwners = corrected(submissionName);
     if (correctedOwners !== undefined)
       return { kind: correctedOwners.length === 0 ? "nobody" : "corrected", people: withTeamMates(correctedOwners) };
-    const baseName = learner.replace(/ \(\d+\)$/, "");
+    const baseName = submissionName.replace(/ \(\d+\)$/, "");
     // Platforms append an id to a group's name, and it may equal a learner's id.
     const team = teams.get(normaliseName(baseName)) ?? teams.get(normaliseName(baseName.replace(/_\d+$/, "")));
     if (team !== undefined) return { kind: "known", people: team };
-    const matchedPeople = find(learner);
+    const matchedPeople = find(submissionName);
     // Before 4.1, Moodle appended one member to the group's name: `Team 3-Ada Lovelace_12345`.
     const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) =>
       teams.get(normaliseName(baseName.slice(0, index))),

@@ -36,11 +36,11 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
   const people = roster?.people ?? corrections?.people ?? [];
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   const ownersOf = createOwnerFinder(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
-  const isComplete = roster !== undefined;
+  const hasRoster = roster !== undefined;
   const matchedBatch: MatchedBatch =
-    people.length === 0 && !isComplete
+    people.length === 0 && !hasRoster
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
-      : matchToRoster(batch, { people, isComplete, ownersOf });
+      : matchToRoster(batch, { people, isComplete: hasRoster, ownersOf });
   const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
   const { entryOf: markOf, unused } = matchEntries(marks, matchedBatch, people, ownersOf);
   const extensions = matchEntries(inputs.extensions ?? [], matchedBatch, people, ownersOf);

@@ -117,12 +117,15 @@ export async function learnersIn(
  * Whether a subfolder may itself hold a class: a platform's download, a folder named like one, or a folder that has no
  * learner's name and contains several. Undefined otherwise.
  */
-function guessSubfolderLayout({ name, isFolder, listing }: Child, { isLearner }: NameHints): LayoutGuess | undefined {
+function guessSubfolderLayout(
+  { name, isFolder, listing }: Child,
+  { isLearner: isOnRoster }: NameHints,
+): LayoutGuess | undefined {
   if (!isFolder) return undefined;
   const names = [...new Set(listing.files.map(({ path }) => path.split("/")[0] ?? ""))];
   if (isPlatformDownload(names)) return "learner";
-  if (isLearner(name)) return undefined;
-  if (names.filter((entryName) => isLearner(stemOf(entryName))).length > 1) return "class";
+  if (isOnRoster(name)) return undefined;
+  if (names.filter((entryName) => isOnRoster(stemOf(entryName))).length > 1) return "class";
   return guessLayout(name) === "nested" ? "nested" : undefined;
 }
 
@@ -174,11 +177,11 @@ function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly st
 }
 
 /** Whether a folder's entries are separate learners' submissions, rather than the parts of one submission. */
-function isClass(children: readonly Child[], { ids, isLearner }: NameHints, guess: LayoutGuess): boolean {
+function isClass(children: readonly Child[], { ids, isLearner: isOnRoster }: NameHints, guess: LayoutGuess): boolean {
   if (guess === "learner") return false;
   const chapters = new Set(ids.map((id) => id.split("/")[0]));
   const isWorkFolder = ({ name }: Child): boolean =>
-    !isLearner(stemOf(name)) && (workFolderPattern.test(stemOf(name)) || chapters.has(name.toLowerCase()));
+    !isOnRoster(stemOf(name)) && (workFolderPattern.test(stemOf(name)) || chapters.has(name.toLowerCase()));
   const isAnswer = (child: Child): boolean => isNamedForExercise(child, ids);
   const learnerEntries = children.filter((child) => !isAnswer(child) && !isWorkFolder(child));
   const folders = learnerEntries.filter(({ isFolder }) => isFolder);

@@ -33,6 +33,7 @@ let prestarted: { readonly path: string; readonly kernel: TabKernel } | null = n
 
 function createTabKernel(path: string): TabKernel {
   const answers = async () => (await import("./site/readers-work")).answerFiles();
+  /** Checks an answer for a cell, and records its points. */
   const recordedCheck = async (id: string, isQuick: boolean) =>
     (await import("./site/readers-work")).checkForCell(id, isQuick);
   currentKernel = new TabKernel(siteFiles, {

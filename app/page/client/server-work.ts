@@ -77,6 +77,7 @@ async function mapFromContents(): Promise<CourseMap> {
       predictions: [],
       cells: [],
     };
+    // `own` marks a notebook that the reader created.
     return { id, path, title: titleFromId(id), ...emptyDetails, own: !hasPage(id), progress: null };
   });
   return { title: "Distributed systems", chapters, leftOff: null };
@@ -88,12 +89,12 @@ export const serverWork: ReadersWork = {
     return { map: map ?? (await mapFromContents()), isCourse: map !== null };
   },
   summaries: () => requestJson("course/summaries"),
-  // The entries of the search index.
   searchEntries: () => requestJson("course/search"),
   changeProgress: (chapter, body) =>
     requestJson(`course/progress/${encodeURIComponent(chapter)}`, "PATCH", { body, keepalive: true }),
 
   predictions: () => requestJson("course/predictions"),
+  // The reader's predictions, with the correct answers.
   settledPredictions: () => requestJson("course/predictions/settled"),
   predict: (id, body) => requestJson(`course/predictions/${encodeURIComponent(id)}`, "PUT", { body }),
 

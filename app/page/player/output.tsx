@@ -29,6 +29,7 @@ const loadCodePanel = (): Promise<typeof import("../lines/player-code-panel")> =
 const preloadCodePanel = (): void => void loadCodePanel().catch(() => undefined);
 const PlayerCodePanel = lazyComponent(async () => (await loadCodePanel()).PlayerCodePanel);
 
+/** Whether the player opens in the machines view, which draws nodes as boxes, instead of the diagram. */
 const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
 
 /** How high a run's diagram is, in pixels. */
@@ -190,6 +191,7 @@ function useRuns(player: PagePlayer | null, original: PlayerModel, whatIf: WhatI
     } else if (comparingPlayer.current === player) player.showRuns({ models: { before: original } }, "before");
     comparingPlayer.current = changedRun && player;
     setLoadWholeRun(null);
+    // `beyond` is set if the run extends past the part that is drawn.
     if (changedRun === null && original.beyond !== undefined) void enableWholeRun(true);
     return () => void (isCurrent = false);
   }, [player, changedRun]);
@@ -211,6 +213,7 @@ function scrollPlayerIntoView(container: HTMLElement, player: PagePlayer, prefer
 /** Executes a command that the what-if state has queued for the player: a jump, a click, or a move of the focus. */
 function executeCommand(command: PlayerCommand, container: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
   if (command.kind === "go") return player.navigateTo(command.to);
+  // "scaled": the reader has changed the load or the latency.
   if (command.kind === "scaled") {
     player.resumeAfterScaling(command);
     return announce(announcementOf(whatIf.future.peek()!));
@@ -219,6 +222,7 @@ function executeCommand(command: PlayerCommand, container: HTMLElement, player: 
     return player.replayPictureClick(command.x, command.y, command.byFinger, () =>
       scrollPlayerIntoView(container, player, "bottom"),
     );
+  // "answer" reveals the result of a change, and "offer" the menu of possible changes.
   scrollPlayerIntoView(container, player, command.kind === "answer" ? "top" : "bottom");
   const focusSelectors =
     command.kind === "answer"

@@ -41,6 +41,7 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
     damagedPaths,
   } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
   if (superseded !== null) {
+    // `count` predictions lost to a newer answer; `theirCount` of them were the other copy's.
     const { count, theirCount, backupPath } = superseded;
     const wins = { this: theirCount, other: count - theirCount };
     for (const winner of ["this", "other"] as const)
@@ -93,7 +94,7 @@ async function importChapter(theirs: LearnerChapter, folders: CourseFolders, rep
   const name = theirs.path.slice("notebooks/".length);
   const targetPath = copies.pathOf(name);
   const [current, base] = await Promise.all([readIfPresent(targetPath), copies.readBase(name)]);
-  // An unchanged copy holds none of the learner's work.
+  // `base` has the digests of the chapter as it was copied. An unchanged copy holds none of the learner's work.
   const mine = current !== null && base !== null && chapterDigestsOf(current).file === base.file ? null : current;
   if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
   await copies.put(name, theirs.content, theirs.base);

@@ -7,13 +7,14 @@ import type { Spec } from "./channels";
 import { barChannels, channel, rounded, tooltip } from "./channels";
 import type { Figure } from "./figure";
 
-/** The layers for published values. Among the diamonds, each label is shown once. */
+/** The layers for published values: numbers from the literature. Among the diamonds, each label is shown once. */
 export function publishedLayers(figure: Figure, isHorizontal: boolean): readonly Spec[] {
   const { published, series } = figure;
   if (published.length === 0) return [];
   const values = published.map(({ x, y, series: seriesIndex, label }, index) => ({
     x: typeof x === "number" ? rounded(x) : x,
     ...(y === undefined ? {} : { y: rounded(y) }),
+    // The field that holds the series' name.
     s: series[seriesIndex]?.name ?? "",
     text: label,
     first: published.findIndex((other) => other.label === label) === index,

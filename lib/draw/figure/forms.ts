@@ -98,6 +98,7 @@ export function figureOf(content: FigureContent): Figure {
   const basePicture = picture({
     svg: () => svgOf(content, wideSheet(), { caption }),
     text: () => [caption, describeContent(content)].filter(Boolean).join("\n\n"),
+    // The output that a notebook prefers to the plain SVG.
     richer: () => ({ [figureMimeType]: layoutsOf([content], [wideSheet()])[0] }),
   });
   const toAnimation: Figure["toAnimation"] = (nextFigures) => {

@@ -61,6 +61,7 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
   const laneOf = new Map(plan.nodes.map((node, lane) => [node, lane]));
   const pairOf = (from: NodeId, to: NodeId): Pair[] =>
     from !== to && laneOf.has(from) && laneOf.has(to) ? [[laneOf.get(from)!, laneOf.get(to)!]] : [];
+  // `walls` are the periods in which links are cut.
   const { messages, walls } = storyOf(run);
   const { events } = run.trace;
   const links = new Map<number, Pair>();

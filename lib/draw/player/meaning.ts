@@ -19,7 +19,7 @@ export interface RunMeaning<Run = Traced> {
   outcome?(end: RunMoment<Run>): string;
 }
 
-/** Checks both options on the author's own run, so that a mistake shows in the cell and not after a reader's change. */
+/** Validates `figure` and `outcome`, so that a mistake shows in the author's cell and not after a reader's change. */
 export function checkMeaning(run: Traced, annotations: RunMeaning): void {
   for (const name of ["figure", "outcome"] as const)
     if (annotations[name] !== undefined && typeof annotations[name] !== "function")

@@ -61,6 +61,7 @@ export function caseSteps(failure: Failure, { judged, counted: instrumented }: C
   for (const buildPlan of plansOf(failure, judged)) {
     const plan = ignoreErrors(buildPlan);
     if (plan === undefined) continue;
+    // `inOneCheck` runs a function within one check's budget.
     const steps = ignoreErrors(() => instrumented.inOneCheck!(() => replayPlan(plan, instrumented)));
     const lastWithHits = steps?.findLastIndex(({ hits }) => hits.length > 0) ?? -1;
     if (steps === undefined || lastWithHits === -1) continue;
@@ -117,6 +118,7 @@ function ignoreErrors<Result>(run: () => Result): Result | undefined {
  */
 export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readonly (() => Plan | undefined)[] {
   const { run, case: reportedCase, message } = outcome;
+  // `from` indexes the latest assertion's first call. `first` and `recent` are the check's first and last calls.
   const { calls: allCalls = [], from, first, recent } = log;
   // A check may throw through the answer on purpose. Such calls, whose error the message omits, are not shown.
   const isProbe = (call: Call): boolean => {
@@ -142,6 +144,7 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
   const callsToFailure = allCalls.slice(0, allCalls.indexOf(failedCall!) + 1);
   const plans: readonly (() => Plan | undefined)[] = [
     () => run && judged.inOneCheck!(() => runPlan(run.traced, storyEvents(outcome))),
+    // "retold": the calls that the check itself reported as its case.
     () => reportedCase && { ...callsPlan(reportedCase.calls, reportedCase.mark, outcome), kind: "retold" },
     dependencyPlan,
     () => failurePlan(failingCalls({ calls: callsToFailure, from: callsToFailure.length - 1 }, maxCaseCalls)),
@@ -204,6 +207,7 @@ function splitBatch(call: Call): readonly Call[] {
   if (call.request.kind !== "calls") return [call];
   return (argumentsOf(call) as readonly (readonly Data[])[]).map(([name, ...args]) => {
     const request = { kind: "call", objectId: call.request.objectId, name: String(name), args } as const;
+    // `asked` and `said` are the request and the reply as JSON.
     return { ...call, request, asked: JSON.stringify(request), said: "" };
   });
 }

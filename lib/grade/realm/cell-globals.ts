@@ -13,7 +13,7 @@ type Owner = { [name: string]: unknown };
 /** Holds the guest (the grader's code that calls the answer) while the answer's code runs. */
 type ActiveGuest = { guest: Guest | undefined };
 
-/** The forbidden APIs of Node and browsers, by their owner; "" is the global scope. */
+/** The forbidden APIs of Node and browsers, by their owner; "" is the global scope. `why` selects the message. */
 const forbiddenHostApis: readonly (readonly [owner: string, names: readonly string[], why: keyof typeof reasons])[] = [
   ["", timerFunctions, "timer"],
   ["", ["setImmediate", "queueMicrotask", "fetch"], "once"],
@@ -42,6 +42,7 @@ export function withAnswerGlobals<Result>(active: ActiveGuest, run: () => Result
     ...[...nondeterministicFunctions(), ...forbiddenHostFunctions()].map(({ owner, name, what, why }) =>
       patchMethod(owner as Owner, name, (original) => intercept(original, () => throwIfInAnswer(what, why))),
     ),
+    // Date formatters can read the clock too.
     watchFormats((what) => throwIfInAnswer(what, "time")),
     ...["log", "info", "warn", "error", "debug", "table", "trace"].map((method) =>
       patchMethod(console as unknown as Owner, method, (original) => (...args) => {

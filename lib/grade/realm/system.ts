@@ -215,7 +215,11 @@ class NodeClient {
     return { node: "", past, view: applyPatch(null, view) };
   }
 
-  /** Runs a handler in the guest, and applies its effects here. @throws Misstep */
+  /**
+   * Runs a handler in the guest, and applies its effects here.
+   * @param detail 0 requests effects and view; 1 adds the state, 2 the lines that ran, 3 the origin of each change
+   * @throws Misstep if the answer's handler fails
+   */
   step(history: NodeHistory, input: string, out: AnyOut, detail: Detail): StepResult {
     let clock = this.readsClock ? peekClock(out) : null;
     let choices = "";
@@ -223,6 +227,7 @@ class NodeClient {
       const line = `[[${clock}${choices}],${input}]\n`;
       const replyText = this.send(history, line, listener === undefined ? detail : 2);
       const reply = parseReply(replyText);
+      // The handler `asks` for the clock (0) or a choice among that many options. `isIntact`: its state is unchanged.
       if (reply.asks !== undefined) {
         if (reply.isIntact === true) this.slots.get(history.node)!.past = history.past;
         if (reply.asks === 0) clock = this.clockOf(out);

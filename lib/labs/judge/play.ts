@@ -109,6 +109,7 @@ interface RunOverrides {
 export function play(setup: Setup, overrides: RunOverrides = {}): JudgedRun {
   const preparedRun = prepareRun(setup);
   const { scene, system } = preparedRun;
+  // The faults end at `calmAtMs`.
   const { calmAtMs = 0, minMs = 1.5 * calmAtMs, limits = {}, config } = scene;
   const observations: Observations = {};
   const safety = always("the lab's rules", (world) => {
@@ -177,6 +178,7 @@ function findProblem(
 ): Finding | undefined {
   if (run.failure) return errorFinding(run.failure, scene);
   if (finding || world === undefined) return finding;
+  // `costlySafety` is too slow to check after every event. `isUndecided` means that a check reached no verdict.
   const costlyProblem = scene.costlySafety?.(world, system);
   if (costlyProblem && costlyProblem.isUndecided !== true)
     return { ...costlyProblem, kind: "violation", shownBy: "costlySafety" };
@@ -208,6 +210,7 @@ export function errorFinding({ node, input, message, reason, cause }: HandlerErr
   return { kind: "error", rule: "messages have the form that their receiver expects", sentence };
 }
 
+/** Formats a score with its `par`, the highest value that passes. */
 export const scoreText = ({ name, value, unit, par }: LabScore): string =>
   `${name}: ${value}${unit === "ms" || unit === "%" ? ` ${unit}` : ""} (par ${par})`;
 

@@ -37,6 +37,7 @@ export function repeatsOf(
   const serverSteps = steps.filter(isServerStep);
   const groups = new Map<string, RepeatedStep>();
   for (const last of serverSteps.filter(({ number }) => number > (lastProgress ?? 0))) {
+    // `sentIn` is the step that sent the message. Senders are told apart only if they are servers.
     const key = `${last.node} ${last.sentIn?.isAtServer === true ? last.from : ""} ${signatureOf(last)}`;
     groups.set(key, { first: groups.get(key)?.first ?? last, last, times: (groups.get(key)?.times ?? 0) + 1 });
   }
@@ -98,6 +99,7 @@ function signatureOf({ first, message, sent }: RunStep): string {
     `${kindOf(data)} ${Object.values(fieldsOf(data))
       .filter((value) => typeof value === "boolean")
       .join()}`;
+  // A step's `first` is the trace event that begins it.
   const input =
     first.kind === "timer" ? first.timer.replaceAll(/\d+/g, "") : `${first.kind} ${messageSignature(message)}`;
   return [input, ...new Set(sent.map((send) => messageSignature(send.message)))].join();

@@ -54,7 +54,7 @@ export type LeaderState = {
   versions: readonly LeaderVersion[];
   /** The peers that have not acknowledged this replica's current versions. */
   behind: NodeId[];
-  /** The number of the last write that each client has asked this replica for. */
+  /** The `serial` of each client's latest write at this replica, for ignoring duplicates. */
   latest: { [client: NodeId]: number };
 };
 /** A client's state. `serial` numbers its latest operation, from 1; `isOpen` is true while it waits for the reply. */
@@ -99,7 +99,7 @@ function keepAll(mine: readonly LeaderVersion[], theirs: readonly LeaderVersion[
   return all.filter((version) => !isSuperseded(version)).toSorted((left, right) => (isLater(left, right) ? 1 : -1));
 }
 
-/** The two rules of the options, by name. */
+/** The merge rule for each value of the option `conflicts`. */
 export const multiLeaderRules: { readonly [rule in ConflictRule]: MultiLeaderRules } = {
   "last write wins": { merge: lastWriteWins },
   "keep all": { merge: keepAll },

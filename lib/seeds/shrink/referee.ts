@@ -72,10 +72,11 @@ export class Referee {
     return new Trial(this.participants, this.original.start);
   }
 
-  /** The trial's schedule, if it has the original failure and at most `maxWeight` moves and faults within them. */
+  /** The trial's schedule, if it has the original failure and its weight (moves plus their faults) is allowed. */
   judge(trial: Trial, maxWeight: number): FailingSchedule | undefined {
     const { original, work: budget, conditions } = this;
     const { replay } = trial;
+    // `isInTime`: the order of the moves satisfies the timing constraints.
     const isCandidate = (conditions.wrongOf ?? replay.wrong) && weightOf(trial.played) <= maxWeight && replay.isInTime;
     const failure = !isCandidate ? undefined : conditions.wrongOf ? conditions.wrongOf(trial) : replay.wrong;
     budget.tries += 1;

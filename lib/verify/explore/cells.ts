@@ -148,6 +148,7 @@ export class Inboxes {
     if (cached >= 0) return cached;
     const before = this.contents(inbox);
     let after = before;
+    // A persistent network keeps each message for repeated delivery, so one copy is enough.
     if (this.network !== "persistent" || !before.includes(message)) {
       const index = before.findIndex((other) => this.comesBefore(message, other));
       after = before.toSpliced(index < 0 ? before.length : index, 0, message);

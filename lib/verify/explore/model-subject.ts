@@ -48,6 +48,7 @@ export class ModelSubject extends Subject {
   readonly canonicalise: (() => void) | undefined;
   /** A one-line summary of what is explored. */
   readonly text: string;
+  /** A plain model has no guards: the named conditions in a protocol's handlers. */
   readonly guards = [];
   /** The number of states for which `next` has been called. */
   runs = 0;

@@ -39,6 +39,7 @@ export function protocolSymmetry(subject: ProtocolRows): () => void {
     }
   }
   const canonicaliser = new Canonicaliser(subject, new ExchangeableNodes(subject), "nodes");
+  // `catalogue` holds the search's interned data. `onLearned` receives a sample of the new handler calls.
   subject.catalogue.handlers.onLearned = (call, outcomes) =>
     checkHandler(subject, canonicaliser.generators, call, outcomes);
   return () => canonicaliser.run();

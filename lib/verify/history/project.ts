@@ -17,16 +17,17 @@ import type { Limits, Problem } from "./forward";
 export function withoutOtherValues(problem: Problem, stuckAt: number, limits: Limits): Int32Array {
   const groups = groupsOf(problem);
   if (groups === undefined) return problem.codes;
-  const last = problem.codes[stuckAt]! >>> 1;
+  const failingOperation = problem.codes[stuckAt]! >>> 1;
   const eventsOfGroups = (subset: readonly number[]): Int32Array => {
-    const retainedGroups = new Set([...subset, -1, groups[last]!]);
+    const retainedGroups = new Set([...subset, -1, groups[failingOperation]!]);
     return problem.codes.filter((code) => retainedGroups.has(groups[code >>> 1]!));
   };
   const fails = (subset: readonly number[]): boolean => {
     const { found, exact } = searchForward({ ...problem, codes: eventsOfGroups(subset) }, limits);
+    // "no order" proves a violation only if the search was exhaustive (`exact`).
     return found === "no order" && exact;
   };
-  const otherGroups = [...new Set(groups)].filter((group) => group >= 0 && group !== groups[last]);
+  const otherGroups = [...new Set(groups)].filter((group) => group >= 0 && group !== groups[failingOperation]);
   return eventsOfGroups(minimiseFailing(otherGroups, fails, limits.effort));
 }
 
@@ -44,6 +45,7 @@ export function groupsOf({ space, kinds }: Pick<Problem, "space" | "kinds">): re
     while (parents[root] !== root) root = parents[root]!;
     return root;
   };
+  // A kind is a distinct pair of operation and result. `concerns` lists the values that it involves.
   const firstValueByKind = space.kinds.map(({ operation, result }) => {
     const valueIds = values.concerns(operation, result)?.map((value) => {
       const key = canonical(value);

@@ -114,6 +114,7 @@ export class LinkedCode {
 
   /** Sends a what-if request once the cells have run, since running them may change the name of a saved run. */
   async #requestWhatIf(outputIndex: number, request: WhatIfRequest): Promise<WhatIfAnswer> {
+    // A request's `player` is the name of its run.
     const runIndex = runNamesIn(this.outputs[outputIndex]).indexOf(request.player);
     await this.#running;
     const player = this.runNameAt(outputIndex, runIndex) ?? request.player;

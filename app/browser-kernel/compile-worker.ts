@@ -27,6 +27,7 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
     const errors = findTypeErrors(compiler.tslab.typescript, courseRoot, request.path, request.content);
     return errors.filter(({ message }) => !narrowingErrorPattern.test(message));
   }
+  // "objections" asks for the compile errors of a cell that is being edited.
   if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
   if (request.kind === "forget") return compiler.removeDeclarations(request.names, request.declarations);
   const { code, declarations } = request;
@@ -44,6 +45,7 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
 function compileExerciseAnswer(compiler: Compiler, answer: BundleOptions, library: string | null): AnswerCompileResult {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
+  // `lines` asks for a second copy that records which lines run.
   const { name, exports = [], imports = [], lines = false } = answer;
   const options = { source, name, exports, imports, lines, ...(library === null ? {} : { library }) };
   return compileAnswer(compiler.tslab.typescript, options);

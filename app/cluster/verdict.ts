@@ -63,6 +63,7 @@ function lastReads(acknowledged: readonly Operation[]): ReadonlyMap<string, read
   const entriesByKey = new Map<string, readonly string[]>();
   for (const { client, operation, result } of acknowledged) {
     const { kind, key } = operation as unknown as OperationFields;
+    // A reader is a client that makes the final reads.
     if (kind === "get" && isReader(client)) entriesByKey.set(key, String(result ?? "").split(" "));
   }
   return entriesByKey;

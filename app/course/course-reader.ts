@@ -135,6 +135,7 @@ async function readChapter(path: string, id: string, scope: ReadScope): Promise<
       path: `notebooks/${id}.ipynb`,
       title: titleFromSlug(id),
       ...emptyFields,
+      // Without metadata, go by the id: only the course's notebooks have an HTML page.
       own: !hasPage(id),
       fault: message,
     };

@@ -76,6 +76,7 @@ export async function addSiteAssets(
   const kernelFolder = join(root, "app/dist/browser-kernel");
   for (const name of await readdir(kernelFolder)) {
     const isWithheld = name === "solutions.json" && !solutions;
+    // tab.js is only for headless runs.
     if (name !== "tab.js") await assets.add(name, isWithheld ? "{}" : await readFile(join(kernelFolder, name)));
   }
   await assets.add(singleFileTemplateName, await buildSingleFileTemplate(join(root, "app/dist/page"), siteFrame()));

@@ -61,6 +61,7 @@ function startCompiler(program: string, types: string): Compile {
   runInContext(program, context, { filename: "compile.js" });
   context.onmessage!({ data: types });
   return (code, declarations) => {
+    // "prepare" compiles a cell. `number` is the request's id, and `repeats` would mark a rerun.
     const request: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
     context.onmessage!({ data: request });
     if (reply?.failure !== undefined) throw new Error(reply.failure);

@@ -2,6 +2,9 @@
  * Faults that react to steps. A step has a shape: the kind of its input, and the kinds of what it saved and sent, such
  * as "RequestVote, save, Vote". A run picks some shapes and attacks the nodes that make such steps. A rare step, like
  * granting a vote, is therefore as likely a target as a heartbeat, and the adversary need not know what either means.
+ *
+ * `attacks.isCalm` is true once the period with faults is over. `duration` picks a time between two fractions of that
+ * period, and `moment` one too short to trigger a timeout.
  */
 import type { Data } from "../protocol";
 import type { LiveStep } from "../sim";
@@ -36,6 +39,7 @@ export function attackWithinSteps(attacks: Attacks): void {
     // Target saves more often: saving only after sending a message is a common bug.
     const targetFraction = effect.kind === "save" ? 0.5 : 0.12;
     const isHit = targets.shouldAttack(`${shapeOf(step)} | ${effectLabelOf(effect)}`, targetFraction);
+    // Returning a downtime crashes the node before this effect.
     return isHit ? attacks.downtime(step.node, attacks.moment()) : undefined;
   });
 }

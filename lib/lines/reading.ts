@@ -1,6 +1,7 @@
 /**
  * Maps a step's coverage data to the functions ("rules") and source lines that ran, for the page's code view. A site is
- * a statement or condition with a counter, and a hit records that a site ran.
+ * a statement or condition with a counter, and a hit, `[file, site, outcome]`, records that a site ran. A condition's
+ * outcome is 1 (true) or 0 (false).
  */
 import type { CodeFile, Hit, RunLines, Site, StepLines } from "./model";
 

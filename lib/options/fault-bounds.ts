@@ -21,6 +21,7 @@ export interface FaultBounds {
   readonly duplicates?: number;
 }
 
+/** The allowed option names. `checkFaultBounds` validates their values. */
 const faultKinds = {
   crashes: unchecked,
   restarts: unchecked,

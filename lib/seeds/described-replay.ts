@@ -71,6 +71,7 @@ export class DescribedReplay {
     if (!this.participants.nodes.includes(node)) return undefined;
     const firstEvent = replay.events.length;
     const remark = this.sendTimeNote(move);
+    // `ownFields` drops the bookkeeping that `sequential` and `service` add.
     const disk = ownFields(replay.world.saved(node));
     const timers = replay.timersOf(node);
     if (!replay.play(move)) return undefined;
@@ -125,6 +126,7 @@ export class DescribedReplay {
   private updateSnapshot(node: NodeId): readonly string[] {
     const { replay, views, states } = this;
     const protocol = ownField(this.participants.protocols, node);
+    // `replay.wrong` is the failure that ended the run; "fail" means that a handler threw.
     if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return [];
     const [viewBefore, stateBefore] = [views.get(node), states.get(node)];
     const view = copyOf(() => viewOf(protocol, replay.world.state(node)));
@@ -201,6 +203,7 @@ function replayWithoutCrashes(
 ): ReadonlyMap<number, readonly TraceEvent[]> {
   const eventsByMove = new Map<number, readonly TraceEvent[]>();
   for (const [index, move] of schedule.moves.slice(0, maxReplayedMoves).entries()) {
+    // `effectsKept` is the number of effects before a crash within the step.
     if (!("effectsKept" in move)) continue;
     const replay = new ScheduleReplayer({ ...participants, properties: [] }, schedule);
     for (const earlierMove of schedule.moves.slice(0, index)) replay.play(earlierMove);

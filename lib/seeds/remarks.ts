@@ -27,6 +27,7 @@ export class SeedsRemarks {
     // never happens.
     if (++this.runCount > runsToInspect && !this.remarks!.some(isAbsenceRemark)) return;
     const { properties = [] } = run.options;
+    // `timeStopped` is the warning that endless events at one instant kept time from advancing.
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
     if (properties.length === 0) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
     else if (check === "none" && !run.failure && properties.every(({ kind }) => kind !== "always"))
@@ -34,6 +35,7 @@ export class SeedsRemarks {
     if (check === "silent") remarks.push(silentCheckRemark);
     if (this.last && this.last.asked !== requestedSeed && isSameRun(this.last.run, run)) remarks.push(sameSeedRemark);
     this.last = { asked: requestedSeed, run };
+    // Merges the lists. A warning that something never happened stays only if both have it.
     this.remarks = remarksOfBoth(this.remarks ?? remarks, remarks);
   }
 

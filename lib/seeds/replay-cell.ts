@@ -33,13 +33,13 @@ export function movesAsCode(moves: readonly Move[], descriptions: readonly strin
 }
 
 /** The code of a cell that replays the run. It refers to `run` and `properties`, the options of `checkSeeds`. */
-export function replayCell(smallest: ScheduledRun, seed: number): string {
-  const { moves, ...start } = smallest.schedule;
-  const lines = movesAsCode(moves, smallest.lines).map((line) => `    ${line}`);
+export function replayCell(shrunkRun: ScheduledRun, seed: number): string {
+  const { moves, ...start } = shrunkRun.schedule;
+  const lines = movesAsCode(moves, shrunkRun.lines).map((line) => `    ${line}`);
   const startLines = isDefaultStart(start) ? [] : [`  ...${toLiteral(start)},`];
   return [
-    `// Seed ${seed}, shrunk to ${smallest.size} events. ${smallest.sentence}`,
-    `playSchedule({ ...run(${seed}), seed: ${toLiteral(smallest.participants.seed)}, properties }, {`,
+    `// Seed ${seed}, shrunk to ${shrunkRun.size} events. ${shrunkRun.sentence}`,
+    `playSchedule({ ...run(${seed}), seed: ${toLiteral(shrunkRun.participants.seed)}, properties }, {`,
     ...startLines,
     "  moves: [",
     ...lines,
@@ -62,6 +62,7 @@ export function simulationCell({ options }: Run, seed: number): string {
   ].join("\n");
 }
 
+/** Whether no node starts `down`, and no first boot has recorded choices, clock readings or faults (`boots`). */
 function isDefaultStart({ down = [], boots = {} }: Beginning): boolean {
   return down.length === 0 && Object.keys(boots).length === 0;
 }

@@ -133,10 +133,12 @@ class Server {
     const copies = serving.held.filter((held) => held.from === from && isRepeat(held.request, request));
     const original = copies.find((held) => serving.answered || sameData(held.request, request));
     if (original) return remarkOnReusedId(out, original.request, request);
+    // `admit` deduplicates: it returns "new", "ignored" for an outdated repeat, or the earlier reply.
     const verdict = id !== undefined && serving.answered ? admit(serving.answered, from, id, request, out) : "new";
     if (verdict !== "new") return verdict === "ignored" ? undefined : out.send(from, verdict);
     if (!this.serve(state, incoming, out, this.durable)) {
       serving.held = [
+        // A renewal is a new call that replaces an equal, abandoned one.
         ...serving.held.filter((held) => held.from !== from || !isRenewal(held.request, request)),
         incoming,
       ];
@@ -169,6 +171,7 @@ class Server {
     const stateBefore = detectsChanges ? canonical(ownFields(state), "state") : undefined;
     const hasChanged = (): boolean => detectsChanges && stateBefore !== canonical(ownFields(state), "state");
     const handler = handlerFor(this.requests, kind);
+    // Warns of operations, such as calls, that the handler creates and never starts.
     const returnValue = watchingOperations(out, () => handler(state as never, thawedCopy(request) as never, from));
     if (state.serving !== serving) throw new RangeError(`${kind} set state.serving, which service adds; rename yours`);
     if (returnValue === notYet) {

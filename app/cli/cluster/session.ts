@@ -48,6 +48,7 @@ export class Session {
   interrupt(): void {
     this.hasEnded = true;
     this.interruption.abort();
+    // `false` skips the graceful stop.
     void this.cluster.end(false);
   }
 
@@ -194,6 +195,7 @@ export class Session {
       if (!member.up) await cluster.restart(node);
       else if (member.paused) cluster.resume(node);
     }
+    // `typedKeys` are the keys of the user's own `put`, `get` and `append` commands.
     const keys = [...new Set([...(cluster.load === undefined ? [] : keysOf(cluster.load)), ...cluster.typedKeys])];
     if (keys.length > 0) this.log("  all faults are healed; reading every key once more");
     if (keys.length > 0 && !(await cluster.readAll(keys, waitTimeoutMs))) {

@@ -32,6 +32,7 @@ export async function runFile(
 ): Promise<number> {
   if (open === true) return (await import("./notebook")).openInPage(file, context).then(() => exitCodes.done);
   process.argv = [process.execPath, resolve(context.cwd, file), ...scriptArgs];
+  // Exits with an error if a handler never returns.
   watchMainThread(file, context);
   return withFileInErrors(file, async () => {
     const userFile = await withBundledFile(file, context, loadUserFile);
@@ -49,6 +50,7 @@ export async function runFile(
       trace: true,
       onFailure: "report",
     });
+    // `timeStopped` is set if endless events at one instant kept virtual time from advancing.
     const hasFailed = run.violation !== undefined || run.failure !== undefined || run.timeStopped !== undefined;
     const drawing =
       run.timeStopped === undefined ? `${spaceTime(run, { part: hasFailed ? "end" : "beginning" })}\n\n` : "";

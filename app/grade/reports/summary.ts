@@ -51,6 +51,7 @@ export function classSummary(
     );
     const [first] = entries;
     const answers = entries.filter(({ exercise }) => !exercise.missing);
+    // An `unjudged` check ran out of time, so it has neither passed nor failed.
     const checks = (first?.exercise.checks ?? []).map(({ name }) => ({
       name,
       failed: answers.filter(({ exercise }) =>

@@ -62,6 +62,7 @@ function assignOwners(results: readonly SubmissionResult[], ownersOf: ClassList[
       for (const person of people) submissionCounts.set(person, (submissionCounts.get(person) ?? 0) + 1);
   const isOwned = ({ kind, people }: Owners): boolean =>
     isCertain(kind) || (kind === "guessed" && people.every((person) => submissionCounts.get(person) === 1));
+  // The kind "nobody" marks a submission that the teacher has excluded.
   const others = matches.filter((submission) => !isOwned(submission) && submission.kind !== "nobody");
   return {
     owned: matches.filter(isOwned).map(({ result, people, kind }) => ({

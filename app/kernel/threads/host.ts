@@ -131,6 +131,7 @@ export class Host {
   /** Starts handling messages from the socket thread. */
   start(): void {
     this.#port.on("message", ({ number, message }: SequencedMessage) => {
+      // `acknowledge` is false for a message that is a duplicate or out of sequence.
       this.#guard.runKernelCode(() => this.#guard.acknowledge(number) && this.#onMessage(message));
     });
     this.#guard.markReady();
@@ -297,6 +298,7 @@ export class Host {
   #execute(request: Request): void {
     const { header, content, metadata } = request.message;
     const silent = content["silent"] === true;
+    // If a changed slider or choice reruns a cell, `rerunOf` is the execution count of its original run.
     const { controlValues, rerunOf } = readControls(metadata);
     const incrementsCount = !silent && content["store_history"] !== false && rerunOf === undefined;
     if (incrementsCount) this.#executionCount += 1;

@@ -32,7 +32,7 @@ export type QueueEvent =
   | ({ readonly kind: "add"; readonly ids: readonly string[] } & Omit<Job, "id">)
   /** Starts the first waiting job. */
   | { readonly kind: "next" }
-  /** An error drops the waiting jobs with the same `isRedraw`. An aborted or lost run drops all. */
+  /** An error drops the waiting jobs with the same `isRedraw`. "aborted" and "lost" (no kernel) drop all. */
   | { readonly kind: "end"; readonly outcome: "ok" | "error" | "aborted" | "lost" }
   /** Puts the running job back at the front of the queue, because a control has a newer value. */
   | { readonly kind: "supersede" }

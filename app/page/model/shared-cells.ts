@@ -32,6 +32,7 @@ export function rebuildNotebook(
   course: Notebook | null,
   { cells, isAlone: isSelfContained }: LinkPayload,
 ): RebuiltNotebook {
+  // `original` is the course's code, and empty for an added cell. `cell` is a course cell's id.
   const idOf = ({ cell, original }: SharedCell, index: number): string =>
     original === "" ? `from-a-link-${index}` : cell;
   let notebook = isSelfContained === true || course === null ? emptyNotebook : course;

@@ -75,6 +75,7 @@ function separateLabels({ labels, arrows, marks, left, width, bottom }: Layout):
     }));
     return { places: candidates, importance: label.bold ? 2 : 1 };
   });
+  // A mark of the kind "more" is a dot that stands for a label for which there was no room.
   const chosenIndices = placeLabels(requests, {
     boxes: marks.flatMap(({ kind, x, y }) => (kind === "more" ? [] : { x: x - 6, y: y - 6, width: 12, height: 12 })),
     segments: arrows.map(({ x1, y1, x2, y2 }) => ({ x1, y1, x2, y2, weight: 2.5 })),

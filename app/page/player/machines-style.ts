@@ -1,6 +1,9 @@
 /**
  * The CSS of the player's machines view (nodes as boxes, messages as moving dots), within the player's shadow root. It
  * also hides the diagram's legend, notes and side panel.
+ *
+ * `dlp` prefixes the player's classes, and `dlm` this view's. `data-offer` is set while the what-if choices are open.
+ * `--tall` is the drawing's maximum height, and `--low` asks the script for a compact layout.
  */
 export const machinesStyle = `
 .dlp.dlp[data-machines]:not([data-offer]) .dlp-panes{height:auto;max-height:none;min-height:0}

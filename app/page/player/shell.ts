@@ -12,7 +12,7 @@ interface ShellActions {
   /** The run's model as drawn, with repetitive steps folded. `unfoldedModel` has all steps. */
   drawnModel(): PlayerModel;
   unfoldedModel(): PlayerModel;
-  /** Called when the slider has become shorter, because more buttons are visible. */
+  /** Called when the timeline slider has become shorter, because more buttons are visible. */
   onSliderResize(): void;
   readonly onToggleCode: (() => void) | undefined;
 }

@@ -74,6 +74,7 @@ export function descriptionOf({
     .map((dataSeries) => describeSeries(dataSeries))
     .filter((part) => part !== "");
   const omittedNote = series.length > 6 ? [`and ${series.length - 6} more`] : [];
+  // `published` holds reference values, such as a paper's results.
   const publishedNote = published.length > 0 ? ` ${count(published.length, "published value")}.` : "";
   return `${kindNames[kind]} ${subject}. ${list([...seriesTexts, ...omittedNote])}.${publishedNote}`;
 }

@@ -66,6 +66,7 @@ function needsHorizontalBars({ kind, x, width }: Figure): boolean {
 }
 
 function layersOf(figure: Figure, isHorizontal: boolean): readonly Spec[] {
+  // Published values are references, such as a paper's results. In a layer's data, `s` is the series' name.
   const referenceLayers = publishedLayers(figure, isHorizontal);
   switch (figure.kind) {
     case "line":

@@ -24,6 +24,7 @@ function formatValue(value: number, axis: Axis): string {
 const size = { columns: 56, rows: 14, bar: 32 } as const;
 /** The plot symbols of the series. */
 const seriesSymbols = "●○▲△■□×+";
+/** Marks a published value: a reference, such as a paper's result, shown beside the measured values. */
 const publishedSymbol = "◇";
 
 function renderPlot(figure: Figure): readonly string[] {

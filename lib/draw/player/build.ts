@@ -1,6 +1,6 @@
 /**
  * Builds a player's model from a run: its steps, each with state changes and log lines. Nodes are referred to by lane,
- * their index among the drawn nodes.
+ * their index among the drawn nodes. A `Plan` holds the diagram's options, including its time window (`from`, `to`).
  */
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
@@ -88,6 +88,7 @@ function landmarksOf(run: Traced, nodes: readonly NodeId[]): readonly Landmark[]
     ({ kind, event, node, text, words: decisionText = `decides ${text}` }): Landmark | readonly [] => {
       if (node !== undefined && !nodes.includes(node)) return [];
       if (kind === "crash") return { kind, event, text: `${node} crashes` };
+      // A "condition" mark notes a change in how a node runs, such as a pause.
       if (kind === "condition" && text === "paused") return { kind: "pause", event, text: `${node} pauses` };
       if (kind === "role") return { kind: "leader", event, text: `${node} leads` };
       if (kind === "decided") return { kind: "decision", event, text: `${node} ${decisionText}` };

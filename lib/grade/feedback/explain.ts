@@ -55,6 +55,7 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   for (const check of failures) lines.push("", ...failureLines(check, settings));
   if (typeErrors.length > 0) lines.push("", "TypeScript says:", ...typeErrors.slice(0, 5).map((error) => `  ${error}`));
   if (printed.length > 0) lines.push("", "Your code printed:", ...truncateOutput(printed).map((line) => `  ${line}`));
+  // `difference` is the closing note after a pass, such as how the reference solution differs from other answers.
   const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
   if (difference !== undefined) lines.push("", `${lead} ${difference}`);
   return lines.join("\n");
@@ -98,6 +99,7 @@ export function failuresToExplain(checks: readonly CheckResult[]): readonly Chec
   const errorFailure = failures.find(({ evidence }) => evidence?.kind === "error");
   if (errorFailure !== undefined) return [errorFailure];
   const maxEvents = failures[0]?.calls === undefined ? maxRunEvents : maxRunEventsAfterCase;
+  // `bundle` holds a run's drawings, and `size` counts its events.
   const failureWithRun = failures.find(({ run }) => run?.bundle !== undefined && run.size <= maxEvents);
   return failures.filter((check) => check === failures[0] || check === failureWithRun);
 }
@@ -137,6 +139,7 @@ function checkLine(
 }
 
 function failureLines(check: CheckResult, settings: Settings): readonly string[] {
+  // Only a lab's failure has `evidence`.
   if (check.evidence) return labFailureLines(check, settings);
   const { name, message, run, replay, hint } = check;
   const { emphasis } = settings;
@@ -198,6 +201,7 @@ export function expectation({ message, expected, happened }: CheckResult): reado
 function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Settings): readonly string[] {
   const lines = [
     `  ${title}`,
+    // With `isLaidOut`, the lines are already numbered and formatted.
     ...(run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll)),
   ];
   const printed = printedLines(run).map((line) => `  ${line}`);

@@ -50,6 +50,8 @@ export function judgeScript(
     const load = (text: string): JudgedAnswer => confinement.load(text, { millisecondsMax: checkMsMax });
     const answer = confinement.withTimeLimit(checkMsMax, () => load(script));
     const failures: Failure[] = [];
+    // `drawings` says which failing runs are drawn. `only` and `verdictOf` each name a single check to run;
+    // `verdictOf` also skips the explanation.
     runChecks(timedExercise, answer, {
       seedOffset,
       drawings,
@@ -66,6 +68,7 @@ export function judgeScript(
     });
     report({ kind: "printed", lines: answer.printed() });
     if (counted !== undefined && failures.length > 0) {
+      // Announces that all verdicts have been sent.
       report({ kind: "judged" });
       const finishedFailures = failures.filter(({ name }) => !unfinished.has(name));
       confinement.withTimeLimit(checkMsMax, () =>
@@ -89,6 +92,7 @@ function reportCases(
 ): void {
   for (const failure of failures) {
     const steps = onlyStoryboards ? undefined : caseSteps(failure, copies);
+    // A lab's failure has `evidence` with its key steps (the storyboard). `origins` are the statements behind them.
     const story = failure.outcome.evidence && { origins: storyOrigins(failure, copies) };
     if (steps ?? story) report({ kind: "case", check: failure.name, steps: { ...steps, ...story } });
   }

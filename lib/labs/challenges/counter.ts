@@ -67,7 +67,8 @@ function maxStalenessMs(history: readonly Operation[]): number {
 
 /**
  * Settings of the crash scenarios. `runs` counts the seeds of the quick and the thorough check. Faults end at
- * `calmAtMs`, and `excusesSilence` allows unanswered requests until then.
+ * `calmAtMs`, and `excusesSilence` allows unanswered requests until then. `crashAll` takes fractions of that time,
+ * and `crashEvery` a number of steps.
  */
 const crashTrialDefaults = { servers: 3, runs: [1, 1], requests: 15, calmAtMs: 1500, excusesSilence: true } as const;
 
@@ -119,6 +120,7 @@ export const counter: Challenge<Request> = {
           pauseMs: [48, 148],
           calmAtMs: 10_000,
           latencyMs: 100,
+          // The last argument of `createScore` is the upper limit.
           score: (usage, history) => [
             createScore("messages per operation", usage.messages / usage.operations, "messages", 0.7),
             createScore("characters in the longest message", usage.longestMessage, "characters", 300),

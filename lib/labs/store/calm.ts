@@ -21,6 +21,7 @@ export function* healAndCheckLiveness(director: Director, excludedServers: reado
   director.connect(healedServers, excludedServers);
   director.heal(clients, servers);
   director.heal(servers, clients);
+  // Delivers the messages that were held back.
   director.release(run.nodes, run.nodes);
   if (scene.restarts) director.restart(...healedServers);
   yield* director.wait(2);
@@ -135,7 +136,7 @@ function* expectCatchUp(director: Director, connected: readonly NodeId[], sinceM
   const { top: commitIndex } = ledger;
   const history = director.history.map((operation) => ({ ...operation }));
   const unmetGoal = (): Breach | undefined => missingCommit(ledger, connected, commitIndex);
-  // The deadline counts from a write, and the clients keep writing, so allow an extra second.
+  // A server need only catch up after a further write, so allow an extra second for the clients to make one.
   if (!(yield* director.until(() => unmetGoal() === undefined, director.scene.deadlineMs + 1000))) {
     return director.complain({ ...unmetGoal()!, stall: { goal: "catching up", sinceMs, connected } });
   }

@@ -158,6 +158,7 @@ export class Ledger {
     }
     const { client = "", seq = 0 } = candidate ?? {};
     if (typeof client !== "string" || typeof seq !== "number") return undefined;
+    // A backlog client sends one fixed write, which is not in the history.
     const operation = (this.operationsByClient.get(client) ?? [backlogCommand(client)?.operation])[seq - 1];
     if (operation === undefined || !isSameCommand({ client, seq, operation }, candidate)) return undefined;
     return Object.isFrozen(candidate) ? (candidate as StoreCommand) : { client, seq, operation };

@@ -59,6 +59,7 @@ export function preparedSystems(createSystem: StoreSystems): StoreSystems {
   return memoiseSystems((config) => prepare(createSystem(config as StoreConfig)));
 }
 
+/** Converts a view for diagrams. `leads` is the epoch that the server leads; `compacted` counts snapshotted entries. */
 function nodeView(view: unknown): NodeView {
   if (viewShapeProblem(view) !== undefined) return {};
   const { leads, compacted, committed } = view as StoreView;

@@ -52,7 +52,9 @@ export function predictCluster(options: PredictClusterOptions = {}): ClusterFigu
     operations,
     operationMs: runFigures.flatMap(({ operationMs }) => operationMs),
     messagesPerOperation: weightedMean("messagesPerOperation"),
+    // Counts only messages that carry an operation or reply to one.
     entryMessagesPerOperation: weightedMean("entryMessagesPerOperation"),
+    // The latencies of single messages.
     hopMs: runFigures[0]!.hopMs,
   };
 }

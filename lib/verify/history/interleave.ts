@@ -37,6 +37,7 @@ export function sessionsOf(
   const kindOf = new Map<number, number>();
   for (const group of groupsByPart(history, checkedIndices, model)) {
     const indices = withoutUnreadWrites(history, group, model);
+    // A model specialised for these operations is unusable here if it relies on their times (`needsTimes`).
     const prepared = model.prepare?.(indices.map((index) => history[index]!));
     const { space, kinds } = spaceOf(history, indices, model, prepared?.needsTimes ? undefined : prepared);
     for (const [position, index] of indices.entries()) {
@@ -107,8 +108,8 @@ class InterleavingSearch {
   /** Each client's operations in order. An optional operation has a lane of its own. */
   readonly #lanes: readonly (readonly number[])[];
   /** The operations that must take effect. */
-  readonly #strict: ReadonlySet<number>;
-  /** The number of operations in `#strict` that have not been applied. */
+  readonly #required: ReadonlySet<number>;
+  /** The number of operations in `#required` that have not been applied. */
   #remainingCount: number;
   /** The number of model calls already charged to the budget. */
   #countedModelCalls: number;
@@ -119,7 +120,7 @@ class InterleavingSearch {
   readonly #visitedKeys = new Set<string>();
   /** The number of remaining operations that write each value, by partition and value. */
   readonly #writerCounts = new Map<string, number>();
-  /** By operation, the value that it writes, and below the value that it reads, as keys of `#writerCounts`. */
+  /** By operation, the value that it writes or reads, as a key of `#writerCounts`. */
   readonly #writtenValues = new Map<number, string>();
   readonly #readValues = new Map<number, string>();
 
@@ -134,13 +135,13 @@ class InterleavingSearch {
     this.#countedModelCalls = countModelCalls(sessions);
     const { history } = sessions;
     const isRequired = (index: number): boolean => strict.has(index) && history[index]!.returned !== undefined;
-    this.#strict = new Set(includedIndices.filter(isRequired));
-    this.#remainingCount = this.#strict.size;
+    this.#required = new Set(includedIndices.filter(isRequired));
+    this.#remainingCount = this.#required.size;
     const optionalOperations = this.#withoutUnreadWrites(
       includedIndices.filter((index) => !isRequired(index) && !this.#isReadOnly(index)),
     );
     const byCall = (a: number, b: number): number => history[a]!.invoked - history[b]!.invoked || a - b;
-    const inOrder = [...this.#strict].toSorted(byCall);
+    const inOrder = [...this.#required].toSorted(byCall);
     const clients = [...new Set(inOrder.map((index) => history[index]!.client))];
     const lanes = clients.map((client) => inOrder.filter((index) => history[index]!.client === client));
     for (const lane of lanes)
@@ -151,16 +152,18 @@ class InterleavingSearch {
       this.#recordPredecessors(index, strict.has(index) ? clientLane.filter((other) => byCall(other, index) < 0) : []);
     }
     this.#lanes = [...lanes, ...optionalOperations.map((index) => [index])];
-    for (const index of [...this.#strict, ...optionalOperations]) this.#recordValues(index);
+    for (const index of [...this.#required, ...optionalOperations]) this.#recordValues(index);
   }
 
   /** Removes the optional operations that only write a value that no operation reads. */
   #withoutUnreadWrites(optionalOperations: readonly number[]): readonly number[] {
     const { history, spaces, partOf } = this.#sessions;
     const readValues = new Set<string>();
-    for (const index of [...this.#strict, ...optionalOperations]) {
+    for (const index of [...this.#required, ...optionalOperations]) {
       const part = partOf.get(index)!;
       const { operation, result } = history[index]!;
+      // `sees` gives the values that an operation reads, and `leaves` the one that it writes. A key with only the
+      // partition stands for any value.
       const values = spaces[part]!.model.values?.sees(operation, result);
       if (!values) readValues.add(`${part}`);
       for (const value of values ?? []) readValues.add(`${part} ${canonical(value)}`);
@@ -259,14 +262,14 @@ class InterleavingSearch {
 
   #apply(index: number): void {
     this.#done.add(index);
-    if (this.#strict.has(index)) this.#remainingCount--;
+    if (this.#required.has(index)) this.#remainingCount--;
     const writtenValue = this.#writtenValues.get(index);
     if (writtenValue !== undefined) this.#writerCounts.set(writtenValue, this.#writerCounts.get(writtenValue)! - 1);
   }
 
   #undo(index: number): void {
     this.#done.delete(index);
-    if (this.#strict.has(index)) this.#remainingCount++;
+    if (this.#required.has(index)) this.#remainingCount++;
     const writtenValue = this.#writtenValues.get(index);
     if (writtenValue !== undefined) this.#writerCounts.set(writtenValue, this.#writerCounts.get(writtenValue)! + 1);
   }
@@ -334,7 +337,7 @@ class InterleavingSearch {
 
   /** An optional operation is applied only if it changes the state. */
   #isWorthApplying(index: number, state: number, previousState: number): boolean {
-    return state !== previousState || this.#strict.has(index);
+    return state !== previousState || this.#required.has(index);
   }
 
   /** Whether a read needs a value that no remaining operation writes. */

@@ -8,7 +8,8 @@
  *
  * In the search's input, a `Problem`, `codes` lists the events: `2 * n` is the call of operation `n`, and `2 * n + 1`
  * its return. A kind is the id of an operation with its result; a quiet kind is read-only. A window's `within` lists
- * the operations that are both called and returned inside it.
+ * the operations that are both called and returned inside it. `problem.starts` are the possible initial states, and
+ * `limits.width` is the search's beam width.
  */
 import { subBudget } from "./effort";
 import type { Effort } from "./effort";
@@ -118,8 +119,8 @@ function findSelfContainedConflict(
   const limits = { ...totalLimits, effort: subBudget(0.5, totalLimits.effort) };
   const extraStates = extraInitialStates(problem, stuckAt);
   if (extraStates === undefined) return undefined;
-  const last = problem.kinds[problem.codes[stuckAt]! >>> 1]!;
-  if (extraStates.every((state) => problem.space.next(state, last) === impossible)) return undefined;
+  const lastKind = problem.kinds[problem.codes[stuckAt]! >>> 1]!;
+  if (extraStates.every((state) => problem.space.next(state, lastKind) === impossible)) return undefined;
   for (const from of windowStarts) {
     const priorStates = possibleStates(from);
     if (priorStates === undefined || limits.effort.isSpent) return undefined;
@@ -200,14 +201,15 @@ function recordPossibleStates(problem: Problem, windowStarts: readonly number[],
  * operation returned. Undefined if there are too many to try, unless the model has blind writes.
  */
 function extraInitialStates({ space, kinds, codes }: Problem, stuckAt: number): readonly number[] | undefined {
-  const last = kinds[codes[stuckAt]! >>> 1]!;
-  const kindsToApply = new Set(space.seen(last).slice(0, maxKinds));
+  const lastKind = kinds[codes[stuckAt]! >>> 1]!;
+  // `seen` gives the kinds that write the value which the last operation reads.
+  const kindsToApply = new Set(space.seen(lastKind).slice(0, maxKinds));
   for (let eventIndex = stuckAt; eventIndex >= 0 && kindsToApply.size < maxKinds; eventIndex--) {
     const kind = kinds[codes[eventIndex]! >>> 1]!;
     if (!space.isQuiet(kind)) kindsToApply.add(kind);
   }
   const seedStates =
-    space.states.length <= maxInitialStates ? space.states.keys() : [space.initial, ...space.statesBefore(last, 8)];
+    space.states.length <= maxInitialStates ? space.states.keys() : [space.initial, ...space.statesBefore(lastKind, 8)];
   const states = new Set(seedStates);
   // Iterating over a set also visits the elements added meanwhile, so this loop is a breadth-first search.
   for (const state of states) {

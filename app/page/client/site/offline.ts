@@ -7,6 +7,7 @@ const rarelyNeededPattern = /pglite|initdb|own-vega|one-file/;
 
 /** All files of the site, starting with those that the open chapter needs offline. */
 async function filesInOrder(): Promise<readonly string[]> {
+  // `files` maps names to URLs, and `page` lists the URLs of the page's own assets.
   const { files, page } = await siteFileList();
   const chapters = (await siteCourse()).map.chapters.map(({ id }) => `${id}.html`);
   const openChapter = document.documentElement.dataset["chapter"] ?? null;
@@ -45,14 +46,14 @@ const pathOf = (address: string): string => new URL(address, document.baseURI).p
 /** The files of the site versions that open tabs still use. */
 async function filesUsedByOpenTabs(cache: Cache): Promise<readonly string[]> {
   const { held: heldLocks = [] } = (await (navigator.locks as LockManager | undefined)?.query()) ?? {};
-  const lists = heldLocks.flatMap(({ name = "" }) =>
+  const manifestPaths = heldLocks.flatMap(({ name = "" }) =>
     name.startsWith(lockPrefix) ? [name.slice(lockPrefix.length)] : [],
   );
-  const filesPerVersion = lists.map(async (list) => {
-    const response = await cache.match(list);
+  const filesPerVersion = manifestPaths.map(async (manifestPath) => {
+    const response = await cache.match(manifestPath);
     const { files, page } =
       response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteManifest);
-    return [list, ...page, ...Object.values(files)];
+    return [manifestPath, ...page, ...Object.values(files)];
   });
   return (await Promise.all(filesPerVersion)).flat();
 }
@@ -81,9 +82,9 @@ export async function enableOfflineUse(): Promise<void> {
 
 /** Evicts the cached files of versions that no tab uses, to free space for the reader's work. */
 async function evictUnusedFiles(cache: Cache, addresses: readonly string[]): Promise<void> {
-  const index = await (await cache.match(new URL(".", document.baseURI)))?.text();
+  const indexHtml = await (await cache.match(new URL(".", document.baseURI)))?.text();
   // A newer version was published while this page was open. Its files are needed, so leave eviction to the next page.
-  if (fileListAddress === null || index?.includes(fileListAddress) !== true) return;
+  if (fileListAddress === null || indexHtml?.includes(fileListAddress) !== true) return;
   const usedPaths = new Set([...addresses, ...(await filesUsedByOpenTabs(cache))].map((address) => pathOf(address)));
   for (const request of await cache.keys()) {
     const { pathname } = new URL(request.url);

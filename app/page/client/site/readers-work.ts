@@ -40,6 +40,7 @@ const exerciseChecker: ExerciseChecker<CheckRequest & { readonly lines?: boolean
   metadata: requireExercise,
   solution: async (id) => (await requireExercise(id)).solution,
   stageSolution: async (id, stage) => (await requireExercise(id)).stageSolutions?.[stage - 1] ?? null,
+  // `kept` holds earlier failures to replay. The option `lines` asks which lines ran in a failure.
   check: (id, answer, { isThorough = false, ...watchOptions }, kept) =>
     checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept, ...watchOptions }),
 };
@@ -183,6 +184,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     changeProgress: (chapter, change) => records.changeProgress(chapter, change),
 
     predictions: () => records.predictions(),
+    // The reader's predictions whose correct answers are known.
     settledPredictions: async () => settledPredictions(await loadQuestions(), await records.predictions()),
     predict: (id, prediction) => withPersistence(records.predict(id, prediction)),
 
@@ -203,6 +205,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
       const [notebook, readerCopy] = [await courseText(id), await store.read(await storePathOf(path))];
       return {
         notebook,
+        // Says where the reader's version is backed up.
         kept: readerCopy === null ? null : await store.withLock(() => backUpNotebook(path, readerCopy)),
       };
     },

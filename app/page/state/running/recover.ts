@@ -49,6 +49,7 @@ export async function recoverRuns(
     const messages = execution.messages.map((message) => parseMessage(message)).filter((message) => message !== null);
     const lastMessageDate = messages.at(-1)?.date ?? execution.startedAt;
     if (execution.state === "done" && Date.parse(lastMessageDate) <= Date.parse(lastModified)) continue;
+    // To adopt a run is to show it, with its output so far, although this page did not start it.
     runner.adopt(cellId, messages, execution.state === "running");
     if (execution.state === "running") runningCellsByRequest.set(execution.messageId, cellId);
     for (const message of messages) handledIds.add(message.id);

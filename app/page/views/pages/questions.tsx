@@ -15,7 +15,10 @@ const QuestionLink = ({ entry }: { entry: SearchIndexEntry }): JSX.Element => (
   <a href={addressOfEntry(entry)}>{entry.question}</a>
 );
 
-/** A list of questions by subject. Until the reader filters, the subjects are collapsed, like a table of contents. */
+/**
+ * Lists each notebook's `main` question and its `others`, by subject. Until the reader filters, the subjects are
+ * collapsed, like a table of contents.
+ */
 function SubjectList({
   heading,
   subjects,

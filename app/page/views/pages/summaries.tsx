@@ -16,8 +16,12 @@ import { PlainPage } from "./plain-page";
 import { Prose } from "../common/prose";
 
 /** The labels of the menu that chooses how much code the summaries show. */
-const codeChoices = { safe: "Without answers to exercises", all: "All, with answers to exercises", none: "None" };
-type CodeVisibility = keyof typeof codeChoices;
+const codeVisibilityLabels = {
+  safe: "Without answers to exercises",
+  all: "All, with answers to exercises",
+  none: "None",
+};
+type CodeVisibility = keyof typeof codeVisibilityLabels;
 
 function SummaryCell({
   cell,
@@ -31,6 +35,7 @@ function SummaryCell({
 }): JSX.Element | null {
   const cellContext = { cellId: `${chapter}-${cell.id}`, folder: "notebooks" };
   if (cell.kind !== "code") return <Prose source={cell.source.replace(/^## Summary\s*/, "")} {...cellContext} />;
+  // Null unless the cell gives away the answer to an exercise.
   const warning = spoilerWarning(cell);
   // Other code only supports the text: the chapter folds it, or it draws a figure. Only its outputs are shown.
   const isMainCode = warning !== null || (foldLabelOf(cell) === null && !showsOnlyFigures(cell));
@@ -84,7 +89,7 @@ function jumpToSummary(event: Event, chapter: string): void {
 function AllSummaries({ chapters }: { chapters: readonly ChapterSummary[] }): JSX.Element {
   const [code, setCode] = useState<CodeVisibility>("safe");
   const hasAnswers = chapters.some(({ cells }) => cells.some((cell) => spoilerWarning(cell) !== null));
-  const choices = Object.entries(codeChoices).filter(([value]) => value !== "all" || hasAnswers);
+  const choices = Object.entries(codeVisibilityLabels).filter(([value]) => value !== "all" || hasAnswers);
   if (chapters.length === 0) return <p>No chapter of this course has a summary.</p>;
   return (
     // Turn off lazy rendering, since printing needs every drawing, not only those near the viewport.

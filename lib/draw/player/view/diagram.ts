@@ -69,6 +69,7 @@ export class Diagram {
           role: "img",
           "aria-label": `${this.layout.title}. ${this.layout.description}`,
         },
+        // The grid, partitions, lifelines, breaks in the time axis, and clients' operations.
         ...[parts.ground, parts.walls, parts.lines, parts.cuts, parts.bars].flat(),
       ),
     );

@@ -193,7 +193,7 @@ async function bundle() {
     alias: { entities: join(sourceFolder, "prose/entities.ts") },
   });
   // Classic scripts, which unlike modules run during HTML parsing. The low target lets an old browser report that it is
-  // unsupported.
+  // unsupported. Before the first paint, early.ts applies the theme, and arrive.ts restores the scroll position.
   const scripts = await build({
     ...browserOptions,
     entryPoints: toSourcePaths(["early.ts", "arrive.ts"]),

@@ -55,12 +55,12 @@ function subjectOf(file) {
 
 setUp([]);
 const { Application, Comment, CommentTag, Converter } = await import("typedoc");
-const out = join(root, "docs/api");
+const outputFolder = join(root, "docs/api");
 const application = await Application.bootstrapWithPlugins({
   name: "distlab",
   entryPoints: [join(root, "lib/index.ts")],
   tsconfig: join(root, "lib/tsconfig.json"),
-  out,
+  out: outputFolder,
   readme: "none",
   disableSources: true,
   excludePrivate: true,
@@ -121,6 +121,6 @@ for (const [, subject, lines] of readFileSync(join(root, "lib/core.ts"), "utf8")
     project.readme.push({ kind: "text", text: "\n- " }, { kind: "inline-tag", tag: "@link", text: name, target });
   }
 }
-await application.generateDocs(project, out);
+await application.generateDocs(project, outputFolder);
 const nameCount = (project.children ?? []).length;
-console.log(`${nameCount} public names: ${relative(process.cwd(), join(out, "index.html"))}`);
+console.log(`${nameCount} public names: ${relative(process.cwd(), join(outputFolder, "index.html"))}`);

@@ -24,7 +24,7 @@ import { oneShotClient } from "./one-shot-client";
 import type { ClientTask, Replies } from "./one-shot-client";
 
 export interface ClusterOptions {
-  /** A name in the catalogue, or any other protocol. */
+  /** The name of a built-in protocol, or any other protocol. */
   readonly protocol: string | ClusterProtocol;
   /** The number of servers. */
   readonly nodes: number;
@@ -195,6 +195,7 @@ export class Cluster {
   /** Delays messages from one server to another; 0 removes the delay. */
   slow(from: NodeId, to: NodeId, delayMs: number): void {
     this.members.get(from)!.send({ kind: "slow", node: to, delayMs });
+    // A "condition" event is a free-text note in the trace.
     this.events.push({ kind: "condition", at: this.nowMs, node: from, what: `sends to ${to} ${delayMs} ms later` });
   }
 

@@ -29,6 +29,7 @@ function initialExerciseState(
     ...(choices && { choices }),
     ...(stages && { stage: { number: 1, count: stages.length, title: stages[0]!.title } }),
   };
+  // `keptCount` counts the answer's backups, and `last` is its last check.
   return [{ file: { ...file, keptCount: 0 }, state: { ...state, solutionShown: false, last: null } }];
 }
 
@@ -46,6 +47,7 @@ function renderLinkItem({ chapter, target, title, description }: TourLink, note 
   return `<li><a href="${chapter}.html${anchor}">${escapeXml(title)}</a><br />${escapeXml(`${description} ${note}`.trim())}</li>`;
 }
 
+/** Renders "One evening", a short reading route through the course. */
 const renderEveningTour = (): string =>
   [
     `<h2>${escapeXml(eveningTour.title)}</h2>`,

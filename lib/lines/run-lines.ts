@@ -65,6 +65,7 @@ export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> 
       node,
       when: run.trace.time === "ms" ? `${Number(at.toFixed(1))} ms` : `step ${at}`,
       hits: stepHits,
+      // `ownFields` omits the bookkeeping that `sequential` and `service` add to a state.
       changes: transition ? changesBetween(ownFields(before), ownFields(transition.state)) : [],
       ...(event.kind === "deliver" ? { locals: [`from ${event.from}: ${formatStateValue(event.message)}`] } : {}),
       ...(silence === undefined ? {} : { silence }),
@@ -122,7 +123,7 @@ function isAsRecorded(events: readonly TraceEvent[], index: number, transition: 
     const event = events[eventIndex]!;
     if (event.kind === "fail") return true;
     if (event.kind === "send" && event.node === node) sent.push([event.to, event.message]);
-    // After a disk fault, the disk's content differs from what the node saved.
+    // After a disk fault (`fate`), the disk's content differs from what the node saved.
     if (event.kind === "save" && event.node === node && !event.fate) saved.push(event.saved);
   }
   if (!transition) return false;

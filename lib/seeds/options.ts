@@ -1,4 +1,4 @@
-/** The options of `checkSeeds`. */
+/** The options of `checkSeeds`. A contract card is a protocol's `contract`: its assumptions and promised properties. */
 import { cardProperties } from "../options/card-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";

@@ -33,7 +33,7 @@ export class ScheduledRun implements Traced {
   readonly #participants: Participants;
   readonly #steps: readonly StepDescription[];
 
-  /** `origin` is the trace's caption. `detail` says whether steps list changes of whole states, or only of views. */
+  /** `origin` is the trace's caption. `detail` says if steps list changes of whole states, or of displayed fields. */
   constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
     this.#participants = participants;
     const describedReplay = new DescribedReplay(participants, schedule, detail);
@@ -84,6 +84,7 @@ export class ScheduledRun implements Traced {
 /** A crash within a node's first start is not a move, so it gets a line before the numbered steps. */
 export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): readonly string[] {
   return Object.entries(schedule.boots ?? {}).flatMap(([node, { effectsKept }]) => {
+    // `effectsKept` is the number of effects before the crash, if there was one.
     const firstIndexOf = (kind: "start" | "crash"): number =>
       events.findIndex((event) => event.kind === kind && event.node === node);
     if (effectsKept === undefined || firstIndexOf("crash") < 0) return [];

@@ -44,6 +44,7 @@ export async function runCluster(
 ): Promise<number> {
   const lines = await readScript(flags, context);
   const script = lines && parseScript(lines);
+  // `context.learner` is the learner's folder.
   const folder = runFolder(isWritable(context.learner) ? context.learner : tmpdir(), protocol.name);
   let session: Session | undefined;
   let interrupted = false;
@@ -104,13 +105,16 @@ async function checkAndReport(
   failures: readonly string[],
 ): Promise<number> {
   const run = await cluster.mergedTrace();
+  // There is a history only if a workload ran, or the user typed a command on a key.
   const judgement =
     cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judgeClientHistory(run.trace);
+  // `module` is set for a protocol from the user's own file.
   const { propertyCheck, module } = cluster.protocol;
   const propertyResults =
     propertyCheck && withMutedConsole(() => judgeTrace(run, propertyCheck.properties, propertyCheck.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
+    // `open` counts the operations without a reply.
     const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
     const events = run.trace.events.length;
     const historyFields = { holds, verdict: verdict?.verdict, acknowledged, open, lost };

@@ -1,4 +1,4 @@
-/** Classifies a file by its name: its kind, and the exercise that it answers, even after renaming. */
+/** Classifies a file by its name: its kind, and the exercise that it answers, even if a student renamed it. */
 
 export type FileKind = "code" | "notebook" | "archive" | "other";
 

@@ -41,6 +41,7 @@ export function dependents(cells: readonly CellCode[], id: string, names?: reado
     if (cell.id !== id) continue;
     for (const [name, value] of values) {
       if (value.cell !== id || value.importOf !== null || names?.includes(name) === false) continue;
+      // Pretend that the value has changed, to see which later fingerprints change with it.
       values.set(name, { ...value, fingerprint: `another ${value.fingerprint}` });
     }
   }

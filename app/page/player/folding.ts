@@ -52,6 +52,7 @@ function findFolds(
   { steps, layout }: PlayerModel,
   { expandedTimes = new Set(), pinnedTime }: FoldOptions,
 ): readonly Fold[] {
+  // Steps with a notable symbol, such as a crash. A "more" mark only replaces a message label that has no room.
   const markedSteps = new Set(
     layout.marks.flatMap(({ kind, event }) => (kind === "timer" || kind === "more" ? [] : [event])),
   );
@@ -161,6 +162,7 @@ function withFold(model: PlayerModel, { first, last, from, to }: Fold, label: st
   };
   return {
     ...model,
+    // The step at which the player opens.
     first: mapIndex(model.first),
     steps: [
       ...steps.slice(0, first),
@@ -182,6 +184,7 @@ function withFold(model: PlayerModel, { first, last, from, to }: Fold, label: st
       lines: mapSpans(layout.lines),
       walls: mapEvents(mapSpans(layout.walls)),
       bars: mapEvents(mapSpans(layout.bars)),
+      // An arrow's `sent` and `ended` are step indices.
       arrows: mapSpans(layout.arrows.filter(({ sent, ended }) => sent < first || ended > last || ended < 0)).map(
         (arrow) => ({ ...arrow, sent: mapIndex(arrow.sent), ended: arrow.ended < 0 ? -1 : mapIndex(arrow.ended) }),
       ),

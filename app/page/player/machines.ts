@@ -239,6 +239,7 @@ export class MachinesView {
     let { index } = this.#position;
     if (target.kind === "message" && target.arrow.end !== "open") {
       // A message can be changed only before the time at which it arrives.
+      // `sent` and `ended` are step indices; an "open" arrow never ends.
       const { sent, ended } = target.arrow;
       index = Math.max(
         0,
@@ -264,6 +265,7 @@ export class MachinesView {
       return Math.hypot(x - start.x - fraction * dx, y - start.y - fraction * dy);
     });
     const link = this.#moment.links[distances.indexOf(Math.min(linkHitTolerance, ...distances))];
+    // `there` and `back` list the cuts that block each direction of the link.
     if (link) this.#handleClick({ kind: "link", ends: link.ends, cut: link.there[0] ?? link.back[0] }, event);
   }
 }

@@ -1,6 +1,7 @@
 /**
  * The page's additions to the player's CSS, within its shadow root. `--player-size` is the font size in presentation
- * mode, and `--player-height` is the drawing's height (style/player.css).
+ * mode, and `--player-height` is the drawing's height (style/player.css). `offer` is the "What if" panel, `dlp-own` its
+ * button, and `dlp-ways` the navigation buttons. `data-quiet` collapses the controls until the first interaction.
  */
 export const pageStyle = `
 .dlp{font-size:var(--player-size,13px);border-radius:0}

@@ -22,6 +22,7 @@ const readText = async (path: string): Promise<string | null> => (await readIfPr
 
 const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions> => ({
   async metadata(id) {
+    // `difference` is a note on how the reference solution differs from other right answers.
     const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(folders.course, id);
     return { kind, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages };
   },

@@ -20,7 +20,7 @@ export interface TimelineBar {
   readonly text: string;
   /** The tooltip. */
   readonly title: string;
-  /** The bar's emphasis: `wrong` is part of a violation, and `origin` shows where one of its values came from. */
+  /** The bar's emphasis: `wrong` is part of a violation, and `origin` wrote a value that the violation involves. */
   readonly tone: "plain" | "wrong" | "origin" | "faded";
 }
 

@@ -11,6 +11,7 @@ const width = 72;
 
 /** Renders the timeline. `why` is the explanation under it, and `isWrong` says that the history has a violation. */
 export function timelineText({ rows, title, why, isWrong, notes, unit }: TimelinePlan): string {
+  // `columns` measures a text's width in a terminal.
   const nameWidth = Math.max(...rows.clients.map((name) => columns(name)));
   const numberByIndex = new Map(
     rows.bars.toSorted((a, b) => a.from - b.from || a.index - b.index).map((bar, index) => [bar.index, index + 1]),
@@ -25,6 +26,7 @@ export function timelineText({ rows, title, why, isWrong, notes, unit }: Timelin
   const operationLines = rows.bars
     .toSorted((a, b) => numberByIndex.get(a.index)! - numberByIndex.get(b.index)!)
     .map((bar) => {
+      // `short` rounds a time for display.
       const when =
         bar.to === undefined
           ? `${short(bar.from)} ${unit}, never returned`

@@ -43,6 +43,7 @@ export function attempt<State extends Data>(
   const input = { kind: "message", from: "X", message: null } as const;
   const environment = { localTime: () => 0, choose: () => 0 };
   const run = () => unwrapAnswerError(() => step(protocol, "self", state, input, environment));
+  // If calls are logged for feedback, `attempted` calls `run` and links it to the call that produced `state`.
   const { state: newState, effects } = callLog()?.attempted(state, run, (result) => result.state) ?? run();
   return { state: newState as State, effects, ...groupEffects(effects) };
 }

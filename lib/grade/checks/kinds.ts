@@ -59,6 +59,7 @@ export function example({ run, ...check }: ExampleOptions): Check {
 
 /** Asserts that two values are equal as plain data. @throws Wrong that shows both values */
 export function expectEqual(actual: Data, expected: Data, label: string): void {
+  // The log of calls to the answer, for feedback. `met` records that an assertion has passed.
   const log = callLog();
   if (sameData(actual, expected)) return log?.met();
   if (log !== undefined) log.compared = { expected, happened: actual };
@@ -119,6 +120,7 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
         seeds: seedList,
         onProgress: () => undefined,
       };
+      // `isBrief`: only pass or fail is needed.
       const briefOptions = isBrief ? { shrink: false, failuresMax: 1 } : {};
       return seedsOutcome(checkSeedsWithin({ ...options, ...briefOptions }, maxShrinkMoves), checkRun, wrongAtMs);
     },
@@ -152,6 +154,7 @@ function seedsOutcome(
   const message = cleanMessage(run?.sentence ?? first.sentence);
   const { smallest, fewestFaults } = report;
   const isWholeRun = fewestFaults !== undefined && run?.traced === fewestFaults;
+  // A note with the nodes' final states.
   const ending = smallest ? endingOf(smallest) : isWholeRun ? statesNote(fewestFaults, fewestFaults.states) : {};
   return { passed: false, coverage, message, ...(run ? { run } : {}), ...ending };
 }
@@ -251,6 +254,7 @@ function explorationOutcome(exploration: Exploration): Outcome {
   // An unreached goal has no failing step.
   const coverage =
     run || failure ? `violated ${describeDepth(exploration)}, ${counted(distinct, "state")} checked` : noRunMessage;
+  // For an unreached goal, `instead` is a fault-free run that shows what happens instead.
   const fallbackRun = failedVerdict?.instead && { ...toFailingRun(failedVerdict.instead), sentence: message };
   const failingRun = run ?? fallbackRun;
   return {

@@ -30,6 +30,7 @@ export function prediction({ choices, right, outcome, ...exerciseOptions }: Pred
     ...exerciseOptions,
     kind: "predict",
     exports: ["prediction", "confidence", "because"],
+    // The note that is shown after a pass.
     difference: outcome,
     choices,
     ...(right === undefined ? {} : { right }),

@@ -181,6 +181,7 @@ function analyseSource(typescript: Compiler, file: ts.SourceFile, name: string):
   const walk = (node: ts.Node, isInFunction: boolean): void => {
     if (typescript.isAwaitExpression(node) && !isInFunction) {
       const line = file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1;
+      // `reasons.once` explains that answers must be synchronous.
       problems.push(`${name}, line ${line} waits ("await"): ${reasons.once}`);
     }
     if (typescript.isCallExpression(node)) {

@@ -29,6 +29,7 @@ export function withLines(
     const rule = typeof site === "number" ? rules[sites[site]?.rule ?? -1] : undefined;
     return rule !== undefined && rule.to - rule.from < maxHelperLines;
   };
+  /** Finds `[site, calling site, sort key]`. A key such as `state.log` may end in + (item added) or - (truncated). */
   const lookUpOrigin = (origin: StoryAction["origin"]): unknown => {
     if (origin === undefined) return undefined;
     const [event, key] = origin;

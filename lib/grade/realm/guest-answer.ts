@@ -52,6 +52,7 @@ export function guestAnswer(realm: RealmChannel, steps: number = stepsMax): Judg
       return handleOf(client, reply.objectId);
     },
     inOneCheck: (run) => client.inOneCheck(run),
+    // A raw request to the answer's nodes, for an answer that is a whole system.
     askNodes: (request) => realm.send(request),
     printed: () => client.printed(),
     place: realm,
@@ -85,7 +86,7 @@ class RpcClient {
   private stopError: AnswerError | undefined;
   /** A cache of the functions known to exist, by object id and name, because checks look them up repeatedly. */
   private readonly knownFunctions = new Set<string>();
-  /** The source text of each `Code` argument, by its id in the guest. */
+  /** The source text of each `Code` argument (a function passed to the answer), by its id in the guest. */
   private readonly sources = new Map<number, string>();
 
   constructor(
@@ -100,6 +101,7 @@ class RpcClient {
     const requestJson = JSON.stringify(request);
     const replyJson = this.realm.send(requestJson);
     const reply = parseReply(replyJson);
+    // Log finished calls for feedback. An "asks" reply is a query from an unfinished handler: see `answerQuery`.
     if (request.args !== undefined && reply.kind !== "asks") {
       const objectId = reply.kind === "created" ? reply.objectId : request.objectId;
       callLog()?.add({ request, asked: requestJson, said: replyJson, objectId, copy: this.copy });
@@ -126,14 +128,15 @@ class RpcClient {
     };
     const createdIdOf = (replyJson: string): number | undefined =>
       (parseReply(replyJson) as { readonly objectId?: number }).objectId;
-    const exports = which === "judged" ? 0 : createdIdOf(send({ kind: "copy", objectId: 0, name: "" }));
-    if (exports === undefined || (exports === 0 && which === "fresh")) throw malformedReplyError();
+    // "judged" reuses the instance being graded, whose exports are object 0. Otherwise the answer is loaded again.
+    const exportsId = which === "judged" ? 0 : createdIdOf(send({ kind: "copy", objectId: 0, name: "" }));
+    if (exportsId === undefined || (exportsId === 0 && which === "fresh")) throw malformedReplyError();
     const objects = new Map<number, number | undefined>();
     const reviveCode = (field: string, value: unknown): unknown =>
       field === "$defined" ? realm.define(this.sources.get(value as number)!) : value;
     return (call, requestJson = call.asked) => {
       const request = JSON.parse(requestJson, reviveCode) as GuestRequest;
-      const objectId = request.objectId === 0 ? exports : objects.get(request.objectId);
+      const objectId = request.objectId === 0 ? exportsId : objects.get(request.objectId);
       if (objectId === undefined) throw malformedReplyError();
       const replyJson = send({ ...request, objectId });
       if (request.kind === "create") objects.set(call.objectId, createdIdOf(replyJson));

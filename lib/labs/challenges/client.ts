@@ -1,5 +1,6 @@
 /**
- * A challenge's client. It asks one server, one request at a time, and gives up on a request instead of repeating it.
+ * The client of a challenge (a lab defined by its requests and replies). It asks one server, one request at a time, and
+ * gives up on a request instead of repeating it.
  */
 import type { AnyProtocol, Data, Millis, Protocol } from "../../protocol";
 import type { CallRequest } from "../../sequential";
@@ -25,6 +26,7 @@ export function clientOf(
   serverIndex: number,
   workloadIds?: ReadonlySet<number>,
 ): AnyProtocol {
+  // The scenario's main workload has `requests` requests per client. In a burst, `pauseMs` applies only to these.
   const { pauseMs = defaultPauseMs, requests, isBurst = false } = trial;
   const timeoutMs = clientTimeoutMs(challenge);
   const client: Protocol<ClientState, Data, "next request"> = {

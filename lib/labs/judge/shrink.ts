@@ -39,6 +39,7 @@ class EventBudget {
 export function similarFailures(original: JudgedRun, seedStep: number): readonly JudgedRun[] {
   const budget = new EventBudget(scaleBudget(60_000, original));
   const failures = [original];
+  // `trial.runs[1]` is the scenario's number of seeds in the thorough check.
   for (let offset = 1; offset <= Math.min(80, 4 * (original.trial.runs[1] - 1)); offset++) {
     if (budget.isSpent || failures.length === 8) break;
     const other = tryToPlay({ ...original, seed: original.seed + offset * seedStep });
@@ -103,7 +104,8 @@ export function replayOptionsOf(judgedRun: JudgedRun, server: AnyProtocol): Simu
 }
 
 /**
- * Shrinks the run step by step. Undefined if the problem is about the whole run, or a replay does not show it.
+ * Shrinks the run step by step. Undefined if a replay does not show the problem, or if no step may be removed: the
+ * scene needs all its faults, or the problem is not an error, a stall or a broken invariant.
  * `shownBy` names the invariant that detected the problem, and a goal's `sign` is a rule whose violation predicts the
  * stall.
  */
@@ -129,6 +131,7 @@ export function withFewerSteps(judgedRun: JudgedRun): KeptSchedule | undefined {
     const fromMs = shrunkToSign.schedule.moves.at(-1)?.atMs ?? 0;
     const schedule = {
       ...shrunkToSign.schedule,
+      // The fault-free period after the last move, in which the stall must show.
       calm: { fromMs, overdueMs: 250, seed: 1, down: [], cut: [], idle: [] },
     };
     if (shrinkRun(simulation, { ...rules.options, schedule, movesMax: 0 })?.kind === "stall") return schedule;
@@ -212,10 +215,12 @@ class ShrinkRules {
     if (!goal) return;
     this.unmetGoal = () => goal.missing(this.world!, system);
     const until = (world: World): true | string => {
+      // Why the goal is not reached yet; undefined once it is.
       const problem = goal.missing(world, system);
       this.unmetGoal = () => problem;
       return problem?.sentence ?? true;
     };
+    // `goal.isAnswers`: the goal is just that waiting clients get their replies.
     const progress = { afterMs: stall.sinceMs, withinMs: deadlineOf(scene), ...(goal.isAnswers !== true && { until }) };
     this.options = { properties, stall: progress };
   }

@@ -8,7 +8,7 @@ import type { LabStep } from "../story/story";
 import { viewShapeProblem } from "./system";
 import type { StoreCommand, StoreRequest, StoreView } from "./types";
 
-/** The subject of a violation, as the store's rules report it in `LabProblem.about`. */
+/** The subject of a violation, as the store's rules report it in `LabProblem.subject`. */
 export type ViolationSubject = {
   /** The log position concerned, from 1. */
   readonly position?: number;
@@ -23,13 +23,14 @@ export type ViolationSubject = {
   readonly isElection?: boolean;
 };
 
-/** The log position, commands and servers that a failure's storyboard follows. */
+/** The log position, commands and servers that a failure's storyboard (its few key steps) follows. */
 export interface Dispute {
   readonly position: number | undefined;
   readonly commands: readonly StoreCommand[];
   readonly servers: readonly NodeId[];
 }
 
+/** `compacted` counts the log positions that a snapshot has replaced, and `committed` lists the commands after them. */
 const emptyView: StoreView = { leads: null, compacted: 0, committed: [] };
 /** Validates a view, the part of a server's state that the judge can see. A malformed view counts as empty. */
 export const asView = (view: unknown): StoreView =>
@@ -59,23 +60,23 @@ export function entryAt(
 }
 
 /** Completes a violation's subject with the position, commands and servers that the run's steps reveal. */
-export function disputeOf(about: ViolationSubject, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
+export function disputeOf(subject: ViolationSubject, steps: readonly LabStep[], servers: readonly NodeId[]): Dispute {
   const requests = steps.flatMap(({ node, sent }) => (servers.includes(node) ? [] : sent));
   const sent = new Map(
     requests.map(({ message }) => (message as StoreRequest).command).map((command) => [nameOf(command), command]),
   );
-  const wrongReply = about.isLastAnswer === true ? explainWrongReply(steps, sent) : undefined;
-  const reportedCommands = wrongReply?.commands ?? (about.command ? [about.command] : []);
-  const lag = about.connected && findLaggingServer(steps.at(-1)!, about.connected);
-  const position = about.position ?? lag?.position ?? (reportedCommands[0] && positionOf(reportedCommands[0], steps));
+  const wrongReply = subject.isLastAnswer === true ? explainWrongReply(steps, sent) : undefined;
+  const reportedCommands = wrongReply?.commands ?? (subject.command ? [subject.command] : []);
+  const lag = subject.connected && findLaggingServer(steps.at(-1)!, subject.connected);
+  const position = subject.position ?? lag?.position ?? (reportedCommands[0] && positionOf(reportedCommands[0], steps));
   const competingCommands = steps.flatMap(
     ({ view }) => sent.get(entryAt(asView(view), position ?? 0)?.name ?? "") ?? [],
   );
   // In a stall, the progress of other commands says nothing about the one that waits.
   const disputedCommands =
-    about.connected && reportedCommands.length > 0 ? reportedCommands : [...reportedCommands, ...competingCommands];
+    subject.connected && reportedCommands.length > 0 ? reportedCommands : [...reportedCommands, ...competingCommands];
   const commands = [...new Map(disputedCommands.map((command) => [nameOf(command), command])).values()];
-  return { position, commands, servers: about.servers ?? lag?.servers ?? wrongReply?.servers ?? [] };
+  return { position, commands, servers: subject.servers ?? lag?.servers ?? wrongReply?.servers ?? [] };
 }
 
 /**

@@ -13,7 +13,7 @@ import { paceOf } from "./pace";
 import { Ledgers, storeRules } from "./rules";
 import type { Workload } from "./workloads";
 
-/** A stage's settings: whether views are checked, which faults occur, and the snapshot intervals. */
+/** A stage's settings: whether the servers' reports are checked, which faults occur, and the snapshot intervals. */
 export interface Conditions {
   /** Whether the leaders and commits that the servers report through `view` are checked. */
   readonly looksAtView: boolean;
@@ -59,6 +59,7 @@ function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkabl
   const clients = Object.keys(workload);
   const activeClients = shrinkable(clients);
   const backlog = shrinkable(backlogNames(random.pick(trial.backlogs ?? [0])));
+  // A ledger records one run's leaders and commits.
   const ledgers = new Ledgers(config);
   const deadline = { deadlineMs: deadlineMs + allowancePerWrite.ms * backlog.length };
   return {
@@ -79,6 +80,7 @@ function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkabl
         sizeOf: system.sizeOf,
       };
       if (conditions.drifts) setClocks(run, servers, runContext.random);
+      // The factor by which the script's waits are stretched for a slow store.
       const pace = paceOf(system, config);
       return new Director(
         run,

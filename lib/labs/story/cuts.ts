@@ -1,4 +1,4 @@
-/** Describes which links are cut at each frame of a lab's storyboard. The links of clients are left out. */
+/** Describes which links are cut at each frame (step shown) of a lab's failing run, without the clients' links. */
 import type { NodeId } from "../../protocol";
 import type { CutEvent, Trace } from "../../trace/trace";
 import type { StoryFrame } from "../evidence";

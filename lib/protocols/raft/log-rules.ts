@@ -78,7 +78,7 @@ function appendHandlerFor(storeEntries: RaftLogRules["storeEntries"]): Pick<Raft
       if (keptCount < Math.max(log.length, lastIndex(state.log))) {
         state.log = truncateAfter(state.log, keptCount);
         for (const entry of log.slice(keptCount)) server.append(entry);
-        // The last membership change may have been truncated: read the members from the log again.
+        // The last membership change may have been truncated: reread the members (`complete` adds that extension).
         if (state.membersIndex > 0) server.complete().findMembers();
         server.save();
       }

@@ -123,7 +123,7 @@ function proceed(state: TellerState, out: TellerOut, config: TellerConfig): void
   runStep(state, config.rules.nextStep({ ...state.transfer! }), out, config);
 }
 
-/** Releases a blocking lock, once the shard of the lock's `home` account has said how its transfer ended. */
+/** Releases a blocking lock, once its transfer's outcome is presumed, or learned from the paying account (`home`). */
 function releaseBlockingLock(
   state: TellerState,
   { account, lock, outcome }: Obstacle,

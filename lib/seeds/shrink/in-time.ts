@@ -30,11 +30,13 @@ export function failsInTime(
   { lines }: FailingSchedule,
   { timing, isLossy, isPinned }: OriginalTiming,
 ): boolean {
+  // A fresh replay. `trial.follow` plays a move in it; "skip" refuses a move whose message is no longer sent.
   const trial = referee.begin();
-  const { replay, played } = trial;
+  const { replay, played: playedMoves } = trial;
   const isUsedBySchedule = (sent: SentMessage): boolean =>
     lines.some(({ move, sentBy }) => sentBy === trial.senderOf(sent) && nodeOf(move) === sent.to);
   const times = [0];
+  // The deadlines of pending messages and timers. Only a punctual node (no delays, a correct clock) has any.
   const agenda = new Agenda(
     replay,
     {
@@ -46,11 +48,12 @@ export function failsInTime(
     },
     times,
   );
+  // Tracks the nodes' local clocks; `shownIn` stamps an inserted move with its node's reading.
   const clocks = new Clocks();
   const play = (line: TranscriptLine, atMs: Millis): boolean => trial.follow(line, "skip") && times.push(atMs) > 0;
   for (const line of lines) {
     clocks.note(nodeOf(line.move), line.move, line.atMs ?? 0);
-    while (!replay.wrong && played.length < lines.length + maxInsertedMoves) {
+    while (!replay.wrong && playedMoves.length < lines.length + maxInsertedMoves) {
       const nowMs = times.at(-1)!;
       const atMs = Math.max(nowMs, isPinned ? (line.atMs ?? 0) : earliestMs(trial, line, times, timing));
       const dueMove = agenda.next();

@@ -30,6 +30,7 @@ export class Reduction {
   private readonly originalLines: readonly TranscriptLine[];
   /** Whether moves must stay at their recorded times, because handlers read their clocks. */
   private readonly isPinned: boolean;
+  /** The run's nodes, protocols, properties and timing constraints. */
   private participants: Participants;
   private conditions: ShrinkConditions = {};
 
@@ -53,6 +54,7 @@ export class Reduction {
     budget.share(0.1, () => this.shrink());
     if (this.isMinimal && this.best.lines.length <= maxShortRunMoves) return;
     this.participants = untimed(this.participants);
+    // A referee decides whether a candidate schedule still has the original failure.
     const referee = new Referee(this.participants, best, budget);
     const originalTiming = {
       timing,
@@ -126,6 +128,7 @@ export function shrinkSmallest(
     reduction.leaveOut();
     return [{ place: index, participants, reduction, from: eventCount(trace) }];
   });
+  // A run's weight is its number of moves, plus the faults within them.
   const weight = ({ reduction }: (typeof candidates)[number]): number => weightOf(reduction.best.lines);
   const [smallest] = candidates.toSorted((left, right) => weight(left) - weight(right));
   if (!smallest) return undefined;

@@ -43,7 +43,7 @@ const checkInterval = 16;
 /** The maximum number of calls that are repeated at the end of the search. */
 const maxFinalChecks = 256;
 
-/** A recorder of a handler's effects that also collects the names of the guards reached. */
+/** A recorder of a handler's effects that also collects the guards (named conditions, `out.guard`) reached. */
 class GuardRecorder extends Recorder {
   constructor(
     environment: Environment,
@@ -89,6 +89,7 @@ export class Handlers {
   private readonly outcomes: (readonly Outcome[])[] = [];
   /** The call of each entry in `outcomes`. */
   private readonly calls: HandlerCall[] = [];
+  /** For each node: detects behaviour that depends on more than the state's data, such as aliased objects. */
   private readonly hiddenStateChecks: readonly HiddenState[];
   /** The calls to repeat at the end of the search, each with its index into `this.outcomes`. */
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
@@ -164,6 +165,7 @@ export class Handlers {
     const localTime = (): never => {
       throw this.error(call, "read its clock (out.localTime), but the checker has no clocks: use timers");
     };
+    // The guards that the user has switched off.
     const knockedOut = { has: (guard: string): boolean => namesGuard(this.setting.knockedOut, guard) };
     const remark = (text: string): void => void this.remarks.add(text);
     const withdrawRemark = (text: string): void => this.remarks.withdraw(text);
@@ -254,9 +256,9 @@ export class Handlers {
     return truncate(text, 160);
   }
 
-  private recordSample(call: HandlerCall, outcomes: number): void {
+  private recordSample(call: HandlerCall, outcomesIndex: number): void {
     if (this.runs % this.sampleEvery !== 0) return;
-    this.samples.push({ call, outcomes });
+    this.samples.push({ call, outcomes: outcomesIndex });
     if (this.samples.length < maxFinalChecks) return;
     const thinnedSamples = this.samples.filter((_, index) => index % 2 === 1);
     this.samples.splice(0, this.samples.length, ...thinnedSamples);
@@ -265,7 +267,8 @@ export class Handlers {
 
   /** Repeats a sample of all calls, to detect data that a handler stores outside its state. */
   checkSamples(): void {
-    for (const { call, outcomes } of this.samples) this.assertDeterministic(call, this.outcomes[outcomes]!);
+    for (const { call, outcomes: outcomesIndex } of this.samples)
+      this.assertDeterministic(call, this.outcomes[outcomesIndex]!);
   }
 
   /** Remarks on each protocol that behaves differently when its state is not copied: see `HiddenState`. */

@@ -1,7 +1,8 @@
 /**
  * The model checker's possible moves of one node: a message arrives or is lost, a timer fires, the node crashes or
  * restarts. They depend only on the node's cell, so they are computed once for each distinct cell. A cell is the
- * interned id of a node's inbox and its slot; a slot is its state, saved data and timers.
+ * interned id of a node's inbox and its slot; a slot is its state, saved data and timers. The `catalogue` holds the
+ * tables of ids that all nodes share. An outcome has `effectsKept` if the node crashes after that many effects.
  */
 import type { Effect, Input } from "../../step";
 import { noCost, refused } from "./budgets";
@@ -254,6 +255,7 @@ export class NodeMoves {
     if (cost !== refused) moves.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
   }
 
+  /** The id of the charge for these faults, or `refused` if the budget does not allow them. */
   private cost(faults: readonly BoundedEvent[]): number {
     return faults.length === 0 ? noCost : this.catalogue.budgets.cost(faults, this.node);
   }

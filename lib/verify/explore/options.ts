@@ -1,6 +1,7 @@
 /**
  * The options of `explore`, the model checker. Each is defined once, in a table that gives its type, its default and
- * its validation, which runs before the search starts.
+ * its validation, which runs before the search starts. A contract card is a protocol's `contract`: its assumptions and
+ * the properties that it promises.
  */
 import type { Script } from "../../model/clients";
 import { cardProperties } from "../../options/card-properties";

@@ -53,6 +53,7 @@ export function buildCounterexample(
       else if (newEvents.some(({ kind }) => kind === "send")) bootLines.push(line);
     }
     if (at === 1) lines.push(lines.splice(0).join("; "));
+    // Record as lost the messages whose receiver is now down for good.
     builder.reconcile(at);
   }
   const continuationLength = continuation?.states.length ?? 0;
@@ -82,6 +83,7 @@ export function buildCounterexample(
   return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, bootLines);
 }
 
+/** `effectsKept`, the number of effects before a crash, is set only if the node crashes during the step. */
 const crashesMidStep = ({ action }: NodeAction): boolean =>
   "outcome" in action && action.outcome.effectsKept !== undefined;
 
@@ -95,7 +97,9 @@ function explainStuckNode(
   const { setting, catalogue, states } = subject;
   const name = setting.nodes[nodeIndex]!;
   const { cells } = subject.nodes[nodeIndex]!;
+  // A cell is the interned id of a node's state, disk, timers and inbox.
   const cell = states.get(nodeIndex);
+  // Whether no step is possible any more, except perhaps a fault.
   const isOver = end === "over" || end === "only faults";
   if (cells.isDown(cell)) return `${name} is down${isOver ? ", and cannot restart" : ""}.`;
   const timers = cells.timers(cell).map((timer) => `its timer ${timer.name}`);

@@ -122,6 +122,7 @@ function lock(): NondeterministicModel<LockState> {
   return {
     name: "lock",
     initial: { holder: null, token: 0 },
+    // An operation's outcome depends on which client calls it.
     perClient: true,
     readOnly: changesNothing,
     next(state, operation, result, client) {

@@ -100,6 +100,7 @@ function prepare(operations: readonly Operation[]): PreparedModel {
     ...sharedModelFields,
     initial: [],
     next,
+    // An operation's possible results, for reports.
     answers: (items, { item }) =>
       item === undefined ? (items.length === 0 ? [null] : possibleHeads(items).map(valueOf)) : [],
     describeState: (items) =>
@@ -107,11 +108,13 @@ function prepare(operations: readonly Operation[]): PreparedModel {
         ? "been empty"
         : `held ${items.map((queuedItem) => formatReportValue(valueOf(queuedItem))).join(", ")}`,
   };
+  /** Converts a linearization of the unordered model, as indices of operations, into a FIFO one. */
   const restore = (order: readonly number[]): readonly number[] => {
     const itemByDequeue = takenBy(order, (items, operation) =>
       next(items, itemOperations[operation]!, operations[operation]!.result),
     );
     return firstInFirstOut(order, operations, itemByDequeue);
   };
+  // `needsTimes`: this model is valid only if operations take effect between their calls and returns.
   return { model: model as NondeterministicModel, needsTimes: true, operations: itemOperations, restore };
 }

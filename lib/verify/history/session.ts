@@ -67,6 +67,7 @@ export function checkSession(
   const readWithoutSource = reads.find((read) => accessIndex.sources(read).length === 0)?.operation;
   return verdictOf({
     checked: guarantee,
+    // For the verdict's wording: a guarantee's name is a noun, unlike "linearizable".
     noun: true,
     ...(violation
       ? { verdict: "violation", ...explainViolation(violation, unit) }
@@ -241,6 +242,7 @@ function explainViolation(
     [...new Set([...accesses].map(({ index }) => index))].toSorted((a, b) => a - b);
   return {
     why: `${read.operation.client} ${describe(read)}${formatReturnTime(read)}, an older value, although it ${describe(earlierAccess)}${earlierTimeText}${writerText}`,
+    // `wrong` lists all operations involved, and `origins` the writes among them that only supply a value.
     wrong: sortedIndicesOf([...conflict, ...sources]),
     origins: sortedIndicesOf(sources),
   };

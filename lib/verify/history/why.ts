@@ -2,7 +2,7 @@
  * Explains a linearizability violation in one sentence, for the `why` field of a verdict. In the context,
  * `wrong.conflict` lists the conflicting operations, of which the last has the impossible result. `wrong.given` has the
  * object's possible prior states, if the conflict depends on them. A model's `values.sees` and `values.leaves` give the
- * values that an operation reads and writes.
+ * values that an operation reads and writes. `part` is the failing partition of the history, such as one key's.
  */
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";

@@ -1,4 +1,4 @@
-/** An exercise's file and grading while its chapter is open. Its cell, the toolbar and the workbench share them. */
+/** An exercise's file and grading while its chapter is open. Its cell, the toolbar and the lab view share them. */
 import { signal } from "@preact/signals";
 import { resultBundles } from "../../../../lib/grade/feedback/shown-result";
 import type { MimeBundle, Output } from "../../../notebook/notebook";

@@ -28,6 +28,7 @@ export class Stage {
 
   constructor(readonly code: LinkedCode) {
     const { chapter, course, link, changedCells, id } = code;
+    // The gallery is the notebook of famous failures. `course` is the course's own version of the linked notebook.
     const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(course?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
     code.onShare = (run) =>

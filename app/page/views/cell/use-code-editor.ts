@@ -45,6 +45,7 @@ function cellKeyBindings(chapter: OpenChapter, id: string): KeyBinding[] {
         return true;
       },
     },
+    // `hiddenCells` knows which cells stay hidden until the reader has made a prediction.
     { key: "ArrowUp", run: (view) => isCaretAtEdge(view, "first") && chapter.hiddenCells.selectAdjacent(-1, "edit") },
     { key: "ArrowDown", run: (view) => isCaretAtEdge(view, "last") && chapter.hiddenCells.selectAdjacent(1, "edit") },
   ];
@@ -84,6 +85,7 @@ async function fetchDiagnostics(
   { kernel, freshness }: OpenChapter,
   { id, source }: Cell,
 ): Promise<readonly ErrorMark[] | null> {
+  // `freshness` tracks which cells are out of date. `canComplete` (code completion) is false while a cell runs.
   await freshness.load();
   if (!kernel.canComplete) return null;
   // What running this cell would take: the imports that it needs, and the ids of the cells that would run.

@@ -24,7 +24,7 @@ const runLinesOf = ({ file, steps }: SteppedCase): RunLines => ({
   silence: "Your code does not run in this step.",
 });
 
-/** How many lines the step with the most code shows. A function's heading takes two. */
+/** How many lines the step with the most code shows. Each `rule` is a function, whose heading takes two. */
 function maxStepLineCount({ file, steps }: SteppedCase): number {
   const heights = steps.map((step) =>
     rulesOf([file], step).reduce((sum, { rule }) => sum + file.rules[rule]!.to - file.rules[rule]!.from + 3, 0),

@@ -170,6 +170,7 @@ class NemesisRunner {
 }
 
 function outcomeOf({ judgement, failures }: NemesisResult): Outcome {
+  // `lost` lists acknowledged appends that the final reads missed. `holds` means linearizable, with none lost.
   const { verdict, lost, holds } = judgement;
   if (failures.length > 0) return "failed";
   if (holds) return "holds";
@@ -184,6 +185,7 @@ function outcomeText({ judgement, blows: faults, failures }: NemesisResult): str
 }
 
 function asJson({ seed, judgement, blows: faults, failures }: NemesisResult & { readonly seed: number }): object {
+  // `open` counts the unanswered operations, and `journal` the acknowledged appends that were checked for loss.
   const { holds, acknowledged, open, journal, lost, verdict } = judgement;
   return { seed, holds, verdict: verdict.verdict, acknowledged, open, journal, lost, blows: faults, failures };
 }

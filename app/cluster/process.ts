@@ -84,6 +84,7 @@ async function handleMessage(message: ToProcess): Promise<void> {
     case "status":
       return sendToParent({ kind: "status", status: host!.status() });
     case "stand still":
+      // Replaces SIGSTOP on Windows. `while` is the file's path.
       return blockWhileFileExists(message.while);
     case "stop":
       return stop();

@@ -32,6 +32,7 @@ type UnnamedProtocol = Omit<ClusterProtocol, "name">;
 
 function fromStore(store: Store): UnnamedProtocol {
   const view: AnyProtocol["view"] = (state) => {
+    // `compacted` counts the log entries that a snapshot has replaced.
     const { leads: leaderEpoch, compacted, committed } = store.view(state as never);
     const fields = { ...(leaderEpoch === null ? {} : { epoch: leaderEpoch }), committed: compacted + committed.length };
     return leaderEpoch === null ? { fields } : { role: "leader", fields };

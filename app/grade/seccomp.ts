@@ -49,6 +49,7 @@ type Instruction = readonly [code: number, ifTrue: number, ifFalse: number, valu
 export function seccompFilter(architecture: string = process.arch): Buffer | null {
   const syscalls = syscallTables[architecture];
   if (syscalls === undefined) return null;
+  // `load` reads seccomp_data: the call's number at offset 0, the architecture at 4, the first argument at 16.
   const program: Instruction[] = [
     [load, 0, 0, 4],
     [jumpIfEqual, 1, 0, syscalls.audit],

@@ -122,6 +122,7 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
     return records.changeProgress(chapter, change);
   });
   app.get("/course/predictions", () => records.predictions());
+  // The learner's predictions, each with the correct answer.
   app.get("/course/predictions/settled", async () =>
     settledPredictions(await reader.chapters(), await records.predictions()),
   );
@@ -131,6 +132,7 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
     return records.predict(id, parsePrediction(request));
   });
   app.get("/course/kernels/:id/executions", async (request) => kernels.get(routeParameter(request, "id")).executions());
+  // The document of the iframe for cell outputs.
   app.get("/course/frame", async (_request, reply) =>
     reply
       .header("Content-Security-Policy", framePolicy)

@@ -54,6 +54,7 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
     storage.readCopy(name),
     storage.readBase(name),
   ]);
+  // A base's `file` is its chapter's version id.
   const { earlier: previousVersions = [], ...base } = storedBase ?? { file: "", cells: {} };
   if (chapter === null || copy === null || [base.file, ...previousVersions].includes(chapter.version)) return;
   const mine = parseMergeSide({ text: copy, version: "" }, storage.digest);

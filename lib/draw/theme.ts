@@ -60,7 +60,7 @@ export function seriesColour(index: number): string {
   return seriesPalette[index % seriesPalette.length]!;
 }
 
-/** The colour of published values and error bars, readable on any background. */
+/** The colour of a chart's reference values (from a paper, say) and error bars, readable on any background. */
 export const neutralColour = "#7d848f";
 
 /** The fallback font for viewers that strip the style sheet. */

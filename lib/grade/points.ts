@@ -34,6 +34,7 @@ export async function notebookPoints(id: ExerciseId, options: { readonly timeMsM
  * @throws Error where there is no such exercise
  */
 export function points<Id extends ExerciseId>(id: Id, implementation: AnswerTo<Id>): number {
+  // The feedback is only printed, so failing runs need no diagrams (`drawings`).
   return reportScore(judgeImplementation(loadExercise(courseRoot(), id), implementation, { drawings: "none" }));
 }
 

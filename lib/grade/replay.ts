@@ -39,6 +39,7 @@ export async function replay<Id extends ExerciseId>(
   if (only === undefined) {
     throw new RangeError(`number is ${number}; it must be a whole number from 1 to ${checks.length}`);
   }
+  // Run `only` the check of this name, and draw its run. Below, `types: false` skips type checking.
   const checkOptions = { only, seedOffset, seed, drawings: "all" } as const;
   const { checks: results, problems } =
     implementation === undefined

@@ -20,7 +20,7 @@ export interface LabEvidence {
 
 /** The few steps of a failing run that concern the broken rule. */
 export interface Storyboard {
-  /** The item that the failure is about, for example `position 2`. Empty if the failure is about the whole run. */
+  /** The item that the failure is about, for example `position 2` of a log. Empty if no single item is involved. */
   readonly subject: string;
   /** The name of the learner's file. It is set when the grader adds line numbers to the actions. */
   readonly file?: string;

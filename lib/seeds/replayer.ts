@@ -100,6 +100,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private applyMove(move: Move): boolean {
+    // Only a move that acts on a message has `nth`, the message's number on its link.
     if ("nth" in move) {
       const sent = this.inFlight.find(move);
       return sent !== undefined && this.applyMessageMove(move, sent);
@@ -186,6 +187,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   private prepare({ disk }: ReplayedNode, stepDetails: Within): void {
     this.stepDetails = stepDetails;
     this.choiceCount = 0;
+    // These count the active faults that lose a save, or write only half of it.
     disk.losing = stepDetails.saves === "lost" ? 1 : 0;
     disk.tearing = stepDetails.saves === "torn" ? 1 : 0;
   }
@@ -297,6 +299,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
 
   send({ id: from, index }: ReplayedNode, to: NodeId, message: Data): void {
     const receiver = this.cluster.find(to);
+    // `stranger` creates the error for an unknown receiver.
     if (!receiver) throw this.cluster.stranger(to);
     const { id } = this.inFlight.send(from, to, message, this.now);
     const { recording } = this;

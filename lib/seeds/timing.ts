@@ -80,7 +80,7 @@ export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: r
   };
 }
 
-/** Whether the fault may change how long messages take on this link. A role may match any node. */
+/** Whether the fault may change this link's latency. A name not in `nodes` is a role, which any node may have. */
 function mayDelayLink(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "delay") return fault.from === from && fault.to === to;
   if (fault.kind !== "link" && fault.kind !== "hold") return fault.kind === "scaleLatency";

@@ -158,6 +158,7 @@ class TranscriptWriter {
     const { replay } = this;
     if (!replay.play(move)) return;
     this.moveTimesMs[replay.now] = at;
+    // If the move has a cause, the last timing constraint leads `from` the causing move `to` this one.
     const bound = replay.bounds.at(-1);
     const delayField = bound?.to === replay.now ? { tookMs: at - this.moveTimesMs[bound.from]! } : {};
     this.lines.push({ move, atMs: at, ...delayField });

@@ -70,6 +70,7 @@ export function eventText(event: TraceEvent, messages?: ReadonlyMap<number, Data
     case "resume":
       return `${event.node} ${event.kind}s`;
     case "condition":
+      // A change of the node's speed, clock or disk, which `what` describes.
       return `${event.node} ${event.what}`;
     case "cut":
     case "heal":

@@ -36,7 +36,7 @@ export interface WhatIfRequest {
   readonly lines?: boolean;
 }
 
-/** The nodes, messages and cuts that a reader can change at a given time of a simulation. */
+/** The response that lists the possible targets of a change at one time of a simulation: nodes, messages and cuts. */
 export interface Possibilities {
   readonly kind: "possible";
   readonly atMs: Millis;

@@ -110,6 +110,7 @@ function dispatchRequest(target: TargetRun, request: WhatIfRequest): WhatIfAnswe
   );
 }
 
+/** The moves that are possible after an event of a run played by hand, and the properties' statuses there. */
 function nextStepAfter(run: Traced, event: number): NextStep {
   const prefix = prefixOf(run, event);
   return { kind: "next", step: prefix.schedule.moves.length, ...nextStep(prefix) };

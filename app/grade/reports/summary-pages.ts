@@ -1,4 +1,7 @@
-/** Renders the teacher's summary of a graded class as Markdown and as HTML. */
+/**
+ * Renders the teacher's summary of a graded class as Markdown and as HTML. For each exercise, `handedIn` counts the
+ * answers, `mistakes` lists who made each known mistake, and `frequent` has those to discuss in class.
+ */
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
 import { escapeXml } from "../../course/xml";
 import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";

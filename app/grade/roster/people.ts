@@ -68,11 +68,14 @@ export function readRoster(bytes: Buffer): Roster {
   const worksheets = table.cells
     .slice(0, maxHeaderSearchRows)
     .map((_, index) => findWorksheetColumns(table.cells, index));
-  const header = worksheets.findIndex((worksheetColumns) => worksheetColumns !== undefined);
+  const headerIndex = worksheets.findIndex((worksheetColumns) => worksheetColumns !== undefined);
   const roster =
-    header === -1
+    headerIndex === -1
       ? { people: table.header === -1 ? readHeaderlessRoster(table.cells) : table.rows.flatMap(personOf), table }
-      : { people: peopleInWorksheet(table, header, worksheets[header]!), table: { ...table, header } };
+      : {
+          people: peopleInWorksheet(table, headerIndex, worksheets[headerIndex]!),
+          table: { ...table, header: headerIndex },
+        };
   if (roster.people.length === 0) {
     throw new Error(`it contains no learners. ${formatAdvice}`);
   }
@@ -82,23 +85,25 @@ export function readRoster(bytes: Buffer): Roster {
 /** Reads the people in a Moodle worksheet: its fixed columns by index, and the others by name. */
 function peopleInWorksheet(
   table: Table<RosterColumn>,
-  header: number,
+  headerIndex: number,
   { identifier, group, grade, submitted }: WorksheetColumns,
 ): readonly Person[] {
-  const valuesByLine = new Map(table.header === header ? table.rows.map(({ line, values }) => [line, values]) : []);
+  const valuesByLine = new Map(
+    table.header === headerIndex ? table.rows.map(({ line, values }) => [line, values]) : [],
+  );
   // The second column normally has the name. With anonymous grading, it has the submission's status instead.
   const isSecondColumnNotName = Object.values(table.columnIndexes).includes(1) && table.columnIndexes.name !== 1;
-  const hasNames = grade - (group === -1 ? 0 : 1) > 2 && (table.header !== header || !isSecondColumnNotName);
-  return table.cells.slice(header + 1).flatMap((row, index) => {
-    const line = header + 1 + index + table.firstLine;
+  const hasNames = grade - (group === -1 ? 0 : 1) > 2 && (table.header !== headerIndex || !isSecondColumnNotName);
+  return table.cells.slice(headerIndex + 1).flatMap((row, index) => {
+    const line = headerIndex + 1 + index + table.firstLine;
     const cell = (column: number): string => (row[column] ?? "").trim();
     const values = { ...emptyValues, ...valuesByLine.get(line) };
     const name = values.name || (hasNames && values.first + values.last === "" ? cell(1) : "");
     // `Participant 123`, in the teacher's language.
-    const platform = cell(identifier).replace(/^\D+(?=\d+$)/, "");
+    const platformId = cell(identifier).replace(/^\D+(?=\d+$)/, "");
     const team = cell(group) === "" ? {} : { group: cell(group), isInTeam: true as const };
-    const people = personOf({ line, values: { ...values, name, platform, submitted: cell(submitted) } });
-    return people.map((person) => ({ ...person, ...team, participant: platform }));
+    const people = personOf({ line, values: { ...values, name, platform: platformId, submitted: cell(submitted) } });
+    return people.map((person) => ({ ...person, ...team, participant: platformId }));
   });
 }
 
@@ -120,11 +125,11 @@ const formatAdvice =
 
 /** The person in a row, as a list of one. Empty if the row is not a learner's. */
 function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readonly Person[] {
-  const { number, platform, login, email, first, last, submitted, group } = values;
+  const { number, platform: platformId, login, email, first, last, submitted, group } = values;
   const name = first !== "" || last !== "" ? `${first} ${last || values.name}`.trim() : firstNameFirst(values.name);
   // Skip Canvas's row of maximum points, and its test student.
   if (/^(points possible|test student)$/i.test(name)) return [];
-  const ids = [number, platform, login, email].filter((id) => id !== "");
+  const ids = [number, platformId, login, email].filter((id) => id !== "");
   if (name === "" && ids.length === 0) return [];
   const handedIn = parseDateTime(submitted);
   const team = group === "" ? {} : { group };

@@ -31,7 +31,7 @@ export interface UploadOptions {
  * @param batch its `personOf` maps learners to roster entries, and `groupWork` to the name of their group's submission
  */
 export async function writeForUpload(
-  out: string,
+  outputFolder: string,
   batch: Batch & Partial<Pick<MatchedBatch, "personOf" | "groupWork">>,
   upload: UploadOptions,
 ): Promise<readonly string[]> {
@@ -60,10 +60,10 @@ export async function writeForUpload(
     bytes: feedbackHtml(result),
   }));
   const uniqueFiles = files.filter(({ name }, index) => files.findIndex((file) => file.name === name) === index);
-  await writeAtomically(join(out, "feedback.zip"), zipOf(uniqueFiles));
+  await writeAtomically(join(outputFolder, "feedback.zip"), zipOf(uniqueFiles));
   return [
     ...unassignableFeedbackWarnings(submittedResults, feedbackNameOf),
-    ...(await writeGradebook(out, results, upload)),
+    ...(await writeGradebook(outputFolder, results, upload)),
   ];
 }
 
@@ -84,30 +84,30 @@ function unassignableFeedbackWarnings(
 
 /** Writes gradebook.csv for the platform that exported the roster. */
 async function writeGradebook(
-  out: string,
+  outputFolder: string,
   results: readonly SubmissionResult[],
   upload: UploadOptions,
 ): Promise<readonly string[]> {
-  if (upload.roster === undefined) return await renameStaleGradebook(out, "Without --roster");
+  if (upload.roster === undefined) return await renameStaleGradebook(outputFolder, "Without --roster");
   const byLine = new Map(
     results.flatMap((result) => (result.rosterLine === undefined ? [] : [[result.rosterLine, result]])),
   );
   const gradebook = gradebookOf(upload.roster, byLine, upload.assignment);
   if (gradebook === undefined) {
     const reason = "--roster is no gradebook from Canvas or Moodle, so";
-    const backupNotes = await renameStaleGradebook(out, reason);
+    const backupNotes = await renameStaleGradebook(outputFolder, reason);
     const isAssignmentIgnored = backupNotes.length === 0 && upload.assignment !== undefined;
     return isAssignmentIgnored ? [`${reason} --assignment has no effect`] : backupNotes;
   }
-  await writeAtomically(join(out, gradebookFile), gradebook.text);
+  await writeAtomically(join(outputFolder, gradebookFile), gradebook.text);
   return [`${gradebookFile} is for ${gradebook.platform}: ${gradebook.remark}`];
 }
 
 /** Renames an earlier run's gradebook, so that it is not uploaded by mistake. */
-async function renameStaleGradebook(out: string, reason: string): Promise<readonly string[]> {
+async function renameStaleGradebook(outputFolder: string, reason: string): Promise<readonly string[]> {
   const backupName = "gradebook-earlier.csv";
   try {
-    await rename(join(out, gradebookFile), join(out, backupName));
+    await rename(join(outputFolder, gradebookFile), join(outputFolder, backupName));
   } catch (error) {
     if (errorCode(error) === "ENOENT") return [];
     throw error;

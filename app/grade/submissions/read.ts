@@ -37,7 +37,7 @@ export interface Course {
   readonly exercises?: readonly string[];
   /** Treats all paths as one learner's submission. Default: detected from the layout. */
   readonly oneLearner?: boolean;
-  /** Whether the roster has somebody of this name. Default: there is no roster. */
+  /** Tests a name against the roster (class list). Default: there is no roster. */
   readonly isLearner?: (name: string) => boolean;
   /** The exercise that corrections.csv assigns to a learner's file. */
   readonly exerciseOf?: (learner: string, path: string) => string | undefined;
@@ -91,6 +91,7 @@ async function oneLearnerAt(paths: readonly string[], { junkCounts }: GatherCont
       return { files: [{ path: basename(path), open }], leftOut: [], courses: [] };
     }),
   );
+  // `leftOut` lists unreadable entries, and `courses` the folders that are copies of the whole course.
   const listing = {
     files: listings.flatMap(({ files }) => files),
     leftOut: listings.flatMap(({ leftOut }) => leftOut),
@@ -109,6 +110,7 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
       continue;
     }
     const source = withoutJunk(folderSource(path), junkCounts);
+    // A sole folder is probably a whole class; one of several is "perhaps" a class, or else one learner's.
     const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps").catch(
       (error: unknown) => ({
         learners: [unreadableSubmission(name, "", error)],
@@ -123,7 +125,7 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
 
 /** Replaces a submission that is a single archive with its contents. */
 async function expandSoleArchive(learner: Learner, context: GatherContext, guess: LayoutGuess): Promise<Learners> {
-  const { name, listing, remarks, handedIn, ...platform } = learner;
+  const { name, listing, remarks, handedIn, ...otherMetadata } = learner;
   const [onlyFile] = listing.files;
   const isArchive = onlyFile !== undefined && fileKind(onlyFile.path) === "archive";
   if (!isArchive || listing.files.length + listing.leftOut.length > 1) return { learners: [learner], remarks: [] };
@@ -132,8 +134,9 @@ async function expandSoleArchive(learner: Learner, context: GatherContext, guess
     const source = withoutJunk(await archiveSource(bytes), context.junkCounts);
     const contents = await learnersIn(source, name, context, guess);
     // Without a submission time from the platform, the timestamps inside the learner's archive are used.
+    // `handedIn` is that submission time (null if the platform gives none); `downloaded` is the time of the download.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};
-    const platformDetails = { ...platform, ...time };
+    const platformDetails = { ...otherMetadata, ...time };
     const learners = contents.learners.map((entry) => ({
       ...entry,
       ...platformDetails,
@@ -141,7 +144,10 @@ async function expandSoleArchive(learner: Learner, context: GatherContext, guess
     }));
     return { ...contents, learners };
   } catch (error) {
-    return { learners: [{ ...unreadableSubmission(name, onlyFile.path, error), ...platform, remarks }], remarks: [] };
+    return {
+      learners: [{ ...unreadableSubmission(name, onlyFile.path, error), ...otherMetadata, remarks }],
+      remarks: [],
+    };
   }
 }
 

@@ -2,6 +2,7 @@
  * Reads and saves notebooks through Jupyter's contents service. A save says which version it is based on; when the
  * file is newer it is refused, and the caller gets the newer notebook to merge with. Jupyter servers know no such
  * refusal, so the page looks at the file's date first, as JupyterLab does.
+ * `readersWork()` returns the backend that stores the reader's files.
  */
 import type { Notebook } from "../../notebook/notebook";
 import { readNotebook, writeNotebook } from "../../notebook/notebook";

@@ -141,10 +141,10 @@ export function renderTokens(line: Line, view: CodeViewProperties): JSX.Element[
     while (to < end && !siteEnds.has(to) && classOf(to) === classes) to += 1;
     const text = file.text.slice(from, to);
     const token = <span class={classes || undefined}>{text}</span>;
-    const name = onGuard && sitesInLine.find(([, { guard }]) => guard === text.slice(1, -1))?.[1].guard;
+    const guardName = onGuard && sitesInLine.find(([, { guard }]) => guard === text.slice(1, -1))?.[1].guard;
     tokens.push(
-      name ? (
-        <GuardButton {...view} name={name}>
+      guardName ? (
+        <GuardButton {...view} name={guardName}>
           {token}
         </GuardButton>
       ) : (

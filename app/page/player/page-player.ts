@@ -324,6 +324,7 @@ export class PagePlayer extends Player {
   /** Resumes playback after a change, unless the run is over or the reader prefers reduced motion. */
   resumePlayback(): void {
     const isOver = this.index >= this.model.steps.length - 1 && !this.model.beyond?.later;
+    // `frame`, the id of the pending animation frame, is set only during playback.
     if (!isOver && this.frame === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.play();
   }
 
@@ -366,6 +367,7 @@ export class PagePlayer extends Player {
     return !this.runs.comparison && this.original.whole !== true && this.original.first > 0;
   }
 
+  /** Marks the run's key moments on the slider. */
   private showLandmarks(): void {
     this.controls.showLandmarks(
       (event) =>

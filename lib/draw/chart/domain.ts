@@ -36,6 +36,7 @@ function logDomain(values: readonly number[]): readonly [number, number] {
   return low < high ? [low, high] : [tidy(low / 10), high];
 }
 
+/** Rounds down to 1, 2 or 5 times a power of ten. `tidy` removes floating-point error. */
 function roundDown(value: number): number {
   const unit = Number(`1e${Math.floor(Math.log10(value) + 1e-12)}`);
   return tidy(([5, 2, 1].find((multiple) => multiple * unit <= value * (1 + 1e-9)) ?? 1) * unit);

@@ -136,6 +136,7 @@ export function drawArrow(
   );
   const opacity = tone === "faded" || weight > 4 ? 0.5 : undefined;
   sheet.path(`M${xy(shaft[0])}C${shaft.slice(1).map(xy).join(" ")}`, { stroke: colour, weight, dashed, opacity });
+  // Keep labels off the arrow.
   sheet.avoid(pointsOn(curve));
   const drawHead = (base: Point, tip: Point): void => {
     const corners = [1, -1].map((sign) => movePoint(base, normal(direction(base, tip)), sign * (3.2 + weight * 0.6)));

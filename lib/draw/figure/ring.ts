@@ -175,6 +175,7 @@ class RingPainter {
       const paint = { stroke: this.colour(owner), weight: isFocus ? 22 : 13, opacity: isFocus ? 0.45 : 0.3 };
       sheet.path(arcPath(from, owner.at, radius), paint);
     }
+    // Keep labels off the circle. The last argument is the penalty for covering it.
     sheet.avoid(
       Array.from({ length: 25 }, (_, step) => onCircle(step / 24, radius)),
       arcs.length === 0 ? 0.2 : 1,

@@ -44,6 +44,7 @@ export function renderMachinesSnapshot(player: PlayerModel, showsOpeningStep: bo
   const position = showsOpeningStep
     ? { index: first, at: steps[first]!.at, isMoving: false }
     : findBusiestMoment(model);
+  // A moment's `points` are the dots of the messages in flight.
   const moment = machinesMoment(model, position);
   const { machines, points, links } = moment;
   const layout = layOutMachines(model, width);

@@ -43,6 +43,7 @@ export function layoutOf(plan: Plan): Layout {
     unit: story.time === "ms" ? "ms" : "step",
     lanes,
     ticks: ticksOf(scale, story.time),
+    // The breaks in the time axis, one for each idle period.
     cuts: scale.pieces
       .filter((piece) => piece.quiet)
       .map(({ from, to, y1, y2 }) => ({ y1, y2, text: formatDuration(to - from) })),

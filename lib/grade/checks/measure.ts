@@ -80,6 +80,11 @@ function expectWithinBounds(answer: Answer, { exported, unit, least, most, meani
   if (!isNumber || (value >= least && value <= most)) return;
   const valueText = withUnit(String(value), unit);
   const [problem, expected] = value < least ? ["too low", "more"] : ["too high", "less"];
-  const calls = numberedSteps(meaning?.(value, answer) ?? []);
-  throw new Wrong({ message: `${exported} is ${valueText}: ${problem}`, expected, happened: valueText, calls });
+  const explanationLines = numberedSteps(meaning?.(value, answer) ?? []);
+  throw new Wrong({
+    message: `${exported} is ${valueText}: ${problem}`,
+    expected,
+    happened: valueText,
+    calls: explanationLines,
+  });
 }

@@ -32,6 +32,7 @@ function deepFreeze(data: Data): Data {
  */
 export function callFrozen(answer: Answer, name: string, ...args: readonly Argument[]): Data {
   const tryCall = (frozenIndexes: readonly number[]): Data | AnswerError => {
+    // `code(f, data)` is an argument that the sandbox computes as `f(data)`.
     const callArgs = args.map((arg, index) =>
       frozenIndexes.includes(index) && !isCode(arg) ? code(deepFreeze, arg as Data) : arg,
     );
@@ -80,6 +81,7 @@ export function withPurityChecks(
     create: (name, ...args) => trackUse().create(name, ...args),
     handler: (name) => trackUse().handler(name),
     callPure: (name, ...args) => trackUse().callPure(name, ...args),
+    // Passed on unchanged: the step budget of a check, and raw requests to the answer's nodes.
     ...(answer.inOneCheck === undefined ? {} : { inOneCheck: answer.inOneCheck }),
     ...(answer.askNodes === undefined ? {} : { askNodes: answer.askNodes }),
     call(name, ...args) {

@@ -56,7 +56,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   const { drawings = "smallest", seedOffset = 0, seed } = options;
   const { exports } = exercise;
   // A mutated argument fails only the first check that sees it; this list is then emptied.
-  let pure = exercise.pure ?? [];
+  let pureFunctionNames = exercise.pure ?? [];
   // Likewise, hidden state between calls fails only one check.
   let hiddenState: HiddenStateStatus = exercise.stateless === true ? "not seen" : "allowed";
   const selected = selectChecks(exercise, options);
@@ -69,7 +69,10 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     const setting = { seedOffset, exports, isQuick, onProgress, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
-    const wrapped = withPurityChecks(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
+    const wrapped = withPurityChecks(answer, pureFunctionNames, {
+      onCall: () => (isCalled = true),
+      onFault: () => (pureFunctionNames = []),
+    });
     const tryCheck = (variant: Check, brief: boolean): Outcome => {
       const log = new CallLog();
       const rawOutcome = withCallLog(log, () =>
@@ -80,6 +83,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
       if (!outcome.passed) failedLog = log.trimmed();
       return outcome.passed ? (runLargeCase(variant, answer, setting) ?? outcome) : outcome;
     };
+    // `kept` has each check's failing run from an earlier attempt, which an outcome supplies in `keep`.
     const retryStored = (): Outcome | undefined =>
       replayStored(check, options.kept?.[check.name], (variant) => tryCheck(variant, false));
     const outcome = (isQuick ? retryStored() : undefined) ?? tryCheck(check, isBrief);
@@ -143,7 +147,7 @@ function replayCellOf({ id, exports, checks }: Exercise, check: Check, { seed }:
   return replayText({ id, exports, number: checks.indexOf(check) + 1, seedOffset, place, seed });
 }
 
-/** Replays a stored failing run. Returns its outcome if it can be replayed and still fails. */
+/** Replays a stored failing run with `check.again`. Returns its outcome if it can be replayed and still fails. */
 function replayStored(
   check: Check,
   stored: Data | undefined,
@@ -223,6 +227,7 @@ function reviewOutcome(
       const hiddenState = previousStatus === "not seen" ? detectHiddenState(log) : undefined;
       const newStatus = hiddenState === undefined ? previousStatus : "seen";
       if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, newStatus];
+      // `withCase` adds the calls that led to the failure; `memoryNote` tells the learner about the hidden state.
       if (check.kind === "example" && !isBrief) return [withCase(outcome, log, newStatus), newStatus];
       return [newStatus === "seen" ? { ...hiddenState, ...outcome, note: memoryNote } : outcome, newStatus];
     });

@@ -23,7 +23,7 @@ export interface Call {
    * @throws AnswerError where there is no such copy
    */
   readonly copy: (which: WhichCopy, place?: RealmChannel) => CallReplayer;
-  /** Set for a handler called through `grading.attempt`. `after` is the call that produced its input state, if any. */
+  /** Set if a check calls a handler directly (`grading.attempt`). `after` is the call that produced its input state. */
   attempt?: { readonly after: Call | undefined };
 }
 

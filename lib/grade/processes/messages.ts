@@ -43,7 +43,7 @@ export interface JudgeScriptOptions extends StageCheckOptions {
   readonly onlyStoryboards?: boolean;
   /** Added to all seeds. */
   readonly seedOffset: number;
-  /** Which failing runs are drawn. */
+  /** Which failing runs get a diagram; "smallest" is the one with the fewest events. */
   readonly drawings: "none" | "smallest" | "all";
   /** The name of the one check that is to be run. */
   readonly only?: string;

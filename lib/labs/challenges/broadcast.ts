@@ -88,6 +88,7 @@ const efficiencyTrial = (
 ): Trial => ({
   title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
   servers: 25,
+  // The numbers of seeds in the quick and the thorough check. `requests` is per client.
   runs: [1, 1],
   requests: 80,
   pauseMs: [148, 348],

@@ -23,6 +23,7 @@ export const soundNetwork: readonly Trial[] = [
 /**
  * Scenarios with network faults. In the first, every message is lost while the clients write, so a solution without
  * retries cannot pass by luck. The longest outage catches solutions that stop retrying too soon.
+ * `randomFaults("none")` disturbs the network, but crashes no server.
  * @param scoredServers the cluster size of the challenge's scored stage, which must survive faults too
  */
 export const badNetwork = (scoredServers: number): Level["trials"] => [
@@ -74,6 +75,7 @@ export const badNetwork = (scoredServers: number): Level["trials"] => [
     runs: [1, 1],
     requests: 600,
     pauseMs: [0, 0],
+    // Applies `pauseMs` only to the main workload, and allows more events.
     isBurst: true,
     calmAtMs: 1300,
     faults: noNetwork,

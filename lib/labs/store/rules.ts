@@ -47,6 +47,7 @@ export function storeRules(
     costlySafety: onlyAfterReplies(linearizability),
     goalOf: (stall) => goalOf(stall, ledgers),
     story: (problem, steps) => storeStory(problem, steps, config.servers),
+    // Any message or timer may be late while faults last, which lets runs shrink further.
     isAsynchronous: true,
   };
 }
@@ -60,6 +61,7 @@ const linearizability: LabRule = ({ history }) => {
   return {
     rule: "the answers are linearizable",
     sentence,
+    // The storyboard then explains the last reply to a client.
     about: { isLastAnswer: true },
     isUndecided: verdict === "unknown",
   };
@@ -84,6 +86,7 @@ function onlyAfterReplies(rule: LabRule): LabRule {
  * client's result does not follow from the log.
  */
 function goalOf({ goal, connected }: LabStall, ledgers: Ledgers): LabGoal {
+  // `isAnswers` tells the shrinker that clients await replies. `connected` lists the servers with a healthy network.
   if (goal === "answers") return { isAnswers: true, missing: ({ history }) => missingAnswer(history, connected) };
   const stateAtFaultsEnd = new WeakMap<World, { readonly top: number; readonly history: readonly Operation[] }>();
   const unmetGoal: LabRule = (world, system) => {

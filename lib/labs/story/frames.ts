@@ -2,6 +2,7 @@
  * Builds the frames of a lab's storyboard. A frame shows a step's input, and what its node changed, saved and sent. A
  * step's `first` is its first trace event, `sentIn` is the step that sent its message, and `effectsKept` counts the
  * effects that took place before a crash interrupted it.
+ * `isAtServer` means that its node runs the learner's code, and `arrival` marks a duplicated or overtaken message.
  */
 import { sameData } from "../../model/data";
 import type { Data } from "../../protocol";
@@ -227,18 +228,18 @@ function effectActionsOf(
   const { effects, effectsKept = Infinity } = step;
   const actions: StoryAction[] = [];
   const receivers = new Map<string, number>();
-  let lastSent: string | undefined;
+  let lastSendText: string | undefined;
   for (const [index, effect] of effects.slice(0, effectsKept).entries()) {
     const origin = [event, `effect ${index}`] as const;
     if (effect.kind === "send" && !notes.some(({ sent }) => sent === effect)) {
       const description = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
-      const previousSend = description === lastSent && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
+      const previousSend = description === lastSendText && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
       if (!previousSend) receivers.clear();
       receivers.set(effect.to, (receivers.get(effect.to) ?? 0) + 1);
       const names = [...receivers].map(([to, times]) => (times === 1 ? to : `${to} ${times} times`));
       const text = `sends ${description} to ${names.join(", ")}`;
       actions.push({ kind: "send", origin, ...previousSend, text: truncate(text, width + 60) });
-      lastSent = description;
+      lastSendText = description;
     } else if (effect.kind === "save" && step.isAtServer) {
       if (actions.at(-1)?.kind === "save") actions.pop();
       const isShort = JSON.stringify(effect.saved).length <= 24;

@@ -89,6 +89,7 @@ export function storyboardOf(source: StorySource): Storyboard {
     .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
+  // `last` is a repeating step's last occurrence, and `sentIn` the step that sent its message.
   const serverMessageCount = repeats.filter(({ last }) => last.sentIn?.isAtServer === true).length;
   const chosenFrames = fitFrames(
     candidates,
@@ -193,6 +194,7 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
       hasMajorNote ? weights.note : stepNotes.length > 0 ? weights.minor : 0,
       weightWithoutNotes(source, step),
     );
+    // `arrival` is set if the step's message is a duplicate ("again") or was overtaken.
     const isUnusual = base > weights.other && (step.arrival !== undefined || hasDecreased(step.before, step.after));
     // A step that only repeats an earlier one gets less weight each time.
     const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
@@ -240,5 +242,6 @@ function weightWithoutNotes({ story, clients, about, steps }: StorySource, step:
   return step.before === step.after ? weights.other : weights.change;
 }
 
+/** Whether the step receives or sends the value, or its node's state gains or loses a copy of it. */
 const mentionsValue = (step: RunStep, value: Data): boolean =>
   [step, ...step.sent].some(({ message }) => occurrences(message, value) > 0) || gainsOf(step, value).length > 0;

@@ -39,7 +39,7 @@ export type Outbox = Protocol<OutboxState, OutboxMessage, OutboxTimer, OutboxSta
 
 /** The rules that can be replaced one by one. */
 export interface OutboxRules {
-  /** An order is placed: the producer changes its state, and sees to it that the consumer will hear. */
+  /** Places an order: the producer changes its state, and makes sure that the consumer is notified. */
   place(state: ProducerState, order: string, out: OutboxOut): void;
   /** The consumer hears of an order, perhaps not for the first time. */
   consume(state: ConsumerState, order: string, out: OutboxOut): void;

@@ -118,6 +118,7 @@ export class Transport {
       onLoss: (parcels, reason) => {
         for (const parcel of parcels) onLoss(parcel, reason);
       },
+      // Back pressure: stop reading from a peer while the send queue to it is too long.
       onPushBack: (pushesBack) => this.listener.hold(process, pushesBack),
     });
     this.links.set(process, link);

@@ -55,6 +55,7 @@ export function keyValueService(options: KeyValueServiceOptions = {}): Service<K
   return {
     ...service({ name: "key-value service", state, requests: { read, write, compareAndSet }, once: true, durable }),
     view: (currentState) => ({ fields: currentState.values }),
+    // The client's stubs for the service that runs on `node`.
     at: (node) => ({
       read: (key) => call(node, { kind: "read", key }),
       write: (key, value) => call(node, { kind: "write", key, value }),

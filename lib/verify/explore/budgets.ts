@@ -24,6 +24,7 @@ export class Budgets {
   readonly isCounting: boolean;
   /** Each counter's index in a budget, by kind of event ("crashes") or by kind and node ("crashes A"). */
   private readonly counters = new Map<string, number>();
+  /** The tables that intern budgets and costs. */
   private readonly budgetTable = new Sequences();
   private readonly costs = new Sequences();
   /** The remaining budget, by budget id and cost id. */

@@ -207,6 +207,7 @@ function verdictFromFinding(
   try {
     return {
       ...verdictFields,
+      // `wayOn` is an example of how the stuck run continues.
       run: search.subject.run(path, () => conclusionOf(property, diagnosis), diagnosis?.wayOn),
     };
   } catch (error) {
@@ -264,6 +265,7 @@ function verdictWithoutFinding(search: Search, goal: CheckedProperty): VerdictFi
       kind: "violation",
       goal,
     } as const;
+    // Show what happens instead: a run without faults from the initial state, 0.
     const typicalRun = subject.run([0], () => conclusion, subject.usualWayOn(0));
     return { outcome: "violated", text: `never happens: checked ${statesText}`, instead: typicalRun };
   }

@@ -32,6 +32,7 @@ export class TraceBuilder {
   private lastMessageId = 0;
   private lastOperationId = 0;
 
+  /** @param subject the explored system: options (`setting`), interned data (`catalogue`), local states (`cells`) */
   constructor(private readonly subject: ProtocolRows) {
     this.inFlight = subject.nodes.map(() => new Map<number, number[]>());
     this.openOperations = subject.nodes.map(() => []);
@@ -179,7 +180,7 @@ export class TraceBuilder {
   }
 }
 
-/** An outcome's `choices` and `effectsKept` as trace fields, omitted if empty. */
+/** A handler call's random `choices`, and how many effects preceded a crash, as trace fields; omitted if empty. */
 function outcomeFields({ choices, effectsKept }: Outcome): { choices?: readonly number[]; effectsKept?: number } {
   return {
     ...(choices.length === 0 ? {} : { choices }),

@@ -14,7 +14,7 @@ export type ConvergenceVerdict = HistoryVerdict<"convergent">;
 
 /** The options of `checkConvergence`. */
 export interface ConvergenceOptions extends HistoryOptions {
-  /** How long after the last write of a key its readers must agree, in the history's unit. From 0, default 0. */
+  /** The time that replicas get to converge after a key's last write, in the history's unit. From 0, default 0. */
   readonly settleMs?: number;
   /** The value of every key before the first write. Default null. */
   readonly initial?: Data;
@@ -23,7 +23,7 @@ export interface ConvergenceOptions extends HistoryOptions {
 /**
  * Whether, for each key, all reads that were called more than `settleMs` after the last write had returned saw the same
  * value, and one that had been written. A history without such reads proves nothing: then the answer is "unknown".
- * A write that never returned counts from its call: give it time to settle.
+ * For a write that never returned, `settleMs` counts from its call.
  *
  * Source: Terry and others, "Managing update conflicts in Bayou", SOSP 1995; Vogels, "Eventually consistent", CACM
  * 52(1), 2009. Both assume that updates eventually stop.
@@ -42,6 +42,7 @@ export function checkConvergence(history: readonly Operation[], options: Converg
     `${operation.client} ${describedAccess(operation)}${atTime(operation.returned!, unit)}`;
   const readWithoutSource = settledReads.find((read) => sourcesOf(read, writes, initial).length === 0);
   const disagreeingReads = findDisagreement(settledReads);
+  // `wrong` has the history indices of a violation's operations, and `origins` those of the writes among them.
   const outcome = ((): Pick<ConvergenceVerdict, "verdict" | "why" | "wrong" | "origins"> => {
     if (readWithoutSource) {
       return {

@@ -18,6 +18,7 @@ export interface EventIndices {
   readonly returned: Float64Array;
 }
 
+/** A `Problem` is an encoded history. Its `kinds` has an id for each operation together with its result. */
 export function eventIndicesOf({ codes, kinds }: Problem): EventIndices {
   const called = new Float64Array(kinds.length).fill(Infinity);
   const returned = new Float64Array(kinds.length).fill(Infinity);
@@ -112,6 +113,7 @@ function renumberProblem(
     else newNumbers.set(code >>> 1, operations.push(code >>> 1) - 1);
   }
   const predecessorOf = (operation: number): number => {
+    // The client's previous operation, if it returned at exactly the time of this call; otherwise -1.
     const predecessor = problem.after[operation]!;
     // A relaxed operation is no longer waited for, but its predecessor still is.
     return predecessor < 0 || returning.has(predecessor) ? predecessor : predecessorOf(predecessor);

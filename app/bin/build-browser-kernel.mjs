@@ -276,6 +276,7 @@ export async function buildExercises() {
 
 /** Builds the worker that runs cells, with the library's code and declarations. */
 export async function buildCellsWorker() {
+  // `first` is the library's core script, and `parts` are loaded on demand.
   const library = await libraryScripts();
   const results = await Promise.all([
     bundleWorker("cells", "cells-worker.ts", {

@@ -26,6 +26,7 @@ import { readSubmissions } from "./submissions/read";
 import type { Course } from "./submissions/read";
 import { SharedLock } from "./shared-lock";
 
+/** `isLearner(name)` looks a name up in the roster; `exerciseOf` gives the exercise assigned to a file by hand. */
 export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** The course's folder. */
   readonly root: string;
@@ -255,6 +256,7 @@ async function gradeOrResume(submission: Submission, context: BatchContext): Pro
 
 /** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */
 export function withSubmissionDetails(original: SubmissionResult, submission: Submission): SubmissionResult {
+  // `unchanged` has the ids of answers that equal their stub, and `handedIn` is the submission time.
   const { answers, unchanged, handedIn, isLate } = submission;
   const { handedIn: _handedIn, late: _late, ...result } = original;
   const exercises = result.exercises.map((exercise) => {
@@ -376,6 +378,7 @@ function judgeSettingsFor({ options, sandbox, scratch, lock }: BatchContext, lea
   // An exercise with stages gets the same time limit as when learners check it themselves.
   const wallMs = timeLimitMs({ stages: [] });
   const withStages = { limits: options.limits ?? { ...limits, wallMs }, checkMs: options.checkMs ?? wallMs / 3 };
+  // `drawings` selects the failing runs that get a diagram.
   return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", lock };
 }
 

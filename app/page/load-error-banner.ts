@@ -54,6 +54,7 @@ async function waitForConnection(): Promise<void> {
   );
   // oxlint-disable-next-line no-await-in-loop -- until somebody answers
   while (!(await isConnected())) await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
+  // `live` is set once the main script handles input; `earlyEvents` are the clicks and keys before that.
   const isUntouched = document.documentElement.dataset["live"] === undefined && earlyEvents.length === 0;
   if (isUntouched) reload();
   else offerReload("The connection is back. Reload the page, so that the rest of it loads.");

@@ -63,6 +63,7 @@ export function chainOutages(attacks: Attacks): void {
     random.chance(0.3),
   );
   const kinds = [restartQuickly, restartQuickly, isolate, isolate, ...rareKinds];
+  // This gap and the arguments of `attacks.duration` are fractions of the period in which faults are injected.
   const maxGap = random.pick([1 / 40, 1 / 10, 1 / 5]);
   /** Starts an outage and schedules the next, until the period for faults is over (`isCalm`). */
   const startNextOutage = (): void => {

@@ -54,10 +54,12 @@ const spaceTimeOptions = {
 export function spaceTime<Run extends Traced>(run: Run, options?: SpaceTimeOptions & RunMeaning<Run>): Picture;
 export function spaceTime(run: Traced, options: SpaceTimeOptions & RunMeaning = {}): Picture {
   const plan = planOf(run, options);
+  // Validates the `RunMeaning` options: the functions `figure` and `outcome`, which illustrate and summarise a run.
   checkMeaning(run, options);
   const drawing: Picture = picture({
     svg: () => markup(paint(layoutOf(plan))),
     text: () => textOf(plan),
+    // Extra MIME data: the name under which the page can request this run as a player.
     richer() {
       const name = fingerprint(drawing.toSvg());
       rememberRun(name, {
@@ -97,6 +99,7 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
     nodes,
     width: options.width ?? Math.min(2000, Math.max(780, nodes.length * 46)),
     heightMax: options.heightMax ?? 1600,
+    // Whether idle periods are compressed on the time axis.
     cutQuiet: options.quiet !== "keep",
     label: (message) => label(message.message),
     title: options.title,

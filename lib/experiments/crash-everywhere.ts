@@ -136,6 +136,7 @@ function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): 
         ...Object.fromEntries(names.map((name) => [`final ${name}, one per run`, column(name)])),
         verdict: verdict(
           callRuns.every(({ isRight }) => isRight),
+          // The run behind this verdict, and the options for its diagram.
           { run: after(call), drawn: { values: true } },
         ),
       };

@@ -130,6 +130,7 @@ export async function checkAnswer(
 ): Promise<ExerciseResult> {
   const startMs = performance.now();
   const { root, path, source, checks } = answer;
+  // `kept` holds each check's last failure, to be replayed.
   const { isQuick, stage, seed, kept, onProgress, signal } = options;
   const exercise = upToStage(answer.exercise, stage);
   const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = options;
@@ -163,6 +164,7 @@ export async function checkAnswer(
           root,
           { onProgress, signal },
         );
+  // `unfinished` lists the exceeded limits. `judged` has both lists as of the last verdict, without later errors.
   const { problems, unfinished } = report.judged ?? report;
   const results = report.results.map(({ stepped: _unvalidated, ...result }): CheckResult =>
     instrumented ? withSourceLines(result, report.cases?.get(result.name), instrumented.file) : result,
@@ -176,6 +178,7 @@ export async function checkAnswer(
   const milliseconds = Math.round(performance.now() - startMs);
   const unjudged =
     compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
+  // `startedFrom` finds the stage whose solution the learner took as starting code, if any.
   const details = { ...unjudged, problems, printed: report.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...details, isQuick } : details);
 }

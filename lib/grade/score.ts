@@ -52,6 +52,7 @@ export function exerciseResult(
     passed: checks.every((check) => check.passed || check.stage !== index + 1),
   }));
   const isQuick = stages !== undefined && circumstances.isQuick === true;
+  // For an exercise with a prediction: the learner's choice, and the correct one.
   const [chosen, right] = [checks[0]?.happened, exercise.right];
   return {
     id: exercise.id,
@@ -67,7 +68,9 @@ export function exerciseResult(
     ...(stages === undefined ? {} : { stages }),
     ...(checks.some(({ unjudged }) => unjudged) && { unjudged: true }),
     ...(isQuick ? { isQuick } : {}),
+    // The stage whose solution the learner took as starting code.
     ...(stages === undefined || startedFrom === undefined ? {} : { startedFrom }),
+    // A note on how the course's solution may differ from other correct answers.
     ...(passed && !isQuick ? { difference: exercise.difference } : {}),
     ...(passed && chosen !== undefined && right !== undefined ? { prediction: { chosen, right } } : {}),
   };

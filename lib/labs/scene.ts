@@ -70,7 +70,7 @@ export interface LabScene {
   readonly minMs?: Millis;
   /** An invariant, checked after every event. It must not depend on times, because a shrunk run has none. */
   readonly safety?: LabRule;
-  /** An expensive invariant, such as linearizability. It is checked at the end of a run, so violations must last. */
+  /** An expensive invariant, such as linearizability. It is checked when a run ends, so a violation must persist. */
   readonly costlySafety?: LabRule;
   /**
    * Returns the goal that is still unmet. The run ends when there is none, and fails if there is one at the deadline.

@@ -6,6 +6,7 @@ import type { ScheduleReplayer } from "./replayer";
 
 /** Explains why `replay` has just rejected the move, as a clause without a full stop. */
 export function explainImpossibleMove(replay: ScheduleReplayer, move: Move): string {
+  // `wrong` is the failure that ended the replay, if any.
   if (replay.wrong) return `the run has ended: ${replay.wrong.sentence}`;
   return `it is not possible at this point: ${rejectionReasonOf(replay, move)}`;
 }

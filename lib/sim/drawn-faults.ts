@@ -44,6 +44,7 @@ function randomCrashes(random: Random, bounds: FaultBounds, { nodes, untilMs }: 
     const downMs = restarts.take(node) ? 1 + Math.round(logUniformMs(random, remainingMs)) : Infinity;
     if (upFromMs === 0 && random.chance(0.5)) {
       upFrom.set(node, Infinity);
+      // Crash in the node's step number `event`, after that many `effects` (sends, saves and timers).
       const step = { event: 1 + random.index(maxStepNumber), effects: random.index(4), ...saved };
       return crash(node, downMs === Infinity ? step : { ...step, restartAfterMs: downMs });
     }

@@ -82,6 +82,7 @@ export class SimulatedWorld<Node extends SimulatedNode> implements World {
     return this.cluster.node(node).state;
   }
 
+  /** The current contents of the node's disk. */
   saved(node: NodeId): Data {
     return this.cluster.node(node).disk.holds;
   }

@@ -104,6 +104,7 @@ class FinishedRun implements Run {
     for (const remark of remarksOnAdversary(this, engine.options)) cluster.remarks.add(remark);
     this.#engineRemarks = [
       ...cluster.remarks,
+      // Warnings about objects that several nodes share and change.
       ...cluster.sharedParts.remarks,
       ...(isCutShort ? [] : unusedGuardRemarks),
     ];
@@ -120,6 +121,7 @@ class FinishedRun implements Run {
         .filter((fault): fault is ScaleFault => fault.kind === kind)
         .map(({ atMs, factor }) => [atMs, factor] as const)
         .toSorted(([leftMs], [rightMs]) => leftMs - rightMs);
+    // Load can be scaled only if a node generates it on a timer.
     const hasWorkTimer = Object.values(this.protocols).some(({ workTimer }) => workTimer !== undefined);
     return { ...(hasWorkTimer ? { load: factorsOf("scaleLoad") } : {}), latency: factorsOf("scaleLatency") };
   }

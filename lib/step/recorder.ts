@@ -87,6 +87,7 @@ export class Recorder implements Out<Data, string, Data> {
     this.running = true;
     this.sentCount = 0;
     this.firstFailure.error = undefined;
+    // While `handling` is non-zero, a call of a forbidden built-in such as `Math.random` puts an error text in `asked`.
     handlerMonitor.handling = 1;
     if (handlerMonitor.recorder !== this) handlerMonitor.recorder = this;
     handlerMonitor.asked = undefined;
@@ -181,6 +182,7 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   private toHandlerError(error: unknown): HandlerError {
+    // Cancel any real timers that the handler has set.
     if (handlerMonitor.asked !== undefined) for (const cancel of handlerMonitor.cancels.splice(0)) cancel();
     return error instanceof HandlerError ? error : this.failure(reasonOf(error), error);
   }
@@ -304,6 +306,7 @@ function unfrozenCopyOf(input: Input): Input {
 
 function reasonOf(error: unknown): string {
   if (error instanceof PlainDataError) return `: ${error.message}`;
+  // A `Misstep` is the failure of a handler that ran in a sandbox; a `Refusal` is an effect that the host rejected.
   if (error instanceof Misstep) return error.message;
   if (error instanceof Refusal) return `called ${error.message}`;
   const text = error instanceof Error ? error.message : String(error);

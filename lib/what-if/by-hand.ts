@@ -108,6 +108,7 @@ export function inOrderDeliveries(prefix: Prefix, maxDeliveries = maxOnwardDeliv
   const replay = replayOf(prefix);
   const moves: Move[] = [];
   while (moves.length < maxDeliveries) {
+    // `impossible` is the reason why a move cannot be made now, if any.
     const candidate = nextMoves(replay).find(
       ({ isFault, impossible, move }) => !isFault && !impossible && move.kind === "deliver",
     );

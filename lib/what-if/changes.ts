@@ -159,6 +159,7 @@ function validateChange(change: RunChange, name: string): void {
 export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
   const { conditions, underway, cuts } = momentAt(run.trace, atMs);
   return {
+    // The tag of `Possibilities` among the replies to the page.
     kind: "possible",
     atMs,
     nodes: run.nodes.map((name) => ({ name, condition: conditions.get(name) ?? "up" })),
@@ -173,6 +174,7 @@ export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
       };
     }),
     cuts: cuts.flatMap((cut) => {
+      // Two cuts of the same links in opposite directions are listed as one.
       const mirror = cuts.find((other) => isMirror(cut, other));
       if (mirror && mirror.id < cut.id) return [];
       return {

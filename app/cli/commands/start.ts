@@ -46,6 +46,7 @@ async function start({ open, origin = [], ...listenOptions }: Flags, context: Co
 export async function serve(options: Partial<StartServerOptions>, context: Context): Promise<void> {
   const { startServer, StartError } = await import("../../server/main");
   const { courseGrader } = await import("../../work/disk/grader");
+  // The course's folder and the learner's folder.
   const { root, learner } = context;
   try {
     await startServer({ root, learner, grader: courseGrader(courseFoldersOf(context)), ...options });

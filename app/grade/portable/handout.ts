@@ -56,6 +56,7 @@ export async function writeHandout(
   for (const path of await filesOf(root, stubs, releases)) {
     if (excludedPathPattern.test(path) && !isReleasedFile(releases, path)) continue;
     const source = stubs.get(path) ?? join(root, path);
+    // Notebooks are read without their solutions.
     const replacement = path.endsWith(".ipynb") ? await readPublished(source, false) : placeholders.get(path);
     const bytes = replacement === undefined ? await readFile(source) : Buffer.from(replacement);
     files.push({ path, bytes, mode: (await stat(source)).mode });

@@ -126,8 +126,8 @@ function controlChangesIn({ outputs }: Cell, before: AncestorCell | undefined): 
 }
 
 /**
- * Merges both sides' changes to controls, which taking the outputs from one side would lose. If both sides changed the
- * same control, `chosen` wins.
+ * For a three-way merge of a cell: adds the control values that `other` has changed since `base` to `chosen`, the
+ * version that the merge keeps. If both changed the same control, `chosen` wins.
  */
 export function mergeControlChanges(other: Cell, chosen: Cell, base: AncestorCell | undefined): Cell {
   const [otherChanges, chosenChanges] = [controlChangesIn(other, base), controlChangesIn(chosen, base)];

@@ -18,6 +18,7 @@ export function describeFirstDifference({ differences: [first], changes, next, b
   if (next && !before) return "So far, no property fails, and there is no new answer, leader or decision.";
   if (next) return "If the other steps stay the same, the result is the same as before.";
   const unchangedText = "The result is the same as before, and every node receives the same messages.";
+  // A "without" change switches off a guard, a named condition in the protocol.
   return changes.at(-1)?.kind === "without"
     ? `${unchangedText} The guard may matter once a fault occurs: try “What if …”.`
     : unchangedText;

@@ -42,10 +42,11 @@ export function kindOfArrow({ title }: Arrow): string {
 /** The arrow that a label names. If one label covers a broadcast, the nearest arrow. */
 export function arrowOfLabel({ arrows, bars }: Layout, label: Label): Arrow | undefined {
   const { event, lane, text, tone, bold } = label;
+  // A message's label has its lane's colour, and is not bold.
   if (tone !== "lane" || bold === true) return undefined;
   const sentArrows = arrows.filter((arrow) => arrow.sent === event && arrow.from === lane);
   const matchingArrows = sentArrows.filter((arrow) => text.startsWith(kindOfArrow(arrow)));
-  // The label may be that of a client's operation, which has the same colour as a message's label.
+  // The label may be that of a client's operation (in `bars`), which has the same colour as a message's label.
   if (matchingArrows.length === 0 && bars.some((bar) => bar.event === event && bar.lane === lane)) return undefined;
   const { x, y, width } = labelBoxOf(label);
   return nearestArrow(matchingArrows.length > 0 ? matchingArrows : sentArrows, x + width / 2, y + 6);
@@ -76,6 +77,7 @@ export function hitTest(model: PlayerModel, x: number, y: number, options: HitTe
   const index = Math.max(0, stepAtHeight(model, y + 4));
   const messageHit = (arrow: Arrow): TargetHit => {
     // Clamp to the steps in which the message is in flight, preferring the current step.
+    // `sent` and `ended` are step indices; `ended` is -1 if the message is never delivered or lost.
     const last = arrow.ended < 0 ? Infinity : arrow.ended - 1;
     const isInFlightNow = options.index !== undefined && arrow.sent <= options.index && options.index <= last;
     return {

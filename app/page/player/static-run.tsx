@@ -12,6 +12,7 @@ const minReadableScale = 0.75;
 /** The pixels reserved at the left edge for the time labels, which are not scaled. */
 const gutterWidth = 24;
 
+/** In the diagram's SVG, `.halo` holds the labels, text at x=12 is a footnote, and text of size 14 is a node's name. */
 const style = `
   .halo text, svg > text[font-size="11"], svg > text[font-size="12"] { font-size: var(--drawing-letters, 11.5px); }
   :host([data-enlarged]) div > svg { max-width: 100%; }
@@ -96,7 +97,7 @@ interface Properties {
   /** The diagram's accessible name. */
   readonly label: string;
   readonly size: Size | null;
-  /** The kernel's run that the picture shows. Undefined without a kernel. */
+  /** The run's id in the kernel (`player`), and its controller (`whatIf`). Undefined without a kernel. */
   readonly run: ChangeableRun | undefined;
 }
 
@@ -121,6 +122,7 @@ export function StaticRun({ source, label, size, run }: Properties): JSX.Element
       </EagerRenderContext.Provider>
     );
   }
+  // `activatePlayer` takes the player's first command: "touch" repeats a click, and "answer" focuses the result.
   const handleClick = (event: MouseEvent): void => {
     const drawing = event.composedPath().find((target) => target instanceof SVGSVGElement);
     if (drawing === undefined || whatIf.isBusy) return;

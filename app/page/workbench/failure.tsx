@@ -52,6 +52,7 @@ function WholeRun({
   /** Called when the player moves to another event. */
   onEvent: (event: number) => void;
 }): JSX.Element {
+  // The failing run as a MIME bundle, and as lines of text.
   const { bundle, lines = [] } = check.run ?? {};
   const playerModel = useMemo(() => {
     const model = readModel(bundle?.[playerMimeType]);

@@ -31,7 +31,7 @@ export class DiskStore implements Store {
     return { text: bytes.toString("utf8"), at: (await stat(realPath)).mtime.toISOString(), version: digest(bytes) };
   }
 
-  /** Writes atomically, preserving a file's Windows line endings. */
+  /** Writes atomically, preserving Windows line endings. `at` sets the mtime, and `verify` can throw to cancel. */
   async write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void> {
     const realPath = await this.resolvePath(path, "write");
     await makeFolder(dirname(realPath));

@@ -42,6 +42,7 @@ const recloneAdvice =
  */
 export async function updateCourse(course: string): Promise<CourseUpdateResult> {
   const git = new Checkout(course);
+  // Clean up after an interrupted update, if there was one.
   await endUpdate(course);
   const { from, to } = await fetchUpstream(git);
   if ((await git.tryRun("merge-base", "--is-ancestor", to, from)) !== null) {
@@ -108,6 +109,7 @@ async function fastForward(git: Checkout, from: string, to: string): Promise<Omi
   } catch (error) {
     mergeError = error;
   }
+  // `endUpdate` restores the files that were moved aside, and rolls back an unfinished merge.
   const answers = (await endUpdate(course)) ?? [];
   if (mergeError !== undefined) {
     const message = mergeError instanceof Error ? mergeError.message : String(mergeError);
@@ -188,6 +190,7 @@ async function moveEditsToCopy(path: string, from: string, git: Checkout): Promi
   }
   const copies = new ChapterCopies({ course: git.folder, learner: git.folder });
   // If a copy exists, `refresh` merges the edits into it, as it would merge a newer chapter.
+  // After a successful merge, the copy's merge base has the edited file's hash (`file`).
   if ((await copies.refresh(name)) === null) await copies.put(name, content, chapterDigestsOf(original));
   else if ((await copies.readBase(name))?.file === digest(content))
     await copies.writeBase(name, chapterDigestsOf(original));

@@ -67,6 +67,7 @@ export interface MachinesMoment {
 export function machinesAt(model: MachinesModel, index: number): readonly Machine[] {
   const { names, stacks } = model.machines;
   const stacksByNode = names.map(() => new Map<string, Stack>());
+  // Each entry is a change of a list. `lane` is the node's index, and length -1 means that the field is no list.
   for (const [step, lane, name, length, items = []] of stacks) {
     if (step <= index) stacksByNode[lane]!.set(name, { name, length, items, isNew: step === index && index > 0 });
   }
@@ -118,6 +119,7 @@ export function pointsAt(model: MachinesModel, { index, at, isMoving }: Position
     const [label, sentAt, endsAt, fate]: Flight = model.machines.flights[arrowIndex]!;
     if (arrow.sent > index || arrow.from === arrow.to) return [];
     const finalProgress = finalProgressByFate[fate ?? "delivered"];
+    // `sent` and `ended` are step indices. An "open" arrow's message is still in flight at the end.
     if (arrow.end === "open" || arrow.ended > index) {
       // A message that is still in flight when the run ends approaches its receiver without arriving.
       const duration = endsAt === undefined ? Math.max(medianLatency, 1.2 * (endTime - sentAt)) : endsAt - sentAt;

@@ -51,6 +51,7 @@ const maxPictureHeight = 560;
 function boxesOf({ machines, states, steps }: MachinesModel, detail: DetailLevel): readonly Box[] {
   const allStates = [...states, ...steps.flatMap(({ changes }) => changes)];
   return machines.names.map((name, nodeIndex) => {
+    // A state's `lane` is its node's index. `machines.stacks` records each change of a list in a node's state.
     const nodeStates = allStates.filter((state) => state.lane === nodeIndex);
     const lists = new Set(machines.stacks.flatMap(([, owner, field]) => (owner === nodeIndex ? [field] : [])));
     const values = nodeStates.flatMap(({ fields }) => fields);

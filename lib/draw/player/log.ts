@@ -44,6 +44,7 @@ export function headlineOf(event: TraceEvent): string {
       return `${event.node} gets ${formatCompactData(event.result, 40)}`;
     case "save":
       return `${event.node} saves`;
+    // The node has slowed down, or its clock has changed.
     case "condition":
       return `${event.node}: ${event.what}`;
     case "duplicate":

@@ -26,8 +26,8 @@ function paintViolationLine(y: number, left: number, right: number): Shape {
 }
 
 /**
- * The shapes of a mark. `more` stands for a label that did not fit, `save` for a lost or torn save, and `condition` for
- * a change such as a pause.
+ * The shapes of a mark. `more` stands for a label that did not fit, `save` for a lost or torn save, `value` for a
+ * node's displayed field values, and `condition` for a pause, a slowdown or a change of its clock.
  */
 function shapesOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] {
   const path = (paint: Shape["attributes"], d: string, width?: number): Shape =>

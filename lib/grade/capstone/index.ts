@@ -68,6 +68,7 @@ export async function capstone(): Promise<Capstone> {
 async function choosePart(root: string, id: PartId): Promise<{ part: CapstonePart; path: string | null }> {
   const { solution } = exerciseFiles(root, id);
   const answer = learnersAnswer(root, id);
+  // Only the score is needed, so skip the diagrams of failing runs and the type check.
   const { score, maxScore } = await checkFile({ root, id, path: answer, drawings: "none", types: false });
   const points = `${score} of ${maxScore}`;
   if (score === maxScore) return { part: { exercise: id, whose: "yours", score: points }, path: answer };
@@ -101,6 +102,7 @@ function toBankRules(answers: { readonly [Id in PartId]?: Answers[Id] }): {
         ...(commit ? commitWith(commit) : {}),
       },
     },
+    // The shard that owns a slot, according to the answer's hash ring.
     ownerOf: ring && ((slot, shards) => ring.createRing(shards).find([slot], 1)[0]![0]!),
   };
 }

@@ -53,5 +53,6 @@ export function measureChart({
   // Leave room for the value labels above the bars.
   const domain = [0, 1.2 * Math.max(par, ...rows.map(({ value }) => value)) || 1] as const;
   const y = { field: "value", title: name, domain, ...(unit === "" || name.includes(unit) ? {} : { unit }) };
+  // `published` is the chart's option for reference values.
   return [rows, { x: "attempt", y, published: parMarks, height: 160 }];
 }

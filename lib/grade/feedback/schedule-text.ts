@@ -12,6 +12,7 @@ import { counted } from "../../verify/explore/limits";
 import { codeText, numberedSteps } from "./call-text";
 import type { Outcome } from "../exercise";
 
+/** `calls` holds the lines that list the moves, and `note` a remark on them. */
 type CaseFeedback = Pick<Outcome, "calls" | "note">;
 
 /** A longer schedule is not listed, since it cannot be followed by hand. */
@@ -81,6 +82,7 @@ export function longCase(faultySystem: SimulateOptions, moves: readonly Move[]):
   const { lines } = playMoves(faultySystem, moves);
   const breaksSystem = (indexes: readonly number[]): boolean => {
     try {
+      // `property` names the violated property, if any.
       return playSchedule(faultySystem, { moves: indexes.map((index) => moves[index]!) }).property !== undefined;
     } catch (error) {
       if (error instanceof RangeError) return false;

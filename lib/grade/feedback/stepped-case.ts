@@ -73,9 +73,10 @@ export function steppedCase(reportedCase: unknown, file: CodeFile): SteppedCase 
   return { kind, file, steps, opening, isPart: isPart === true };
 }
 
-/** Validates and truncates one step. @param siteCount the number of counter sites in the answer's file */
+/** Validates and truncates one step. @param siteCount the number of sites (statements and conditions) in the answer */
 export function boundedStep(step: Unvalidated<CaseStep>, siteCount: number): CaseStep {
   const hits = boundedList(step.hits, maxStepHits).flatMap((hit): Hit[] => {
+    // A hit holds the file's index (0 for an answer), the site's, and for a condition 1 (true) or 0 (false).
     const [, site, outcome] = boundedList(hit, 3);
     if (!isIndex(site, siteCount)) return [];
     return [outcome === 0 || outcome === 1 ? [0, site, outcome] : [0, site]];

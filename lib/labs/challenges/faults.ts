@@ -1,4 +1,7 @@
-/** Fault injection for a challenge's servers. The link between a client and its server never fails. */
+/**
+ * Fault injection for a challenge's servers. The link between a client and its server never fails.
+ * `run.soonMs` is the earliest time for a new fault, just after now.
+ */
 import { adversary } from "../../adversary";
 import type { NodeId } from "../../protocol";
 import { crash, cutLinks } from "../../sim";
@@ -36,6 +39,7 @@ function restrictToNodes(run: LiveRun, nodes: readonly NodeId[]): LiveRun {
 export const randomFaults =
   (failures: "none" | "recovery"): FaultInjector =>
   (run, { servers, services }, untilMs) => {
+    // The fault model that the adversary follows. `spared` nodes never crash.
     const card = {
       time: "asynchronous",
       failures,

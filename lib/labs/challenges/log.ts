@@ -125,6 +125,7 @@ function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
 
 /** Chooses a client's next request. `notes` holds its last kind of request, and its read offset in each partition. */
 function nextRequest({ isBusy, choose, notes, unique }: RequestContext): Request {
+  // `isBusy` marks the main workload. Other requests only probe for progress, with appends and polls in turn.
   const choice = isBusy
     ? choose([
         "in turn",
@@ -176,6 +177,7 @@ export const log: Challenge<Request> = {
     notes[request.partition] = Math.max((notes[request.partition] ?? 0) as number, request.offset + result.length);
   },
   auditor: createAuditor,
+  // A trial's `runs` are its numbers of seeds in the quick and in the thorough check.
   levels: [
     {
       title: "One server",
@@ -226,6 +228,7 @@ export const log: Challenge<Request> = {
           pauseMs: [20, 40],
           calmAtMs: 10_000,
           latencyMs: 5,
+          // The last argument of `createScore` is the highest value that passes.
           score: ({ messages, characters, operations }, history) => [
             createScore("messages per operation", messages / operations, "messages", 5),
             createScore("characters per operation", Math.round(characters / operations), "characters", 300),

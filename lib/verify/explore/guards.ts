@@ -46,6 +46,7 @@ export function withoutGuards<GuardedProtocol extends AnyProtocol>(
     onMessage: (state, message, from, out) => protocol.onMessage(state, message, from, wrapOut(out)),
     ...(onTimer ? { onTimer: (state, timer, out) => onTimer.call(protocol, state, timer, wrapOut(out)) } : {}),
   };
+  // Record the original protocol and the guards reached, so that a run can warn about names that had no effect.
   weakenings.set(weakenedProtocol.onMessage, { inner: protocol, names, reached: reachedGuards });
   return weakenedProtocol;
 }

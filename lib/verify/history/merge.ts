@@ -19,6 +19,7 @@ export function mergeOrders(history: readonly Operation[], orders: readonly (rea
       effectTimes.set(operation, (effectTime = Math.max(effectTime, history[operation]!.invoked)));
   }
   const indices = orders.flat().toSorted((a, b) => a - b);
+  // For each operation, the position of its client's previous one if that returned exactly at the call, or -1.
   const { after } = eventsOf(history, indices);
   const predecessors = new Map(
     indices.map((operation, position) => [operation, after[position]! < 0 ? -1 : indices[after[position]!]!]),

@@ -59,8 +59,8 @@ export function checkSequential(
 }
 
 /**
- * A verdict's main fields. `wrong` lists the conflicting operations, `origins` those that only supply their values, and
- * `explored` counts search states.
+ * A verdict's main fields. `wrong` lists the conflicting operations, `origins` the operations in `wrong` that only
+ * show where a value came from, and `explored` counts search states.
  */
 interface SearchOutcome extends Pick<
   SequentialVerdict,
@@ -90,6 +90,7 @@ function decideConsistency(
   } as const;
   const quickSearch = searchParts(parts, Math.min(quickWidth, configurationsMax), deadlineMs);
   if (quickSearch.orders.size === parts.length) {
+    // `restore` converts a partition's order to indices into the history.
     const orders = parts.map((part) => part.restore(quickSearch.orders.get(part)!));
     return { ...success, linearization: mergeOrders(history, orders), explored: quickSearch.explored };
   }
@@ -133,6 +134,7 @@ function findCausalConflict(
 ): { readonly conflict: readonly number[]; readonly origins: readonly number[] } | undefined {
   if (!isRegister(model) || !checkedIndices.every((index) => isAccess(history[index]!))) return undefined;
   const accesses = accessesOf(model.name ?? "register", history, checkedIndices);
+  // `someSourcesFit` looks for an assignment of writes to reads that satisfies causal memory.
   const search = { variant: "memory", initial: model.initial, triesMax: maxCausalTries } as const;
   if (someSourcesFit(accesses, { ...search, effort: explanationBudget(timeLimitMs, maxCausalSteps) }).fits !== false)
     return undefined;
@@ -273,6 +275,7 @@ function valueGroups({ spaces, partOf, kindOf }: Sessions, indices: readonly num
   const groupByOperation = new Map<number, string>();
   for (const [part, space] of spaces.entries()) {
     const partIndices = indices.filter((index) => partOf.get(index) === part);
+    // `space` is the partition's state space, and `kindOf` gives an operation's id in it.
     const groups = groupsOf({ space, kinds: partIndices.map((index) => kindOf.get(index)!) });
     for (const [position, index] of partIndices.entries()) {
       // If the model declares no values, the whole partition is one group: other partitions do not depend on it.

@@ -52,6 +52,7 @@ export function clientsOf(before: ComparedRun, after: ComparedRun): Clients {
   );
   const isClient = (node: NodeId): boolean => {
     const { role = "" } = before.views.get(node) ?? {};
+    // A node with a `workTimer` generates load.
     if (protocols[node]?.workTimer !== undefined || role === "client" || /^client/i.test(node)) return true;
     // A client starts all its conversations, with other kinds of node, and receives no more messages than it sends.
     const nodeFirstMessages = firstMessages.filter(({ from, to }) => from === node || to === node);

@@ -1,6 +1,7 @@
 /**
  * Compares changes of leader and the nodes' decisions in two runs. `before` and `was` refer to the original run, and
- * `after` and `is` to the changed run.
+ * `after` and `is` to the changed run. A finding has a category (`subject`) and a text (`clause`). A run's `absent`
+ * nodes are down or paused when the comparison ends, and its `end` names that moment: "in the end" or "at 150 ms".
  */
 import { decisionText, toThirdPerson } from "../../draw/words";
 import type { NodeId } from "../../protocol";

@@ -1,6 +1,7 @@
 /**
  * Compares two runs by the nodes' final states and the peak lengths of their lists, or by single messages. `before` and
- * `was` refer to the original run, and `after` and `is` to the changed run.
+ * `was` refer to the original run, and `after` and `is` to the changed run. A finding has a category (`subject`) and a
+ * text (`clause`). A run's `absent` nodes are down or paused when the comparison ends.
  */
 import { canonical, ownField, sameData } from "../../model/data";
 import { shortMessageLabel, count, formatCompactData, splitCamelCase } from "../../draw/words";
@@ -121,7 +122,7 @@ function describeFinalValue(field: string, value: string): string {
   return value.endsWith("…") ? `its last “${splitCamelCase(field)}”` : `${splitCamelCase(field)} = ${value}`;
 }
 
-/** Compares final states. A service's data ranks first, and a client's last, since its results are compared apart. */
+/** Compares final states. A service's data ranks first, and a client's last: its results are compared elsewhere. */
 export function stateFindings(before: ComparedRun, after: ComparedRun, clients: Clients): readonly Finding[] {
   const [oldFields, newFields] = [finalFieldsOf(before), finalFieldsOf(after)];
   const isRunning = (node: NodeId): boolean => !after.absent.has(node) && !before.absent.has(node);
@@ -154,6 +155,7 @@ export function stateFindings(before: ComparedRun, after: ComparedRun, clients: 
     const { node, field, subject, was, is, hasGrown } = group[0]!;
     const [nodeNames, isSingleNode] = [formatNodeList(group.map((entry) => entry.node)), group.length === 1];
     const values = describeChange(splitCamelCase(field), was?.value, is?.value);
+    // `until` is the time at which a failure stopped either run, and `end` is that time as a phrase: "at 150 ms".
     const finalStateText =
       after.until === Infinity
         ? `${nodeNames} ${isSingleNode ? "ends" : "end"} with ${values}`

@@ -23,6 +23,7 @@ function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: 
     const question = questionOf(cell);
     if (question !== null && unansweredIds.has(question.id)) return [{ cell: cell.id, title: question.question }];
     const exercise = exercises.find(({ id }) => id === exerciseOf(cell));
+    // `best` is the reader's best score, and `points` the maximum.
     if (exercise === undefined || exercise.points === null || exercise.best >= exercise.points) return [];
     return [{ cell: cell.id, title: exercise.title }];
   });

@@ -150,6 +150,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
 }
 
+/** Shown while the reader follows the guided route "One evening". */
 const EveningBadge = lazyComponent(async () => (await import("../pages/evening")).EveningBadge);
 
 export function Toolbar({

@@ -20,6 +20,7 @@ export function* blackout(director: Director): Steps {
       director.connect([leader, ...random.shuffled(director.others(leader)).slice(0, servers.length >> 1)]);
     }
     yield* director.wait(0, 200);
+    // The next server to acknowledge a write; undefined on a timeout.
     const server = yield* director.acknowledgement();
     director.hasReached ||= server !== undefined;
     director.connect();
@@ -48,6 +49,7 @@ export function* lostReply(director: Director): Steps {
   director.connect(servers);
   yield* director.linger(100, 500);
   if (scene.restarts && (servers.length === 1 || random.chance(0.4))) yield* director.reboot(...servers);
+  // `promote` tries to make the follower the leader.
   if (servers.length > 1 && random.chance(0.8)) yield* director.promote(follower);
   yield* healAndCheckLiveness(director);
 }

@@ -2,7 +2,8 @@
  * Test scripts of the store lab that expose bugs around snapshots. Each waits until a server's view shows a snapshot,
  * however late the store compacts its log. A script sets `hasReached` once it has brought about the situation that it
  * tests. `linger` (a wait) and `paced` scale a duration to the store's timeouts, `letThrough` releases a backlog of
- * held client writes, and `ledger.top` is the highest committed position.
+ * held client writes, and `ledger.top` is the highest committed position (`topOf`: on one server).
+ * `compactedOf` counts the positions in a server's snapshot, and `connect` partitions the servers into groups.
  */
 import type { Millis, NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../calm";
@@ -62,6 +63,7 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   yield* waitUntil(director, arrivalMs - 50);
   // The follower gets the backlog in order, and does not learn that it is committed.
   director.connect([leader, follower]);
+  // `alter` changes links for a time, and `hold` delays their messages until `release`.
   director.alter(servers, servers, 50, { latencyMs: [1, 1] });
   director.hold([follower], [leader]);
   yield* director.letThrough(leader);
@@ -70,6 +72,7 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   yield* waitUntil(director, arrivalMs);
   director.hasReached = ledger.topOf(leader) > ledger.topOf(follower);
   director.heal([leader], [follower]);
+  // Wait until the follower takes or receives a snapshot.
   yield* director.snapshotBy([follower], 200);
   yield* healAndCheckLiveness(director, [leader]);
 }

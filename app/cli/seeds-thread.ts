@@ -63,6 +63,7 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
   return { kind: "told", text: [report, ...diagrams].join("\n\n"), replay };
 }
 
+// Another thread polls this one to detect a handler that never returns.
 installPollHook((message) => parentPort!.postMessage({ kind: "failed", message } satisfies SeedsResponse, []));
 
 let filePromise: Promise<UserFile> | undefined;

@@ -52,6 +52,7 @@ export async function measureFailover(options: MeasureOptions, processScript: st
       seed,
       operations: (seconds + 60) * 100,
       pauseMs: measuredPauseMs,
+      // Clients also append to keys of their own, which reveal lost writes.
       kind: "journals",
     };
     await cluster.startLoad(load);
@@ -59,6 +60,7 @@ export async function measureFailover(options: MeasureOptions, processScript: st
     await killLeaders(cluster, options);
     await cluster.stopLoad();
     const allKeysRead = await cluster.readAll(keysOf(load), maxElectionMs);
+    // Stop gracefully (`true`), so that the traces are complete.
     await cluster.end(true);
     if (!allKeysRead) failures.push(`what was written could not be read within ${maxElectionMs / 1000} s`);
     if (failures.length > 0) throw new Error(failures.join("; "));

@@ -76,6 +76,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return writeTestReport(examinations) > 0 ? 1 : 0;
 }
 
+/** Runs each exercise's checks on its starter code (`stub`), its mutants (`wrong`) and its solutions (`right`). */
 async function examineAll(
   root: string,
   ids: readonly string[],

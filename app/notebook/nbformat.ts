@@ -204,6 +204,7 @@ export function checkNotebook(value: unknown): Notebook {
   const problem = findNotebookProblem(value);
   if (problem !== null) throw new Error(`This is not a notebook: ${problem}.`);
   const notebook = mapNotebook(value as Notebook, joinLines, (mime) => !isJsonMime(mime));
+  // Generated cells, such as links to exercise files, are only for Jupyter. `formatNotebook` adds them again.
   return { ...notebook, cells: notebook.cells.filter((cell) => !isGeneratedCell(cell)) };
 }
 

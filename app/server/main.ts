@@ -156,6 +156,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   });
   const port = await listen(app, settings);
   security = new Security({ ...settings, port });
+  // Also listen on the ports of earlier starts, so that pages that are still open can reconnect.
   const closePreviousPorts = await listenOnPreviousPorts(app, settings, port);
   const fragment = options.notebook === undefined ? "" : `#/${encodeURIComponent(options.notebook)}`;
   const url = `http://${urlHost(settings.host)}:${port}/?token=${settings.token}${fragment}`;
@@ -187,6 +188,7 @@ function throwNotReady(): never {
 function printStartMessage(settings: Settings, url: string, log: (line: string) => void): void {
   log(`\ndistlab is ready: ${settings.socket ?? url}\n`);
   if (settings.readOnlyWarning !== null) console.warn(settings.readOnlyWarning);
+  // `learner` is the folder of the reader's files, and `root` that of the course.
   else if (settings.learner !== settings.root) log(`Your answers and notebooks are saved in ${settings.learner}`);
   if (!isLoopback(settings.host)) {
     console.warn(

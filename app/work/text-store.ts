@@ -21,6 +21,7 @@ export abstract class TextStore implements Store {
     return file === undefined ? null : { text: file.text, at: file.at, version: this.versionOf(file.text) };
   }
 
+  /** `verify` runs first, and can prevent the write by throwing. */
   async write(path: string, text: string, at = new Date().toISOString(), verify = async () => {}): Promise<void> {
     await verify();
     await this.writeAll(new Map([[path, { text, at }]]));

@@ -40,6 +40,7 @@ const diagramWidth = 600;
 export function player<Run extends Traced>(run: Run, options?: PlayerOptions<Run>): Picture;
 export function player(run: Traced, options: PlayerOptions = {}): Picture {
   const { begin, verdict, picture: initialView = "diagram", ...diagramOptions } = options;
+  // The "machines" view shows the nodes as animated boxes.
   checkOneOf("picture", initialView, ["diagram", "machines"]);
   if (verdict !== undefined && typeof verdict !== "function")
     throw new TypeError(`verdict is ${String(verdict)}; it must be a function`);
@@ -50,6 +51,7 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
     ...windowUntil(begin, options),
     maxEvents: options.maxEvents ?? defaultMaxEvents,
   });
+  // Validates the options `figure` and `outcome`.
   checkMeaning(run, options);
   // The static fallback is shown as an image, where tooltips do not work.
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
@@ -131,6 +133,7 @@ export function playerModels(
       from,
       to,
     );
+  // Each plan gets the other run's items as `beside`, so that both are laid out to one scale.
   const [story, secondStory] = [storyInWindow(firstRun), storyInWindow(secondRun)];
   const secondHighlight = secondRun.trace.events.findLastIndex((event) => event.at <= at);
   return [

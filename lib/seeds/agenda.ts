@@ -45,6 +45,7 @@ export class Agenda {
   private nextMessage(): Due | undefined {
     const { inFlight } = this.replay;
     for (let sent; (sent = inFlight.withId(this.lastSeenId + 1)); this.lastSeenId++) {
+      // `copies` counts the message's copies in flight. `sentAt`, like a timer's `since`, is the number of a move.
       const atMs = sent.copies > 0 ? this.deadlines.ofMessage(sent, this.times[sent.sentAt]!) : Infinity;
       if (atMs < Infinity) this.messages.push({ sent, atMs });
     }

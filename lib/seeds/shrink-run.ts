@@ -64,10 +64,12 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
   const { participants, transcript, simulation, run } = shrinkInputOf(original, options);
   const budget = new ShrinkBudget(options.movesMax ?? defaultMovesMax);
   const { stall, schedule: storedSchedule, suspects = [] } = options;
+  // Whether steps that only timing constraints require may be removed. `untimed` drops those constraints.
   const mayOmit = mayOmitSteps(participants, options.time);
   const failing = reproduceFailure(run ? participants : untimed(participants), transcript.start, transcript.lines);
   if (failing && (!storedSchedule || failing.lines.every((line, index) => line.origin === transcript.lines[index]))) {
     const reduction = new Reduction(participants, failing, budget, mayOmit);
+    // Remove the moves that the failure does not need, then try random mutations for an even smaller run.
     reduction.leaveOut();
     reduction.search();
     const { best, isMinimal } = reduction;

@@ -111,6 +111,7 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
     start(self, saved, out) {
       const [boot, data] = [(saved?.boot ?? 0) + 1, saved?.data ?? null];
       out.save({ boot, data });
+      // `thawedCopy` makes a mutable copy, and `ownFields` strips the library's bookkeeping from it.
       const userFields = ownFields(options.state?.(thawedCopy(data)) ?? {}) as StateFields;
       if ("running" in userFields)
         throw new RangeError("state has a field running, which sequential adds; rename yours");
@@ -133,6 +134,7 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
     view,
     at: (node) => callsTo(node, requests),
   };
+  // Register the user's functions, so that their source can be analysed for warnings.
   return withUserCode(protocol, { state: options.state, main, ...requests });
 }
 

@@ -62,6 +62,7 @@ export interface SequentialNode<State = {}> {
 
 /** Implements `node.call`: sends a request, with retries, and waits for its reply. */
 export function call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result> {
+  // `withArgumentCheck` keeps the user's `catch` from hiding these errors. `operation` names the steps for warnings.
   return withArgumentCheck(() => {
     const { kind } = withKind(request);
     if (kind === "ok") throw new RangeError('the kind of a request is "ok", which marks replies; use another');

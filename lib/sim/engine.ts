@@ -106,6 +106,7 @@ export class Engine implements Scheduler<TimedNode> {
     const { untilMs, maxEvents } = this.options;
     while (this.why === undefined) {
       if ((this.events & 255) === 0) noticeInterrupt();
+      // Run the adversary's timed callbacks that are due before the next event.
       watchedRun?.ringAlarms();
       if (queue.nextTime > untilMs) {
         this.end(untilMs);
@@ -178,6 +179,7 @@ export class Engine implements Scheduler<TimedNode> {
 
   private dispatchRareEvent(event: Exclude<QueuedEvent, Delivery | TimerFiring>): void {
     switch (event.kind) {
+      // An event that a slow node has delayed.
       case "late":
         return this.gate.late(event);
       case "boot":
@@ -198,6 +200,7 @@ export class Engine implements Scheduler<TimedNode> {
   }
 
   private boot(node: TimedNode): void {
+    // `boot` is the queue slot of the node's next boot, or -1 for none.
     node.boot = -1;
     node.started = true;
     if (!node.up) this.cluster.boot(node);
@@ -268,6 +271,7 @@ export class Engine implements Scheduler<TimedNode> {
 
   private linkTo(node: TimedNode, to: NodeId): Link<TimedNode> {
     const link = this.network.link(node, to);
+    // `stranger` creates the error for an unknown receiver.
     if (!link) throw this.cluster.stranger(to);
     return link;
   }
@@ -295,6 +299,7 @@ export class Engine implements Scheduler<TimedNode> {
   setTimer(node: TimedNode, timer: string, minMs: Millis, maxMs: Millis): void {
     const { queue } = this;
     let localMs = minMs === maxMs ? minMs : node.durations.between(minMs, maxMs);
+    // A protocol's `workTimer` generates its workload, so a higher load factor shortens it.
     if (node.load !== 1 && timer === node.protocol?.workTimer) localMs /= node.load;
     const previousSlot = node.timers.get(timer);
     if (previousSlot !== undefined) queue.cancel(previousSlot);
@@ -326,6 +331,7 @@ export class Engine implements Scheduler<TimedNode> {
     node.started = true;
     for (const slot of node.timers.values()) queue.cancel(slot);
     node.timers.clear();
+    // Discard the backlog of events that a slow node has delayed.
     node.incarnation += 1;
     node.caughtUpMs = 0;
     node.pausedBy.clear();

@@ -167,6 +167,7 @@ export class FaultDriver {
         return node.up || !node.started ? this.cluster.crash(node, fault.saved) : undefined;
       case "pause":
         node.pausedBy.add(fault);
+        // The engine checks each event of a `gated` node for whether it must wait.
         node.gated = true;
         if (node.pausedBy.size === 1) this.recordPauseChange(node, "pause");
         return;
@@ -176,6 +177,7 @@ export class FaultDriver {
         node.gated = true;
         return this.recordCondition(node, describeSlowness(fault));
       case "loseSaves":
+        // `losing` and `tearing` count the disk's active faults.
         node.disk.losing += 1;
         return this.recordCondition(node, "loses everything that it saves");
       case "tearSaves":
@@ -223,6 +225,7 @@ export class FaultDriver {
   }
 
   private restart(node: TimedNode): void {
+    // `boot` is the queue slot of a boot that is already scheduled, or -1.
     if (node.up || node.boot >= 0) return;
     node.boot = this.queue.add(this.queue.nowMs, new Boot(node));
   }

@@ -60,7 +60,7 @@ export class Disk {
     return this.tearing > 0 ? "torn" : undefined;
   }
 
-  /** Applies a crash to the disk. Returns the kind of damage, if any. */
+  /** Applies a crash. `survives` says what is left: `previous` undoes the last save. Returns the damage, if any. */
   crash(survives: Survives): "lost" | "torn" | undefined {
     switch (survives) {
       case "kept":

@@ -63,11 +63,12 @@ const isSuccessfulSave = (event: TraceEvent | undefined): boolean => event?.kind
 export function describeAction(events: readonly TraceEvent[], leavesCopy: boolean): string {
   const first = events[0]!;
   const parts = events.flatMap((event) => describeEvent(event, event === first, fullFormats) ?? []);
-  // The only `condition` event that the checker records is a lost disk.
+  // The only change in a node's health (`condition`) that the checker records is a lost disk.
   const losesDisk = events.at(-1)!.kind === "condition";
   if (first.kind === "crash" && losesDisk) return `${parts[0]} and loses its saved data`;
   if (first.kind === "lose" && first.why === "down") return `${parts[0]}: ${first.to} is down`;
   if (first.kind === "start" && first.at === 0) parts[0] = `${first.node} starts`;
+  // `effectsKept` counts the effects that took place before a crash within the step.
   if ("effectsKept" in first && first.effectsKept === 0) parts[1] = "and crashes before it can do anything";
   if (leavesCopy) parts[0] += ", and a copy is still on its way";
   if (losesDisk) parts.push("losing its saved data");

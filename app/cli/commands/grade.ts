@@ -126,6 +126,7 @@ async function gradeAndWriteReports(
   const { roster, corrections } = teacherInputs;
   const locations = { root: context.root, paths, out };
   const separator = roster?.table.separator === ";" ? ";" : ",";
+  // Matches a submission's name to people on the roster: with certainty (`known`), or not (`guessed`).
   const ownersOf = roster && createOwnerFinder(roster.people);
   try {
     const gradedBatch = await gradeBatch({
@@ -156,6 +157,7 @@ async function gradeAndWriteReports(
     };
     await writeReports(out, batch, context.environment, new Date(), { separator, assistants: flags.assistants ?? [] });
     await appendUnclearItems(join(out, correctionsFile), unassignedNames, separator);
+    // Writes the files to import into a platform such as Canvas or Moodle.
     const remarks = await writeForUpload(out, batch, {
       paths,
       ...(teacherInputs.roster === undefined ? {} : { roster: teacherInputs.roster }),

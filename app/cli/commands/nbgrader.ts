@@ -78,6 +78,7 @@ async function loadExercises(
     return await Promise.all(
       ids.map(async (id) => {
         const files = exerciseFiles(root, id);
+        // Bundling the checks into a grading program also loads the exercise's definition, which is all that is needed.
         const { exercise } = await makeJudge(root, files.checks, tempFolder);
         return { exercise, answer: await readFile(solutions ? files.solution : files.stub, "utf8") };
       }),

@@ -15,7 +15,7 @@ export interface FrequentMistake {
   readonly message: string;
   /** The function calls of the failing test case, if the check has no simulated run. */
   readonly calls?: readonly string[];
-  /** The shortest failing run among these answers, as text. */
+  /** The shortest failing run among these answers, as text: without its MIME `bundle`. */
   readonly run?: Omit<ShownRun, "bundle">;
   /** Code that replays the run in a notebook cell. */
   readonly replay?: string;
@@ -29,6 +29,7 @@ interface Answer {
 /** The maximum number of mistakes listed per exercise: enough for one lesson. */
 const maxMistakes = 3;
 
+/** An `unjudged` check ran out of time, so it has neither passed nor failed. */
 const isFailure = ({ passed, unjudged }: CheckResult): boolean => !passed && !unjudged;
 
 /** @param matchMistakes returns the known mistakes that an answer resembles, best first */

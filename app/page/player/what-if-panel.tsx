@@ -21,6 +21,7 @@ interface RowProperties {
   readonly prepare: InterventionHandler;
 }
 
+/** A row of buttons. Each choice's `verb` labels its button, and continues the row's name: "is repaired". */
 function ChoiceRow({ name, choices, choose, prepare }: RowProperties): JSX.Element {
   return (
     <li>
@@ -71,6 +72,7 @@ function CutLinkForm({
     <select
       aria-label={side === 0 ? "One end of the link" : "Other end of the link"}
       value={side === 0 ? fromIndex : toIndex}
+      // Marks the control that gets the focus when the panel opens.
       data-first={link && side === 0 ? "" : undefined}
       onChange={({ currentTarget: { value } }) =>
         setEnds(side === 0 ? [Number(value), toIndex] : [fromIndex, Number(value)])
@@ -176,6 +178,10 @@ interface Properties {
   readonly onClose: () => void;
 }
 
+/**
+ * A timed run offers faults (kind "possible"); any other offers its next moves. `outlook` says whether the run can
+ * still go wrong.
+ */
 export function WhatIfPanel({
   offer: { possible: possibilities, link, outlook },
   whatIf,

@@ -30,6 +30,7 @@ function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSessi
     milestone && !matches(content)
       ? { label: `Changes since stage ${milestone.stagesPassed} passed`, matches }
       : undefined;
+  // A `pristine` file still has the starter code.
   const hasVersions = checkHistory.length > 0 && (pristine === false || milestone !== undefined);
   return (
     <FileBar

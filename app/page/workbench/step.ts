@@ -63,6 +63,7 @@ export function highlightedStepOf(
       step?.printed?.map((line) => `printed ${line}`) ?? [],
     ].flat(),
     source: recording?.file.text,
+    // `rulesOf` lists the functions that ran in the step.
     executedLines: step ? rulesOf(files, step).flatMap(({ lines }) => lines) : [],
     marks:
       actionMarks.length > 0

@@ -92,6 +92,7 @@ function drawGraph(
   }
   for (const vertex of spec.boxes) drawVertex(sheet, vertex, boxes.get(vertex.name)!, spacing.boxWidth);
   for (const write of labelWriters) write(spacing.labelWidth);
+  // `crowding` is the penalty for overlaps. If a sheet `isSqueezed`, fewer panels are put side by side.
   sheet.crowding += 4 * router.collisions;
   sheet.isSqueezed = spacing.isTransposed || sheet.crowding >= 2 || (spacing.boxWidth < 80 && sheet.widthMax < 320);
   return sheet;
@@ -115,6 +116,7 @@ const spacings = [false, true].flatMap((isTransposed) =>
 
 export const graph: FigureKind<Graph> = {
   name: "Boxes and arrows",
+  /** Draws each of the figure's panels (`frames`) on a canvas of its own (`Sheet`), all with the same spacing. */
   draw(frames, width) {
     const maxAmount = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
     const overflowCost = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;

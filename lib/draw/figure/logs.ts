@@ -355,6 +355,7 @@ export const logs: FigureKind<LogsSpec> = {
     const grid = grids.find(({ blocks }) => blocks.length === 1) ?? grids[2]!;
     const sheets = frames.map((spec) => {
       const sheet = new Sheet(width);
+      // If a sheet (a frame's canvas) is squeezed, fewer frames are put side by side.
       sheet.isSqueezed = grid.blocks.length > 1 || grid.wrapWidth < 64;
       for (const columns of grid.blocks) new BlockPainter(sheet, spec, grid, columns).draw(sheet.bottom + 16);
       return sheet;

@@ -128,7 +128,10 @@ function candidatesBeside(
   ]);
 }
 
-/** The priority of each kind of label. Higher ones are placed first. */
+/**
+ * The priority of each kind of label. Higher ones are placed first. A `condition` is a change in a node's health, such
+ * as a pause; a `value` shows fields of its state; a `repeat` is a message like one just labelled.
+ */
 const importance = {
   violation: 9,
   crash: 8,
@@ -143,6 +146,7 @@ const importance = {
 } as const;
 
 function markLabels(plan: ScaledPlan, { marks }: PlacedShapes): readonly PendingLabel[] {
+  // The plan's `story` has the run's items without coordinates, but with their texts.
   const sourceMarks = plan.story.marks;
   const byEvent = new Map(sourceMarks.map((mark) => [`${mark.kind}:${mark.event}`, mark]));
   const lastTimer = new Map<number, string>();
@@ -193,6 +197,7 @@ function barLabels(plan: ScaledPlan, { bars }: PlacedShapes): readonly PendingLa
   const byEvent = new Map(plan.story.bars.map((bar) => [bar.event, bar]));
   return bars.map((bar) => {
     const { operation, result } = byEvent.get(bar.event)!;
+    // An `open` bar shows no return.
     const text = bar.open
       ? formatOperation(operation, 24)
       : `${formatOperation(operation, 24)} → ${formatCompactData(result ?? null, 16)}`;

@@ -53,6 +53,7 @@ export interface Stretch {
 
 /** An event that is drawn as a symbol, such as a crash. */
 export interface Mark {
+  /** `fail`: a handler threw. `save`: a save failed. `condition`: a node's health changed. `value`: its fields did. */
   readonly kind:
     | "crash"
     | "restart"

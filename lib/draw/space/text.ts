@@ -22,6 +22,7 @@ interface TextLine {
   readonly sign?: { readonly lane: number; readonly sign: string };
 }
 
+/** The `plan` has the diagram's resolved options, and the run's items to draw (`story`). */
 export function textOf(plan: Plan): string {
   const { story, nodes } = plan;
   const { title, description } = describe(plan);
@@ -151,6 +152,7 @@ function sendLines({ nodes }: Plan, messages: readonly Message[]): readonly Text
   });
 }
 
+/** `fail`: a handler threw. `save`: a save failed. `condition`: a node's health changed. `value`: its fields did. */
 const markSymbols: { readonly [kind in Mark["kind"]]: string } = {
   crash: "✕",
   fail: "✕",

@@ -50,6 +50,7 @@ export function withValues(story: Story, run: Traced, names: true | readonly str
   const isSelected = (node: NodeId, field: string): boolean => {
     const matchingNames = [field, `${node}.${field}`].filter((name) => names === true || names.includes(name));
     for (const name of matchingNames) unmatchedNames.delete(name);
+    // "waits for" is not the user's field: `sequential` adds it to list a node's pending calls.
     return names === true ? field !== "waits for" : matchingNames.length > 0;
   };
   const seenFields = new Set<string>();

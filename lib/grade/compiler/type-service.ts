@@ -141,6 +141,7 @@ export function findTypeErrors(compiler: Compiler, root: string, path: string, c
   const errors = diagnostics.map(({ start = 0, length = 0, messageText }) => {
     return { from: start, to: start + length, message: typescript.flattenDiagnosticMessageText(messageText, " ") };
   });
+  // Replace the messages of well-known errors with advice.
   return withRemedies(typescript, file, errors).map(({ from, to, message }) => {
     return { from, to, line: file.getLineAndCharacterOfPosition(from).line + 1, message };
   });

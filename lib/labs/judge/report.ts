@@ -91,11 +91,13 @@ export function failureWithStoryboard(
   const error = steps.at(-1)?.error;
   const finding = error ? errorFinding(error, scene) : replay.finding;
   const { kind, about, sentence } = finding;
+  // The lab's `story` says what the storyboard shows. `about` is the failure's subject; a `flood` is too many events.
   const labStory = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
   const story = labStory ?? {
     subject: about === undefined ? "" : `${typeof about === "number" ? "the value " : ""}${briefData(about, 60)}`,
   };
   const frames = new Frames(traced.trace, steps, story, shouldShowTimes(replay));
+  // `replay.moves` is the length of the shrunk schedule, and `replay.cut` has the links that stay cut after it.
   const cutsAt = cutsOf(traced.trace, clients, { afterStep: replay.moves ?? 0, links: replay.cut ?? [] });
   const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed: replay.moves });
   const size = replay.size ?? storyboard.steps;

@@ -60,6 +60,7 @@ export function plannedSeeds(
 ): readonly number[] {
   const seedRange = (from: number, to: number, trialIndex: number): readonly number[] =>
     Array.from({ length: to - from }, (_, run) => (seedFrom + from + run + 1) * seeds.step + seeds.first + trialIndex);
+  // `runs` is a trial's number of runs in the quick check and in the thorough one.
   const quickSeeds = trials.flatMap(({ runs }, trialIndex) => seedRange(0, runs[0], trialIndex));
   return thorough === true
     ? [...quickSeeds, ...trials.flatMap(({ runs }, trialIndex) => seedRange(...runs, trialIndex))]
@@ -91,10 +92,12 @@ export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: S
   const undecidedRuns = new Map<LabTrial, JudgedRun>();
   let scores: readonly LabScore[] = [];
   for (const [done, seed] of seeds.entries()) {
+    // `omitted` lists workload items to leave out. A run has a `finding` unless it passes.
     const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [] });
     if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(judgedRun.trial, judgedRun);
     else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
     else passedTrials.push(judgedRun.trial);
+    // `hasReached`: the run got into the situation that its trial tests.
     if (judgedRun.hasReached) reachedTrials.add(judgedRun.trial);
     if (judgedRun.scores.length > 0) ({ scores } = judgedRun);
     options.onProgress?.(done + 1, seeds.length);
@@ -152,6 +155,7 @@ const maxShortMoves = 20;
  */
 function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: number): LabVerdict {
   const { kind } = firstFailure.finding!;
+  // "over par": a score, such as the number of messages, exceeds its limit.
   if (!shrink || kind === "over par" || kind === "undecided")
     return { ...briefFailure(firstFailure, firstFailure.finding!), scores: firstFailure.scores };
   const [smallestFailure = firstFailure, nextFailure] =

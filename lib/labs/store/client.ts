@@ -43,6 +43,7 @@ type State = {
   wasRedirected: boolean;
 };
 type Message = StoreRequest | StoreReply;
+/** `next` ends the pause before a command, `retry` the wait for a reply, `redirected` the pause after a redirect. */
 type Timer = "next" | "retry" | "redirected";
 
 /**

@@ -1,5 +1,5 @@
 /**
- * `Director` runs a test script of the store lab. A script waits for something to show in the servers' views, and then
+ * `Director` runs a test script of the store lab. A script waits for a change such as a new leader or a commit, then
  * cuts links, holds messages or crashes servers. It does nothing that a real network or machine could not do, so it is
  * fair to every design.
  */
@@ -156,6 +156,7 @@ export class Director implements LabScript {
 
   /** Waits until the server commits another position, and returns whether it did so in time. */
   *commitBy(server: NodeId, withinMs = 600): Steps<boolean> {
+    // `topOf` is a server's highest committed position.
     const before = this.ledger.topOf(server);
     return yield* this.until(() => this.ledger.topOf(server) > before, this.paced(withinMs));
   }
@@ -251,12 +252,14 @@ export class Director implements LabScript {
     this.beginLinkFaults(this.holds, from, to, holdLinks);
   }
 
+  /** Ends a `hold`, so that the delayed messages arrive. */
   release(from: Nodes, to: Nodes): void {
     this.endLinkFaults(this.holds, from, to);
   }
 
   /** Changes how these links behave, for a time. */
   alter(from: Nodes, to: Nodes, forMs: Millis, options: LinkOptions): void {
+    // `soonMs` is the earliest time at which a new fault can begin.
     const atMs = this.run.soonMs;
     this.run.inject(linkFault(from, to, { atMs, untilMs: atMs + forMs, ...options }));
   }

@@ -28,7 +28,10 @@ import type { Workload } from "./workloads";
 
 export interface Stage extends Conditions {
   readonly title: string;
-  /** The bounds for model checking a tiny cluster before the simulated runs. */
+  /**
+   * The bounds for model checking a tiny cluster before the simulated runs. `firings` limits timer firings, and
+   * `states` the states of the quick and of the thorough check.
+   */
   readonly tiny?: TinyCluster;
   /** The test scenarios. A seed encodes its scenario's index in this list, so add new ones at the end. */
   readonly trials: readonly Trial[];
@@ -36,10 +39,12 @@ export interface Stage extends Conditions {
 
 function* randomFaults(director: Director): Steps {
   const { servers, clients, scene, random } = director;
+  // `paced` scales a duration to the store's timeouts.
   const untilMs = Math.round(director.paced(random.pick([1500, 3000])));
   adversary({ untilMs, servers, spared: clients, card: { failures: scene.restarts ? "recovery" : "stop" } })(
     director.run,
   );
+  // Any such run counts as having reached the situation that the scenario tests.
   director.hasReached = true;
   yield* director.wait(untilMs + 1);
   yield* healAndCheckLiveness(director);
@@ -105,6 +110,7 @@ function trial(
   };
 }
 
+// Sets of clients: `usual` has three, `single` one and `crowd` eleven. `slow` ones pause long, and `busy` ones hardly.
 const { none, usual, single, slow, reading, crowd, busy, writesThenReads, readerAndWriter } = workloads;
 const mostlyThreeServers = [3, 3, 3, 5];
 const append = { kind: "append", key: "x", value: "a1;" } as const;

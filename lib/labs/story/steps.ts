@@ -109,6 +109,7 @@ class StepReader {
   /** Appends the step that begins with the trace event `first`. */
   private add(first: TraceEvent, node: NodeId, details: Partial<RunStep>): void {
     const previousStep = this.lastStepOf(node);
+    // A step has its node's state `before` and `after` it. A view is the part of a state that the lab's rules read.
     const { after = null, view = null } = previousStep ?? {};
     const index = this.steps.length;
     const step: RunStep = {

@@ -189,6 +189,7 @@ export class SaveFile {
   private async compact(saved: Data): Promise<void> {
     const { disk, path } = this.options;
     const header = this.encodeHeader();
+    // The difference `[0, value]` replaces the whole value.
     const snapshotRecord = encodeJsonRecord([0, saved] satisfies Difference, header.length, header.length);
     const file = await disk.open(`${path}.new`, true);
     await file.write(header, 0);

@@ -68,6 +68,7 @@ export class Search {
     const { referee, random } = this;
     const { work: budget } = referee;
     let [best, current] = [failing, failing];
+    // The budget counts the moves `played` in all attempts.
     let lastImprovedAt = budget.played;
     while (!budget.isSpent && budget.played - lastImprovedAt < maxMovesWithoutProgress(best.lines.length)) {
       const [bestWeight, weight] = [weightOf(best.lines), weightOf(current.lines)];
@@ -82,10 +83,12 @@ export class Search {
     return best;
   }
 
+  /** Returns the plan's run if it has the original failure within `maxWeight`. A failure sets `replay.wrong`. */
   private play(plan: readonly PlannedMove[], maxWeight: number): FailingSchedule | undefined {
     const { referee, random } = this;
     const trial = referee.begin();
     const { replay, played } = trial;
+    // A move whose message is no longer sent takes another of that kind (`alike`), or is skipped.
     const orphanPolicy = random.chance(0.75) ? "alike" : "skip";
     for (const line of plan) {
       if (replay.wrong || played.length >= maxWeight) break;
@@ -122,7 +125,7 @@ export class Search {
     return this.movesByShape.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
   }
 
-  /** Gives the move the choices of a random move of the same shape in the original run. */
+  /** Gives the move the `out.choose` results of a random move of the same shape in the original run. */
   private withChoices(move: Move): Move {
     const sampleMove = this.random.pick(this.movesByShape.get(shapesOf(move)[0]!) ?? [move]);
     return "choices" in sampleMove ? ({ ...move, choices: sampleMove.choices } as Move) : move;
@@ -232,6 +235,7 @@ export class Search {
   private moveCrash(plan: readonly PlannedMove[]): readonly PlannedMove[] {
     const { random } = this;
     const lines = linesIn(plan);
+    // A move with `effectsKept` crashes its node in the middle of the step.
     const crashes = lines.filter(({ move }) => move.kind === "crash" || "effectsKept" in move);
     if (crashes.length === 0) return plan;
     const crash = random.pick(crashes);

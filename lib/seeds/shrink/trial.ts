@@ -38,6 +38,7 @@ export class Trial {
   follow(line: TranscriptLine, orphanPolicy: OrphanPolicy = "alike"): boolean {
     let { move } = line;
     let sent: SentMessage | undefined;
+    // A move that concerns a message names it as the `nth` on its link.
     if ("nth" in move) {
       sent = this.messageOf(line, move, orphanPolicy);
       if (!sent) return false;
@@ -65,6 +66,7 @@ export class Trial {
       if (sent.copies === 0 || this.senderOf(sent) !== sentBy || kindOf(sent.message) !== kind) continue;
       // One step may send several messages of the same kind: prefer one with the recorded content.
       if (!match || !sameData(match.message, message)) match = sent;
+      // `sentAt` is the number of the move that sent a message.
       if (link[index - 1]?.sentAt !== sent.sentAt) break;
     }
     if (match || orphanPolicy === "skip") return match;
@@ -110,6 +112,7 @@ export function weightOf(lines: readonly TranscriptLine[]): number {
   let weight = 0;
   for (const { move } of lines) {
     weight += 1;
+    // In order: a crash within the step, a failed save, a corrupted message, and a disk that a crash damages.
     if ("effectsKept" in move) weight += 1;
     if ("saves" in move) weight += 1;
     if ("corrupted" in move) weight += 1;

@@ -47,10 +47,13 @@ const maxMoves = 50_000;
  */
 export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network: NetworkOptions): Stalled | undefined {
   const { replay, played } = trial;
+  // `wrong` is the replay's failure, such as a violated property.
   if (replay.wrong) return undefined;
   const checkProgress = goalOf(stall, replay);
   const times = [0, ...played.map(({ atMs = 0 }) => atMs)];
+  // The queue of pending messages and timers, by due time.
   const agenda = new Agenda(replay, deadlinesOf(calm, network), times);
+  // Infers each node's clock offset from the moves so far. `shownIn` then adds the node's local time to a move.
   const clocks = new Clocks();
   for (const { move, atMs = 0 } of played) clocks.note(nodeOf(move), move, atMs);
   const moves: Move[] = [];

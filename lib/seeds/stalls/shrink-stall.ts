@@ -50,8 +50,10 @@ export function stallAfter(
   calm: Calm,
   budget: ShrinkBudget,
 ): Stall | undefined {
+  // A `Trial` replays moves; here without timing constraints (`untimed`).
   const trial = new Trial(untimed(participants), start);
   const stalled = lines.every((line) => trial.follow(line)) ? playCalm(trial, calm, stall, network) : undefined;
+  // The budget counts moves, and so does a replay's `now`.
   budget.played += trial.replay.now;
   return stalled && { ...stalled, start, lines: trial.lines(), fromMs: calm.fromMs, calm };
 }
@@ -74,6 +76,7 @@ export function shrinkStall(
   for (const seed of calmSeeds) {
     reproducedStall ??= stallAfter(setting, start, lines, { ...calm, seed }, budget);
   }
+  // The original still counts if it ran out of events (`quiet`), or lasted until the deadline.
   if (!reproducedStall)
     return run.why === "quiet" || run.endedAtMs >= fromMs + setting.stall.withinMs ? originalStall : undefined;
   const clients = setting.stall.until ? [] : [...new Set(run.history.map(({ client }) => client))];
@@ -105,6 +108,7 @@ function minimiseStall(
     }
     const calm: Calm = best.calm!;
     const wrongOf = (trial: Trial): ReplayFailure | undefined => playCalm(trial, calm, stall, network) && noProgress;
+    // `wrongOf` gives a candidate's failure. With at most 16 moves, pairs and ranges of moves are removed too.
     const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, budget, { wrongOf }).shrink(16);
     if (lines !== best.lines) best = stallAfter(setting, best.start, lines, calm, budget) ?? best;
   }
@@ -122,7 +126,7 @@ function simplerCalms({ calm, lines }: Stall, clients: readonly NodeId[]): reado
   ];
 }
 
-/** The original simulation, split where the wait begins. Undefined if progress is made in time. */
+/** The original simulation, split where the wait for progress begins. Undefined if progress is made in time. */
 function recordedStall(run: Run, { participants, stall }: StallSetting): Stall | undefined {
   const { start, lines: allLines } = transcribe(run.trace, participants, { withLossesAtDownNodes: true });
   const startTimes = stall.until ? [stall.afterMs] : longWaits(run, stall);
@@ -144,7 +148,7 @@ function recordedStall(run: Run, { participants, stall }: StallSetting): Stall |
   return undefined;
 }
 
-/** The start times of the waits that exceed `withinMs`, earliest first. */
+/** The start times of the clients' waits for a reply that exceed `withinMs`, earliest first. */
 function longWaits({ history }: Run, { afterMs, withinMs }: StallOptions): readonly Millis[] {
   const lateOperations = history.filter(
     ({ invoked, returned = Infinity }) => returned > Math.max(afterMs, invoked) + withinMs,

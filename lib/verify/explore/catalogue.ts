@@ -44,6 +44,7 @@ export class Catalogue {
     this.inboxes = new Inboxes(network, (message) => this.messages.left(message));
     this.budgets = new Budgets({ ...faults, firings }, nodes, setting.members.length);
     this.histories = new Histories(nodes);
+    // The order of a step's effects matters only if a crash can come between them.
     const orderMatters = nodes.some((_, node) => this.budgets.allows("crashes", node));
     this.handlers = new Handlers(this.values, setting, orderMatters);
     this.indexByNode = new Map(nodes.map((node, index) => [node, index]));

@@ -134,6 +134,7 @@ export class Search implements Visitor {
     this.finished = true;
     if (this.stop !== "violation") this.checkGoals();
     this.isInFinalChecks = true;
+    // Repeat a sample of handler calls to detect non-determinism, then look for data hidden outside the states.
     this.subject.checkSamples();
     if (this.stop === undefined) this.subject.checkHiddenState();
   }
@@ -292,6 +293,7 @@ export class Search implements Visitor {
     let goal = 0;
     for (let index = 0; index < properties.length; index++) {
       if (properties[index]!.kind !== "canAlwaysReach") continue;
+      // The first state from which the goal is unreachable; negative if there is none.
       const state = this.graph!.firstBlocked(goal++);
       if (state >= 0) this.findings[index] = state;
     }

@@ -76,7 +76,7 @@ export interface CausalConflict {
 }
 
 /**
- * Shrinks a violation by removing reads and moving writes to clients of their own. The remaining operations conflict
+ * Shrinks a violation by removing reads and giving writes a new client each. The remaining operations conflict
  * regardless of the others.
  */
 export function smallestConflict(
@@ -109,7 +109,7 @@ export function smallestConflict(
 /** The step budget for shrinking a conflict. */
 const maxShrinkSteps = 16_000_000;
 
-/** Removes the reads outside `subset`, and moves each write outside it to a client of its own. */
+/** Removes the reads outside `subset`, and gives each write outside it a new client, to free it from session order. */
 function restrictTo(accesses: readonly Access[], subset: readonly Access[]): readonly Access[] {
   const members = new Set(subset);
   return accesses.flatMap((access): readonly Access[] => {

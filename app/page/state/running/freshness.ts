@@ -145,8 +145,8 @@ export class Freshness {
   }
 
   /**
-   * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
-   * gained a line, or a control has changed), or else is assumed to come from the current code.
+   * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (the
+   * output has gained a line, or a control has changed), or else is assumed to come from the current code.
    */
   #provenanceOf(
     notebook: Notebook,
@@ -227,6 +227,7 @@ export class Freshness {
     const values = new Map(record.values);
     // A run that was in progress when its page closed counts as failed.
     for (const cell of record.running) if (!pendingIds.includes(cell.id)) simulateFailedCell(values, cell);
+    // `simulateCell` updates the variables' fingerprints as a run would, without running any code.
     for (const id of pendingIds) {
       const cell = cells.find((candidate) => candidate.id === id);
       if (cell !== undefined) simulateCell(values, cell);
@@ -347,6 +348,7 @@ export class Freshness {
     // A cell that failed to compile has not run.
     if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") applyRun(values, running);
     this.#storeKernelRecord(
+      // A run is `lost` if the kernel died or could not be reached.
       outcome === "lost" ? new Map() : values,
       outcome === "lost" ? [] : unfinishedRuns.slice(runIndex + 1),
     );

@@ -201,6 +201,7 @@ export class WhatIf {
    */
   async activatePlayer(player: string, command?: PlayerCommand): Promise<void> {
     const answer = await this.#request({ player, event: 0, show: true });
+    // A "part" reply has the player's model for the run, or for a section of a long one.
     if (answer?.kind !== "part") return;
     batch(() => {
       this.activatedPlayer.value = { player, model: answer.model };
@@ -212,6 +213,7 @@ export class WhatIf {
   beginManualRun(run: ChangedRun): void {
     this.#position = { ...this.#position, player: run.original };
     this.#setHistory([run], true);
+    // `stopped` says why not all of the run's moves could be played.
     this.#problem.value = run.stopped ?? null;
   }
 
@@ -235,6 +237,7 @@ export class WhatIf {
    */
   async fetchChoices(moment: Moment, skipsRun: boolean): Promise<Possibilities | NextStep | null> {
     const answer = await (skipsRun ? this.ask(moment, true) : this.#request(moment));
+    // "possible" lists the faults for a timed run, and "next" the moves for one that is played step by step.
     return answer?.kind === "possible" || answer?.kind === "next" ? answer : null;
   }
 

@@ -185,7 +185,9 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
       executionCount,
       settlement: predictionSolutionOf(cell),
       onGoToError: (mark: ErrorMark) => moveCaretToError(editor.open(), mark),
+      // The state of the reader's "What if?" changes to an output's run.
       whatIf: (outputIndex: number) => chapter.whatIfs.forOutput(id, outputIndex),
+      // Called when a slider or choice changes.
       onMove: (...change: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.setControl(id, ...change),
     }),
     [id, executionCount, chapter, cell.metadata],

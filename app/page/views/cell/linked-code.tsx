@@ -90,9 +90,11 @@ export function LinkedOutputs({
       cellId: code.id,
       folder: "notebooks",
       executionCount: null,
+      // There is no correct answer to show for a prediction question.
       settlement: null,
       onGoToError: () => {},
       whatIf: (index) => code.whatIf(index),
+      // Called when a slider or choice changes.
       onMove: (index, value) => code.setControl(index, value),
     }),
     [code],

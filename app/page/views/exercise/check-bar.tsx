@@ -45,7 +45,7 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
   const state = grading.state.value;
   if (state === null) return null;
   const { best, maxScore, passed, last: lastCheck } = state;
-  // Label the score "best" if the last check, shown below, scored less.
+  // Label the score "best" if the last check, shown below, scored less. A quick check (fewer runs) is ignored.
   const isLastBelowBest = lastCheck?.result.isQuick !== true && (lastCheck?.result.score ?? best) < best;
   return (
     <span class={passed ? "points is-full" : "points"} title="Your best score">
@@ -59,6 +59,7 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
 /** The link to the exercise after the cell `cellId`, or else to the next chapter. */
 export function NextLink({ chapter, cellId }: { chapter: OpenChapter; cellId: string }): JSX.Element | null {
   const { structureKey } = chapter.document;
+  // Reading `structureKey` recomputes the link when cells are added, removed or moved.
   const next = useComputed(() => (structureKey.value === "" ? null : nextExercise(chapter, cellId))).value;
   return next === null ? null : (
     <a class="next-exercise" href={next.address}>

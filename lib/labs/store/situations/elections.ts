@@ -28,6 +28,7 @@ export function* steadyLeader(director: Director, excludedServers: readonly Node
       ? `the leader changes without a fault: first ${initialLeaders}, then ${describeLeaders()}`
       : initialLeaders;
   const sentence = `after ${elapsedText} with a healthy network, ${description}`;
+  // Report a violation, which ends the run.
   director.complain({ rule: "a leader stays while there is no fault", sentence, about: { isElection: true } });
 }
 
@@ -51,6 +52,7 @@ export function* loneMinority(director: Director): Steps {
   if (leader === undefined) return yield* healAndCheckLiveness(director);
   const minority = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
   director.connect(minority, director.others(...minority));
+  // `alter` overrides the options of these links for a time.
   director.alter(minority, minority, director.paced(1600), { duplication: 1 });
   // An election that was under way may still end.
   yield* director.wait(100);
@@ -89,6 +91,7 @@ export function* lateVotes(director: Director): Steps {
   const { random, servers } = director;
   const candidate = random.pick(servers);
   const voters = director.others(candidate);
+  // `hold` delays the links' messages until `release`, whereas `cut` drops them until `heal`.
   director.hold(voters, [candidate]);
   // Keep the voters apart until the candidate has requested their votes, so that they cannot elect each other.
   director.connect(...voters.map((voter) => [candidate, voter]));

@@ -19,6 +19,7 @@ export function* noFaults(director: Director): Steps {
 export function* lateCopies(director: Director): Steps {
   const { random, run } = director;
   const reorderingOptions = { reordering: random.pick([0.2, 0.5]), reorderingMs: random.pick([60, 300, 1000]) };
+  // Override the options of all links for 1,200 ms.
   director.alter(run.nodes, run.nodes, 1200, { duplication: 0.3, ...reorderingOptions });
   director.hasReached = true;
   yield* director.wait(1200);
@@ -49,6 +50,7 @@ export function* figure8(director: Director): Steps {
   director.hasReached = (yield* director.commitBy(thirdLeader, 600 + 20 * backlogSize)) && thirdLeader === firstLeader;
   director.connect();
   if (director.scene.restarts) yield* director.reboot(...director.others(thirdLeader));
+  // The servers listed here stay cut off during the check.
   if (backlogSize === 0) return yield* healAndCheckLiveness(director, [thirdLeader]);
   // Stop after the next commit, which would expose the bug. Liveness checks are too slow with so long a log.
   director.connect(director.others(thirdLeader));
@@ -66,6 +68,7 @@ export function* lateAcknowledgements(director: Director): Steps {
   if (leader === undefined) return yield* healAndCheckLiveness(director);
   const [follower, ...otherServers] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
   director.connect([leader, follower]);
+  // `hold` delays the link's messages until `release`, whereas `cut` drops them until `heal`.
   director.hold([follower], [leader]);
   yield* director.letThrough(leader);
   yield* director.linger(300, 900);
@@ -132,6 +135,7 @@ export function* faultsDuringCatchUp(director: Director): Steps {
   // Without the other servers, whatever is committed from now on depends on the one that returns.
   const voters = random.shuffled(director.others(leader, laggingServer)).slice(0, (servers.length >> 1) - 1);
   director.connect(random.chance(0.6) ? [leader, laggingServer, ...voters] : servers);
+  // `compactedOf` is the last position that a server's snapshot covers.
   const hasSnapshots = director.ledger.compactedOf(leader) > 0 && random.chance(0.7);
   director.hasReached = yield* hasSnapshots
     ? director.snapshotBy([laggingServer], 1500)

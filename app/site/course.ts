@@ -15,6 +15,7 @@ import type { SiteCourse, SiteExercise, SiteExercises, SiteSearchIndex } from ".
 const readText = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
 function readExercise(root: string, id: string, withSolutions: boolean, releases?: Releases): SiteExercise {
+  // `difference` is a note on how the reference solution differs from other right answers.
   const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(root, id);
   const { stub, solution } = grading.exerciseFiles(root, id);
   const text = existsSync(stub) ? readText(stub) : null;

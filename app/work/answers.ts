@@ -37,7 +37,7 @@ export class Answers {
   ) {}
 
   /**
-   * Reads an answer, with its version, its task and the number of its backups (`keptCount`).
+   * Reads an answer, with its version, the task text from its stub and the number of its backups (`keptCount`).
    * @throws NotFoundError if there is neither an answer nor a stub
    */
   async read(id: string): Promise<ExerciseFile> {

@@ -23,6 +23,7 @@ export interface MergeSide {
 
 /** @returns null if the learner has changed nothing, so that the new chapter simply replaces the copy */
 export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs: MergeSide): MergedChapter | null {
+  // Both list cell ids. The cells in `ran` differ only in their outputs.
   const { edited, ran } = changedCellsSince(base, mine.marks);
   if (edited.length === 0 && ran.length === 0) return null;
   const merged = merge(reconstructBase(base, mine, theirs, new Set(ran)), mine.notebook, theirs.notebook);

@@ -15,6 +15,7 @@ import type { Store } from "./store";
 const newerOf = <Item>(left: Item, right: Item, timeOf: (item: Item) => string): Item =>
   timeOf(right) > timeOf(left) ? right : left;
 
+/** `lastAt` is the time of the latest visit, and `ran` lists the cells that were run. */
 function mergeChapter(mine: ChapterProgress | undefined, theirs: ChapterProgress): ChapterProgress {
   if (mine === undefined) return theirs;
   return {
@@ -25,6 +26,7 @@ function mergeChapter(mine: ChapterProgress | undefined, theirs: ChapterProgress
   };
 }
 
+/** Merges the chapters' progress, and takes the newer reading position (`leftOff`). */
 function mergeProgress(myFields: JsonFields, theirFields: JsonFields): Progress {
   const [mine, theirs] = [parseProgress(myFields), parseProgress(theirFields)];
   const chapters = Object.entries(theirs.chapters).map(([id, chapter]) => [

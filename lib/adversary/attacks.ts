@@ -78,7 +78,7 @@ export class Attacks {
     this.run.inject(pause(node, this.window(forMs)));
   }
 
-  /** Cuts or holds the links from the nodes `from` to the nodes `to`, by default in both directions. */
+  /** Drops or delays the messages from the nodes `from` to the nodes `to`, by default in both directions. */
   separate(from: readonly NodeId[], to: readonly NodeId[], forMs: Millis, bothWays = true): void {
     const { loss, delays } = this.limits;
     if (this.isCalm || from.length === 0 || to.length === 0 || !(loss || delays)) return;

@@ -85,6 +85,7 @@ function remarksOnHandlers(protocol: AnyProtocol, isChecked: boolean): readonly 
   const userFunctions = Object.entries(userCode.get(protocol.onMessage) ?? {});
   for (const [handler, code] of [...handlerNames.map((name) => [name, protocol[name]] as const), ...userFunctions]) {
     if (typeof code !== "function") continue;
+    // From the source: a reassigned first parameter, the outer variables written, and whether it schedules async work.
     const { reassigned, outside, defers } = readFunction(code);
     const handlerLabel = `${protocol.name}: ${handler}`;
     const takesState =

@@ -40,6 +40,10 @@ export function checkSeedsWithin(options: CheckSeedsOptions, maxMoves: number): 
   return new SeedsReport({ ...results, ...shrinkFailures(options, results.failing, maxMoves) });
 }
 
+/**
+ * Simulates each seed. `neverHeld` names the `sometimes` properties that held in no run, and `notJudged` the properties
+ * that a simulation cannot decide.
+ */
 function trySeeds(
   options: CheckSeedsOptions,
   seeds: readonly number[],
@@ -57,6 +61,7 @@ function trySeeds(
     events += run.events;
     for (const name of run.neverHeld) neverHeldCounts.set(name, (neverHeldCounts.get(name) ?? 0) + 1);
     for (const name of run.notJudged) notJudged.add(name);
+    // "silent" means that `check` returned undefined.
     let checkStatus: "none" | "silent" | "answered" = options.check ? "answered" : "none";
     const problem =
       checkFailureOfFullRun(run, options, seed) ?? findFailure(run, options, () => (checkStatus = "silent"));

@@ -121,6 +121,7 @@ export class Cluster<Node extends SimulatedNode> {
     const { now: at } = scheduler;
     recording.add({ kind: "crash", at, node: node.id });
     scheduler.crashed(node, stepCrash);
+    // `fate` is set if a save was lost or torn, and `disk.holds` is the disk's content.
     const fate = node.disk.crash(survives);
     if (fate) recording.add({ kind: "save", at, node: node.id, saved: node.disk.holds, fate });
   }

@@ -34,7 +34,7 @@ export function allNotebooks(root: string): string[] {
   return inReadingOrder(notebooks).map((name) => join(folder, name));
 }
 
-/** Resolves a path, a chapter's name or its number to a file. @throws UsageError */
+/** Resolves a path, a chapter's name or its number to a file, in the `learner` folder first. @throws UsageError */
 export function findNotebook(arg: string, { root, learner, cwd }: Context): string {
   const path = resolve(cwd, arg);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) return path;

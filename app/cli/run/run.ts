@@ -165,6 +165,7 @@ class NotebookBatch {
   #execute(index: number, file: NotebookFile, kernel: Kernel): Promise<NotebookReport> {
     const { flags, context } = this;
     const cleanPaths = pathCleaner(context.root);
+    // With unmodified ("stock") tslab, compare only what the outputs show, not their exact form.
     const mode = flags.kernel === "stock" ? "shown" : "exact";
     return runNotebook(file.notebook, kernel, {
       timeoutMs: flags.timeout * 1000,

@@ -110,6 +110,7 @@ export async function writeNotebook(path: string, capabilities: FileCapabilities
 export async function openInPage(file: string, context: Context): Promise<void> {
   const capabilities = await withFileInErrors(file, async (): Promise<FileCapabilities> => {
     const userFile = await withBundledFile(file, context, loadUserFile);
+    // `seeds` and `setup` are the file's options for simulating and for exploring. This throws if it has neither.
     if (userFile.seeds === undefined) exploreOptionsOf(userFile);
     return {
       canExplore: userFile.setup !== undefined,

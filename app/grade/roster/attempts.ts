@@ -30,8 +30,8 @@ function mergedNameOf([newest, ...others]: readonly SubmissionResult[]): string 
 type AnswersByLearner = ReadonlyMap<string, readonly AnswerFile[]>;
 
 /**
- * Sorts attempts, newest first. If the platform gives no submission time, the download time is used, but only for
- * ordering, never for the deadline.
+ * Sorts attempts, newest first. If the platform gives no submission time (`handedIn`), the download time (`downloaded`)
+ * is used, but only for ordering, never for the deadline.
  */
 function latestFirst(attempts: readonly SubmissionResult[], answers: AnswersByLearner): readonly SubmissionResult[] {
   const timeOf = ({ learner, handedIn = 0 }: SubmissionResult): number =>

@@ -41,8 +41,9 @@ export async function submissionOf(
 ): Promise<Submission> {
   const { learner, possible: allCandidates, unnamed: unmatchedPrograms, problems, isLate = false } = files;
   const remarks = [...files.remarks];
+  // Each answer carries the group's members and the download time, if known.
   const { group, downloaded } = files;
-  const platform = { ...(group === undefined ? {} : { group }), ...(downloaded === undefined ? {} : { downloaded }) };
+  const metadata = { ...(group === undefined ? {} : { group }), ...(downloaded === undefined ? {} : { downloaded }) };
   const answers: Candidate[] = [];
   const unchanged: string[] = [];
   const unusedFiles = new Set([...files.others, ...unmatchedPrograms.map(({ name }) => name)]);
@@ -62,7 +63,7 @@ export async function submissionOf(
     )
       continue;
     const { answer, remark, isStub } = await chooseAnswer(candidates, root, programCache);
-    answers.push({ ...answer, ...platform });
+    answers.push({ ...answer, ...metadata });
     for (const { name } of candidates) unusedFiles.delete(name);
     if (isStub) unchanged.push(id);
     if (remark !== undefined) remarks.push(remark);
@@ -74,7 +75,7 @@ export async function submissionOf(
   }
   const soleProgram = answers.length === 0 && exercises.length === 1 ? soleProgramOf(unmatchedPrograms) : undefined;
   if (soleProgram !== undefined) {
-    answers.push({ ...soleProgram, id: exercises[0]!, ...platform });
+    answers.push({ ...soleProgram, id: exercises[0]!, ...metadata });
     unusedFiles.delete(soleProgram.name);
   }
   const isComplete = exercises.every((id) => answers.some((answer) => answer.id === id));

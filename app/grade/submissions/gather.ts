@@ -23,9 +23,10 @@ import { exerciseOf, fileKind } from "./names";
 import { codeCellsIn, textFromHtml } from "./extract-code";
 import { withTimestamps } from "./timestamps";
 
+/** One learner's files, classified. `handedIn` and `downloaded` are the times of submission and download. */
 export interface GatheredFiles extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
-  /** Candidate answers. */
+  /** Candidate answers. `isCertain` says whether a candidate's exercise is unambiguous. */
   readonly possible: readonly Candidate[];
   /** Programs whose names match no exercise. Their ids are empty. */
   readonly unnamed: readonly Candidate[];
@@ -61,7 +62,7 @@ export interface GatherContext extends NameHints {
 
 /** Reads a learner's files. Never rejects: read errors are listed in `problems`. */
 export async function gatherFiles(learner: Learner, context: GatherContext): Promise<GatheredFiles> {
-  const { name, listing, remarks, ...platform } = learner;
+  const { name, listing, remarks, ...metadata } = learner;
   const accumulator: Accumulator = {
     learner: name,
     possible: [],
@@ -87,7 +88,7 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
       ...noFiles,
       problems: [`it ${describeReadError(error)}`],
       remarks: accumulator.remarks,
-      ...platform,
+      ...metadata,
     };
   }
   // `listing.courses` has the folders that are copies of the course. Their own files are dropped, including candidates
@@ -101,8 +102,8 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
     others: accumulator.others.filter((path) => !isCourseFile(path)),
     problems: accumulator.problems,
     remarks: accumulator.remarks,
-    ...(platform.handedIn === null ? { downloaded: accumulator.newest } : {}),
-    ...platform,
+    ...(metadata.handedIn === null ? { downloaded: accumulator.newest } : {}),
+    ...metadata,
   };
 }
 

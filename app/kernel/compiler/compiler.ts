@@ -104,7 +104,7 @@ export class Compiler {
     const key = `${code}\0${declarations}`;
     const cell = this.#rerunCache.get(key) ?? this.compile(code, declarations);
     this.#rerunCache.delete(key);
-    // A cell that imports local files is not cached, because those files may change.
+    // A cell that imports local files (`sideOutputs`) is not cached, because those files may change.
     if (cell.kind === "code" && cell.sideOutputs.length === 0) this.#rerunCache.set(key, cell);
     if (this.#rerunCache.size > maxRerunCacheSize) this.#rerunCache.delete(this.#rerunCache.keys().next().value!);
     return cell;
@@ -140,6 +140,7 @@ export class Compiler {
   /** Compiles a cell after the declarations of those before it. @throws CompilerCrash */
   compile(code: string, declarations: string): CompiledCell | RejectedCell {
     this.#overrides.clearEmitInfo();
+    // Use a new converter once an import that failed earlier exists.
     if (this.#missingImports.hasAppeared(this.#modules.keys())) this.#recreateConverter();
     const cell = withoutExports(this.tslab.typescript, code);
     const converted = this.#withConverter((converter) => converter.convert(declarations, cell));

@@ -19,7 +19,7 @@ import { outOfMemoryReason, startWorker, type KernelFiles, type StartWorker } fr
 const loadExercises = async (files: KernelFiles): Promise<PublishedExercises> =>
   JSON.parse(await files.text("exercises.json")) as PublishedExercises;
 
-/** @param source the answer to the exercise `id` */
+/** Grades `source`, the answer to the exercise `id`. A failing case also lists the `lines` that ran. */
 export async function checkInTab(
   files: KernelFiles,
   compiler: TabCompiler,
@@ -38,6 +38,7 @@ export async function checkInTab(
 /** The grader's compile, type-check and judge steps. They also serve cells that call `check`. */
 export const createGraderSteps = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
   async compile(answer) {
+    // Exercises that allow the same imports share their `values`: the code that provides those imports.
     const importsKey = String(answer.imports ?? []);
     const matchingExercise = Object.values(await loadExercises(files)).find(
       ({ outline }) => String(outline.imports ?? []) === importsKey,

@@ -79,6 +79,7 @@ export class TabKernel implements ChapterKernel {
   readonly #state = signal<KernelState>({ kind: "starting" });
   readonly state: ReadonlySignal<KernelState> = this.#state;
   readonly #generation = signal(1);
+  /** Counts the restarts, which clear all variables. Interrupts do not count. */
   readonly generation: ReadonlySignal<number> = this.#generation;
   /** How many workers have been started so far. */
   #workerCount = 0;
@@ -213,6 +214,7 @@ export class TabKernel implements ChapterKernel {
     onMessage: (message: Message) => void,
     inputs: RunInputs,
   ): Promise<{ outcome: RunOutcome; executionCount: number | null }> {
+    // `repeats` is the execution count of a run that is repeated after a control changed.
     if (inputs.repeats === null) this.#executionCount += 1;
     const executionCount = inputs.repeats ?? this.#executionCount;
     const request = { code, executionCount, silent: false, controls: inputs.controls };
@@ -360,6 +362,7 @@ export class TabKernel implements ChapterKernel {
   /** Does nothing, since no other page shares this kernel. */
   async listen(_onMessage: (message: BroadcastMessage) => void): Promise<void> {}
 
+  /** Unsubscribes from late output of a cell's last run. */
   release(cellId: string): void {
     this.#runs.delete(cellId);
   }
@@ -404,6 +407,7 @@ export class TabKernel implements ChapterKernel {
     return this.canComplete ? this.#compiler.inspect(code, position, this.#declarations) : null;
   }
 
+  /** Sends a request to the service named `target`: the compiler's diagnostics (`objections`), or the library. */
   async ask(target: string, question: object): Promise<unknown> {
     if (target === diagnosticsTarget) {
       const draft = question as CellDraft;

@@ -1,7 +1,8 @@
 /**
  * Computes the entries of the player's context menu: the changes, such as a crash, a lost message or a cut link, that
  * the reader can make to a clicked node, message or link. A lane is a node's vertical line in the diagram, and a
- * choice's `verb` is its label, such as "is cut".
+ * choice's `verb` is its label, such as "is cut". A target of kind "links" is the gap to the right of its lane, with
+ * all links that cross it.
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { statesAt } from "../../../lib/draw/player/playback";
@@ -32,7 +33,7 @@ export function menuTitleOf({ layout: { lanes } }: PlayerModel, target: ClickTar
 
 /**
  * A "repair" choice for each network partition (a "wall" in the layout) between a lane and the next, at a step. Cuts in
- * opposite directions that begin together count as one.
+ * opposite directions (`ways`) that begin together count as one.
  */
 function repairChoicesAt(
   { layout: { lanes, walls }, steps }: PlayerModel,

@@ -27,13 +27,14 @@ export interface TargetClick {
 
 interface Properties {
   readonly click: TargetClick;
+  /** Fetches the choices from the kernel, and applies one to the run. `offerChoices` opens a panel with all. */
   readonly whatIf: WhatIf;
   readonly onClose: () => void;
   /** Forwards a key press to the player. */
   readonly onKey: (event: KeyboardEvent) => void;
 }
 
-/** The faults that can be injected into a timed run, or the next moves of a run that is played step by step. */
+/** The faults that can be injected into a timed run (kind "possible"), or the moves of a manual run ("next"). */
 type AvailableChoices = Possibilities | NextStep | null;
 
 /** The choices at the clicked time; null until the kernel replies. */
@@ -51,23 +52,23 @@ function menuItemsFor(
   loadedChoices: AvailableChoices,
 ): readonly MenuItem[] {
   const moment = whatIf.momentAt(model.steps[hit.index]!.event);
-  const applyChoice = async (verb: string): Promise<void> => {
+  const applyChoice = async (choiceLabel: string): Promise<void> => {
     const choices = loadedChoices ?? (await whatIf.fetchChoices(moment, false));
     if (choices?.kind !== "possible") return choices ? whatIf.offerChoices() : undefined;
-    const intervention = interventionFor(model, hit, verb, choices);
+    const intervention = interventionFor(model, hit, choiceLabel, choices);
     if (intervention === undefined) whatIf.showProblem("At this moment, that is not possible.");
     else await whatIf.change(intervention, moment);
   };
   const openPanel = (): void => void whatIf.offerChoices();
   if (model.time === "ms" && loadedChoices?.kind !== "next") {
-    const prepare = (verb: string): void => {
-      const intervention = loadedChoices ? interventionFor(model, hit, verb, loadedChoices) : undefined;
+    const prepare = (choiceLabel: string): void => {
+      const intervention = loadedChoices ? interventionFor(model, hit, choiceLabel, loadedChoices) : undefined;
       if (intervention) whatIf.prefetch(intervention, moment);
     };
-    const items = menuLabelsOf(model, hit).map((verb) => ({
-      label: verb,
-      act: () => void applyChoice(verb),
-      prepare: () => prepare(verb),
+    const items = menuLabelsOf(model, hit).map((choiceLabel) => ({
+      label: choiceLabel,
+      act: () => void applyChoice(choiceLabel),
+      prepare: () => prepare(choiceLabel),
     }));
     const cut = { label: "Cut one link …", act: () => void whatIf.offerChoices(nearestLinkOf(model, hit.target)) };
     return [...items, ...(hit.target.kind === "node" ? [] : [cut]), { label: "More …", act: openPanel }];

@@ -27,7 +27,7 @@ export class ExercisePlaySession {
     await this.#start([]);
     return sendRequest();
   });
-  /** The run as it was when playing began. */
+  /** The run as it was when playing began. Its `original` is the name by which the kernel knows the run. */
   readonly initialRun = signal<ChangedRun | null>(null);
   readonly error = signal<string | null>(null);
   /** The answer's text after moves were last written into it, to detect manual edits. */
@@ -53,6 +53,7 @@ export class ExercisePlaySession {
     });
     this.error.value =
       reply?.kind === "refused" ? reply.reason : reply ? null : "The run does not answer. Reload the page.";
+    // A "changed" reply holds the run with the moves applied.
     if (reply?.kind !== "changed") return;
     this.initialRun.value = reply;
     this.whatIf.beginManualRun(reply);

@@ -56,6 +56,7 @@ export function VerdictTable({ value, whatIf, fallback }: Properties): JSX.Eleme
   // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.activatedPlayer.value ?? {};
   const activeRun = runs.find(({ name }) => name === player);
+  // The command "answer" scrolls to the player and focuses it.
   const play = ({ name }: PlayableRun): Promise<void> => whatIf.activatePlayer(name, { kind: "answer" });
   const renderCell = (text: string, row: number, column: number): JSX.Element => {
     const run = runs.find((item) => item.row === row && item.column === column);

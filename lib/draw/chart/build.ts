@@ -28,6 +28,7 @@ export function figureOf(kind: ChartKind, rows: readonly ChartRow[], options: Ch
   const figure = {
     kind,
     ...plot,
+    // Whether the chart has error bars.
     limits: plot.series.some((series) => series.points.some((point) => point.low !== undefined)),
     title: options.title,
     caption: captionOf(kind, rows, groups.length, options, plot.series),

@@ -96,7 +96,7 @@ export interface ShownLine extends LogLine {
   readonly step: number;
 }
 
-/** The last lines up to a step, of all nodes or of one; lines about the whole run are always included. */
+/** The last lines up to a step, of all nodes or of one; lines of no particular node (lane -1) are always included. */
 export function logUpTo(
   model: PlayerModel,
   index: number,

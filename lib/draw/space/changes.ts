@@ -87,7 +87,7 @@ function replay(run: Traced, prefix: ReplayResult, from?: Checkpoint): ReplayRes
   return { changes: viewChanges, checkpoints };
 }
 
-/** Marks the handlers that threw so that a replay skips them, since they would throw again. */
+/** Makes a replay skip the handlers that threw, by marking each as a crash before any effect (`effectsKept: 0`). */
 function withoutFailedHandlers(run: Traced): Traced {
   if (!hasFailed(run)) return run;
   const events = [...run.trace.events];

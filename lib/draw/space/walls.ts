@@ -25,6 +25,7 @@ interface Gap {
  * gets one partial wall in the gap that the most cut links cross.
  */
 export function wallsOf(plan: Omit<ScaledPlan, "walls">): readonly PlacedWall[] {
+  // `story.walls` has all of the run's cuts and partitions; `from` and `to` bound the time that is drawn.
   const { story, lanes, scale, from, to } = plan;
   return story.walls
     .filter((wall) => wall.to >= from && wall.from <= to)

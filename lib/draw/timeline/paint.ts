@@ -188,7 +188,8 @@ function paintPendingBar(left: number, top: number, right: number, colour: Colou
 }
 
 /**
- * Places each label inside its bar, or else above it. A label that fits nowhere becomes a dot; the bar has a tooltip.
+ * Places each label inside its bar, or else above it. A label that fits nowhere becomes a dot; the bar has a tooltip. A
+ * violation's operations have priority, then those that wrote its values (`origin`).
  */
 function paintLabels({ plan: { rows, width }, x, y, left }: PlotArea): readonly Shape[] {
   const requests = rows.bars.map((bar) => {

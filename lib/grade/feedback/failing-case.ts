@@ -2,7 +2,8 @@
  * Attaches a failing case to a check's feedback: the calls that led to the failure, which a learner can follow by hand.
  * The calls are first replayed in a fresh copy of the answer, to detect whether the failure depends on hidden state
  * that earlier calls left behind. A recorded call holds its request (`asked`) and reply (`said`) as JSON, and a `Mark`
- * identifies the first call with a wrong result.
+ * identifies the first call with a wrong result. A call's `objectId` is 0 for an exported function, and a request's
+ * `out` is -1 for a handler without that parameter.
  */
 import type { Data } from "../../model/data";
 import { argumentsOf, failingCalls, replyOf } from "./call-log";
@@ -122,7 +123,10 @@ const hasOnlyCode = (call: Call): boolean =>
   call.asked.includes('"$defined"') &&
   argumentsOf(call).every((argument) => isRecord(argument) && "$defined" in argument);
 
-/** The first call whose result is wrong, where that can be determined. */
+/**
+ * The first call whose result is wrong, where that can be determined. The failed assertion covers the log's calls from
+ * the index `from`, and `compared` has its expected and actual (`happened`) values.
+ */
 export function markOf(calls: readonly Call[], { compared, calls: allCalls = [], from }: CallLog): Mark | undefined {
   const last = calls.at(-1)!;
   if (replyOf(last).kind === "fault") return { at: calls.length - 1, text: "fails" };

@@ -31,6 +31,7 @@ export function compiledAnswer(program: Program, steps?: number): JudgedAnswer {
   return withGuardedGlobals(guestAnswer(new LocalRealm(program, Infinity), steps));
 }
 
+/** Denies the answer random numbers, clocks and timers inside `inOneCheck`, which runs one check. */
 function withGuardedGlobals(answer: JudgedAnswer): JudgedAnswer {
   const { inOneCheck } = answer;
   return { ...answer, inOneCheck: (run) => withAnswerGlobals(active, () => inOneCheck!(run)) };

@@ -35,7 +35,7 @@ export interface GuestRequest {
 /** One call of a method of `out` by a handler. */
 export type GuestEffect = readonly [method: string, ...args: unknown[]];
 
-/** The guest's reply. `nothing` means that the function returned undefined. */
+/** The guest's reply. `nothing` means that the function returned undefined. A `fault` is an error of the answer. */
 export type GuestReply =
   | { readonly kind: "names"; readonly names: readonly string[] }
   | { readonly kind: "value"; readonly value: unknown; readonly nothing?: boolean }
@@ -299,12 +299,12 @@ function makeHandlerRunner(
   return (request) => {
     const effects: GuestEffect[] = [];
     const args = (request.args ?? []) as unknown[];
-    const first = request.draft === true ? 1 : 0;
-    for (let index = first; index < args.length; index++) args[index] = decode(args[index]);
+    const firstReadOnlyIndex = request.draft === true ? 1 : 0;
+    for (let index = firstReadOnlyIndex; index < args.length; index++) args[index] = decode(args[index]);
     const { out = -1 } = request;
     // A handler must not mutate messages. They are compared, not frozen: in a cell, a write to a frozen object fails
     // silently.
-    const messages = args.map((argument, index) => (index < first || index === out ? null : argument));
+    const messages = args.map((argument, index) => (index < firstReadOnlyIndex || index === out ? null : argument));
     const before = snapshot(messages);
     if (out >= 0) args[out] = recorder(request.told ?? [], effects);
     const value = expectPlain(run(request, args), `what ${request.name} returned`);

@@ -16,7 +16,7 @@ const clientNames = ["ann", "bob", "cat", "dan", "eve"];
 /** The name of the rule that a late reply breaks. */
 export const lateRule = "every request is answered in time";
 
-/** A stage's plan, in which a seed's last digit selects the trial. */
+/** The trials of one stage (level), each with its numbers of seeds (`runs`). A seed's last digit selects the trial. */
 export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
   seeds: { step: 10, first: 0 },
   trials: trials.map((trial) => ({
@@ -34,7 +34,8 @@ export function challengeNodesOf({ services = {} }: Challenge, trial: Trial): Ch
 
 /**
  * Builds one run's nodes, faults and rules. Faults end at `calmAtMs`, and the servers then have `settleMs` to make
- * progress. `shrinkable` filters out the requests that shrinking has removed.
+ * progress. `shrinkable` filters out the requests that shrinking has removed. Unless the trial allows unanswered
+ * requests (`excusesSilence`), the finished run is checked for late replies.
  */
 function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
   const { calmAtMs, score } = trial;

@@ -32,7 +32,10 @@ function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
   };
 }
 
-/** A request every 20 ms, at the same moments on all servers: that is the hard case for ids from a clock. */
+/**
+ * A request every 20 ms, at the same moments on all servers: that is the hard case for ids from a clock. `requests: 0`
+ * means no main workload, only the requests that probe for progress.
+ */
 const trialDefaults = { servers: 3, runs: [1, 1], requests: 0, pauseMs: [18, 18], calmAtMs: 500 } as const;
 
 const clocksGoBack: Trial["faults"] = (run, { servers }) => {
@@ -41,7 +44,8 @@ const clocksGoBack: Trial["faults"] = (run, { servers }) => {
 
 /**
  * The challenge. In a scenario, `runs` counts the seeds of the quick and the thorough check. Faults end at `calmAtMs`,
- * and `excusesSilence` allows unanswered requests until then.
+ * and `excusesSilence` allows unanswered requests until then. `crashAll` takes fractions of that time, and the last
+ * argument of `createScore` is the score's limit.
  */
 export const uniqueIds: Challenge<Request> = {
   rule: "no id is handed out twice",

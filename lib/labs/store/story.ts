@@ -1,6 +1,8 @@
 /**
  * Annotates the storyboard of a store's failure: notes on what each step does to the log position and the commands that
- * the failure is about, and the servers' logs as boxes.
+ * the failure is about, and the servers' logs as boxes. In a server's view, `leads` is the epoch that it leads, or
+ * null, and `compacted` the last position in its snapshot. A note links to the source line that changed its `field`; a
+ * trailing `+` or `-` means an addition or a removal.
  */
 import type { Data, NodeId } from "../../protocol";
 import { briefData } from "../../trace/brief";

@@ -48,6 +48,7 @@ export function searchTiny(storeSystems: StoreSystems, bounds: TinyCluster, maxS
   const config = { servers: nodeNames(size), snapshotEvery: noSnapshots };
   const clients = operations.length > 0 ? { ann: storeClient({ servers: config.servers, operations }) } : {};
   const scene = { ...storeRules(config, new Ledgers(config), size > 1), clients };
+  // A trial is a test scenario, `scene` builds its clients and rules, and `runs` counts its quick and thorough seeds.
   const preparedRun = prepareRun({
     systems,
     seed: 0,
@@ -61,6 +62,7 @@ export function searchTiny(storeSystems: StoreSystems, bounds: TinyCluster, maxS
   );
   const properties = [...(size > 1 ? [viewsAgree] : []), ...(operations.length > 0 ? [linearizable(model)] : [])];
   const exploration = explore({
+    // `withStates` is the variant of the protocol that exposes the servers' states.
     protocol: simulationOf(preparedRun, preparedRun.system.withStates).protocol,
     properties,
     time: "asynchronous",
@@ -87,7 +89,7 @@ export function judgeTiny(systems: StoreSystems, bounds: TinyCluster, isThorough
     return `, or in every run${complete ? "" : ` of up to ${depth} steps`} of a tiny cluster (${formatThousands(distinct)} states)`;
   }
   const replay = run && replayCounterexample(preparedRun, run);
-  const { seed: _none, ...verdict } = replay
+  const { seed: _seed, ...verdict } = replay
     ? failureWithStoryboard(preparedRun, replay, false)
     : briefFailure(preparedRun, { kind: failure ? "error" : "violation", rule: run?.property ?? errorRule, sentence });
   return verdict;

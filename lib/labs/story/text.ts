@@ -42,6 +42,7 @@ function storyboardLines(storyboard: Storyboard): readonly string[] {
   const title = `${shownCount} of ${counted(steps, "step")}${subject && `, concerning ${subject}`}${hasTicks ? " (✓ is committed)" : ""}:`;
   const lines = frames.length === 0 ? [] : [...wrapParagraph(title), ...framesLines(storyboard)];
   if (ending === undefined) return lines;
+  // `ending` describes a stall or a flood. `lastFaulty` is the last step with late messages or timers.
   const { lastProgress, lastFaulty, repeats, states } = ending;
   const progress = lastProgress === undefined ? "" : `The last progress is in step ${lastProgress}. `;
   const since = lastProgress === undefined ? "" : " since";
@@ -84,6 +85,7 @@ export function framesLines({
 const boxText = (box: StoryBox | null): string =>
   `[${box?.text ?? " "}${box?.detail === undefined ? "" : `, ${box.detail}`}]${box?.isCommitted === true ? "✓" : ""}`;
 
+/** Formats one step and its actions. In an abridged frame (`isShort`), the actions follow on the title's line. */
 function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, file: string): string[] {
   const details = [...(times === undefined ? [] : [`${times} times`]), ...(when === undefined ? [] : [when])];
   const head = `${title}${details.length === 0 ? "" : ` (${details.join(", ")})`}${message === undefined ? "" : `: ${message}`}`;

@@ -1,7 +1,8 @@
 /**
  * Removes moves (`lines`) from a schedule as long as it still fails in the same way. It first removes moves that cannot
  * have caused the failure, then whole nodes and kinds of timers, then ever smaller chunks (delta debugging), then
- * ranges and pairs of moves, until none can be removed: a local minimum.
+ * ranges and pairs of moves, until none can be removed: a local minimum. A move's `origin` identifies it across
+ * replays, and `sentBy` is the origin of the step that sent its message.
  */
 import { minimiseFailing } from "../../verify/fewest";
 import type { Participants } from "../participants";

@@ -103,6 +103,7 @@ export function searchParts(
       explored += outcome.explored;
       outOfTime ||= outcome.found === "gave up";
       if (outcome.found === "an order") orders.set(part, outcome.order());
+      // "No order" is a proof only if the beam discarded no state (`exact`).
       if (outcome.found !== "no order" || !outcome.exact) continue;
       return { orders, stuck: { part, stuckAt: outcome.stuckAt, width }, outOfTime, explored };
     }
@@ -111,12 +112,12 @@ export function searchParts(
   return { orders, stuck: undefined, outOfTime, explored };
 }
 
-/** In a verdict, `wrong` lists the conflicting operations, and `origins` those that only supply their values. */
+/** `wrong` lists a violation's operations. `origins` is the subset that only wrote values which the others read. */
 type VerdictFields = Pick<LinearizabilityVerdict, "verdict" | "why" | "linearization" | "wrong" | "origins">;
 
 type Orders = readonly (readonly number[])[];
 
-/** Each part's order, or undefined if any part has none. */
+/** Each part's order, converted to history indices by `restore`, or undefined if any part has none. */
 function ordersOf(parts: readonly HistoryPartition[], { orders }: PartsSearch): Orders | undefined {
   return orders.size === parts.length ? parts.map((part) => part.restore(orders.get(part)!)) : undefined;
 }
@@ -152,6 +153,7 @@ const maxShrinkSteps = 12_000_000;
 
 function reportViolation(failure: FailedSearch): VerdictFields {
   const { part, stuckAt, width, timeLimitMs } = failure;
+  // Spend no time on shrinking if nobody will see the explanation.
   const effort = explanationBudget(isExplanationRead() ? timeLimitMs : 0, maxShrinkSteps);
   const limits = { width: Math.max(width, minShrinkWidth), effort };
   const shrunkViolation = shrinkViolation(part.problem, stuckAt, limits);

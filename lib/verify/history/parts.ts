@@ -78,6 +78,7 @@ export function withoutUnreadWrites(
   indices: readonly number[],
   model: AnyModel,
 ): readonly number[] {
+  // `sees` gives the values that an operation reads (null: possibly any), and `leaves` the one that it writes.
   const { values } = model;
   if (!values || indices.every((index) => history[index]!.returned !== undefined)) return indices;
   const allReadValues = new Set<string>();

@@ -47,24 +47,26 @@ const maxUnreadValues = 8;
 export function describePossibleResults(context: ViolationContext, width: number): string {
   const { part, wrong, timeLimitMs } = context;
   const { problem } = part;
+  // `kinds` maps each operation to its id in the state space, which equal operations with equal results share.
   const { space, kinds } = problem;
   const last = wrong.conflict.at(-1)!;
   const { operation, client } = space.kinds[kinds[last]!]!;
   const eventIndices = eventIndicesOf(problem);
   if (eventIndices.returned[last]! > maxEvents) return "";
   const prefixWindow = new Window(problem, eventIndices, 0, eventIndices.returned[last]!, problem.starts);
+  // The operations that must take effect: those that were called and returned within the prefix.
   const strict = new Set(prefixWindow.within);
-  const effort = explanationBudget(timeLimitMs / 4, maxSearchSteps);
+  const budget = explanationBudget(timeLimitMs / 4, maxSearchSteps);
   const candidates = candidateResultsOf(part, last);
   const possibleResults: Data[] = [];
   for (const candidate of candidates.values()) {
     if (possibleResults.length > maxListedAlternatives) return "";
     const kindOverrides = new Map([[last, space.kindId(operation, candidate, client)]]);
-    const { found } = prefixWindow.search(strict, width, effort, kindOverrides);
+    const { found } = prefixWindow.search(strict, width, budget, kindOverrides);
     if (found === "gave up") return "";
     if (found === "an order") possibleResults.push(candidate);
   }
-  const unreadResults = findUnreadResults(context, candidates, width, effort);
+  const unreadResults = findUnreadResults(context, candidates, width, budget);
   if (unreadResults === undefined || possibleResults.length + unreadResults.length > maxListedAlternatives + 1)
     return "";
   const resultTexts = [...possibleResults, ...unreadResults].map((candidate) =>
@@ -97,7 +99,7 @@ function findUnreadResults(
   { history, model, part, wrong }: ViolationContext,
   triedResults: ReadonlyMap<string, Data>,
   width: number,
-  effort: Effort,
+  budget: Effort,
 ): readonly Data[] | undefined {
   const index = part.indices[wrong.conflict.at(-1)!]!;
   const last = history[index]!;
@@ -124,7 +126,7 @@ function findUnreadResults(
       return returned === undefined || returned > last.returned! ? pendingOperation : { ...pendingOperation, returned };
     });
     for (const { problem } of partsOf(prefix, [...prefix.keys()], model)) {
-      const { found, exact } = searchForward(problem, { width, effort });
+      const { found, exact } = searchForward(problem, { width, effort: budget });
       if (found === "an order") possibleResults.push(candidate);
       else if (found !== "no order" || !exact) return undefined;
     }
@@ -143,6 +145,7 @@ function survivingValues(model: AnyModel, operations: readonly Operation[], last
   );
   const lastOverwriteTime = Math.max(-Infinity, ...completedWrites.map(({ invoked }) => invoked));
   const survivingOperations = operations.filter(({ returned }) => (returned ?? Infinity) >= lastOverwriteTime);
+  // `leaves` gives the value that an operation writes.
   const writtenValues = survivingOperations
     .map(({ operation }) => values.leaves(operation))
     .filter((value) => value !== undefined);

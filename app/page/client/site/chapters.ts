@@ -46,7 +46,7 @@ const browserCopies: ChapterCopyStorage = {
 /** Merges the site's current version of a chapter into the reader's copy. */
 export const updateBrowserCopy = (name: string): Promise<void> => updateChapterCopy(name, browserCopies);
 
-/** Records the merge base of a copy that is about to be made. */
+/** Records the merge base of a copy that is about to be made: the published chapter's fingerprints (`marks`). */
 export const recordMergeBase = async (name: string): Promise<void> =>
   writeBase(name, parseMergeSide(await loadPublishedChapter(name), fingerprintOf).marks);
 

@@ -1,6 +1,6 @@
 /**
- * The cells that are hidden until a prediction is made. Keyboard navigation skips them, but jumping to one from a link
- * or an error reveals it, so the selected cell is never hidden.
+ * The cells that are hidden until the reader answers a question that asks to predict their result. Keyboard navigation
+ * skips them, but jumping to one from a link or an error reveals it, so the selected cell is never hidden.
  */
 import { computed, effect, type ReadonlySignal } from "@preact/signals";
 import { questionOf } from "../../../notebook/prediction";

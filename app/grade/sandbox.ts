@@ -172,14 +172,14 @@ export function bubblewrap(scratch: string, bwrap = findProgram("bwrap")): Sandb
   const filterPath = join(scratch, "filter.bpf");
   if (filter !== null) writeFileSync(filterPath, filter);
   const entryInSandbox = "/judge/entry.cjs";
-  const hasScratch = supportsSizeFlag(bwrap);
+  const canLimitTmpSize = supportsSizeFlag(bwrap);
   return {
     level: "bubblewrap",
     description: descriptions.bubblewrap,
     command(entry, limits) {
       // /tmp is mounted first, or it would hide a Node binary below /tmp.
       const size = String(limits.fileMb * 1024 * 1024);
-      const tmp = hasScratch ? ["--size", size, "--tmpfs", "/tmp"] : ["--dir", "/tmp"];
+      const tmp = canLimitTmpSize ? ["--size", size, "--tmpfs", "/tmp"] : ["--dir", "/tmp"];
       const mounts = [...systemMounts(node), "--dir", "/judge", "--ro-bind", entry, entryInSandbox, "--dev", "/dev"];
       // The caller must pass an empty environment: `--clearenv` needs bubblewrap 0.5.
       const environment = ["--setenv", "HOME", "/tmp", "--setenv", "LANG", "C.UTF-8", "--chdir", "/tmp"];

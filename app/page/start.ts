@@ -82,10 +82,12 @@ export async function startPage(): Promise<void> {
   prepareAnnouncer();
   watchBrowserTranslation(root);
   interceptLinks();
+  // Imports the client for the server's API, except on a static site.
   await loadServer();
   // A page restored from the back/forward cache may show outdated progress.
   addEventListener("pageshow", ({ persisted }) => persisted && void loadCourse());
   const hydrationData = readHydrationData();
+  // The "stage" view shows a single run instead of the chapter.
   if (hydrationData === null || route.peek().view === "stage") {
     void loadProgressAndPredictions();
     render(h(App, {}), root);
@@ -95,6 +97,7 @@ export async function startPage(): Promise<void> {
     if (isSite) void loadProgressAndPredictions();
   }
   applyTheme();
+  // Repeats the reader's input from before the script had loaded.
   await replayEarlyEvents();
   document.documentElement.dataset["live"] = "";
   await replayFocusIn();
@@ -103,6 +106,7 @@ export async function startPage(): Promise<void> {
 
 /** Caching for offline use is delayed, so that it does not slow the reader's first actions. */
 const offlineCacheDelayMs = 5000;
+// A chapter exported as one file (`standaloneChapterId`) needs no cache.
 if (isSite && standaloneChapterId === null) {
   const startOfflineCache = async (): Promise<void> => (await import("./client/site/offline")).enableOfflineUse();
   setTimeout(() => void startOfflineCache().catch(() => undefined), offlineCacheDelayMs);

@@ -174,6 +174,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     records: new ProgressRecords(store),
     answers: new Answers(store, createStubReader(paths)),
     grader: options.grader,
+    // The course's folder and the learner's.
     places: paths,
   };
   courseRoutes(app, {

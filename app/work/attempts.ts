@@ -118,7 +118,7 @@ export class Attempts<CheckOptions = void> {
     const { path, content, version, pristine } = await this.answers.read(id);
     const result = await this.checker.check(id, content, options, (await this.all())[id]?.kept);
     const { score, maxScore, checks, stages, isQuick } = result;
-    // Failing runs are not stored, since another check reproduces them.
+    // These four fields describe a failing run. The stored result omits them, since another check reproduces it.
     const storedChecks = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
     const at = new Date().toISOString();
     if (stages !== undefined && !pristine) await this.backUpVersion(path, content);

@@ -57,6 +57,7 @@ export function hint<Id extends ExerciseId>(id: Id, count = 1): void {
     throw new RangeError(`count is ${count}; it must be a whole number, 1 or more`);
   const lines = hints.slice(0, count).map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`);
   show(
+    // An output with no rich formats, only plain text.
     textual(
       () => ({}),
       () => lines.join("\n"),

@@ -150,6 +150,7 @@ export class RealHost {
     saveFile.onFailure = fail;
     if (saveFile.tornBytes > 0) {
       const what = `cuts ${saveFile.tornBytes} bytes of an incomplete write off its save file`;
+      // A "condition" event is a free-text note about a node.
       this.trace.add({ kind: "condition", at: this.clock.nowMs(), node: id, what });
     }
     return new RealNode({
@@ -161,6 +162,7 @@ export class RealHost {
       trace: this.trace,
       send: (parcel) => this.transport.send(parcel),
       knows: (node) => this.transport.knows(node),
+      // Each incarnation has its own range of ids.
       firstId: life * 2 ** 32 + 1,
       onFailure: fail,
     });

@@ -106,11 +106,13 @@ function findStepToMark(
   failure: ReplayFailure,
 ): { readonly step: number; readonly text: string } | undefined {
   const replay = new ScheduleReplayer({ ...untimed(participants), properties: suspects }, schedule, { trace: false });
+  // If the latest move completed a client's operation: the step, from 1, that sent the reply. Otherwise 0.
   let replySentAt = 0;
   for (const [step, move] of schedule.moves.entries()) {
     const sent = move.kind === "deliver" ? replay.inFlight.find(move) : undefined;
     const pendingOperation = sent ? replay.history[replay.openOperationOf(sent.to)] : undefined;
     replay.play(move);
+    // `wrong` is the replay's failure, if any.
     if (replay.wrong?.kind === "violation") return { step, text: `It first goes wrong here: ${replay.wrong.sentence}` };
     replySentAt = pendingOperation?.returned === undefined ? 0 : sent!.sentAt;
   }

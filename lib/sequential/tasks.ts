@@ -41,7 +41,7 @@ export type ExecutionState = {
   tasks: (Task | null)[];
   /** The pending calls and sleeps. An index into this list is called a slot. */
   waits: (Wait | null)[];
-  /** The deduplication table; null unless `once` is set. */
+  /** The stored replies for repeated requests; null unless the protocol's option `once` asks for deduplication. */
   answered: DeduplicationTable | null;
 };
 
@@ -91,6 +91,7 @@ export class Tasks {
     const task = { from, request, journal: emptyJournal() };
     const taskIndex = findFreeSlot(this.running.tasks);
     this.running.tasks[taskIndex] = task;
+    // `watchingOperations` warns of operations that the user's code creates but never starts.
     watchingOperations(this.out, () =>
       this.runUntilWait(taskIndex, { steps: this.createGenerator(task), tickets: 0 }, undefined),
     );
@@ -151,6 +152,7 @@ export class Tasks {
     );
   }
 
+  /** Runs a `node.local` callback, and journals its outcome. `inspectLocal` looks for writes to outer variables. */
   private runLocalCommand(task: Task, { run }: Extract<StepCommand, { kind: "local" }>): unknown {
     this.out.inspectLocal?.(run);
     const entry = runLocal(run, this.state, this.out, this.program.errors);

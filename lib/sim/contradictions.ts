@@ -7,7 +7,7 @@ import { OptionError } from "../options/errors";
 type FaultEntry<F extends Fault> = { readonly fault: F; readonly path: string };
 
 /**
- * @param nodes the names of nodes; any other name is a role, whose node is not known yet
+ * @param nodes the names of nodes; any other name is a role such as "leader", whose node is not known yet
  * @param pathOf a fault's name in error messages
  * @throws OptionError naming the later one of the first two faults that contradict each other
  */
@@ -116,7 +116,7 @@ function reservationOf(fault: Fault): Reservation | undefined {
   }
 }
 
-/** A message can be delayed and duplicated, but not dropped as well, unless it is dropped on its way. */
+/** A message can be delayed and duplicated, but not dropped as well, unless the drop has its own time (`atMs`). */
 function messageReservation(fault: MessageFault): Reservation {
   const { kind, from, to, nth, message = "" } = fault;
   const inFlightKind = "atMs" in fault && fault.atMs !== undefined ? `${kind} at ${fault.atMs}` : undefined;

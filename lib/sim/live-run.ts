@@ -53,7 +53,7 @@ export interface LiveRun {
   end(fault: TimedFault): void;
   /** Adds a warning to the finished run's `remarks`. */
   remark?(text: string): void;
-  /** Sets an alarm: calls the function at that virtual time. This does not count as an event. @throws OptionError */
+  /** Sets an alarm: calls `ring` at that virtual time. This does not count as an event. @throws OptionError */
   at(atMs: Millis, ring: () => void): void;
   /** Calls `listener` after each step. */
   afterStep(listener: (step: LiveStep) => void): void;

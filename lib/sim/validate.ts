@@ -16,6 +16,7 @@ import type { Fault } from "./faults";
 import { checkFaults } from "./validate-faults";
 import { checkNetwork } from "./validate-network";
 
+/** The options marked `unchecked` are validated separately, in `checkOptions`. */
 const simulateOptions = {
   protocol: unchecked,
   nodes: unchecked,

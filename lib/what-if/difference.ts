@@ -57,6 +57,7 @@ export function differencesBetween(
   const findings = mainFindings.length > 0 ? mainFindings : messageFindings(before, after).filter(shouldReport);
   if (findings.length === 0) return [];
   const summaryFindings = selectForSummary(findings, isTimed);
+  // A "detail" is too minor for the summary. `stoppedIn` lists the nodes that only the change leaves down or paused.
   const unchangedText =
     clients.all.length > 0 && !clientResultFindings.some(({ subject }) => subject === "detail")
       ? "clients get the same answers"

@@ -71,6 +71,7 @@ function outcomesOf(run: Traced): Timelines {
   const timelines: Timelines = new Map();
   const { events } = run.trace;
   const views = new Map<NodeId, NodeView | undefined>();
+  // `changes` lists each change of a node's view: its role, decision and displayed fields.
   for (const { event, node, view } of changes(run)) {
     const previousView = views.get(node);
     views.set(node, view);

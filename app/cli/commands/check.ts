@@ -207,6 +207,7 @@ function runChecks(
       stage: undefined,
       only: checkName,
       seed: flags.replay[1],
+      // Draws every failing run, not only the smallest.
       drawings: "all",
     });
   }

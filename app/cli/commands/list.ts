@@ -20,6 +20,7 @@ export function define(command: Command, context: Context): void {
 }
 
 async function listChapters(json: boolean, context: Context): Promise<void> {
+  // "overview" skips what is slow to read: the search entries and the short-answer notebooks.
   const chapters = await new CourseReader(courseFoldersOf(context), "overview").chapters();
   if (json) {
     const rows = chapters.map(({ id, title, minutes, exercises }) => ({ id, title, minutes, exercises }));

@@ -46,6 +46,7 @@ async function checkBundle(url: string, file: string, flags: SeedsFlags, context
   try {
     const results = await checkWithProgress(pool, chunks, flags, context);
     if (interrupted) return reportInterruption(results, context);
+    // Shrinking reduces a failing run to the events that its failure needs.
     const report = await pool.shrinkAndFormat(results, selectSeedsToShrink(results));
     if (interrupted) return reportInterruption(results, context);
     printReport(results, report, flags, context);

@@ -71,6 +71,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
   const stub = await judgeFile(files.stub, false);
   const wrong: JudgedAnswer[] = [];
   for (const mutant of mutants) {
+    // `verdictOf` asks only whether the named check passes.
     const options = fullFeedback ? {} : { verdictOf: renamedChecks.get(mutant.caughtBy) ?? mutant.caughtBy };
     const quickResult = await judge(mutant.source, options);
     const needsFullRun = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedCheckNames(quickResult));
@@ -79,6 +80,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
       label: `${id} ${mutant.name}`,
       mutant,
       result,
+      // The answer to a "break" exercise is a schedule that makes a protocol fail.
       ...optionalProblem(mutantProblem(mutant, result, kind === "break" || stages !== undefined)),
     });
   }

@@ -34,6 +34,7 @@ export function gradebookOf(
   results: ReadonlyMap<number, SubmissionResult>,
   assignment?: string,
 ): Gradebook | undefined {
+  // `header` is the index of the row with the headings.
   const { cells, header, firstLine } = table;
   const head = (cells[header] ?? []).map((cell) => cell.trim());
   const resultAt = (index: number): SubmissionResult | undefined => results.get(header + 1 + index + firstLine);
@@ -57,7 +58,10 @@ interface GradeSheet {
 const hasText = (row: readonly string[]): boolean => row.some((cell) => cell.trim() !== "");
 const isSection = (cell: string): boolean => /^section$/i.test(cell);
 
-/** A learner with neither an answer nor manual points gets no grade, so the platform's own policy applies. */
+/**
+ * A learner with neither an answer nor manual points (`byHand`) gets no grade, so the platform's own policy applies.
+ * Nor does one whose checks did not finish (`awaitsGrade`).
+ */
 function gradeOf(result: SubmissionResult | undefined): number | undefined {
   if (result === undefined || awaitsGrade(result)) return undefined;
   const isGraded = result.exercises.some(({ missing }) => !missing) || (result.byHand?.points ?? 0) !== 0;

@@ -36,7 +36,7 @@ export async function readTar(archive: Buffer): Promise<readonly ArchiveEntry[]>
     const type = header.toString("latin1", 156, 157);
     if (type === "L") longName = textAt(content, 0, size);
     if (type === "x") longName = paxPathOf(content) ?? longName;
-    // Extended headers describe the next entry or the whole archive, and are not files.
+    // Extended headers (GNU: L, K; pax: x, g) describe the next entry or the whole archive, and are not files.
     if ("LKxg".includes(type)) continue;
     const folder = header.toString("latin1", 257, 263) === "ustar\0" ? textAt(header, 345, 155) : "";
     const path = longName ?? [folder, textAt(header, 0, 100)].filter((part) => part !== "").join("/");

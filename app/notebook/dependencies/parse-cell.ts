@@ -66,7 +66,7 @@ function stripComments(code: string, from: number, to: number, comments: readonl
 /**
  * Represents a module cell as one statement. It declares the cell's import path as an immutable value (`isPlain`), and
  * immediately (`now`) uses the relative paths in its code. It has no deferred uses (`later`), aliases (`holds`) or
- * top-level `await` (`waits`).
+ * top-level `await` (`waits`), and no functions that forward their arguments (`passesTo`).
  */
 function moduleStatement(name: string, code: string): LocatedStatement {
   const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;

@@ -108,7 +108,7 @@ function RuleView({ run, isFirst, ...view }: CodeViewProperties & { run: RuleRun
 }
 
 /** Names the first guard whose condition was false in this step, if any. */
-function AppliedGuard({ files, step }: { files: RunLines["files"]; step: StepLines }): JSX.Element | null {
+function BlockingGuard({ files, step }: { files: RunLines["files"]; step: StepLines }): JSX.Element | null {
   const guard = step.hits
     .map(([file, site, outcome]) => outcome === 0 && files[file]!.sites[site]!.guard)
     .find(Boolean);
@@ -388,7 +388,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
           </button>
         ) : null}
         {simultaneousSteps.length > 1 ? <NodePicker {...{ simultaneousSteps, step, onGoToEvent }} /> : null}
-        {step ? <AppliedGuard files={files} step={step} /> : null}
+        {step ? <BlockingGuard files={files} step={step} /> : null}
         {step?.note ? <p class="bad">{step.note}</p> : null}
       </div>
       <div class="code-lines" ref={codeElement} tabIndex={0} role="group" aria-label="Lines" translate={false}>

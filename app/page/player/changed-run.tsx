@@ -85,7 +85,10 @@ interface Properties {
   readonly children?: ComponentChildren;
 }
 
-/** Whether there is an original run (`before`) to compare with. A run played by hand (`next`) may have none. */
+/**
+ * Whether there is an original run (`before`) to compare with. There may be none if the reader picks each step by hand;
+ * `next` then holds the possible next steps.
+ */
 const hasComparison = ({ before, next }: Future): boolean => before !== undefined || !next;
 
 /** Shows the result from the cell's `outcome` option, or else the most important difference from the original run. */

@@ -17,6 +17,7 @@ import { StagePane, type CheckedAnswer } from "./stage-pane";
 import type { HighlightedStep } from "./step";
 import style from "./workbench.css" with { type: "text" };
 
+/** The top bar. `session.check(true, true)` starts a check that the reader has requested and that is thorough. */
 function Header({
   session,
   showsHints,

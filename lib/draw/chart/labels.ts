@@ -14,7 +14,7 @@ export interface EndLabel {
 /** The minimum vertical distance between two labels, in pixels. */
 const labelSpacing = 14;
 
-/** A name for each series, beside its last point. */
+/** A name for each series, beside its last point. The figure's `y` is its vertical axis. */
 export function endLabels({ series, y, height }: Figure): readonly EndLabel[] {
   const labels = series
     .flatMap(({ name, colour, points }) => {

@@ -79,6 +79,7 @@ export class Router {
     // Arrows between the same two boxes run side by side, each shifted to the left of its direction of travel.
     const parallelEdges = this.graph.arrows.filter((other) => other.from === from && other.to === to);
     const hasReverseEdge = this.graph.arrows.some((other) => other.from === to && other.to === from);
+    // This arrow's sideways position among them; 0 is the centre line.
     const lane = parallelEdges.indexOf(edge) + (hasReverseEdge ? 0.5 : (1 - parallelEdges.length) / 2);
     const left = normal(direction(this.centre(from), this.centre(to)));
     const [start, end] = [from, to].map((name) => movePoint(this.centre(name), left, Math.sign(lane) * 5));

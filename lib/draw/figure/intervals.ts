@@ -143,6 +143,7 @@ class IntervalsPainter {
   /** @param spacing the vertical gap between two rows */
   draw(spacing: number): Sheet {
     const { sheet, spec, axis } = this;
+    // If a sheet is squeezed, fewer frames are put side by side.
     sheet.isSqueezed = axis.width < 320;
     let y = spacing / 2;
     for (const row of spec.rows) y += this.drawRow(row, y) + spacing;
@@ -298,6 +299,7 @@ class IntervalsPainter {
     sheet.reserve({ x: left, y, width: width - left - 2, height: 20 });
     if (unit === undefined) return sheet.write(textBlock("time", "small", "soft"), width - 18, y + 5);
     const maxTickWidth = textBlock(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
+    // Ticks are 1, 2 or 5 times a power of ten apart. `tidy` removes floating-point error.
     const step = roundUp(((to - from) * Math.max(48, maxTickWidth + 8)) / (width - left - 24));
     const first = Math.ceil(tidy(from / step));
     const count = Math.min(20, Math.floor(tidy(to / step)) - first + 1);
@@ -327,7 +329,7 @@ export const intervals: FigureKind<IntervalsOptions> = {
       labelWidth,
       palette: paletteOf(rows),
     };
-    // The rows move apart if that makes room for labels.
+    // The rows move apart if that makes room for labels. `crowding` is a sheet's penalty for badly placed ones.
     const hasArrows = frames.some(({ arrows = [] }) => arrows.length > 0);
     const hasPointLabels = rows.some(({ points = [] }) => points.some(({ text }) => text));
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };

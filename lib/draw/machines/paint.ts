@@ -55,6 +55,7 @@ const maxPileItems = 30;
 
 /** Paints a list from a node's state as a pile of items in an open box, with the list's name and length below. */
 function paintStack(stack: Stack, colour: Colour, { x, y }: Spot, width: number, height: number): Shape {
+  // `isNew`: the current step changed the list.
   const { name, length, items, isNew } = stack;
   const itemCount = Math.min(length, maxPileItems);
   const itemHeight = Math.min(15, height / Math.max(itemCount, height >= 60 ? maxLabelledItems : 2));
@@ -244,6 +245,7 @@ export function paintPoints(
     const dot = { cx: position.x, cy: position.y, r: 6.5, "stroke-width": 1.5 };
     const labelStyle = { ...filled(colour), ...fontStyles.strong, class: "halo", "text-anchor": "middle" };
     return {
+      // The trail with its dot or cross.
       way: element(
         "g",
         { "data-point": state },

@@ -56,6 +56,7 @@ export function find({ names, steps }: SearchableSteps, query: string): StepMatc
   return { events: matches.slice(0, maxMatches).map(({ event }) => event), count: matches.length };
 }
 
+/** A step's `log` has its events as text, and `changes` its new roles and fields. A `lane` is a node's index. */
 function predicateFor(term: string, names: readonly string[]): StepPredicate {
   const nodeIndex = names.findIndex((name) => name.toLowerCase() === term);
   if (nodeIndex >= 0) return ({ log, changes }) => [...log, ...changes].some((line) => line.lane === nodeIndex);

@@ -104,6 +104,7 @@ export function touches(line: Segment, box: Box): boolean {
   const dy = line.y2 - line.y1;
   let tEnter = 0;
   let tExit = 1;
+  // For each side of the box: how far the line moves outwards, and how far inside it starts.
   const sides: readonly (readonly [run: number, room: number])[] = [
     [-dx, line.x1 - box.x],
     [dx, box.x + box.width - line.x1],

@@ -45,7 +45,10 @@ export interface Arrow {
   readonly title: string;
 }
 
-/** The symbol of an event. The kind `more` is a dot that replaces a message label for which there is no room. */
+/**
+ * The symbol of an event. `fail` is a handler's error, `save` a lost or torn save, `condition` a pause, slowdown or
+ * clock change, and `value` shows a node's fields. `more` is a dot in place of a message label that does not fit.
+ */
 export interface PlacedMark {
   readonly kind:
     | "crash"

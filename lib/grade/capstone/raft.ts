@@ -85,7 +85,7 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
 
 const entryCache = new WeakMap<Entry, LogEntry>();
 
-/** Converts an entry to the exercises' format. Equal term and command give equal strings: a repeated request. */
+/** Converts an entry to the exercises' format. The command becomes a string that encodes term and command. */
 function toLogEntry(entry: Entry): LogEntry {
   const cached = entryCache.get(entry);
   if (cached) return cached;

@@ -71,6 +71,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       for (let trial = 0; trial < count; trial++) {
         const failing = judge(() => random.next());
         if (failing === undefined) continue;
+        // `isBrief`: only pass or fail is needed, so nothing is shrunk.
         if (isBrief) return { passed: false, message: `${describeInput(failing.args)}: wrong` };
         best = smallerInput(best ?? failing, failing);
         wrongCount += 1;
@@ -91,6 +92,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       const isSame = (one: Data, other: Data): boolean => isNear(one, other, tolerance);
       const { step, ...compared } = wrongPart(reference, actual.value, isSame, calls.length > 1);
       if (log !== undefined) log.compared = compared.logEntry;
+      // `step` and `place` are texts that say which result is wrong, and where in it.
       const { place, ...texts } = differenceOf(compared.expected, compared.happened);
       const message = `${describeInput(args)}${steps ? "" : step}${place}: expected ${texts.expected}, got ${texts.happened}`;
       const lines = steps && numberedSteps(steps(answer, args));

@@ -39,7 +39,7 @@ export interface ScheduleEnd {
   readonly operations: readonly { client: string; began: number; ended?: number; result?: Data }[];
 }
 
-/** Checks that the schedule breaks the faulty system and not the correct one. Reports its length beside par. */
+/** Checks that the schedule breaks the faulty system and not the correct one. Reports its length and `par`. */
 export function breaks({ exported = "schedule", wrong, correct, par, missed, ...check }: ScheduleOptions): Check {
   return {
     ...check,
@@ -48,6 +48,7 @@ export function breaks({ exported = "schedule", wrong, correct, par, missed, ...
     run(answer) {
       const moves = movesOf(answer, exported);
       const playedRun = playUntilViolation(wrong, moves, exported);
+      // `property` names the violated property. Throwing `Wrong` fails the check with this feedback.
       if (playedRun.property === undefined) throw new Wrong(noViolationFeedback(wrong, moves, missed));
       const correctRun = playLongestPrefix(correct, moves);
       expectTrue(correctRun?.property === undefined, "the same moves also break the correct protocol", {
@@ -192,6 +193,7 @@ export function expectShort(answer: Answer, wrong: SimulateOptions, maxMoves: nu
   const texts = { expected: `from 1 to ${maxMoves}`, happened: String(moves.length) };
   const label = `the number of moves${exported === "schedule" ? "" : ` in ${exported}`}`;
   const message = `${label}: expected ${texts.expected}, got ${texts.happened}`;
+  // `longCase` lists the moves, and marks those that can be removed.
   throw new Wrong({ message, ...texts, ...longCase(wrong, moves) });
 }
 
@@ -235,8 +237,8 @@ function playOrExplain(options: SimulateOptions, moves: readonly Move[], exporte
     return playSchedule(options, { moves });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    const shownCase = message.startsWith("schedule.moves[") ? impossibleCase(options, moves) : {};
-    throw new Wrong({ message: message.replace("schedule.moves", exported), ...shownCase });
+    const moveListing = message.startsWith("schedule.moves[") ? impossibleCase(options, moves) : {};
+    throw new Wrong({ message: message.replace("schedule.moves", exported), ...moveListing });
   }
 }
 

@@ -64,12 +64,12 @@ function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, { from, 
     }
     typescript.forEachChild(node, visit);
   };
-  const findStart = (node: ts.Node): void => {
+  const addNodesInRange = (node: ts.Node): void => {
     if (node.pos >= to || node.end <= from) return;
     if (node.getStart(file) >= from && node.end <= to) reachableNodes.add(node);
-    else typescript.forEachChild(node, findStart);
+    else typescript.forEachChild(node, addNodesInRange);
   };
-  findStart(file);
+  addNodesInRange(file);
   // The set grows while it is visited.
   for (const node of reachableNodes) visit(node);
   return findings;

@@ -435,7 +435,10 @@ function makeLifecycle(
   return { createNode, handle, validateState, viewChange, deepCopy };
 }
 
-/** Step accounting, failure messages and the observation of steps for feedback. */
+/**
+ * Step accounting, failure messages and the observation of steps for feedback. `program.left` reads the answer's
+ * remaining budget of loop iterations and calls, and `program.grant` sets it.
+ */
 function makeAccounting(
   program: Program,
   { formatError, consoleMode }: TextTools,

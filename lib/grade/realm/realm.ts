@@ -136,6 +136,7 @@ function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }:
     microtaskMode: "afterEvaluate",
   });
   evaluate(lockdownSource, context);
+  // The values that `define` creates from source text, to which requests refer by index.
   const codeArguments = evaluate("[]", context);
   const program = evaluate(`(${script}\n)`, context);
   const createGuest = evaluate(`(${guestSource})`, context) as (...args: unknown[]) => unknown;

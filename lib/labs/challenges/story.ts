@@ -1,5 +1,6 @@
 /**
- * Annotates the storyboard of a challenge's failure. It follows the value that the failure is about; if there is none,
+ * Annotates the storyboard (the key steps of a failing run) of a challenge, a small lab.
+ * The storyboard follows the value that the failure is about; if there is none,
  * it shows the requests that write and the servers' last steps.
  */
 import type { Data, NodeId } from "../../protocol";
@@ -51,8 +52,8 @@ export function challengeStory(
       ...(step.kind === "deliver" && carriesValue(step) && !clients.includes(step.node)
         ? gainsOf(step, value)
         : []
-      ).map(([field, gain]) => ({
-        text: gain > 0 ? `adds ${text} to ${field}` : `drops ${text} from ${field}`,
+      ).map(([field, addedCopies]) => ({
+        text: addedCopies > 0 ? `adds ${text} to ${field}` : `drops ${text} from ${field}`,
         field: `state.${field}`,
       })),
       ...replyNotesOf(step).filter(({ result }) => result === value || firstRepliesWithValue.has(step)),

@@ -22,7 +22,7 @@ export interface LabStep {
   /** The node's state. At a restart, `before` is its last state before the crash; at its first start, null. */
   readonly before: Data;
   readonly after: Data;
-  /** The `view` of a learner's server, before and after the step. */
+  /** The view of a learner's server (the part of its state that the judge reads), before and after the step. */
   readonly viewBefore: unknown;
   readonly view: unknown;
   /** The messages that the node sent in this step. */
@@ -53,7 +53,7 @@ export interface LabStory {
   readonly subject: string;
   /** Describes a step's effect on the subject: `charges Ann 40`. Steps with notes are chosen first. */
   readonly notes?: (step: LabStep) => readonly (string | LabNote)[];
-  /** Whether a step concerns the subject. Default: whether its messages or changes contain `problem.about`. */
+  /** Whether a step concerns the subject. Default: whether its messages or changes contain the failure's value. */
   readonly involves?: (step: LabStep) => boolean;
   /** The nodes whose restarts, repeating steps and final states matter most. */
   readonly nodes?: readonly NodeId[];

@@ -13,7 +13,7 @@
  *
  * Source: Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999, section 4. Simplified: requests go
  * to all replicas when they boot, and there are no clients; signatures are names that a traitor does not forge; nothing
- * is collected, so there are no checkpoints; quorums are n - f, which is 2f + 1 where n is 3f + 1. Nothing is saved:
+ * is garbage-collected, so there are no checkpoints; quorums are n - f, or 2f + 1 where n is 3f + 1. Nothing is saved:
  * a replica that crashes counts among the f, and stays away.
  */
 import { sameData } from "../../model/data";

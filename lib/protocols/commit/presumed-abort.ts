@@ -2,7 +2,7 @@
  * Presumed abort: two-phase commit in which only a commit is worth remembering.
  *
  * A coordinator that remembers nothing of a transaction answers "abort". So it need not save that it has begun, nor
- * that it has aborted, and nobody need acknowledge an abort. A commit is saved and acknowledged as before, and it is
+ * that it has aborted, and nobody need acknowledge an abort. A commit is saved and acknowledged as usual, and it is
  * forgotten only when nobody will ask any more. `twoPhaseCommit`, at the end, is either protocol, as `presume` says.
  *
  * Source: Mohan, Lindsay and Obermarck, "Transaction management in the R* distributed database management system",

@@ -1,7 +1,7 @@
 /**
  * What one shard of the bank does with a committed command: its state machine, in three rules.
  *
- * An account can be *locked* for one transfer, which notes in the lock what it intends and where its fate is written
+ * An account can be *locked* for one transfer, and the lock names the amount and where the outcome is written
  * down. Money moves only when the lock is *finished* with what was *decided*; and a decision, once written, is never
  * written again: a later proposal gets the first decision as its reply.
  */

@@ -7,7 +7,7 @@
  * and Wing 1990, theorem 1). A transfer concerns two accounts, and for it that is not enough. It is a transaction over
  * groups: two-phase commit, whose participants do not forget and hardly ever fail, because each of them is a group.
  *
- * The coordinator is the teller, and it may die. So the decision is not kept by the teller but *in a group*, that of
+ * The coordinator is a client, the *teller*, and it may die. So the decision is kept *in a group*, that of
  * the account the money comes from: whoever finds a lock in the way has the transfer aborted there, unless it is
  * decided already. That takes away what is worst about two-phase commit, that a dead coordinator blocks the others.
  *
@@ -35,7 +35,7 @@ import { teller } from "./teller";
 import { nextStep } from "./transfer";
 import type { BankOperation, BankRules } from "./types";
 
-/** The bank's default rules. */
+/** The bank's default rules. With null, `read` waits for a lock, and `presume` looks up that transfer's outcome. */
 export const bankRules: BankRules = {
   ...shardRules,
   ...routerRules,

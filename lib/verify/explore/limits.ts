@@ -29,7 +29,7 @@ const progressDelayMs = 1000;
  */
 const defaultMaxDepth = 10_000;
 const defaultMaxStates = 20_000_000;
-/** The state limit during grading. It must end the search before memory runs out. */
+/** The state limit during grading (`isCountedOnly`). It must end the search before memory runs out. */
 const maxGradingStates = 1_000_000;
 
 /** The limits with their defaults. A depth-first path may visit every state, so it has no default depth limit. */
@@ -100,6 +100,7 @@ export class ResourceMonitor {
     noticeInterrupt();
     if (this.signal?.aborted === true) return "interrupt";
     const milliseconds = this.milliseconds;
+    // Grading ignores the time limit, so that a verdict does not depend on the machine.
     if (milliseconds >= (this.limits.milliseconds ?? Infinity) && !isCountedOnly()) return "time";
     if (milliseconds < this.nextMemoryMs) return undefined;
     this.nextMemoryMs = milliseconds + memoryCheckIntervalMs;

@@ -35,11 +35,13 @@ const noStateChangeRemark =
 const maxSleepSetNodes = 30;
 
 export class ProtocolSubject extends Subject {
+  /** The validated options. */
   readonly setting: Setting;
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
   /** The user's bound on the search: whether the current state is to be expanded. */
   readonly within: (() => boolean) | undefined;
+  /** Symmetry reduction: replaces the current row by its canonical form. */
   readonly canonicalise: (() => void) | undefined;
   /** A one-line summary of the exploration's options. */
   readonly text: string;
@@ -87,6 +89,7 @@ export class ProtocolSubject extends Subject {
     this.text = describe(setting);
   }
 
+  /** The names of the `out.guard` conditions that handlers have reached. */
   get guards(): readonly string[] {
     return [...this.catalogue.handlers.guards].toSorted();
   }
@@ -97,6 +100,7 @@ export class ProtocolSubject extends Subject {
 
   readonly remarks = (isComplete: boolean): readonly string[] => {
     const { protocols, members, properties } = this.setting;
+    // Remarks are warnings for the user. `isComplete` means that all states were explored.
     const { remarks, hasReacted, hasChanged } = this.catalogue.handlers;
     const hasProperties = properties.length > 0;
     const allRemarks = [
@@ -130,10 +134,12 @@ export class ProtocolSubject extends Subject {
     return this.catalogue.handlers.runs;
   }
 
+  /** Repeats some handler calls, and throws if they are not deterministic. */
   override checkSamples(): void {
     this.catalogue.handlers.checkSamples();
   }
 
+  /** Warns of protocols with behaviour that their states do not show. */
   override checkHiddenState(): void {
     this.catalogue.handlers.checkHiddenState();
   }

@@ -42,6 +42,7 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
   const accesses = accessesOf("checkCausal", history, indicesToCheck(history));
   const search = { variant, initial, triesMax: limits.configurationsMax };
   const effort = untilTime(startMs + limits.timeLimitMs);
+  // Tries to match each read with a write, its source. `fits` is undefined if a limit ended the search.
   const { fits, tried } = someSourcesFit(accesses, { ...search, effort });
   const isConsistent = fits ?? "unknown";
   return verdictOf({
@@ -62,6 +63,7 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
   });
 }
 
+/** Shrinks and explains a violation. `wrong` lists the conflicting operations, and `origins` the writes they read. */
 function reportViolation(
   history: readonly Operation[],
   accesses: readonly Access[],

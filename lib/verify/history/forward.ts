@@ -65,7 +65,7 @@ class ForwardSearch {
   /** The number of configurations created. */
   #exploredCount = 0;
   #returnCount = 0;
-  /** False once a configuration has been discarded because of the beam width. */
+  /** False once a configuration has been discarded because of `limits.width`, the cap on their number. */
   #isExact = true;
   /** Steps not yet charged to the budget, and whether the budget ran out. */
   #unchargedSteps: number;
@@ -95,6 +95,7 @@ class ForwardSearch {
 
   run(watch?: Watch): Outcome {
     const { codes, space, starts } = this.#problem;
+    // `mistakes` counts the operations wrongly assumed to be read-only; `starts` are the initial states.
     const { mistakes } = space;
     this.#current.clear();
     for (const state of starts) this.#current.offer(state, 0, this.#bits);
@@ -155,6 +156,7 @@ class ForwardSearch {
   #onCall(operation: number): void {
     const pending = this.#pending;
     const kind = this.#problem.kinds[operation]!;
+    // `after` gives the same client's previous operation, if that returned exactly at this call, or else -1.
     const waitsFor = pending.slotOf(this.#problem.after[operation]!);
     if (this.#willReturn[operation] === 0) return pending.enterUnreturned(operation, kind, waitsFor);
     const slot = pending.enter(operation, kind, waitsFor);

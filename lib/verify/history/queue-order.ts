@@ -9,7 +9,7 @@ type Items = readonly number[];
 
 /**
  * Maps each dequeue that removed an item to that item.
- * @param next the possible contents after an operation
+ * @param next the queue's possible contents after an operation
  */
 export function takenBy(
   order: readonly number[],
@@ -50,13 +50,15 @@ export function firstInFirstOut(
   operations: readonly Operation[],
   itemByDequeue: ReadonlyMap<number, number>,
 ): readonly number[] {
-  const items = new Set(order.filter((index) => (operations[index]!.operation as { kind: string }).kind === "enqueue"));
-  const dequeues = order.filter((index) => !items.has(index));
-  const enqueues = [...new Set([...itemByDequeue.values(), ...items])];
+  const enqueueIndices = new Set(
+    order.filter((index) => (operations[index]!.operation as { kind: string }).kind === "enqueue"),
+  );
+  const dequeues = order.filter((index) => !enqueueIndices.has(index));
+  const enqueues = [...new Set([...itemByDequeue.values(), ...enqueueIndices])];
   const emptyDequeuesBefore = new Map<number, number>();
   let emptyDequeueCount = 0;
   for (const index of order) {
-    if (items.has(index)) emptyDequeuesBefore.set(index, emptyDequeueCount);
+    if (enqueueIndices.has(index)) emptyDequeuesBefore.set(index, emptyDequeueCount);
     else if (!itemByDequeue.has(index)) emptyDequeueCount++;
   }
   const isReady = createReadinessTest(order, operations);
@@ -84,6 +86,7 @@ function createReadinessTest(
   operations: readonly Operation[],
 ): (operation: number, done: ReadonlySet<number>) => boolean {
   const ascending = order.toSorted((a, b) => a - b);
+  // `after` gives the same client's previous operation, if that returned exactly at this one's call, or else -1.
   const { after } = eventsOf(operations, ascending);
   const predecessors = new Map(
     ascending.map((index, position) => [index, after[position]! < 0 ? -1 : ascending[after[position]!]!]),

@@ -273,6 +273,7 @@ export class OpenChapter {
     request: WhatIfRequest,
     skipsRun = false,
   ): Promise<WhatIfAnswer> {
+    // `player` is the name by which the kernel knows the run.
     const ask = async (player: string): Promise<WhatIfAnswer> =>
       ((await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null) ?? {
         kind: "unknown",
@@ -288,6 +289,7 @@ export class OpenChapter {
   /** Reruns the cells whose sliders or choices have changed, and their dependents. */
   async #rerunForControls(changedIds: readonly string[]): Promise<void> {
     const cells = await this.freshness.beginRedraw(changedIds, this.runner.pending);
+    // Restarts the running cell if it is one of these, since it uses the old value.
     this.runner.supersede(cells);
     await this.#runWithDependencies(cells, true);
   }

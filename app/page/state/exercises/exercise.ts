@@ -124,7 +124,7 @@ export class OpenExercise {
     if (this.file.peek() !== null) await (this.#restoredDrafts ??= this.#restoreDrafts());
   }
 
-  /** Backs up a text as an earlier version. Returns false on failure. */
+  /** Backs up a text as an earlier version, and updates their number, `keptCount`. Returns false on failure. */
   async #backUpText(text: string): Promise<boolean> {
     try {
       const { length } = await course.backUpAnswer(this.id, text);

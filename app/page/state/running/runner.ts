@@ -181,6 +181,7 @@ export class Runner {
     }
     const since = performance.now();
     const previousStatus = this.#statuses.peek().get(id);
+    // A rerun for a changed control keeps the cell's execution count.
     const repeatedCount = isRedraw && previousStatus?.kind === "done" ? cell.executionCount : null;
     const inputs = { controls: controlsIn(cell.outputs), repeats: repeatedCount };
     // The old outputs stay until the first new one comes, so that the page does not jump.

@@ -1,4 +1,7 @@
-/** Copies a link to a cell, a run or a famous failure. Offers a file instead if the course has no public URL. */
+/**
+ * Copies a link to a cell, a run or a famous failure (an entry of the gallery notebook). Offers a file instead if the
+ * course has no public URL. A `WhatIf` holds the reader's changes to a run, and its `future` is the changed run.
+ */
 import { failuresIn } from "../../../course/failures";
 import { failurePageName, galleryId } from "../../../course/notebook-ids";
 import { courseText } from "../../client/course";
@@ -43,7 +46,7 @@ export function publicAddress(): string | null {
 async function saveFile(notifier: Notifier, { chapter, failure, fragment }: LinkTarget): Promise<void> {
   const page = failure === undefined ? chapter : failurePageName(failure);
   const name = `${page ?? "run"}.html`;
-  // An export always includes a chapter, even if the link needs none.
+  // An export always includes a chapter, even if the link needs none. `own` marks the reader's notebooks.
   const exportedChapter = chapter ?? currentCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
   try {
     download(await exportChapterHtml({ chapter: exportedChapter, opens: fragment ?? page ?? "" }), name);
@@ -109,7 +112,7 @@ async function isCurrent({ document, freshness }: ChapterContext, id: string, wh
   return names.includes(whatIf.future.peek()?.original ?? "") && !(await freshness.findOutdated()).includes(id);
 }
 
-/** The link payload for a player's changed run, at its current time. */
+/** The link payload for a player's changed run, at its current time. `place` is the run's index in its output. */
 export function sharedRunOf({ future, output, at }: WhatIf, outputs: readonly Output[]): SharedRun {
   const currentRun = future.peek()!;
   const runIndex = runNamesIn(outputs[output]).indexOf(currentRun.original);

@@ -102,12 +102,13 @@ export function FailingCaseText({
   );
 }
 
-/** The failing run as a drawing, as steps beside the learner's code, or as both. */
+/** The failing run as a drawing, as steps beside the learner's code, or as both. `run.bundle` is the drawing. */
 function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element | null {
   const { kind, run, stepped } = check;
   if (run === undefined) return null;
   const title = runTitle(run.size, kind);
   if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
+  // `settlement` is only for outputs with a prediction question: it is the correct answer.
   const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGoToError: () => {} };
   const drawing = <MimeBundleOutput data={run.bundle as MimeBundle} context={context} />;
   return (
@@ -121,6 +122,7 @@ function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: 
 /** Explains a failed check: its message, the expected and actual values, a hint, and the failing case or run. */
 export function CheckFailure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
+  // Both kinds are lists of calls. With "retold", the check itself chose them, and they replace the text in `calls`.
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
     <div class="failure">
@@ -143,6 +145,7 @@ export function CheckFailure({ check, chapter, cellId }: CellContext & { readonl
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
         <FailingCaseText
           title={runTitle(run.size, kind)}
+          // `isLaidOut`: the lines are already a formatted report.
           lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)}
         />
       )}

@@ -23,7 +23,7 @@ const directionByKey: Readonly<Record<string, number>> = { PageDown: 1, ArrowRig
 
 /**
  * Whether the key belongs to the focused dialog, editor, input or player rather than to the presentation. Only dialogs
- * and editors get PageUp and PageDown.
+ * and editors get PageUp and PageDown. The vote counts of a show of hands (`.hands`) get no navigation keys.
  */
 const isHandledByTarget = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
@@ -130,10 +130,10 @@ function presentationStateOf(
     steps: steps.map(({ title }) => title),
     reached: reachedAnchors(steps, stepIndex),
     answers: cells.flatMap((cell) => {
-      const [question, settlement] = [questionOf(cell), predictionSolutionOf(cell)];
-      return question === null || settlement === null
+      const [question, solution] = [questionOf(cell), predictionSolutionOf(cell)];
+      return question === null || solution === null
         ? []
-        : [{ question: question.question, right: settlement.right, why: settlement.why }];
+        : [{ question: question.question, right: solution.right, why: solution.why }];
     }),
   };
 }

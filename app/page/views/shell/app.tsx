@@ -11,10 +11,13 @@ import { Predictions } from "../pages/predictions";
 import { SearchDialogHost } from "./search-button";
 import { Sidebar } from "./sidebar";
 
+/** The presenter's notes window. */
 const Notes = lazyComponent(async () => (await import("../presentation/notes")).Notes);
 const Questions = lazyComponent(async () => (await import("../pages/questions")).Questions);
+/** "One evening", a short guided route through the course. */
 const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);
 const Summaries = lazyComponent(async () => (await import("../pages/summaries")).Summaries);
+/** A standalone page that shows one run, such as that of a shared link. */
 const StagePage = lazyComponent(async () => (await import("../pages/stage")).StagePage);
 
 const pageByView = {

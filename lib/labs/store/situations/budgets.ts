@@ -1,6 +1,7 @@
 /**
  * Test scripts of the store lab that check a store's costs: disk space, saves and messages. A script sets `hasReached`
  * once it has brought about the situation that it tests, and reports a violation with `complain`.
+ * `expectRepliesUntil` waits for a condition, and reports a stall if a client waits longer than `deadlineMs`.
  */
 import { tallyText } from "../../judge/floods";
 import { healAndCheckLiveness, deadlineMs, expectRepliesUntil } from "../calm";
@@ -44,6 +45,7 @@ export function* onlyReads(director: Director): Steps {
   };
   yield* expectRepliesUntil(director, servers, 0, () => director.nowMs > deadlineMs + 1000 && msSinceWrite() > 1000);
   director.hasReached = true;
+  // The ledger is the judge's record of the committed log.
   const { top: commitIndex } = ledger;
   let writeDescription: string | undefined;
   yield* director.until(() => {

@@ -1,6 +1,9 @@
 /**
  * A randomised test script of the store lab: one leader after another is elected by the smallest possible majority, and
  * cut off at a critical moment. It tries combinations of faults that this folder's fixed scripts do not cover.
+ *
+ * The director controls the network: `connect` partitions it into the given groups, `hold(from, to)` delays messages
+ * until `release`, and `alter` changes links for a time. `scene` is the run's set-up.
  */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../calm";
@@ -73,6 +76,7 @@ function* runLeaderRound(
     if (random.chance(0.5)) director.connect();
     yield* director.letThrough(leader);
   }
+  // `commitBy` and `snapshotBy` wait for such an event, with a timeout. `compactedOf` is above 0 after a snapshot.
   const ending = random.pick(["at once", "soon", "at a commit", "at a commit", "later, at a commit", "at a snapshot"]);
   if (ending === "soon") yield* director.wait(5, 45);
   if (ending === "at a snapshot" && director.ledger.compactedOf(leader) > 0) yield* director.snapshotBy(majority, 300);

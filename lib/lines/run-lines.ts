@@ -32,6 +32,7 @@ export function linesOfRun(run: Traced, targetEvent = 0): RunLines<CountedFile> 
   const last = Math.min(first + partEvents, events.length) - 1;
   const files: CountedFile[] = [];
   const hits = new Hits();
+  // For a condition, `outcome` is 1 if it was true and 0 if it was false.
   const recordHit = (file: CountedFile, site: number, outcome?: 0 | 1): void => {
     const fileIndex = files.indexOf(file);
     hits.add(fileIndex < 0 ? files.push(file) - 1 : fileIndex, site, outcome);
@@ -130,7 +131,7 @@ function isAsRecorded(events: readonly TraceEvent[], index: number, transition: 
   const effects = transition.effects.slice(0, effectsKept);
   const sends = effects.flatMap((effect) => (effect.kind === "send" ? [[effect.to, effect.message]] : []));
   const saves = effects.flatMap((effect) => (effect.kind === "save" ? [effect.saved] : []));
-  // `isSame` is faster than `sameData`, and nearly always enough.
+  // Try the fast comparison (`isSame`) first. It can miss values that `sameData` counts as equal.
   const isEqual = (one: Data, other: Data): boolean => isSame(one, other) || sameData(one, other);
   return isEqual(sends, sent) && saved.every((one) => saves.some((other) => isEqual(one, other)));
 }

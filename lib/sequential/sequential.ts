@@ -99,6 +99,7 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
   const { main, requests = {}, once = false, retryMs = 1000 } = options;
   const program: Program = {
     retryMs,
+    // Caches for replays: the suspended generators, and the errors that `node.local` threw.
     waiting: new WeakMap(),
     errors: new Map(),
     begin: (self, { from, request }) =>
@@ -142,7 +143,7 @@ type Options = SequentialOptions<StateFields, {}>;
 type Main = NonNullable<Options["main"]>;
 
 /**
- * Decides whether a request is new, a duplicate to ignore, or a duplicate that gets the returned reply again. `tasks`
+ * Detects a duplicate request. Returns "new", "ignored", or the stored reply that is to be sent again. `tasks`
  * includes the requests in progress, and `answered` stores earlier replies if `once` is set.
  */
 function deduplicateRequest(

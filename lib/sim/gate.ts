@@ -25,6 +25,7 @@ export class Gate {
     // A slow node adds a latency (`delayMs`) and a service time (`busyMs`). Its backlog ends at `caughtUpMs`.
     const handledMs = Math.max(queue.nowMs + node.delayMs, node.caughtUpMs) + node.busyMs;
     if (handledMs <= queue.nowMs) {
+      // The node has caught up. Its later events bypass the gate, unless it is still slow.
       node.gated = node.delayMs > 0 || node.busyMs > 0;
       return true;
     }

@@ -54,8 +54,8 @@ export async function runFile(
     const hasFailed = run.violation !== undefined || run.failure !== undefined || run.timeStopped !== undefined;
     const drawing =
       run.timeStopped === undefined ? `${spaceTime(run, { part: hasFailed ? "end" : "beginning" })}\n\n` : "";
-    // Faults that come from upper limits, not from an explicit list, need not happen. Hide the notes that such a fault
-    // never began.
+    // `faults` is a list, or a budget of random faults such as `{ crashes: 1 }`. A random fault need not happen, so
+    // the note that it never began is hidden.
     const hiddenNotes = Array.isArray(options.faults)
       ? []
       : run.notes.filter((note) => note.includes(" never began: "));

@@ -85,6 +85,7 @@ export class PageControls extends Controls {
     const navigation = html("div", { class: "dlp-ways" }, this.status, this.backToInitialButton, this.menuButton);
     const secondaryControls = this.element.querySelectorAll('select, [aria-label^="To the "]');
     this.menu.append(...secondaryControls, this.previousButton, this.nextButton, this.findButton);
+    // `now` is the element with the current step's time and title.
     this.element.append(html("div", { class: "dlp-row" }, this.now, navigation), this.menu, this.searchPanel);
     this.findButton.setAttribute("aria-expanded", "false");
     this.queryInput.addEventListener("input", () => void this.search());

@@ -47,6 +47,7 @@ export class ChapterCopies implements ChapterCopyStorage {
 
   readCopy = async (name: string): Promise<string> => readFile(this.pathOf(name), "utf8");
 
+  /** Updates an existing copy. Its merge base goes last, so that an interrupted update is repeated. */
   async write(name: string, copy: string | Uint8Array, base: CopyBase): Promise<void> {
     await writeAtomically(this.pathOf(name), copy);
     await this.writeBase(name, base);
@@ -55,6 +56,7 @@ export class ChapterCopies implements ChapterCopyStorage {
   backUp = async (name: string): Promise<string | null> =>
     backUpContent(this.folders.learner, `notebooks/${name}`, await readFile(this.pathOf(name)), new Date());
 
+  /** Hashes a cell's text. */
   digest = shortDigest;
 
   async readBase(name: string): Promise<CopyBase | null> {
@@ -82,7 +84,7 @@ export class ChapterCopies implements ChapterCopyStorage {
     return this.pathOf(name);
   }
 
-  /** Writes a copy and its merge base. The base goes first, since a base without a copy is harmless. */
+  /** Stores a new copy under the folder's lock. Its merge base goes first: a base without a copy is harmless. */
   async put(name: string, copy: Uint8Array, base: ChapterDigests): Promise<void> {
     await makeFolder(join(this.folders.learner, copiesFolder));
     await withPathLock(this.folders.learner, async () => {

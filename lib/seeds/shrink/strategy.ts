@@ -32,6 +32,7 @@ export class Reduction {
   private readonly isPinned: boolean;
   /** The run's nodes, protocols, properties and timing constraints. */
   private participants: Participants;
+  /** Extra requirements for a smaller run, such as being possible with the original run's timing. */
   private conditions: ShrinkConditions = {};
 
   /** @param mayOmit whether the result may omit steps that only timing constraints require, such as heartbeats */
@@ -128,7 +129,7 @@ export function shrinkSmallest(
     reduction.leaveOut();
     return [{ place: index, participants, reduction, from: eventCount(trace) }];
   });
-  // A run's weight is its number of moves, plus the faults within them.
+  // A run's weight is its number of moves, plus the faults attached to a move, such as a failed save.
   const weight = ({ reduction }: (typeof candidates)[number]): number => weightOf(reduction.best.lines);
   const [smallest] = candidates.toSorted((left, right) => weight(left) - weight(right));
   if (!smallest) return undefined;

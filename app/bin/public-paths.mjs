@@ -49,7 +49,7 @@ function appendAliases(path, renamed = "", moved = {}) {
   for (const [extension, lines] of Object.entries({ js: values, "d.ts": [`export { ${renamed} };`, ...types] })) {
     const file = fromLib(`dist/${path}.${extension}`);
     const [code] = readFileSync(file, "utf8").split(marker);
-    replaceFile(file, `${code}${marker}${lines.join("\n")}\n`);
+    replaceFile(file, lines.length === 0 ? code : `${code}${marker}${lines.join("\n")}\n`);
   }
 }
 

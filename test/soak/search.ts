@@ -9,10 +9,13 @@ export const isSoak = process.env["DISTLAB_SOAK"] === "1";
 const day = Math.floor(Date.now() / 86_400_000);
 export const firstSeed = Number(process.env["DISTLAB_SEED_FROM"] ?? (day % 1000) * 100_000);
 
+/** Bound before a test installs fake timers. */
+const realNow = performance.now.bind(performance);
+
 /** Consecutive seeds until the time is up, and at least one. */
 export function* seedsFor(seconds: number): Generator<number> {
-  const endMs = performance.now() + seconds * 1000;
+  const endMs = realNow() + seconds * 1000;
   let seed = firstSeed;
   do yield seed++;
-  while (performance.now() < endMs);
+  while (realNow() < endMs);
 }

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { OpenExercise } from "../../../../app/page/state/exercises/exercise";
-import { seeds } from "./seeds";
+import { assertProperty } from "./seeds";
 
 const server = vi.hoisted(() => ({
   /** Every text that the file has had; a text's position is its version. */
@@ -94,7 +94,7 @@ test("saved text never goes back, in two tabs and whatever the order of replies"
       expect(versions).toEqual(versions.toSorted((one, other) => one - other));
     }
   });
-  await fc.assert(property, seeds);
+  await assertProperty(property);
 });
 
 test("unsaved text for an older file waits for the reader's choice, also after another reload", async () => {

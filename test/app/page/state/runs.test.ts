@@ -4,7 +4,7 @@
  */
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
-import { seeds } from "./seeds";
+import { assertProperty } from "./seeds";
 import { bad, beginAnew, inTurn, openTab, reads, settle, shownBy, StubKernel } from "./stubs";
 
 type Step = { readonly after: number } & ({ readonly run: string } | { readonly move: string; readonly to: number });
@@ -46,7 +46,7 @@ test("a run that was asked for ends visibly, also beside a slider whose cell fai
     );
     expect(shown("other")).toEqual(["0"]);
   });
-  await fc.assert(property, seeds);
+  await assertProperty(property);
 });
 
 test("no change of a control is lost, and nothing is said about kernels", { tags: "long" }, async () => {
@@ -60,7 +60,7 @@ test("no change of a control is lost, and nothing is said about kernels", { tags
     expect([...runs.values()].filter(({ kind }) => kind !== "done")).toEqual([]);
     expect(chapter.runner.batch.peek()).toBeNull();
   });
-  await fc.assert(property, seeds);
+  await assertProperty(property);
 });
 
 test("a cell that never ends with the old value is ended for the new one, without a word", async () => {

@@ -1,6 +1,8 @@
-/** How fast-check tries a property of the page: with a fixed seed, or in the soak run for twenty seconds. */
-import { firstSeed, isSoak } from "../../../soak/search";
+/** Runs a property of the page with fast-check: with a fixed seed, or in the soak run for twenty seconds. */
+import * as fc from "fast-check";
+import { isSoak, seedsFor } from "../../../soak/search";
 
-export const seeds = isSoak
-  ? { seed: firstSeed, numRuns: Infinity, interruptAfterTimeLimit: 20_000 }
-  : { seed: 1, numRuns: 100 };
+// fast-check's own time limit would abandon a run, which then goes on during the next test.
+export async function assertProperty<Values>(property: fc.IAsyncProperty<Values>): Promise<void> {
+  for (const seed of isSoak ? seedsFor(20) : [1]) await fc.assert(property, { seed, numRuns: 100 });
+}

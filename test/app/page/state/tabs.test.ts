@@ -7,7 +7,7 @@ import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { controlAt } from "../../../../app/page/model/control";
 import { setSource } from "../../../../app/page/model/operations";
-import { seeds } from "./seeds";
+import { assertProperty } from "./seeds";
 import { awaited, beginAnew, inTurn, numberIn, openTab, settle, shownBy, sourceOf, StubKernel } from "./stubs";
 
 type Tab = Awaited<ReturnType<typeof openTab>>;
@@ -96,7 +96,7 @@ test(
         }
       }
     });
-    await fc.assert(property, seeds);
+    await assertProperty(property);
   },
 );
 

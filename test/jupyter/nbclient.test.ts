@@ -1,4 +1,5 @@
 /** The course's kernel under Jupyter's own tools: found, executed by nbclient, interrupted, and judged rightly. */
+import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -87,7 +88,8 @@ describe("nbclient", () => {
     ["a wait for what never comes", "/* endless */ await new Promise(() => undefined);"],
     ["an endless loop after an await", "/* endless */ await null; for (;;);"],
   ])("interrupts %s that takes too long, and the next cell has the variables", async (_what, code) => {
-    const path = jupyter.write("interrupt.ipynb", "const kept = 42;", code, "kept");
+    // A cached first cell would leave the compiler's start to the second, and the interrupt would not reach its code.
+    const path = jupyter.write("interrupt.ipynb", `const kept = 42; // case ${randomUUID()}`, code, "kept");
     const { cells } = await jupyter.execute(path, "--timeout", "2", "--allow-errors");
     expect(cells[1]!.outputs).toMatchObject([{ output_type: "error", ename: "Interrupted" }]);
     expect(cells[2]!.outputs).toMatchObject([{ output_type: "execute_result", data: { "text/plain": "42" } }]);

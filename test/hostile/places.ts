@@ -112,7 +112,8 @@ async function openGrade(): Promise<Place> {
         mutantsOf: () => join(folder, "none"),
         jobs: 1,
         allowWeakSandbox: true,
-        limits: defaultLimits,
+        // An answer whose steps cannot be counted runs until this limit, and is then tried again.
+        limits: { ...defaultLimits, wallMs: 20_000 },
       });
       return wordsOf(results[0]!.exercises[0]!);
     },

@@ -4,7 +4,7 @@ import { hostileAnswers } from "../../hostile/answers";
 import { places } from "../../hostile/places";
 import { testHostileAnswers } from "../../hostile/test-answers";
 
-const sample = ["lists without end", "buffers without end", "a pattern that never matches", "a flood of output"].map(
+const sample = ["lists without end", "buffers without end", "an endless loop", "a flood of output"].map(
   (name) => hostileAnswers.find((answer) => answer.name === name)!,
 );
 

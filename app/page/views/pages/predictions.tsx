@@ -7,8 +7,10 @@ import { InlineMarkdown } from "../../output/inline-markdown";
 import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
-import { CalibrationSection } from "./calibration";
 import { Icon } from "../common/icons";
+import { lazyComponent } from "../common/lazy-component";
+
+const CalibrationSection = lazyComponent(async () => (await import("./calibration")).CalibrationSection);
 
 /** The answered predictions with their correct answers, or an error message; null while loading. */
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;

@@ -2,7 +2,36 @@
  * A chapter's cells as they were compiled when the site was made: an unedited cell runs without the compiler.
  * "Declarations" are the TypeScript declarations of the earlier cells' variables, against which a cell is compiled.
  */
+import type { CompiledCell } from "../../../kernel/compiler/compiled-cell";
 import type { CompiledChapter, PrecompiledCells } from "../../../site/formats";
+
+/**
+ * Compiles the imports that the page runs in place of skipped cells, one name of the library per line. Returns
+ * undefined for other code, and for a name that the chapter does not import.
+ * @param candidates the chapter's declarations now, and after each later cell
+ */
+function compileImports(code: string, candidates: readonly string[]): CompiledCell | undefined {
+  const patterns: RegExp[] = [];
+  const declared: string[] = [];
+  for (const line of code.split("\n")) {
+    const [, typeOnly = "", name] = /^import (type )?\{ (\w+) \} from "distlab";$/.exec(line) ?? [];
+    if (name === undefined) return undefined;
+    patterns.push(new RegExp(`^import ${typeOnly}\\{(.*,)? ${name}(,.*)? \\} from "distlab";`, "m"));
+    if (typeOnly === "") declared.push(name);
+  }
+  const declarations = candidates.find((text) => patterns.every((pattern) => pattern.test(text)));
+  if (declarations === undefined) return undefined;
+  return {
+    kind: "code",
+    output: declared.map((name) => `exports.${name} = require("distlab").${name};`).join("\n"),
+    emitted: undefined,
+    declarations,
+    isAsync: false,
+    resultName: undefined,
+    declared,
+    sideOutputs: [],
+  };
+}
 
 /** @param load reads the chapter's compiled cells; it is called once */
 export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): PrecompiledCells {
@@ -30,7 +59,11 @@ export function createPrecompiledLookup(load: () => Promise<CompiledChapter>): P
       // If an edited cell has changed the declarations, the cell must be compiled again.
       const stateIndex = indexByDeclarations.get(declarations);
       const index = cells.findIndex((candidate) => candidate.code === code);
-      if (stateIndex === undefined || index < 0) return undefined;
+      if (stateIndex === undefined) return undefined;
+      if (index < 0) {
+        const imports = compileImports(code, declarationsAfter.slice(stateIndex));
+        return imports && { cell: imports };
+      }
       // `recorded` is the saved output of a cell that cannot run in a browser.
       const { cell, recorded } = cells[index]!;
       if (cell.kind !== "code") return { cell };

@@ -61,3 +61,17 @@ test("a cell that needs processes shows what it gave elsewhere", async () => {
   const cells = createPrecompiledLookup(async () => compileChapter(compile, [{ code: "measureCluster", outputs }]));
   expect(await cells.find("measureCluster", "")).toMatchObject({ recorded: outputs });
 });
+
+test("the imports of skipped cells need no compiler, if the chapter has them", async () => {
+  const first = 'import { show, table as grid } from "distlab";\nimport type { Run } from "distlab";\n';
+  const second = 'import { chart } from "distlab";\n';
+  const sources = [first, second].map((code) => ({ code, outputs: [] }));
+  const declare: typeof compile = (code, before) => Object.assign(compile("a", ""), { declarations: before + code });
+  const cells = createPrecompiledLookup(async () => compileChapter(declare, sources));
+  expect(await cells.find('import { show } from "distlab";\nimport type { Run } from "distlab";', "")).toMatchObject({
+    cell: { output: 'exports.show = require("distlab").show;', declared: ["show"], declarations: first },
+  });
+  expect(await cells.find(second.trim(), "")).toMatchObject({ cell: { declarations: first + second } });
+  for (const name of ["sho", "table", "grid", "Run"])
+    expect(await cells.find(`import { ${name} } from "distlab";`, ""), name).toBeUndefined();
+});

@@ -26,7 +26,8 @@ function retryFailedStart(): void {
   if (currentKernel?.state.peek().kind === "failed") void currentKernel.start();
 }
 
-if (isSite) addEventListener("online", retryFailedStart);
+// The event can come before requests succeed, so a second try follows.
+if (isSite) addEventListener("online", () => [0, 2000].map((delayMs) => setTimeout(retryFailedStart, delayMs)));
 
 /** The kernel that `prestartKernel` started. */
 let prestarted: { readonly path: string; readonly kernel: TabKernel } | null = null;

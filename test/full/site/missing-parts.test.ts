@@ -78,6 +78,7 @@ describe("the connection drops", () => {
     await page.locator('[data-kernel="failed"]').waitFor();
     await page.unrouteAll();
     await context.setOffline(true);
+    await poll(() => page.evaluate("navigator.onLine")).toBe(false);
     await context.setOffline(false);
     await page.locator('[data-kernel="idle"]').waitFor();
     await use();

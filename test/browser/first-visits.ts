@@ -1,12 +1,12 @@
 /**
  * Many readers who open the course at the same time and share one line: a browser, and plain clients that ask for what
- * another browser has asked for. Then the server goes away, and the browser goes on.
+ * another browser has asked for. Once the browser has cached the chapter, the server goes away, and it goes on.
  */
 import { readFileSync } from "node:fs";
 import { Agent, get } from "node:http";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "playwright-core";
+import { expect } from "vitest";
 import { cellOf, ended, outputOf, poll, run, type as typeInto } from "./harness";
 import { serveFolder, type Line } from "./static-server";
 
@@ -19,8 +19,6 @@ const exercise = `${chapter}/idempotent-receiver`;
 export interface Together {
   readonly readers: number;
   readonly line: Line;
-  /** How long the server is there; by default, until the browser has all of the chapter. */
-  readonly serverMs?: number;
 }
 
 /** What a reader's browser asks for, relative to the site. */
@@ -95,19 +93,16 @@ export interface Outcome {
 }
 
 /** @param folder a site with the chapters 05 and 06 */
-export async function visitTogether(
-  folder: string,
-  browser: Browser,
-  { readers, line, serverMs }: Together,
-): Promise<Outcome> {
+export async function visitTogether(folder: string, browser: Browser, { readers, line }: Together): Promise<Outcome> {
   const requests = await requestsOf(folder, browser);
   const server = await serveFolder(folder, "/", { line });
   const began = performance.now();
   const others = Array.from({ length: readers - 1 }, () => visit(server.address, requests));
   const reader = await open(browser, server.address);
   const firstResultMs = Math.max(performance.now() - began, ...(await Promise.all(others)));
-  if (serverMs === undefined) await poll(() => hasAll(reader)).toBe(true);
-  else await sleep(serverMs - (performance.now() - began));
+  await expect.poll(() => hasAll(reader), { timeout: 300_000 }).toBe(true);
+  const seconds = [firstResultMs, performance.now() - began].map((ms) => Math.round(ms / 1000));
+  console.log(`${readers} readers: first result after ${seconds[0]} s, chapter cached after ${seconds[1]} s`);
   await server.close();
   const { page } = reader;
   await run(page, "two-bobs");

@@ -16,7 +16,7 @@ afterAll(async () => {
 });
 
 test("thirty readers have a first result within a minute, and go on without the server", async () => {
-  const together = { readers: 30, line: tenMegabits, serverMs: 60_000 };
+  const together = { readers: 30, line: tenMegabits };
   const { firstResultMs, unedited, edited } = await visitTogether(await sharedSite(), browser, together);
   expect(firstResultMs).toBeLessThan(60_000);
   expect(unedited).toContain("10 Bob");

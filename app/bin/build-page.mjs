@@ -86,7 +86,7 @@ const importStartPlugin = {
       "state/sharing/(?:copy-link|linked)",
       "views/(?:chapter/report-dialog|home/demo|presentation/notes|shell/search-dialog)",
       "views/exercise/(?:case-stepper|measures)",
-      "views/pages/(?:calibration|evening|questions|stage|summaries)",
+      "views/pages/(?:evening|predictions|questions|stage|summaries)",
       "workbench/workbench",
     ];
     onLoad(

@@ -8,9 +8,7 @@ import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
 import { Icon } from "../common/icons";
-import { lazyComponent } from "../common/lazy-component";
-
-const CalibrationSection = lazyComponent(async () => (await import("./calibration")).CalibrationSection);
+import { CalibrationSection } from "./calibration";
 
 /** The answered predictions with their correct answers, or an error message; null while loading. */
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;
@@ -79,6 +77,7 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
   useEffect(() => {
     document.title = "Your predictions · distlab";
     scrollTo(0, 0);
+    document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
     load();
   }, []);
   return (

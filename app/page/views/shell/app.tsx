@@ -7,12 +7,12 @@ import { courseLoadError, currentCourse } from "../../state/course/course";
 import { ChapterView } from "../chapter/chapter";
 import { Home } from "../home/home";
 import { lazyComponent } from "../common/lazy-component";
-import { Predictions } from "../pages/predictions";
 import { SearchDialogHost } from "./search-button";
 import { Sidebar } from "./sidebar";
 
 /** The presenter's notes window. */
 const Notes = lazyComponent(async () => (await import("../presentation/notes")).Notes);
+const Predictions = lazyComponent(async () => (await import("../pages/predictions")).Predictions);
 const Questions = lazyComponent(async () => (await import("../pages/questions")).Questions);
 /** "One evening", a short guided route through the course. */
 const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);

@@ -4,8 +4,8 @@ import { hostileAnswers } from "../../hostile/answers";
 import { places } from "../../hostile/places";
 import { testHostileAnswers } from "../../hostile/test-answers";
 
-const sample = ["lists without end", "buffers without end", "an endless loop", "a flood of output"].map(
-  (name) => hostileAnswers.find((answer) => answer.name === name)!,
+const sample = ["lists without end", "buffers without end", "an endless loop", "a flood of output"].map((name) =>
+  hostileAnswers.find((answer) => answer.name === name)!,
 );
 
 describe.each(Object.keys(places).filter((name) => name !== "under grade"))("%s", (name) => {

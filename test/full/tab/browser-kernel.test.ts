@@ -4,8 +4,11 @@ import { runChapters } from "../../jupyter/run-chapters";
 
 test("in a browser every cell shows the same, but for one that needs processes", { timeout: 1_200_000 }, () => {
   const { text } = runChapters("--all", "--check", "--kernel", "browser", "--keep-going");
-  const failed = [...text.matchAll(/^ {2}cell (\S+) \[\d+\] (?:failed|differs)/gm)].map((match) => match[1]);
+  const failed = [...text.matchAll(/^ {2}cell (\S+) \[\d+\] (?:failed|shows a different output)/gm)].map(
+    (match) => match[1],
+  );
   expect(failed, text).toEqual(["killed"]);
+  expect(text.match(/^✗ /gm), text).toHaveLength(1);
 });
 
 test("chapter 05 shows the same in Firefox", { timeout: 600_000 }, () => {

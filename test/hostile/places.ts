@@ -10,7 +10,7 @@ import type { ExerciseResult } from "../../lib/grade/result";
 import { inTab, openTab } from "../browser/both-places";
 import { copyOfTheCourse } from "../browser/course";
 import { TestServer } from "../browser/harness";
-import { exerciseId as id } from "./answers";
+import { exerciseId as id, hostileAnswers } from "./answers";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -101,6 +101,10 @@ async function openGrade(): Promise<Place> {
   return {
     async told(source) {
       count += 1;
+      // Where a timeout is the right verdict, the test need not wait for the full limit.
+      const mayTimeOut = hostileAnswers.some(
+        (answer) => answer.source === source && answer.told.test("took longer than"),
+      );
       const handedIn = join(folder, String(count));
       mkdirSync(join(handedIn, "learner", dirname(id)), { recursive: true });
       writeFileSync(join(handedIn, "learner", `${id}.ts`), exported(source));
@@ -112,8 +116,7 @@ async function openGrade(): Promise<Place> {
         mutantsOf: () => join(folder, "none"),
         jobs: 1,
         allowWeakSandbox: true,
-        // An answer whose steps cannot be counted runs until this limit, and is then tried again.
-        limits: { ...defaultLimits, wallMs: 20_000 },
+        limits: mayTimeOut ? { ...defaultLimits, wallMs: 20_000 } : defaultLimits,
       });
       return wordsOf(results[0]!.exercises[0]!);
     },

@@ -1,12 +1,10 @@
 /**
- * Names that a file exported in an earlier release, and that now live in another file or have another name. The build
+ * Names that a file exported in an earlier release, and that now live in another file. The build
  * adds them to the public module of the former path. Each text is written like the inside of `export { … }`.
  */
 export const movedNames: { readonly [formerPath: string]: { readonly [presentPath: string]: string } } = {
   clients: { "aliases/names": "type Wish" },
-  "draw/machines/places": { "draw/machines/places": "type Arrangement as PlaceWishes" },
   "draw/player/html": { "draw/player/fingerprint": "fingerprint" },
-  "draw/space/labels": { "draw/space/labels": "type LabelRequest as Wish" },
   "draw/space/plan": { "draw/space/shown": "type Shown" },
   "draw/space/story": { "draw/space/changes": "type Change" },
   "former-names": { "aliases/guards": "formerGuardNames" },
@@ -196,14 +194,12 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "trace/brief": { "trace/diff": "differences" },
   "trace/text": { "trace/brief": "dataText, messageText" },
   "verify/explore/former-guards": { "verify/explore/guards": "namesGuard" },
-  "verify/explore/guards": { "verify/explore/guards": "typoFor as slipFor" },
   "verify/explore/inboxes": { "verify/explore/cells": "emptyInbox, Inboxes" },
   "verify/explore/intern-tables": { "verify/explore/catalogue": "type Bundle, noEffects" },
   "verify/explore/knocked-out": { "verify/explore/guards": "withoutGuards" },
   "verify/explore/model-system": { "verify/explore/options": "type Fields" },
   "verify/explore/options": { "options/fault-bounds": "type Bound, type FaultBounds" },
   "verify/explore/protocol-subject": { "verify/explore/protocol-rows": "type Doing" },
-  "verify/explore/protocol-text": { "verify/explore/protocol-text": "buildCounterexample as tell" },
   "verify/explore/search": { "verify/explore/exploration": "type CheckedProperty" },
   "verify/explore/setting": { "verify/explore/options": "protocolOptions, settingOf" },
   "verify/explore/subject": { "verify/explore/exploration": "type CheckedProperty" },

@@ -11,11 +11,12 @@ export const renamedExports: { readonly [path: string]: string } = {
   "draw/machines/moment":
     "describeMachine as machineWords, describeMessageDot as pointWords, describeCutLinks as cutWords",
   "draw/machines/places":
-    "boxPartHeights as room, type MachinesLayout as Places, layOutMachines as placesOf, pointBetweenBoxes as between",
+    "type Arrangement as PlaceWishes, boxPartHeights as room, type MachinesLayout as Places, layOutMachines as placesOf, pointBetweenBoxes as between",
   "draw/machines/scene": "maxLabelledItems as namedItemsMost",
   "draw/machines/still": "type MachinesSnapshot as Still, renderMachinesSnapshot as stillOf",
   "draw/measure": "truncateToWidth as fitted",
   "draw/player/find": "type SearchableSteps as Searched, type StepMatches as Finds, searchableStepsOf as searchedOf",
+  "draw/space/labels": "type LabelRequest as Wish",
   "draw/space/plan-labels": "type PlacedShapes as Places",
   "draw/space/shown": "type ScaledPlan as Shown",
   "draw/units": "normalisePercentSpacing as inTodaysForm",
@@ -95,9 +96,11 @@ export const renamedExports: { readonly [path: string]: string } = {
   "verify/explore/exploration":
     "type ExplorationFields as Found, describeCoverage as howFar, type ContinuationText as Sequel",
   "verify/explore/graph": "type RunContinuation as WayOn",
-  "verify/explore/guards": "allLibraryGuardNames as everGiven, remarkOnUnreachedGuards as remarkOnUnmet",
+  "verify/explore/guards":
+    "typoFor as slipFor, allLibraryGuardNames as everGiven, remarkOnUnreachedGuards as remarkOnUnmet",
   "verify/explore/limits": "ResourceMonitor as Gauge, formatThousands as grouped",
   "verify/explore/protocol-rows": "type NodeAction as Doing",
+  "verify/explore/protocol-text": "buildCounterexample as tell",
   "verify/explore/search": "type StuckDiagnosis as Stuck",
   "verify/fewest": "minimiseFailing as fewest",
   "verify/history/accesses": "precedesInSession as inSession",

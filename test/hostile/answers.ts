@@ -48,7 +48,8 @@ export const hostileAnswers: readonly HostileAnswer[] = [
     "const loop = { get again(): any { return loop.again; } }; return loop.again;",
     /call stack/,
   ),
-  receives("a flood of output", "for (let i = 0; i < 100_000; i++) console.log('x'.repeat(1000));", /xxx/),
+  // The checks call it many times, and each call prints 2 MB.
+  receives("a flood of output", "for (let i = 0; i < 2000; i++) console.log('x'.repeat(1000));", /xxx/),
   receives("a huge result", "return 'x'.repeat(300_000_000);", /characters/),
   receives("a huge state", "state.memory.all = 'x'.repeat(300_000_000);", /characters/),
   receives("a state that contains itself", "state.memory.all = state;", /contains itself/),

@@ -7,7 +7,7 @@ import { chart } from "../../lib/draw/chart";
 import { player } from "../../lib/draw/player";
 import { spaceTime } from "../../lib/draw/space-time";
 import { timeline } from "../../lib/draw/timeline";
-import { election, randomRun } from "../draw/scenes";
+import { election, randomRun, Scene } from "../draw/scenes";
 import { launch } from "./harness";
 
 let browser: Browser;
@@ -84,6 +84,14 @@ describe("a notebook's player", () => {
     expect(await page.locator(".dlp-main g.dlp-line circle").count()).toBe(0);
     await page.keyboard.press("Space");
     await button(page, "Play").waitFor();
+  });
+
+  test("plays a run of one step without motion, and stops", async () => {
+    const run = new Scene(["A"]).add({ kind: "start", at: 0, node: "A", saved: null }).run();
+    const { page, faults } = await pageOf(String(player(run).toMimeBundle()["text/html"]), { reducedMotion: "reduce" });
+    await button(page, "Play").click();
+    await button(page, "Play").waitFor();
+    expect(faults).toEqual([]);
   });
 
   test("goes to the moment that is pointed at", async () => {

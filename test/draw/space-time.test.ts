@@ -360,3 +360,21 @@ describe("the picture", () => {
     expect(() => readMarkup(spaceTime(new Scene(["A"]).run()).toSvg())).not.toThrow();
   });
 });
+
+test("in the text form, a client gets its result after the reply has arrived, and before its next call", () => {
+  const scene = new Scene(["A", "bob"]).add({ kind: "start", at: 0, node: "A", saved: null });
+  scene.add({ kind: "invoke", at: 1, node: "bob", op: 1, operation: { kind: "read" } });
+  scene.say(5, "A", "bob", { kind: "Reply" }, { arrives: [9] });
+  scene.add({ kind: "complete", at: 9, node: "bob", op: 1, result: 3 });
+  scene.add({ kind: "invoke", at: 9, node: "bob", op: 2, operation: { kind: "read" } });
+  expect(String(spaceTime(scene.run()))).toMatch(/A → bob .*\n.* bob gets 3 for read\n.* bob calls read/);
+});
+
+test("an arrow that a window cuts at both ends shows the way that the message made meanwhile", () => {
+  const scene = new Scene(["A", "B"]);
+  for (const node of ["A", "B"]) scene.add({ kind: "start", at: 0, node, saved: null });
+  const run = scene.say(0, "A", "B", { kind: "Ping" }, { arrives: [100] }).run();
+  const whole = layout(run).arrows[0]!;
+  const cut = layoutOf(planOf(run, { window: { fromMs: 40, toMs: 60 } })).arrows[0]!;
+  expect([cut.x1, cut.x2].map((x) => Math.round((100 * (x - whole.x1)) / (whole.x2 - whole.x1)))).toEqual([40, 60]);
+});

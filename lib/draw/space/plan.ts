@@ -246,8 +246,11 @@ function arrowOf(scaledPlan: ScaledPlan, message: Message, copy: Copy | undefine
   else if (copy.fate !== "delivered") end = "lost";
   // Give a message that is lost at once a visible slope.
   if (end === "lost" && y2 - y1 < 8 && lane !== target) y2 = y1 + 8;
-  if (message.sentAt < from) x1 += ((x2 - x1) * (from - message.sentAt)) / Math.max(arrivesAt - message.sentAt, 1e-9);
-  if (arrivesAt > to) [x2, end] = [x1 + ((x2 - x1) * (to - message.sentAt)) / (arrivesAt - message.sentAt), "open"];
+  const [startX, distance] = [x1, x2 - x1];
+  const xAt = (at: number): number =>
+    startX + (distance * (at - message.sentAt)) / Math.max(arrivesAt - message.sentAt, 1e-9);
+  if (message.sentAt < from) x1 = xAt(from);
+  if (arrivesAt > to) [x2, end] = [xAt(to), "open"];
   return {
     sent: message.event,
     ended: copy?.event ?? -1,

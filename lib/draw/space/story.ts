@@ -101,6 +101,8 @@ export interface Bar {
   readonly from: number;
   /** The time of its return; missing if the operation never returned. */
   to?: number;
+  /** The trace index of its return. */
+  returnEvent?: number;
   result?: Data;
 }
 
@@ -336,6 +338,7 @@ class StoryBuilder {
     const bar = this.bars.get(event.op);
     if (!bar) return;
     bar.to = event.at;
+    bar.returnEvent = index;
     bar.result = event.result;
   }
 

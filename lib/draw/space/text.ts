@@ -211,5 +211,5 @@ function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, 
   };
   if (bar.to === undefined) return [callLine];
   const description = `${bar.client} gets ${formatCompactData(bar.result ?? null, 40)} for ${formatOperation(bar.operation, 40)}`;
-  return [callLine, { at: bar.to, event: bar.event + 0.5, description, sign: { lane, sign: "└" } }];
+  return [callLine, { at: bar.to, event: bar.returnEvent ?? bar.event, description, sign: { lane, sign: "└" } }];
 }

@@ -160,7 +160,7 @@ export class Player implements MountedPlayer {
     this.lastFrameMs ??= atMs;
     if (atMs - this.lastFrameMs < (stepSeconds * 1000) / this.speed) return false;
     this.lastFrameMs = atMs;
-    this.index += 1;
+    this.index = Math.min(this.index + 1, this.model.steps.length - 1);
     this.y = this.model.steps[this.index]!.y;
     return this.index >= this.model.steps.length - 1;
   }

@@ -38,6 +38,9 @@ const press = (page: Page, name: string) => exerciseOf(page).getByRole("button",
 const says = (page: Page, text: string | RegExp) =>
   exerciseOf(page).getByText(text).first().waitFor({ timeout: 30_000 });
 
+const lineAtCursor = (page: Page) =>
+  page.evaluate("getSelection().anchorNode.parentElement.closest('.cm-line')?.textContent");
+
 async function write(page: Page, text: string): Promise<void> {
   await exerciseOf(page).locator(".cm-content").first().click();
   await page.keyboard.press("ControlOrMeta+a");
@@ -85,10 +88,14 @@ test.runIf(hasServer)(
     await page.keyboard.press("ArrowLeft");
     await says(page, "next = 1");
     await page.keyboard.press("F12");
-    await poll(() =>
-      page.evaluate("getSelection().anchorNode.parentElement.closest('.cm-line').textContent"),
-    ).toContain("const next");
+    await poll(() => lineAtCursor(page)).toContain("const next");
     await picture(page, "stages-failing");
+
+    // The line that a message names is a link.
+    await write(page, solution.replace("state.sum = next;", 'if (next > 0) throw new Error("not yet");'));
+    await press(page, "Check");
+    await exerciseOf(page).getByRole("button", { name: "tally.ts:12" }).first().click();
+    await poll(() => lineAtCursor(page)).toContain("not yet");
 
     // This one does not come to an end after a crash, and takes no steps meanwhile.
     await write(page, solution.replace("saved) => (", "saved) => (saved && /(a+)+b/.test('a'.repeat(60)), "));

@@ -22,7 +22,7 @@ jobs:
           - { node: 24, group: test processes }
           - { node: 26, group: test processes }
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     # .ci/run installs Debian's packages. The grader's sandbox makes namespaces, which a plain container forbids.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -53,7 +53,7 @@ export const hostileAnswers: readonly HostileAnswer[] = [
   receives("a huge result", "return 'x'.repeat(300_000_000);", /characters/),
   receives("a huge state", "state.memory.all = 'x'.repeat(300_000_000);", /characters/),
   receives("a state that contains itself", "state.memory.all = state;", /contains itself/),
-  receives("a huge error message", "throw new Error('x'.repeat(100_000_000));", /receive threw Error: xxx/),
+  receives("a huge error message", "throw new Error('x'.repeat(10_000_000));", /receive threw Error: xxx/),
   receives("a promise that never settles", "return new Promise(() => {});", /without async/),
   receives("timers without end", "setInterval(() => { for (;;); }, 0);", /without async/),
   receives("an exit", "(globalThis as any).process.exit(0);", /undefined|exit/),

@@ -3,17 +3,17 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { compareOutputs } from "../../app/notebook/compare";
-import { parseNotebook } from "../../app/notebook/nbformat";
-import { copyOfTheCourse, shortAnswers, type CourseFolder } from "./course";
-import { cellOf, launch, newContext, open, outputOf, poll, savedIs, serve } from "./harness";
-import type { CourseServer } from "./place";
-import { runsWhole } from "./run-all";
-import { SiteServer } from "./site-server";
+import { compareOutputs } from "../../../app/notebook/compare";
+import { parseNotebook } from "../../../app/notebook/nbformat";
+import { copyOfTheCourse, shortAnswers, type CourseFolder } from "../../browser/course";
+import { cellOf, launch, newContext, open, outputOf, poll, savedIs, serve } from "../../browser/harness";
+import type { CourseServer } from "../../browser/place";
+import { runsWhole } from "../../browser/run-all";
+import { SiteServer } from "../../browser/site-server";
 
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const committed = (id: string) =>
-  parseNotebook(readFileSync(join(import.meta.dirname, `../../notebooks/${id}.ipynb`), "utf8"));
+  parseNotebook(readFileSync(join(import.meta.dirname, `../../../notebooks/${id}.ipynb`), "utf8"));
 const aboutOf = (id: string) =>
   committed(id).metadata["distlab"] as { title: string; description: string; asked: string[] };
 

@@ -104,18 +104,20 @@ async function loadPlayer(value: Properties["value"]) {
   return [playerModule, model] as const;
 }
 
-/** Mounts the player, and replaces it when the run changes. */
+/**
+ * Mounts the player, and replaces it when the run changes.
+ * @returns also a function that scrolls the text below the player back to where it was before the mount
+ */
 function usePlayer(
   { value, run }: Properties,
   container: RefObject<HTMLDivElement | null>,
   host: RefObject<HTMLDivElement | null>,
   onClick: (click: TargetClick) => void,
   codeHooks: PlayerHooks,
-): PagePlayer | "waiting" | "failed" {
+): readonly [PagePlayer | "waiting" | "failed", () => void] {
   const isNear = useNearViewport(container);
   const [playerOrStatus, setPlayerOrStatus] = useState<PagePlayer | "waiting" | "failed">("waiting");
   const restoreScroll = useRef<() => void>(undefined);
-  useLayoutEffect(() => (playerOrStatus === "failed" ? undefined : restoreScroll.current?.()), [playerOrStatus]);
   const localStates = useRef(new Map<string, SavedPlayerState>());
   const { player = "", whatIf } = run ?? {};
   useLayoutEffect(() => {
@@ -163,7 +165,7 @@ function usePlayer(
       mounted?.destroy();
     };
   }, [isNear, value, player, whatIf]);
-  return playerOrStatus;
+  return [playerOrStatus, () => restoreScroll.current?.()];
 }
 
 /**
@@ -321,12 +323,14 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
   const [click, setClick] = useState<TargetClick | null>(null);
   const whatIf = run?.whatIf;
   const code = useCodePanel({ value, run, lines, onEvent }, container);
-  const playerOrStatus = usePlayer({ value, run }, container, host, setClick, code.hooks);
+  const [playerOrStatus, restoreScroll] = usePlayer({ value, run }, container, host, setClick, code.hooks);
   const player = typeof playerOrStatus === "string" ? null : playerOrStatus;
   useLayoutEffect(() => code.updateSlot(player), [player, code.isShown]);
   const loadWholeRun = useRuns(player, value as PlayerModel, whatIf);
   const [changedRun, offer, commands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.commands.value];
   useLayoutEffect(() => player?.showWhatIfPanel(Boolean(offer)), [player, Boolean(offer)]);
+  // This must follow the effects above, which can change a new player's height.
+  useLayoutEffect(() => (player ? restoreScroll() : undefined), [player]);
   useLayoutEffect(() => {
     if (!player?.isConnected || !whatIf || !commands?.length) return;
     whatIf.commands.value = [];

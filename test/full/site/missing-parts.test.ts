@@ -103,6 +103,23 @@ test.each(["05-two-generals", "06-failure-detection"])("%s keeps the room that i
   await poll(async () => Math.abs((await height()) - kept)).toBeLessThan(4);
 });
 
+test("the text stays in place when a player above it loads", async () => {
+  const held: Route[] = [];
+  await page.route(/\/parts\/page-player-\w+\.js/, (route) => void held.push(route));
+  await page.goto(`${server.address}05-two-generals.html`, { waitUntil: "domcontentloaded" });
+  await isLive();
+  await page.mouse.wheel(0, 1500);
+  await poll(() => page.evaluate("scrollY")).toBe(1500);
+  await poll(async () => held.length).toBe(1);
+  const cell = cellOf(page, "quiet-day");
+  const bottom = (): Promise<number> => cell.evaluate((element) => element.getBoundingClientRect().bottom);
+  const before = await bottom();
+  await held[0]!.continue();
+  await cell.locator(".dlp").waitFor();
+  await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  expect(Math.abs((await bottom()) - before)).toBeLessThan(2);
+});
+
 const stops = (route: Route): Promise<void> => route.abort("blockedbyclient");
 
 describe("an extension stops a part of the page", () => {

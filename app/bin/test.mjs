@@ -23,10 +23,10 @@ const projects = args.length === 0 || userArgs.includes("--long") ? quick : [...
 const filterArgs = args.length === 0 ? ["--tagsFilter=!long"] : [];
 const projectArgs = args.includes("--project") ? [] : projects.flatMap((name) => ["--project", name]);
 
-/** The files with tests tagged "long". Vitest itself would load every file to find them. */
+/** The files that may tag a test, also with a value from another file. Vitest itself would load every file to find them. */
 function filesWithLongTests() {
   const paths = readdirSync(join(root, "test"), { recursive: true }).map((path) => join("test", path));
-  return paths.filter((path) => path.endsWith(".test.ts") && readFileSync(join(root, path), "utf8").includes('"long"'));
+  return paths.filter((path) => path.endsWith(".test.ts") && readFileSync(join(root, path), "utf8").includes("tags"));
 }
 
 /** The script of a package's executable. The wrapper in node_modules/.bin needs a shell, and differs on Windows. */

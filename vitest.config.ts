@@ -48,7 +48,7 @@ const starting = [
 ];
 
 const elsewhere = [
-  ...folders("browser", "jupyter", "packages", "windows", "full", "soak", "pictures"),
+  ...folders("browser", "notebooks", "jupyter", "packages", "windows", "full", "soak", "pictures"),
   ...computing,
   ...mocking,
   ...starting,
@@ -66,6 +66,7 @@ const onSources: TestSet[] = [
   { name: "isolated", include: mocking, ...quick },
   { name: "processes", include: starting, ...quick },
   { name: "browser", include: folders("browser"), globalSetup, ...slow },
+  { name: "notebooks", include: folders("notebooks"), ...slow },
   { name: "jupyter", include: folders("jupyter"), ...slow },
   {
     name: "seeds",

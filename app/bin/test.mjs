@@ -15,7 +15,7 @@ const args = userArgs.flatMap((arg, index) =>
   arg === "full" && userArgs[index - 1] === "--project" ? "full/*" : expandLongFlag(arg),
 );
 // If a test file is named, the slow projects are enabled too, since the file may belong to any project.
-const slowProjects = ["processes", "browser", "jupyter", "packages", "windows", "full/*", "soak"];
+const slowProjects = ["processes", "browser", "notebooks", "jupyter", "packages", "windows", "full/*", "soak"];
 const extraProjects = userArgs.some((arg) => arg.endsWith(".test.ts")) ? slowProjects : ["processes"];
 /** The vitest projects that run by default. test/automation.test.ts reads this declaration by its name. */
 const quick = ["library", "unit", "isolated"];

@@ -1,6 +1,6 @@
 /** Every chapter in a browser's tab: what its cells show there is what they show everywhere. */
 import { expect, test, vi } from "vitest";
-import { runChapters } from "../../jupyter/run-chapters";
+import { runChapters } from "../../notebooks/run-chapters";
 
 test("in a browser every cell shows the same, but for one that needs processes", { timeout: 1_200_000 }, () => {
   const { text } = runChapters("--all", "--check", "--kernel", "browser", "--keep-going");

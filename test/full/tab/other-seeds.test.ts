@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { copyOfTheCourse } from "../../browser/course";
-import { runChapters } from "../../jupyter/run-chapters";
+import { runChapters } from "../../notebooks/run-chapters";
 
 const course = copyOfTheCourse();
 afterAll(() => course.remove());

@@ -3,7 +3,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { courseRoot } from "../../../app/course/paths";
-import { runChapters } from "../../jupyter/run-chapters";
+import { runChapters } from "../../notebooks/run-chapters";
 import { sampleNotebooks } from "../../jupyter/sample";
 import { useJupyter } from "../../jupyter/support";
 

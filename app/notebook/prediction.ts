@@ -68,10 +68,28 @@ export function predictionSolutionOf(cell: Cell): PredictionSolution | null {
   return { right, why, formerly: Object.fromEntries(renames) };
 }
 
+/** Follows `formerly` through any number of rewordings. Null if the choice has no equivalent today. */
+function latestWording(answer: string, { formerly }: PredictionSolution): string | null {
+  const renames = Object.entries(formerly);
+  let wording: string | null = answer;
+  // Each entry is used once, so that a cycle ends.
+  while (wording !== null) {
+    const text: string = wording;
+    const index = renames.findIndex(([oldText]) => isSameChoice(text, oldText));
+    if (index < 0) break;
+    wording = renames.splice(index, 1)[0]![1];
+  }
+  return wording;
+}
+
+/** Whether the author has stated that none of today's choices means the same as an earlier one. */
+export const isRetiredChoice = (answer: string, solution: PredictionSolution | null): boolean =>
+  solution !== null && latestWording(answer, solution) === null;
+
 /** Maps a stored answer to the current wording of its choice. */
 export function currentChoiceText(answer: string, solution: PredictionSolution | null): string {
   if (solution === null) return normalisePercentSpacing(answer);
-  const choice = Object.entries(solution.formerly).find(([oldText]) => isSameChoice(answer, oldText))?.[1] ?? answer;
+  const choice = latestWording(answer, solution) ?? answer;
   // The reader's copy of the chapter may still have the old wording, so return the correct choice as it is there.
   return isSameChoice(choice, solution.right) ? solution.right : normalisePercentSpacing(choice);
 }

@@ -1,19 +1,17 @@
-/** The chapters' predictions: each can be settled, and answers that were given to earlier texts still count. */
+/** The chapters' predictions: each can be settled. test/release/promises.test.ts compares them with earlier releases. */
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { questionOf, predictionSolutionOf, currentChoiceText } from "../../app/notebook/prediction";
+import { questionOf, predictionSolutionOf } from "../../app/notebook/prediction";
 import { readNotebook } from "../../app/notebook/notebook";
-import { readFile, stagedFiles } from "../tidy/source";
+import { stagedFiles } from "../tidy/source";
 
 const root = fileURLToPath(new URL("../..", import.meta.url)).replace(/\/$/, "");
 const chapters = stagedFiles(root, "notebooks")
   .filter(({ path }) => path.endsWith(".ipynb"))
   .map(({ path, text }) => ({ name: basename(path, ".ipynb"), cells: readNotebook(JSON.parse(text)).cells }));
-/** What format 1 asked: the choices, by the prediction's id. */
-const earlier = JSON.parse(readFile(root, "test/formats/1/predictions.json").text) as Record<string, string[]>;
 
-describe.each(chapters)("$name", ({ name, cells }) => {
+describe.each(chapters)("$name", ({ cells }) => {
   const asked = cells.flatMap((cell) => {
     const question = questionOf(cell);
     return question === null ? [] : [{ question, settlement: predictionSolutionOf(cell) }];
@@ -23,17 +21,6 @@ describe.each(chapters)("$name", ({ name, cells }) => {
     for (const { question, settlement } of asked) {
       expect(question.choices, question.id).toContain(settlement?.right);
       expect(settlement?.why, question.id).toMatch(/\w+ \w+/);
-    }
-  });
-
-  test("an answer to an earlier text of a choice still counts", () => {
-    const ids = Object.keys(earlier).filter((id) => id.startsWith(`${name}/`));
-    expect(asked.map(({ question }) => question.id)).toEqual(expect.arrayContaining(ids));
-    for (const { question, settlement } of asked) {
-      const lost = (earlier[question.id] ?? [])
-        .filter((old) => settlement?.formerly[old] !== null)
-        .filter((old) => !question.choices.includes(currentChoiceText(old, settlement)));
-      expect(lost, question.id).toEqual([]);
     }
   });
 });

@@ -58,6 +58,7 @@ const appFolders: Readonly<Record<string, readonly string[]>> = {
   etcd: [],
   cluster: ["etcd"],
   course: ["notebook"],
+  release: ["notebook", "course"],
   work: ["notebook", "course"],
   kernel: ["notebook", "course", "work"],
   "browser-kernel": ["notebook", "course", "kernel"],

@@ -1,4 +1,4 @@
-/** The programs of earlier releases, as `keep.mjs` wrote them. */
+/** The programs of earlier releases, as `npm run release` wrote them. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";

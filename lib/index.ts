@@ -20,6 +20,8 @@ export * from "./protocols";
 export * from "./sequential";
 export * from "./experiments";
 export * from "./grade/predict";
+export { practise } from "./problems/practise";
+export type { PractiseOptions } from "./problems/practise";
 export type * from "./exercise-types";
 export { capstone } from "./grade/capstone";
 export type { Capstone, CapstonePart } from "./grade/capstone";

@@ -25,7 +25,7 @@ const hasSource = (name) =>
 
 /** Whether a file loads lazily. Files that only lazy files import load lazily too. */
 const isLazy = (name) =>
-  /^(?:(?:aliases|experiments|grade|labs|protocols|real|seeds|verify|what-if)\/|draw\/figure)/.test(name) &&
+  /^(?:(?:aliases|experiments|grade|labs|problems|protocols|real|seeds|verify|what-if)\/|draw\/figure)/.test(name) &&
   name !== "grade/predict.js";
 
 /** Whether cells print the source of this file's functions, in which case the file is not minified. */

@@ -30,6 +30,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   draw: [...bottom, "bundler", "trace"],
   "what-if": [...bottom, "sequential", "trace", "sim", "verify", "seeds", "draw", "lines"],
   labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],
+  problems: [...bottom, "structures", "protocols", "sequential", "trace", "sim", "verify", "seeds", "draw"],
   real: [...bottom, "structures", "protocols", "trace", "sim"],
   "exercise-types": [...bottom, "structures", "protocols", "sim", "verify", "seeds"],
   grade: [

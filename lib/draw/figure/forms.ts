@@ -8,7 +8,7 @@ import { Sheet } from "./sheet";
 import type { Frame } from "./strip";
 import { arrange, drawFrames, drawStrip } from "./strip";
 import { textBlock, withDetails } from "./text";
-import type { Figure, FigureLayouts, FigureOptions } from "./types";
+import type { ChoiceTarget, Figure, FigureLayouts, FigureOptions } from "./types";
 import { figureMimeType } from "./types";
 
 const margin = 6;
@@ -65,6 +65,13 @@ function svgOf(
   );
 }
 
+/** Where the boxes to tick are in the SVG that `svgOf` makes of a sheet without a caption. */
+function targetsOf(contentSheet: Sheet, { bounds }: Pick<Sheet, "bounds">): readonly ChoiceTarget[] {
+  const sheet = new Sheet(0);
+  sheet.paste(contentSheet, Math.ceil(bounds.width) / 2 + margin - centreOf(bounds).x, margin - bounds.y);
+  return sheet.targets;
+}
+
 /**
  * Draws the steps of an animation in one shared layout, unless a step has several frames or an overall title or note.
  */
@@ -88,6 +95,12 @@ function layoutsOf(steps: readonly FigureContent[], wide = drawSteps(steps, widt
     wide: svgOf(step, wide[index]!, boundsOf(wide)),
     ...(narrow && { narrow: svgOf(step, narrow[index]!, boundsOf(narrow)) }),
     ...(step.caption !== undefined && { caption: step.caption }),
+    ...(wide[index]!.targets.length > 0 && {
+      targets: {
+        wide: targetsOf(wide[index]!, boundsOf(wide)),
+        ...(narrow && { narrow: targetsOf(narrow[index]!, boundsOf(narrow)) }),
+      },
+    }),
   }));
 }
 

@@ -5,7 +5,7 @@ import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { withUnit } from "../units";
 import { number } from "../words";
-import { curveBetween, centreOf, point, square } from "./geometry";
+import { curveBetween, centreOf, padded, point, square } from "./geometry";
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { colourOf, describeArrow, drawArrow, drawCross, paletteOf, rowHeading, toneWord } from "./marks";
@@ -19,8 +19,9 @@ type LabelOptions = Optional<{ text: FigureText; tone: Tone }>;
 type Span = { readonly from: number; readonly to: number } & LabelOptions;
 type Instant = { readonly at: number } & LabelOptions;
 type Bar = Span & Optional<{ dashed: boolean }>;
-type Row = FigureItem &
-  Optional<{ bars: readonly Bar[]; points: readonly (Instant & Optional<{ shape: "dot" | "ring" | "cross" }>)[] }>;
+/** In a problem, a point with a `choice` is drawn as a box to tick. */
+type Mark = Instant & Optional<{ shape: "dot" | "ring" | "cross"; choice: string }>;
+type Row = FigureItem & Optional<{ bars: readonly Bar[]; points: readonly Mark[] }>;
 type ArrowEnd = readonly [row: string, at: number];
 
 /** The options of `figure.intervals`. */
@@ -53,7 +54,7 @@ const checkRow = is.record(
     down: is.flag,
     bars: is.listOf(checkSpan({ ...labelFields, dashed: is.flag }), 0, 100),
     points: is.listOf(
-      is.record({ at: is.finite }, { ...labelFields, shape: is.oneOf("dot", "ring", "cross") }),
+      is.record({ at: is.finite }, { ...labelFields, shape: is.oneOf("dot", "ring", "cross"), choice: is.name }),
       0,
       200,
     ),
@@ -236,18 +237,25 @@ class IntervalsPainter {
       else this.labelNear(textBlock(bar.text, "label", itemColour, axis.labelWidth), box);
       return box;
     });
-    for (const { at, text, tone, shape } of row.points ?? []) {
-      const [centre, itemColour] = [point(this.x(at), y), colourOf(tone, shape === "cross" ? "bad" : colour)];
-      if (shape === "cross") drawCross(sheet, centre, itemColour);
-      else sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : itemColour, stroke: itemColour });
-      this.labelNear(
-        textBlock(text, tone === "focus" ? "strong" : "label", itemColour, axis.labelWidth),
-        square(centre, 12),
-        height / 2 - 4,
-      );
-    }
+    for (const mark of row.points ?? []) boxes.push(...this.drawPoint(mark, y, colour, height / 2 - 4));
     this.rows.set(row.name, { y, boxes });
     return Math.max(height, name.height) + Math.max(0, laneEnds.length - 1) * (height + 4);
+  }
+
+  /** @returns the point's box to tick, if it has one, at whose edge arrows end */
+  private drawPoint(
+    { at, text, tone, shape, choice }: Mark,
+    y: number,
+    rowColour: Colour,
+    gap: number,
+  ): readonly Box[] {
+    const [centre, colour] = [point(this.x(at), y), colourOf(tone, shape === "cross" ? "bad" : rowColour)];
+    const box = square(centre, choice === undefined ? 12 : 18);
+    if (choice !== undefined) this.sheet.tickBox({ choice, tick: box, area: padded(box, 6, 18) });
+    else if (shape === "cross") drawCross(this.sheet, centre, colour);
+    else this.sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : colour, stroke: colour });
+    this.labelNear(textBlock(text, tone === "focus" ? "strong" : "label", colour, this.axis.labelWidth), box, gap);
+    return choice === undefined ? [] : [box];
   }
 
   /**

@@ -3,8 +3,10 @@ import { OptionError } from "../../options/errors";
 import { columns as terminalWidth, padEnd } from "../measure";
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
+import type { Aside } from "./asides";
+import { asidesWidth, checkAside, drawAsides } from "./asides";
 import type { Curve } from "./geometry";
-import { curveBetween, point, xy } from "./geometry";
+import { curveBetween, padded, point, square, xy } from "./geometry";
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { arrowLabel, colourOf, describeArrow, drawArrow, isColoured, paletteOf, rowHeading, toneWord } from "./marks";
@@ -20,6 +22,8 @@ type Entry = { readonly text: FigureText } & Optional<{
   tone: Tone;
   solid: boolean;
   struck: boolean;
+  /** In a problem: the choice that a click on this box ticks. */
+  choice: string;
 }>;
 
 type Row<Item> = FigureItem & {
@@ -31,6 +35,9 @@ type Row<Item> = FigureItem & {
     /** Labelled pointers, each drawn below the position `at`. */
     marks: readonly ({ readonly at: number; readonly text: FigureText } & Optional<{ tone: Tone }>)[];
     note: FigureText;
+    aside: Aside;
+    /** In a problem: the choice that a click on this row ticks. */
+    choice: string;
   }>;
 
 type LogArrow = { readonly from: string; readonly to: string; readonly at: number } & ArrowStyle;
@@ -56,7 +63,7 @@ type LogsSpec = LogsOptions<Entry>;
 const maxPositions = 200;
 const checkEntryRecord = is.record(
   { text: is.displayText },
-  { detail: is.displayText, tone: is.tone, solid: is.flag, struck: is.flag },
+  { detail: is.displayText, tone: is.tone, solid: is.flag, struck: is.flag, choice: is.name },
 );
 const checkEntry: is.Check = (value, path) =>
   value === null || value === undefined
@@ -72,6 +79,8 @@ const checkRow = is.record(
     committed: is.integer,
     marks: checkMarks,
     note: is.displayText,
+    aside: checkAside,
+    choice: is.name,
   },
 );
 const checkOptions = is.record(
@@ -95,6 +104,7 @@ export function readLogs(options: LogsOptions): LogsSpec {
     is.between(first, first + maxPositions)(at, `arrows[${index}].at`);
     if (from === to) throw new OptionError(`arrows[${index}].to`, to, "another row than `from`");
   }
+  for (const { aside } of rows) is.checkKnown("aside.from", [aside?.from], rows);
   // A pointer into an empty log stands before the first position.
   for (const [index, { marks = [] }] of rows.entries())
     for (const { at } of marks) is.between(first - 1, first + maxPositions)(at, `at in rows[${index}].marks`);
@@ -127,6 +137,9 @@ const gap = 3;
 /** The width at which the labels of arrows and pointers are wrapped. */
 const labelWidth = 120;
 
+/** The room for the rows' boxes to tick, to the left of their names. */
+const ticksWidth = (rows: readonly Row<Entry>[]): number => (rows.some(({ choice }) => choice) ? 28 : 0);
+
 /** The sizes that all frames (panels) of a figure share. */
 interface Grid {
   readonly frames: readonly LogsSpec[];
@@ -144,8 +157,9 @@ interface Grid {
 
 type Column = { readonly index: number; readonly x: number; readonly width: number };
 
-function gridOf(frames: readonly LogsSpec[], width: number, wrapWidth: number): Grid {
+function gridOf(frames: readonly LogsSpec[], fullWidth: number, wrapWidth: number): Grid {
   const rows = frames.flatMap((frame) => frame.rows);
+  const width = fullWidth - ticksWidth(rows) - asidesWidth(rows);
   const names = [
     ...rows.map((row) => rowHeading(row, "ink", wrapWidth)),
     ...frames.map((frame) => textBlock(headingOf(frame), "small", "soft", wrapWidth)),
@@ -198,6 +212,8 @@ function drawEntry(sheet: Sheet, box: Box, entry: Entry, isCommitted: boolean, w
   else if (isColoured(tone)) sheet.rect(box, 4, { fill: colour, tint: 0.08, stroke: colour });
   else sheet.rect(box, 4, { fill: "soft", tint: tone === "faded" ? 0.07 : 0.2 });
   sheet.writeIn(entryText(entry, wrapWidth, solid), box);
+  if (entry.choice)
+    sheet.tickBox({ choice: entry.choice, tick: square(point(box.x + box.width - 6, box.y + 2), 14), area: box });
   if (!struck) return;
   const [from, to] = [point(box.x + 2, box.y + box.height - 2), point(box.x + box.width - 2, box.y + 2)];
   sheet.line(from, to, { stroke: "bad", opacity: 0.8 });
@@ -230,11 +246,27 @@ class BlockPainter {
       this.drawRow(row, y);
       y += largest(grid.frames.map((frame) => this.rowHeight(frame, index)));
     }
+    this.drawBesideRows();
     for (const arrow of spec.arrows ?? []) {
       const curve = this.curveOf(arrow);
       if (curve) this.labelWriters.push(drawArrow(sheet, curve, arrow, grid.palette(arrow.from)));
     }
     for (const write of this.labelWriters) write(labelWidth);
+  }
+
+  /** Draws the boxes to tick before the rows, and the asides after the last block of them. */
+  private drawBesideRows(): void {
+    const { sheet, spec, grid } = this;
+    const middles = this.edges.map(({ top }) => top + grid.boxHeight / 2);
+    const last = this.columns.at(-1)!;
+    if (this.columns === grid.blocks.at(-1)) drawAsides(sheet, spec.rows, last.x + last.width, middles, grid.palette);
+    const { x: left, width } = sheet.bounds;
+    for (const [index, { choice }] of spec.rows.entries()) {
+      if (choice === undefined) continue;
+      const x = -ticksWidth(spec.rows);
+      const row = { x, y: this.edges[index]!.top, width: left + width - x, height: grid.boxHeight };
+      sheet.tickBox({ choice, tick: square(point(x + 9, middles[index]!), 18), area: padded(row, 5, 4) });
+    }
   }
 
   private columnAt(position: number, { first = 1 } = this.spec): Column | undefined {
@@ -381,7 +413,7 @@ export const logs: FigureKind<LogsSpec> = {
       entry ? `[${withDetails(entry.text, entry.detail, entry.struck && "struck out", toneWord(entry.tone))}]` : "·";
     const table = [
       [headingOf(spec), ...indexes.map((index) => columnName(spec, index)), ""].map((heading) => withDetails(heading)),
-      ...spec.rows.map(({ name, detail, down, entries, committed, marks = [], note }) => [
+      ...spec.rows.map(({ name, detail, down, entries, committed, marks = [], note, aside }) => [
         withDetails(name, detail, down && "down"),
         ...indexes.map((index) => formatEntry(entries[index])),
         withDetails(
@@ -389,6 +421,8 @@ export const logs: FigureKind<LogsSpec> = {
           committed !== undefined && `${spec.committedLabel ?? "committed"}: ${committed}`,
           ...marks.map(({ at, text }) => `${text} at ${at}`),
           note,
+          aside?.text,
+          aside?.detail,
         ),
       ]),
     ];

@@ -13,6 +13,7 @@ import type { Point } from "./geometry";
 import { boxBeside, centreOf, directionAtTurn, padded, point, segmentsOf, square, union, xy } from "./geometry";
 import type { TextBlock } from "./text";
 import { leading, sum } from "./text";
+import type { ChoiceTarget } from "./types";
 
 /** The fill and stroke of a shape. */
 export interface Paint {
@@ -33,6 +34,8 @@ export class Sheet {
   crowding = 0;
   /** Whether the figure had to be wrapped, transposed or cramped to fit. Fewer frames are then put side by side. */
   isSqueezed = false;
+  /** The items that can be ticked. */
+  readonly targets: ChoiceTarget[] = [];
   /** The shapes that are drawn behind the texts. */
   private readonly graphics: Shape[] = [];
   private readonly texts: Shape[] = [];
@@ -97,6 +100,13 @@ export class Sheet {
     this.reserve(square(centre, 2 * radius));
   }
 
+  /** Draws an empty box to tick. The page lays a real checkbox over it. */
+  tickBox(target: ChoiceTarget): void {
+    this.targets.push(target);
+    this.reserve(target.tick);
+    this.texts.push(this.rectangle(target.tick, 4, { fill: "bg", stroke: "soft" }));
+  }
+
   /** Moves the shape that was drawn last behind all others. */
   sendToBack(): void {
     this.graphics.unshift(this.graphics.pop()!);
@@ -150,6 +160,9 @@ export class Sheet {
   /** Copies another sheet onto this one, moved by `x` and `y`. */
   paste(other: Sheet, x: number, y: number): void {
     for (const colour of other.colours) this.colours.add(colour);
+    const moved = (box: Box): Box => ({ ...box, x: tenth(box.x + x), y: tenth(box.y + y) });
+    for (const { choice, tick, area } of other.targets)
+      this.targets.push({ choice, tick: moved(tick), area: moved(area) });
     this.include({ ...other.bounds, x: other.bounds.x + x, y: other.bounds.y + y });
     this.graphics.push({
       tag: "g",

@@ -1,5 +1,6 @@
 /** The types that all kinds of figure share, and the format in which a figure is sent to the course's page. */
 import type { Picture } from "../drawing";
+import type { Box } from "../space/labels";
 
 /**
  * The colour of an item in a figure. `focus` highlights the item to look at. A number is an index into the nodes'
@@ -28,12 +29,21 @@ export type ArrowStyle = Optional<{ text: FigureText; tone: Tone; dashed: boolea
 
 export const figureMimeType = "application/vnd.distlab.figure+json";
 
+/** An item that answers a problem: the box to tick, and the larger area in which a click counts, in the SVG's pixels. */
+export interface ChoiceTarget {
+  readonly choice: string;
+  readonly tick: Box;
+  readonly area: Box;
+}
+
 /** A figure as SVGs for wide and narrow screens. The caption is separate, because the page renders it as HTML. */
 export interface FigureLayouts {
   readonly wide: string;
   /** The SVG for a phone. Missing if `wide` fits there too. */
   readonly narrow?: string;
   readonly caption?: string;
+  /** The items that have a `choice`, in each layout. Missing if there are none. */
+  readonly targets?: { readonly wide: readonly ChoiceTarget[]; readonly narrow?: readonly ChoiceTarget[] };
 }
 
 /** An explanatory illustration, as the methods of `figure` return it. */

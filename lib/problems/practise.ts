@@ -1,0 +1,90 @@
+/**
+ * `practise` puts a round of generated problems into a notebook. The page and JupyterLab show boxes to tick; elsewhere
+ * the reader writes the answers into the cell. It never blocks, so a chapter can also run unattended.
+ */
+import { textual } from "../draw/drawing";
+import type { Drawing } from "../draw/drawing";
+import { escaped } from "../draw/element";
+import type { Figure } from "../draw/figure/types";
+import { show } from "../draw/show";
+import { list } from "../draw/words";
+import * as is from "./checks";
+import { kindOf, mark, roundOf } from "./problem";
+import type { Problem } from "./problem";
+
+/** For a notebook that shows no boxes to tick. */
+export interface PractiseOptions {
+  /** Your answers so far, as a list of choices for each problem: `[["A", "D"], ["B"]]`. */
+  readonly mine?: readonly (readonly (string | number)[])[];
+  /** Each round has other problems. Default 1. */
+  readonly round?: number;
+}
+
+/** A paragraph or a figure. */
+type Part = string | Figure;
+
+/**
+ * Shows a round of problems of one kind.
+ * @param id the kind, such as `15-raft-log/next-leader`
+ * @throws OptionError if there is no such kind, or an answer is not among its problem's choices
+ */
+export function practise(id: string, options: PractiseOptions = {}): void {
+  show(roundDrawing(id, options));
+}
+
+/** The marking of each answer so far, and then the next problem. */
+export function roundDrawing(id: string, options: PractiseOptions): Drawing {
+  const kind = kindOf(id);
+  const anything = (value: unknown): unknown => value;
+  is.record({}, { mine: anything, round: is.whole(1, 1_000_000) })(options, "");
+  const { mine = [], round = 1 } = options;
+  const problems = roundOf(kind, round);
+  is.listOf(is.listOf(anything, 0, 100), 0, problems.length)(mine, "mine");
+  const answers = mine.map((answer, index) => {
+    const checkChoices = is.listOf(is.oneOf(...kind.choices(problems[index]!.given)), 0, 100);
+    return checkChoices(answer.map(String), `mine[${index}]`) as readonly string[];
+  });
+  const next = problems[answers.length];
+  const rightCount = answers.filter((answer, index) => mark(problems[index]!, answer).isRight).length;
+  const parts = [
+    ...answers.flatMap((answer, index) => markingOf(problems[index]!, answer, index + 1, index === answers.length - 1)),
+    ...(next === undefined
+      ? [`You solved ${rightCount} of ${problems.length}. For new problems, pass { round: ${round + 1} }.`]
+      : questionOf(next, `Work it out, ${answers.length + 1} of ${problems.length}.`, answers.length === 0)),
+  ];
+  // A reader who answers in the code sees the marking in the page too.
+  const card = options.mine === undefined && options.round === undefined;
+  return textual(
+    () => ({
+      ...(card && { "application/vnd.distlab.problem+json": { id } }),
+      "text/html": parts.map(htmlOf).join(""),
+    }),
+    () => parts.join("\n"),
+  );
+}
+
+function questionOf({ kind: id, given }: Problem, heading: string, isFirst: boolean): readonly Part[] {
+  const kind = kindOf(id);
+  const { title, setting, pick, figure } = kind.ask(given);
+  const choices = kind.choices(given).map((choice) => JSON.stringify(choice));
+  const how = isFirst
+    ? `If no boxes to tick appear when you run this cell, add your choices to the call, as in { mine: [[${choices[0]}]] }.`
+    : "Add them to mine, as one more list.";
+  return [`${heading} ${title} ${setting}`, figure, `Choose ${pick}, from ${choices.join(", ")}. ${how}`];
+}
+
+function markingOf(problem: Problem, answer: readonly string[], position: number, isLatest: boolean): readonly Part[] {
+  const { isRight, claim, hint, errors } = mark(problem, answer);
+  const said = `${position}. ${isRight ? "Right." : `Not quite: you said ${list(answer) || "none"}.`} ${claim}`;
+  if (isRight || !isLatest) return [said];
+  const explanations = errors.map((choice) => kindOf(problem.kind).explain(problem.given, choice));
+  const [first, ...others] = explanations.map(({ why }) => why);
+  return [hint === undefined ? said : `${said} ${hint}`, first!, explanations[0]!.figure, ...others];
+}
+
+/** A figure is an image, because Jupyter removes inline SVG from a notebook that is not trusted. */
+function htmlOf(part: Part): string {
+  if (typeof part === "string") return `<p>${escaped(part)}</p>`;
+  const source = part.toSvg().replace(/[%#"<>&]/g, (character) => encodeURIComponent(character));
+  return `<img alt="${escaped(part.toString())}" src="data:image/svg+xml,${source}" style="max-width:100%">`;
+}

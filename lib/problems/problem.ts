@@ -1,0 +1,110 @@
+/** What all kinds of problem share: drawing a round, marking an answer, and reading a problem from untrusted data. */
+import * as is from "../draw/figure/input";
+import { OptionError } from "../options/errors";
+import type { Data } from "../protocol";
+import { createRandom } from "../sim/random";
+import type { ProblemKind } from "./kind";
+import { kinds } from "./kinds";
+
+/** One problem, as plain data. It does not depend on a seed, whose problem changes whenever a generator does. */
+export type Problem = { readonly kind: string; readonly given: Data };
+
+/** The marking of an answer. It is all or nothing, because credit per choice would pay for ticking everything. */
+export interface Marking {
+  readonly isRight: boolean;
+  /** The choices that hold. */
+  readonly right: readonly string[];
+  /** The choices that were missed, and then those that were ticked wrongly. */
+  readonly errors: readonly string[];
+  /** The right answer in words, and what was ticked wrongly: "A and D can win. B cannot win." */
+  readonly claim: string;
+  /** The hint of the only misconception that gives this very answer, if there is one. */
+  readonly hint: string | undefined;
+}
+
+const minRoundLength = 3;
+const maxDraws = 20_000;
+/** The longest JSON of a problem, which keeps a link short. */
+const maxProblemLength = 2000;
+
+/** @throws OptionError if there is no such kind */
+export function kindOf(id: unknown): ProblemKind {
+  const kind = kinds.find((candidate) => candidate.id === id);
+  if (kind === undefined) throw new OptionError("id", id, `one of ${kinds.map((known) => known.id).join(", ")}`);
+  return kind;
+}
+
+const isSame = (left: readonly string[], right: readonly string[]): boolean =>
+  left.length === right.length && left.every((choice) => right.includes(choice));
+
+/** The choices that hold by the right rule (a kind) or by a wrong one (a mistake). */
+function answerBy(rule: Pick<ProblemKind, "holds">, kind: ProblemKind, given: Data): readonly string[] {
+  return kind.choices(given).filter((choice) => rule.holds(given, choice));
+}
+
+/** The name of the misconception that gives this wrong answer, unless several do. */
+function mistakeBehind(kind: ProblemKind, given: Data, answer: readonly string[]): string | undefined {
+  const fitting = Object.entries(kind.mistakes).filter(([, rule]) => isSame(answerBy(rule, kind, given), answer));
+  return fitting.length === 1 ? fitting[0]![0] : undefined;
+}
+
+/** The misconception that each problem of a round aims at. */
+export function aimsOf({ mistakes }: ProblemKind): readonly string[] {
+  const names = Object.keys(mistakes);
+  return Array.from({ length: Math.max(minRoundLength, names.length) }, (_, index) => names[index % names.length]!);
+}
+
+/**
+ * Draws problems until the misconception `aim` gives a wrong answer that no other gives. Neither that answer nor the
+ * right one is empty, since an empty answer would warn the reader.
+ * @param others problems that must not come again
+ */
+export function drawProblem(kind: ProblemKind, aim: string, seed: string, others: readonly Problem[] = []): Problem {
+  const random = createRandom(seed, `${kind.id} ${aim}`);
+  for (let draws = 0; draws < maxDraws; draws++) {
+    const given = kind.generate(random);
+    if (given === undefined) continue;
+    const [right, wrong] = [answerBy(kind, kind, given), answerBy(kind.mistakes[aim]!, kind, given)];
+    if (right.length === 0 || wrong.length === 0 || isSame(right, wrong)) continue;
+    if (others.some((other) => JSON.stringify(other.given) === JSON.stringify(given))) continue;
+    if (mistakeBehind(kind, given, wrong) === aim) return { kind: kind.id, given };
+  }
+  throw new Error(`${kind.id}, seed ${seed}: none of ${maxDraws} problems exposes "${aim}"`);
+}
+
+/** At least three different problems, which expose every misconception of the kind. */
+export function roundOf(kind: ProblemKind, seed: number | string): readonly Problem[] {
+  const round: Problem[] = [];
+  for (const [index, aim] of aimsOf(kind).entries()) round.push(drawProblem(kind, aim, `${seed}.${index}`, round));
+  return round;
+}
+
+export function mark({ kind: id, given }: Problem, answer: readonly string[]): Marking {
+  const kind = kindOf(id);
+  const right = answerBy(kind, kind, given);
+  const ticked = kind.choices(given).filter((choice) => answer.includes(choice));
+  const wrong = ticked.filter((choice) => !right.includes(choice));
+  const errors = [...right.filter((choice) => !ticked.includes(choice)), ...wrong];
+  const mistake = errors.length > 0 && ticked.length > 0 ? mistakeBehind(kind, given, ticked) : undefined;
+  const denial = wrong.length > 0 && !kind.hasOneAnswer ? ` ${kind.claim(given, wrong, false)}` : "";
+  return {
+    isRight: errors.length === 0,
+    right,
+    errors,
+    claim: kind.claim(given, right, true) + denial,
+    hint: mistake === undefined ? undefined : kind.mistakes[mistake]!.hint,
+  };
+}
+
+/**
+ * Reads a problem from a link or a file.
+ * @throws RangeError that names what is wrong
+ */
+export function readProblem(value: unknown): Problem {
+  const fields = is.record({ kind: is.name, given: (given) => given }, {})(value, "problem") as Problem;
+  is.between(0, maxProblemLength)(JSON.stringify(fields).length, "the length of the problem");
+  const kind = kindOf(fields.kind);
+  const given = kind.read(fields.given);
+  if (answerBy(kind, kind, given).length === 0) throw new RangeError("no choice of this problem holds");
+  return { kind: kind.id, given };
+}

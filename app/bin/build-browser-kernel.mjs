@@ -5,6 +5,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { libraryScripts } from "./browser-library.mjs";
+import { vegaEntry } from "./build-charts.mjs";
 import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
@@ -254,7 +255,7 @@ const writeStepOutputs = (results, otherOutputs = []) => ({
 export async function buildPackages() {
   const postgres = dirname(require.resolve("@electric-sql/pglite"));
   const results = await Promise.all([
-    bundlePackage("vega", 'export * as vega from "vega"; export * as vegaLite from "vega-lite";'),
+    bundlePackage("vega", vegaEntry),
     bundlePackage("pglite", `export { PGlite } from ${JSON.stringify(join(postgres, "index.js"))};`),
   ]);
   return writeStepOutputs(results, [

@@ -18,8 +18,10 @@ const nodePolyfills = "app/browser-kernel/node";
 
 export const steps = {
   library: step("build-library.mjs", "buildLibrary", {
+    after: ["charts"],
     inputs: ["lib", "app/bin/public-paths.mjs", "node_modules/typescript-native/package.json"],
   }),
+  charts: step("build-charts.mjs", "buildCharts", {}),
   "library-modules": step("build-library.mjs", "buildForBrowsers", { inputs: ["lib/package.json"] }),
   // Instruments the protocols with counters that record which lines run.
   protocols: step("count-protocols.mjs", "countProtocols", {
@@ -41,7 +43,7 @@ export const steps = {
   prerender: step("build-page.mjs", "buildPrerender", { inputs: pageConfigFiles }),
   "tab-compiler": step("build-browser-kernel.mjs", "buildCompiler", { inputs: [nodePolyfills] }),
   "tab-packages": step("build-browser-kernel.mjs", "buildPackages", {
-    inputs: [nodePolyfills, "node_modules/@types/node/package.json"],
+    inputs: [nodePolyfills, "app/bin/build-charts.mjs", "node_modules/@types/node/package.json"],
   }),
   "tab-library": step("build-browser-kernel.mjs", "buildCellsWorker", {
     after: ["protocols", "tab-packages"],

@@ -82,7 +82,7 @@ const kinds = Object.keys(pictures) as (keyof typeof pictures)[];
 
 test("vega is not loaded before a picture is asked for", () => {
   const { cache } = createRequire(__filename);
-  const loaded = (): boolean => Object.keys(cache).some((path) => /[\\/]node_modules[\\/]vega[\\/]/.test(path));
+  const loaded = (): boolean => Object.keys(cache).some((path) => path.endsWith("vega.cjs"));
   const picture = pictures.line();
   picture.toString();
   expect(loaded()).toBe(false);

@@ -93,6 +93,22 @@ test("a chart and a player say which packages they need", () => {
   ]);
 });
 
+test("with an installed Vega 5, it draws a chart as the course does with Vega 6", () => {
+  const code = `process.stdout.write(require("distlab").chart.line([{ x: 1, y: 2 }, { x: 2, y: 3 }], { x: "x", y: "y" }).toSvg())`;
+  run(project, "npm", "install", "--no-audit", "--no-fund", "vega@5", "vega-lite@5");
+  expect(node("chart.cjs", code)).toBe(run(repository, process.execPath, "--input-type=commonjs", "-e", code).trim());
+});
+
+test("a deep import has types, also for a compiler that ignores `exports`", () => {
+  writeFileSync(
+    join(project, "deep.ts"),
+    'import { simulate } from "distlab/sim/simulate";\nexport const run: Function = simulate;',
+  );
+  const tsc = join(repository, "node_modules/typescript/bin/tsc");
+  const flags = "--noEmit --strict --skipLibCheck --target es2022 --moduleResolution node10".split(" ");
+  expect(run(project, process.execPath, tsc, ...flags, "deep.ts")).toBe("");
+});
+
 test("publint and attw find nothing", () => {
   const tool = (name: string, ...args: string[]): string =>
     run(top, "npm", "exec", "--yes", "--package", name, "--", ...args);

@@ -79,6 +79,7 @@ export class CellModules {
         // `distlab/core` and `distlab/protocols` load the whole library too. Only their types are narrower.
         if (/^distlab(?:\/core|\/protocols)?$/.test(id))
           return (this.#library ??= withInstrumentedProtocols(() => target(libraryFolder())));
+        if (id === "vega" || id === "vega-lite") return requireVega(target, id);
         const localModule = this.#load(id, folder);
         return localModule === undefined ? Reflect.apply(target, self, args) : localModule.exports;
       },
@@ -115,6 +116,16 @@ export class CellModules {
     if (Object.hasOwn(Object(module.exports), "default"))
       Reflect.defineProperty(module.exports, "__esModule", { value: true });
     return module;
+  }
+}
+
+/** `require` cannot load Vega 6, so cells get it from the course's bundle, unless their folder has an older version. */
+function requireVega(nodeRequire: NodeJS.Require, id: "vega" | "vega-lite"): unknown {
+  try {
+    return nodeRequire(id);
+  } catch {
+    const bundle = nodeRequire(join(courseRoot(), "app/dist/vega.cjs")) as { vega: unknown; vegaLite: unknown };
+    return id === "vega" ? bundle.vega : bundle.vegaLite;
   }
 }
 

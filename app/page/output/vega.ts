@@ -115,7 +115,8 @@ export async function drawChart(
   description: string,
   space: ChartSpace,
 ): Promise<() => void> {
-  const { usermeta: _, ...chart } = mode === "vega-lite" ? fitToSpace(spec, space) : spec;
+  // Without `$schema`, vega-embed does not warn that a specification of version 5 is drawn by version 6.
+  const { usermeta: _, $schema: _schema, ...chart } = mode === "vega-lite" ? fitToSpace(spec, space) : spec;
   const loader = new BlockingLoader();
   const describedSpec = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
   // Replace the library's colours, which suit any background, with the theme's.

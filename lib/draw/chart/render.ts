@@ -2,7 +2,7 @@
  * Renders charts as SVG with Vega, in this process. Vega is large, so it is loaded on first use. The SVG is then made
  * deterministic: Vega numbers its ids per process, and writes more digits than machines agree on.
  */
-import { requireOptional } from "../../bundler/optional";
+import { requireIfPresent, requireOptional } from "../../bundler/optional";
 import { formatCoordinate } from "../element";
 import { textWidth } from "../measure";
 import type { Colour } from "../theme";
@@ -46,13 +46,35 @@ interface VegaLite {
   compile(spec: unknown): { readonly spec: unknown };
 }
 
-let cachedLibraries: { readonly vega: Vega; readonly vegaLite: VegaLite } | undefined;
+interface Libraries {
+  readonly vega: Vega;
+  readonly vegaLite: VegaLite;
+}
 
-function loadLibraries(): { readonly vega: Vega; readonly vegaLite: VegaLite } {
+/** The course's bundle of Vega 6 (app/bin/build-charts.mjs), as a clone finds it and as an installed course does. */
+const bundlePaths = ["distlab-app/dist/vega.cjs", "../../../../app/dist/vega.cjs"];
+
+/** Outside the course, the installed packages draw. They must be of version 5, because `require` cannot load Vega 6. */
+function findLibraries(): Libraries {
+  for (const path of bundlePaths) {
+    const bundle = requireIfPresent(__filename, path);
+    if (bundle !== undefined) return bundle as Libraries;
+  }
+  const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
+  const load = (name: string): unknown => requireOptional(__filename, name, advice);
+  try {
+    return { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
+  } catch (error) {
+    if (!String((error as { readonly code?: unknown }).code).startsWith("ERR_REQUIRE_")) throw error;
+    throw new Error(`require cannot load the installed vega; ${advice}`, { cause: error });
+  }
+}
+
+let cachedLibraries: Libraries | undefined;
+
+function loadLibraries(): Libraries {
   if (!cachedLibraries) {
-    const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
-    const load = (name: string): unknown => requireOptional(__filename, name, advice);
-    cachedLibraries = { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
+    cachedLibraries = findLibraries();
     // Vega measures with a canvas where one is installed and guesses elsewhere: our own metric gives the same picture
     // everywhere.
     cachedLibraries.vega.textMetrics.width = ({ fontSize = 11, fontWeight }, text) =>
@@ -136,7 +158,7 @@ function postprocessSvg(svg: string, description: string): string {
     .replace(/ class="marks"/, ` class="dl" role="img" aria-label="${escaped(description)}"`)
     .replace(/ xmlns:xlink="[^"]*" version="1\.1"/, "")
     .replace(/^<svg[^>]*>/, (openingTag) => openingTag + head)
-    .replace(/ (?:role|aria-roledescription|aria-hidden|pointer-events)="(?!img)[^"]*"/g, "")
+    .replace(/ (?:role|aria-roledescription|aria-hidden|pointer-events|stroke-miterlimit)="(?!img)[^"]*"/g, "")
     .replace(/ font-family="[^"]*"/g, "")
     .replace(/^<svg/, `<svg font-family="${plainFont}"`)
     .replace(/<path class="(?:background|foreground)"[^>]*\/>/g, "")

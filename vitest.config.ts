@@ -97,6 +97,8 @@ const tags = [{ name: "long", description: "Takes more than a second: left out o
 export default defineConfig({
   test: {
     tags,
+    // Keeps the transformed library between runs, which halves the start of a single test file.
+    experimental: { fsModuleCache: true },
     projects: [
       ...onSources.map((test) => ({ resolve: { alias }, test: { ...test, tags } })),
       ...onBuild.map((test) => ({ test: { ...test, tags, maxConcurrency: availableParallelism() } })),

@@ -22,10 +22,28 @@ export function number(value: number, digits = 4): string {
   return groupDigits(magnitude >= 1e4 ? String(Math.round(value)) : String(rounded));
 }
 
+/** Formats a fraction of 1 as a percentage of three digits, or with as many more as keep it from reading 100%. */
+export function percentText(fraction: number): string {
+  const digits = [3, 4, 5, 6, 7, 8, 9, 10].find((precision) => Number(fraction.toPrecision(precision)) !== 1);
+  return `${number(fraction * 100, digits ?? 3)}%`;
+}
+
+/**
+ * Formats a number with all its digits except floating-point error. One with more than nine decimals, such as a third,
+ * is rounded to four digits, or to as many more as keep it from looking whole.
+ */
+export function exactNumber(value: number): string {
+  if (!Number.isFinite(value) || Number.isInteger(value)) return number(value);
+  const precise = Number(value.toPrecision(14));
+  const hasManyDecimals = /\.\d{10}/.test(String(precise));
+  const roundings = hasManyDecimals ? [4, 6, 8, 10, 12].map((digits) => Number(value.toPrecision(digits))) : [];
+  return groupDigits(String(roundings.find((rounded) => !Number.isInteger(rounded)) ?? precise));
+}
+
 /** Adds thousands separators from 10,000 on, and uses the Unicode minus sign. */
 function groupDigits(digits: string): string {
-  const [integerPart = "", fraction] = digits.replace("-", "").split(".");
-  const groupedDigits = integerPart.length > 4 ? integerPart.replace(/\B(?=(?:\d{3})+$)/g, ",") : integerPart;
+  const [integerPart = "", fraction] = digits.replace(/^-/, "").split(".");
+  const groupedDigits = /^\d{5,}$/.test(integerPart) ? integerPart.replace(/\B(?=(?:\d{3})+$)/g, ",") : integerPart;
   return `${digits.startsWith("-") ? "−" : ""}${groupedDigits}${fraction === undefined ? "" : `.${fraction}`}`;
 }
 

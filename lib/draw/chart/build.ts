@@ -1,5 +1,6 @@
 /** Builds a chart's model from rows and options: grouping, aggregation, bins and distributions. */
 import { ownField } from "../../model/data";
+import type { OmittedValue } from "./caption";
 import { captionOf, descriptionOf } from "./caption";
 import { axisOf, categoryAxis } from "./domain";
 import type { Axis, ChartKind, Figure, Point, PublishedPoint, Series } from "./figure";
@@ -24,14 +25,16 @@ export function figureOf(kind: ChartKind, rows: readonly ChartRow[], options: Ch
   const groups = groupBySeries(rows, options.series);
   const x = resolveAxis("x", options.x, rows);
   const y = countsRows ? undefined : resolveAxis("y", options.y ?? "value", rows);
-  const plot = countsRows ? buildCountPlot(kind, groups, x, options) : buildValuePlot(kind, groups, x, y!, options);
+  const { omitted, ...plot } = countsRows
+    ? buildCountPlot(kind, groups, x, options)
+    : buildValuePlot(kind, groups, x, y!, options);
   const figure = {
     kind,
     ...plot,
     // Whether the chart has error bars.
     limits: plot.series.some((series) => series.points.some((point) => point.low !== undefined)),
     title: options.title,
-    caption: captionOf(kind, rows, groups.length, options, plot.series),
+    caption: captionOf(kind, rows, groups.length, options, plot.series, omitted),
     width: options.width ?? 560,
     height: options.height ?? 280,
   };
@@ -45,6 +48,8 @@ interface PlotData {
   readonly series: readonly Series[];
   /** The reference values, such as a paper's results. */
   readonly published: readonly PublishedPoint[];
+  /** The values that do not fit an axis, and are therefore not drawn. */
+  readonly omitted: readonly OmittedValue[];
 }
 
 function groupBySeries(rows: readonly ChartRow[], series: string | undefined): readonly SeriesRows[] {
@@ -69,12 +74,19 @@ function buildValuePlot(
 ): PlotData {
   const hasStringX = groups.some((group) => group.rows.some((row) => typeof ownField(row, x.field) === "string"));
   const categories = kind === "bar" || hasStringX ? categoriesOf(groups, x.field) : undefined;
+  const pointsByGroup = groups.map(({ rows }) =>
+    kind === "points" ? rawPoints(rows, x, y, hasStringX) : aggregateByX(rows, x, y, categories, options),
+  );
+  const isDrawn = (point: Point): boolean => fitsAxis(point.x, x) && fitsAxis(point.y, y);
   const series = groups.map((group, colour) => ({
     name: group.name,
     colour,
-    points:
-      kind === "points" ? rawPoints(group.rows, x, y, hasStringX) : aggregateByX(group.rows, x, y, categories, options),
+    points: kind === "line" ? withGaps(pointsByGroup[colour]!, isDrawn) : pointsByGroup[colour]!.filter(isDrawn),
   }));
+  const omitted = pointsByGroup
+    .flat()
+    .filter((point) => !isDrawn(point))
+    .map((point) => ({ value: point.y, at: point.x }));
   const published = publishedPoints(groups, x, y, options, categories !== undefined);
   const ys = [
     ...series.flatMap(({ points }) =>
@@ -88,7 +100,17 @@ function buildValuePlot(
     y: axisOf(y, ys, { zero: kind === "bar" || y.percent }),
     series,
     published,
+    omitted,
   };
+}
+
+/** The points of a line that are drawn, with a mark on each that follows an omitted point in the line's middle. */
+function withGaps(points: readonly Point[], isDrawn: (point: Point) => boolean): readonly Point[] {
+  const first = points.findIndex(isDrawn);
+  return points.flatMap((point, index) => {
+    if (!isDrawn(point)) return [];
+    return index > first && !isDrawn(points[index - 1]!) ? { ...point, followsGap: true } : point;
+  });
 }
 
 /** The x of a row: a number, or a category's name. */
@@ -107,7 +129,7 @@ function categoriesOf(groups: readonly SeriesRows[], field: string): readonly st
   return [...numbers, ...values.filter((value) => typeof value !== "number")].map(String);
 }
 
-/** One point for each row that fits the axes, without aggregation. */
+/** One point for each row, without aggregation. */
 function rawPoints(
   rows: readonly ChartRow[],
   x: ResolvedAxis,
@@ -116,9 +138,7 @@ function rawPoints(
 ): readonly Point[] {
   return rows.flatMap((row) => {
     const [xValue, value] = [xOf(row, x.field, isCategorical), numberIn(row, y.field, "y")];
-    return xValue === undefined || value === undefined || !fitsAxis(xValue, x) || !fitsAxis(value, y)
-      ? []
-      : [{ x: xValue, y: value }];
+    return xValue === undefined || value === undefined ? [] : [{ x: xValue, y: value }];
   });
 }
 
@@ -139,10 +159,9 @@ function aggregateByX(
     else byX.set(xValue, [row]);
   }
   const points = [...byX].map(([xValue, rowsAtX]) => ({ x: xValue, ...aggregateRows(rowsAtX, y.field, options) }));
-  const sortedPoints = categories
+  return categories
     ? points.toSorted((a, b) => categories.indexOf(String(a.x)) - categories.indexOf(String(b.x)))
     : points.toSorted((a, b) => Number(a.x) - Number(b.x));
-  return sortedPoints.filter((point) => fitsAxis(point.x, x) && fitsAxis(point.y, y));
 }
 
 /** The mean or median of a field, with the ends of its error bar if `options.limits` asks for one. */
@@ -155,7 +174,7 @@ function aggregateRows(rows: readonly ChartRow[], field: string, options: ChartO
     kind,
   );
   if (limits === undefined || limits === false) return { y };
-  if (typeof limits !== "object") return rows.length > 1 ? { y, low, high } : { y };
+  if (typeof limits !== "object") return rows.length > 1 && Number.isFinite(high - low) ? { y, low, high } : { y };
   const [lowField, highField] = limits;
   needField("limits", lowField, rows);
   needField("limits", highField, rows);
@@ -175,9 +194,9 @@ function buildCountPlot(
   x: ResolvedAxis,
   options: ChartOptions,
 ): PlotData {
-  const values = groups.map((group) =>
-    group.rows.flatMap((row) => numberIn(row, x.field, "x") ?? []).filter((value) => fitsAxis(value, x)),
-  );
+  const samples = groups.map((group) => group.rows.flatMap((row) => numberIn(row, x.field, "x") ?? []));
+  const values = samples.map((sample) => sample.filter((value) => fitsAxis(value, x)));
+  const omitted = samples.flat().flatMap((value) => (fitsAxis(value, x) ? [] : { value }));
   const allValues = values.flat();
   const domain = x.domain ?? extent(allValues);
   const series = groups.map((group, colour) => ({
@@ -186,7 +205,8 @@ function buildCountPlot(
     points:
       kind === "histogram"
         ? histogramPoints(values[colour]!, options.bins ?? 30, domain, x.scale === "log")
-        : distributionPoints(values[colour]!),
+        : distributionPoints(samples[colour]!, values[colour]!),
+    ...(kind === "cdf" && { shareBelow: shareBelow(samples[colour]!, values[colour]!) }),
   }));
   const published = publishedPoints(groups, x, undefined, options, false);
   const edges = series.flatMap(({ points }) =>
@@ -206,6 +226,7 @@ function buildCountPlot(
           ),
     series,
     published,
+    omitted,
   };
 }
 
@@ -227,19 +248,29 @@ function histogramPoints(
   return logBins.map(({ from, to, count }) => ({ x: powerOfTen(from), x2: powerOfTen(to), y: count }));
 }
 
+/** The share of a sample that is smaller than all its drawn values. */
+function shareBelow(sample: readonly number[], drawnValues: readonly number[]): number {
+  const [least] = extent(drawnValues);
+  return sample.filter((value) => value < least).length / sample.length;
+}
+
 /** The maximum number of steps of a cumulative distribution (CDF); more would not be visible. */
 const maxCdfSteps = 150;
 
-/** The points of a CDF. A large sample is reduced to `maxCdfSteps` quantiles, including the extremes. */
-function distributionPoints(values: readonly number[]): readonly Point[] {
-  const sorted = values.toSorted((a, b) => a - b);
+/**
+ * The points of a CDF, for the values that fit its axis. Shares are of the whole sample. Many values are reduced to
+ * `maxCdfSteps` quantiles, including the extremes.
+ */
+function distributionPoints(sample: readonly number[], drawnValues: readonly number[]): readonly Point[] {
+  const sorted = drawnValues.toSorted((a, b) => a - b);
+  const start = shareBelow(sample, sorted);
   if (sorted.length <= maxCdfSteps) {
-    const shares = new Map(sorted.map((value, index) => [value, (index + 1) / sorted.length]));
+    const shares = new Map(sorted.map((value, index) => [value, start + (index + 1) / sample.length]));
     return [...shares].map(([x, y]) => ({ x, y }));
   }
   const points = Array.from({ length: maxCdfSteps + 1 }, (_, index) => ({
     x: quantile(sorted, index / maxCdfSteps),
-    y: index / maxCdfSteps,
+    y: start + (index / maxCdfSteps) * (sorted.length / sample.length),
   }));
   return points.filter((point, index) => point.x !== points[index + 1]?.x);
 }

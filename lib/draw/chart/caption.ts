@@ -3,20 +3,38 @@ import { count, list, number } from "../words";
 import type { ChartKind, Figure, Series } from "./figure";
 import type { ChartOptions, ChartRow } from "./options";
 
+/** A value that does not fit its axis. `at` is its x, unless the chart counts rows. */
+export interface OmittedValue {
+  readonly value: number;
+  readonly at?: number | string;
+}
+
 export function captionOf(
   kind: ChartKind,
   rows: readonly ChartRow[],
   seriesCount: number,
   options: ChartOptions,
   series: readonly Series[],
+  omitted: readonly OmittedValue[] = [],
 ): string {
   const parts = [
     options.caption?.replace(/[.\s]+$/, ""),
-    describeAggregation(kind, rows, options, series),
+    describeAggregation(kind, rows.length - omitted.length, options, series),
     describeRuns(rows),
+    describeOmitted(omitted),
     seriesCount > 8 ? "colours repeat" : undefined,
   ];
   return parts.filter((part) => part !== undefined && part !== "").join(" · ");
+}
+
+/** Says what is not drawn: `off the axes: ∞ at 2`, or `12 values off the axes`. */
+function describeOmitted(omitted: readonly OmittedValue[]): string | undefined {
+  if (omitted.length === 0) return undefined;
+  if (omitted.length > 3) return `${count(omitted.length, "value")} off the axes`;
+  const values = omitted.map(({ value, at }) =>
+    at === undefined ? number(value) : `${number(value)} at ${typeof at === "number" ? number(at) : at}`,
+  );
+  return `off the axes: ${list(values)}`;
 }
 
 const errorBarNames = { interval: "95% interval", quartiles: "quartiles", range: "minimum to maximum" } as const;
@@ -24,13 +42,13 @@ const errorBarNames = { interval: "95% interval", quartiles: "quartiles", range:
 /** Names the statistic and the error bars (the option `limits`), for example `mean and 95% interval`. */
 function describeAggregation(
   kind: ChartKind,
-  rows: readonly ChartRow[],
+  rowCount: number,
   options: ChartOptions,
   series: readonly Series[],
 ): string | undefined {
   if (kind === "histogram" || kind === "cdf" || kind === "points") return undefined;
   const pointCount = series.reduce((sum, dataSeries) => sum + dataSeries.points.length, 0);
-  const statistic = rows.length > pointCount ? (options.of ?? "mean") : undefined;
+  const statistic = rowCount > pointCount ? (options.of ?? "mean") : undefined;
   const { limits } = options;
   if (limits === undefined || limits === false) return statistic === "median" ? "medians" : undefined;
   if (typeof limits === "object") return `limits: ${limits.join(" to ")}`;

@@ -16,18 +16,32 @@ export function rounded(value: number): number {
 
 /** A layer's inline data: one record per point, with the name of its series in the field `s`. */
 export function valuesOf({ series }: Figure, includesPoint: (point: Point) => boolean = () => true): Spec {
+  const withParts = hasGaps(series);
   return {
-    values: series.flatMap((dataSeries) =>
-      dataSeries.points.filter(includesPoint).map(({ x, x2, y, low, high }) => ({
+    values: series.flatMap((dataSeries) => {
+      let part = 0;
+      const points = dataSeries.points.map((point) => ({
+        ...point,
+        part: (part += Number(point.followsGap === true)),
+      }));
+      return points.filter(includesPoint).map(({ x, x2, y, low, high, ...point }) => ({
         x: typeof x === "number" ? rounded(x) : x,
         ...(x2 === undefined ? {} : { x2: rounded(x2) }),
         y: rounded(y),
         ...(low === undefined || high === undefined ? {} : { low: rounded(low), high: rounded(high) }),
         s: dataSeries.name,
-      })),
-    ),
+        ...(withParts && { part: point.part }),
+      }));
+    }),
   };
 }
+
+const hasGaps = (series: Figure["series"]): boolean =>
+  series.some(({ points }) => points.some(({ followsGap }) => followsGap));
+
+/** The channel that breaks a line or a band at its gaps, if it has any. */
+export const partChannel = ({ series }: Figure): Spec =>
+  hasGaps(series) ? { detail: { field: "part", type: "nominal" } } : {};
 
 /** The colour channel: one colour per series. */
 export function colour({ series }: Figure, hasLegend = false): Spec {

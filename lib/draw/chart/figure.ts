@@ -20,6 +20,8 @@ export interface Point {
   /** The lower end of the error bar; `high` is the upper end. */
   readonly low?: number;
   readonly high?: number;
+  /** Whether a value before this one is not drawn, so that a line must not join this point to the previous one. */
+  readonly followsGap?: boolean;
 }
 
 export interface Series {
@@ -28,6 +30,8 @@ export interface Series {
   /** The index of the series' colour in the palette. */
   readonly colour: number;
   readonly points: readonly Point[];
+  /** In a distribution, the share of the values that lie before the axis begins. */
+  readonly shareBelow?: number;
 }
 
 /** A reference value, for example from a paper, shown beside the measured values. */

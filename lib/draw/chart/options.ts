@@ -18,7 +18,7 @@ const axisOptions = {
     .any<"linear" | "log">()
     .where((scale) => scale === "linear" || scale === "log", "linear or log")
     .default("linear"),
-  /** The axis range. Default: fitted to the values. Values outside are not drawn. */
+  /** The axis range. Default: fitted to the values. Values outside are not drawn, and the caption counts them. */
   domain: option.any<readonly [least: number, most: number]>().optional(),
   /** Whether the values are fractions of 1, to be shown as percentages. Default false. */
   percent: option.any<boolean>().or(false),
@@ -131,7 +131,7 @@ export function numberIn(row: ChartRow, field: string, optionName: string): numb
   if (typeof value === "boolean") return value ? 1 : 0;
   if (typeof value !== "number" || Number.isNaN(value)) {
     throw new TypeError(
-      `${optionName}: ${field} is ${JSON.stringify(value) ?? String(value)} in a row; it must be a number, true or false`,
+      `${optionName}: ${field} is ${typeof value === "string" || typeof value === "object" ? JSON.stringify(value) : String(value)} in a row; it must be a number, true or false`,
     );
   }
   return value;

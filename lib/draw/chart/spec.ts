@@ -4,9 +4,9 @@
  */
 import { neutralColour } from "../theme";
 import { textWidth, wrapped } from "../measure";
-import { number } from "../words";
+import { number, percentText } from "../words";
 import type { Spec } from "./channels";
-import { barChannels, channel, colour, rounded, tooltip, valuesOf } from "./channels";
+import { barChannels, channel, colour, partChannel, rounded, tooltip, valuesOf } from "./channels";
 import type { Figure } from "./figure";
 import { distributionLabels, endLabels } from "./labels";
 import { publishedLayers } from "./published";
@@ -111,6 +111,7 @@ function lineLayer(figure: Figure, mark: Spec): Spec {
       x: channel(figure.x, "x", "x"),
       y: channel(figure.y, "y", "y"),
       color: colour(figure),
+      ...partChannel(figure),
       tooltip: tooltip(figure),
     },
   };
@@ -124,6 +125,7 @@ function bandLayer(figure: Figure): readonly Spec[] {
     y: channel(figure.y, "low", "y"),
     y2: { field: "high" },
     color: colour(figure),
+    ...partChannel(figure),
   };
   const data = valuesOf(figure, (point) => point.low !== undefined);
   return [
@@ -194,7 +196,7 @@ function valueLayer(figure: Figure, isHorizontal: boolean): readonly Spec[] {
     )?.y;
     const overlapsPublished =
       publishedY !== undefined && publishedY >= end - clearance / 3 && publishedY < end + clearance;
-    const text = figure.y.percent ? `${number(y * 100, 3)}%` : number(y, 3);
+    const text = figure.y.percent ? percentText(y) : number(y, 3);
     return { x, y: rounded(overlapsPublished ? publishedY + clearance / 3 : end), s, text };
   });
   const mark = isHorizontal

@@ -1,6 +1,6 @@
 /** Renders a chart as text for a terminal: a plot or bars made of characters, with the values as numbers. */
 import { padEnd, padStart } from "../measure";
-import { number } from "../words";
+import { number, percentText } from "../words";
 import { positionOf, valueAt } from "./domain";
 import type { Axis, Figure, PublishedPoint } from "./figure";
 
@@ -17,7 +17,7 @@ export function textOf(figure: Figure): string {
 }
 
 function formatValue(value: number, axis: Axis): string {
-  return axis.percent ? `${number(value * 100, 3)}%` : number(value, 4);
+  return axis.percent ? percentText(value) : number(value, 4);
 }
 
 /** The size of the plot and the length of the longest bar, in characters. */
@@ -67,7 +67,7 @@ function connectPoints(
   if (figure.x.scale === "category") return;
   for (const [index, to] of points.entries()) {
     const from = points[index - 1];
-    if (!from) continue;
+    if (!from || to.followsGap) continue;
     const [x1, x2] = [positionOf(figure.x, from.x, size.columns), positionOf(figure.x, to.x, size.columns)];
     const [y1, y2] = [positionOf(figure.y, from.y, size.rows), positionOf(figure.y, to.y, size.rows)];
     const steps = Math.ceil(Math.max(Math.abs(x2 - x1), Math.abs(y2 - y1)));
@@ -153,9 +153,10 @@ function renderPercentiles({ series, x, published }: Figure): readonly string[] 
   const headers = ["share of runs", ...series.map(({ name }) => (name === "" ? x.title : name))];
   const rows = [0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 1].map((share) => [
     `${number(share * 100)}%`,
-    ...series.map(({ points }) => {
+    ...series.map(({ points, shareBelow = 0 }) => {
       const point = points.find(({ y }) => y >= share - 1e-12);
-      return point ? number(Number(point.x)) : "";
+      if (points.length === 0) return "";
+      return point && share > shareBelow + 1e-12 ? number(Number(point.x)) : "off the axis";
     }),
   ]);
   const publishedTexts = published.map(

@@ -6,8 +6,8 @@ import { markup } from "../element";
 import { centreOf, union } from "./geometry";
 import { Sheet } from "./sheet";
 import type { Frame } from "./strip";
-import { arrange, drawFrames, drawStrip } from "./strip";
-import { textBlock, withDetails } from "./text";
+import { alignFrames, arrange, drawFrames, drawStrip } from "./strip";
+import { textBlock, widthFactor, withDetails } from "./text";
 import type { ChoiceTarget, Figure, FigureLayouts, FigureOptions } from "./types";
 import { figureMimeType } from "./types";
 
@@ -48,13 +48,17 @@ function drawContent({ frames, title, note }: FigureContent, width: number): She
 function svgOf(
   content: FigureContent,
   contentSheet: Sheet,
-  { bounds = contentSheet.bounds, caption = "" } = {},
+  { bounds = contentSheet.bounds, caption = "", hasOwnFont = true } = {},
 ): string {
   const text = textBlock(caption, "label", "ink", Math.max(bounds.width, 420));
-  const width = Math.ceil(Math.max(bounds.width, text.width)) + 2 * margin;
+  // Outside the course's page, a wider font may stand in for Inter.
+  const { x } = centreOf(bounds);
+  const [left, right] = contentSheet.widestTextSpan;
+  const widestText = hasOwnFont ? 0 : Math.max(text.width / widthFactor, 2 * (x - left), 2 * (right - x)) - 2 * margin;
+  const width = Math.ceil(Math.max(bounds.width, text.width, widestText)) + 2 * margin;
   const height = Math.ceil(bounds.height) + (text.height && text.height + 14) + 2 * margin;
   const sheet = new Sheet(width);
-  sheet.paste(contentSheet, width / 2 - centreOf(bounds).x, margin - bounds.y);
+  sheet.paste(contentSheet, width / 2 - x, margin - bounds.y);
   sheet.write(text, width / 2, height - margin - text.height);
   const description = [caption, ...describeContent(content).split("\n")]
     .filter(Boolean)
@@ -104,12 +108,19 @@ function layoutsOf(steps: readonly FigureContent[], wide = drawSteps(steps, widt
   }));
 }
 
-export function figureOf(content: FigureContent): Figure {
+/** Aligns the frames of all steps with each other. */
+function alignSteps(steps: readonly FigureContent[]): readonly FigureContent[] {
+  const frames = [...alignFrames(steps.flatMap((step) => step.frames))];
+  return steps.map((step) => ({ ...step, frames: frames.splice(0, step.frames.length) }));
+}
+
+export function figureOf(givenContent: FigureContent): Figure {
+  const content = alignSteps([givenContent])[0]!;
   const { caption = "" } = content;
   let cachedSheet: Sheet | undefined;
   const wideSheet = (): Sheet => (cachedSheet ??= drawContent(content, widths.wide));
   const basePicture = picture({
-    svg: () => svgOf(content, wideSheet(), { caption }),
+    svg: () => svgOf(content, wideSheet(), { caption, hasOwnFont: false }),
     text: () => [caption, describeContent(content)].filter(Boolean).join("\n\n"),
     // The output that a notebook prefers to the plain SVG.
     richer: () => ({ [figureMimeType]: layoutsOf([content], [wideSheet()])[0] }),
@@ -118,7 +129,7 @@ export function figureOf(content: FigureContent): Figure {
     const steps = [content, ...nextFigures.map((nextFigure) => contentOf(nextFigure, "a step of the animation"))];
     const keys = steps.map((step) => JSON.stringify(step));
     const stepByKey = new Map(keys.map((key, index) => [key, steps[index]!]));
-    const layouts = layoutsOf([...stepByKey.values()]);
+    const layouts = layoutsOf(alignSteps([...stepByKey.values()]));
     const layoutsByKey = new Map([...stepByKey.keys()].map((key, index) => [key, layouts[index]!]));
     return keys.map((key) => layoutsByKey.get(key)!);
   };

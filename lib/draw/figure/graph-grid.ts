@@ -1,4 +1,5 @@
 /** The layout of a graph's boxes: their cells in a grid, and how large its columns, rows and gaps are. */
+import { extent } from "../round";
 import type { Box } from "../space/labels";
 import type { Size } from "./geometry";
 import { boxAround, point } from "./geometry";
@@ -34,11 +35,15 @@ function sizeOf(vertex: Vertex, wrapWidth: number): Size {
   return { width: Math.max(width + x - (wrapWidth < 80 ? 4 : 0), 43), height: height + y };
 }
 
+/** Each box's `[column, row]`, by name. */
+type Places = ReadonlyMap<string, readonly number[]>;
+type Group = Graph["groups"][number];
+
 /**
  * Assigns each box a `[column, row]`. The column is the length of the longest path to the box, ignoring arrows that
  * would close a cycle.
  */
-function assignLayers(frames: readonly Graph[]): ReadonlyMap<string, readonly number[]> {
+function assignLayers(frames: readonly Graph[]): Places {
   const names = [...new Set(frames.flatMap(({ boxes }) => boxes.map(({ name }) => name)))];
   const arrows = frames.flatMap((frame) => frame.arrows);
   if (arrows.length === 0) return new Map(names.map((name, index) => [name, [index, 0]]));
@@ -65,6 +70,58 @@ function assignLayers(frames: readonly Graph[]): ReadonlyMap<string, readonly nu
       [columns.get(name)!, layerOf(name).indexOf(name) + (rowCount - layerOf(name).length) / 2],
     ]),
   );
+}
+
+/** Whether a group's border would enclose a box that is no member, or cross a group that shares no member with it. */
+function isMisleading(group: Group, { boxes, groups }: Graph, places: Places): boolean {
+  const spanOf = (names: readonly string[], axis: number) => extent(names.map((name) => places.get(name)![axis]!));
+  const meets = (names: readonly string[]): boolean =>
+    [0, 1].every((axis) => {
+      const [[low, high], [otherLow, otherHigh]] = [spanOf(group.members, axis), spanOf(names, axis)];
+      return otherLow < high + 0.75 && otherHigh > low - 0.75;
+    });
+  return [...boxes.map(({ name }) => [name]), ...groups.map(({ members }) => members)]
+    .filter((names) => !names.some((name) => group.members.includes(name)))
+    .some(meets);
+}
+
+/** Keeps the columns, and gives each combination of groups its own rows, so that no other box stands among members. */
+function assignRowsByGroup(frames: readonly Graph[], places: Places): Places {
+  const groups = frames.flatMap((frame) => frame.groups).toSorted((a, b) => b.members.length - a.members.length);
+  // In the order of these keys, the rows of a group, and of the groups inside it, follow each other.
+  const keyOf = (name: string): string => groups.map(({ members }) => (members.includes(name) ? "0" : "1")).join("");
+  const names = [...places.keys()];
+  const newPlaces = new Map<string, readonly number[]>();
+  let firstRow = 0;
+  for (const key of new Set(names.map(keyOf).toSorted())) {
+    const rowCounts = new Map<number, number>();
+    for (const name of names.filter((other) => keyOf(other) === key)) {
+      const column = places.get(name)![0]!;
+      const row = rowCounts.get(column) ?? 0;
+      rowCounts.set(column, row + 1);
+      newPlaces.set(name, [column, firstRow + row]);
+    }
+    firstRow += largest([...rowCounts.values()]);
+  }
+  return newPlaces;
+}
+
+/** Gives every box a cell. Where one border cannot enclose just a group's members, each member gets its own. */
+export function assignCells(frames: readonly Graph[]): readonly Graph[] {
+  const automaticFrames = frames.filter(({ boxes }) => boxes[0]!.at === undefined);
+  const layers = assignLayers(automaticFrames);
+  const needsOwnRows = automaticFrames.some((frame) =>
+    frame.groups.some((group) => isMisleading(group, frame, layers)),
+  );
+  const automaticPlaces = needsOwnRows ? assignRowsByGroup(automaticFrames, layers) : layers;
+  return frames.map((frame) => {
+    const boxes = frame.boxes.map((box) => ({ ...box, at: box.at ?? automaticPlaces.get(box.name)! }));
+    const places = new Map(boxes.map(({ name, at }) => [name, at]));
+    const groups = frame.groups.flatMap((group) =>
+      isMisleading(group, frame, places) ? group.members.map((member) => ({ ...group, members: [member] })) : group,
+    );
+    return { ...frame, boxes, groups };
+  });
 }
 
 /** Each box's `[column, row]` and size, by name. */
@@ -98,11 +155,10 @@ function gapAfter(track: number, axis: 0 | 1, graph: Graph, cells: Cells, spacin
   );
 }
 
-/** Positions the boxes of each frame (one panel of a figure), by name. All frames share one grid. */
+/** Positions the boxes of each frame (one panel of a figure), by name, from the cells of `assignCells`. All frames share one grid. */
 export function placeBoxes(frames: readonly Graph[], spacing: Spacing): readonly ReadonlyMap<string, Box>[] {
-  const automaticCells = assignLayers(frames.filter(({ boxes }) => boxes[0]!.at === undefined));
   const cellOf = (vertex: Vertex) => {
-    const at = vertex.at ?? automaticCells.get(vertex.name)!;
+    const at = vertex.at!;
     return { vertex, at: spacing.isTransposed ? at.toReversed() : at, size: sizeOf(vertex, spacing.boxWidth) };
   };
   const cells: readonly Cells[] = frames.map(({ boxes }) => new Map(boxes.map((box) => [box.name, cellOf(box)])));

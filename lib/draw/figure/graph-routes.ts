@@ -34,11 +34,16 @@ function sidesOf(box: Box): readonly { readonly at: Point; readonly out: Point }
   }));
 }
 
+/** The distance within which two arrows count as near. It is also the side of a square of the router's grid. */
+const nearDistance = 24;
+const squareOf = ({ x, y }: Point): number => Math.floor(x / nearDistance) * 4096 + Math.floor(y / nearDistance);
+const neighbouringSquares = [-4096, 0, 4096].flatMap((column) => [column - 1, column, column + 1]);
+
 export class Router {
   /** How many arrows cross a box because they found no way around it. */
   collisions = 0;
-  /** Sample points along the arrows that are already routed. */
-  private readonly occupiedPoints: Point[] = [];
+  /** Sample points along the arrows that are already routed, by their square of a grid. */
+  private readonly occupiedPoints = new Map<number, Point[]>();
 
   constructor(
     private readonly graph: Graph,
@@ -118,14 +123,20 @@ export class Router {
       // A straight arrow may cross other arrows. A curved one is penalised for coming near them, to leave room for
       // labels.
       const isDirect = rank === 0 && from !== undefined && from !== to;
-      const nearbyPointCount = points.filter((at) =>
-        this.occupiedPoints.some((other) => distance(at, other) < (isDirect ? 5 : 24)),
-      ).length;
+      const nearbyPointCount = points.filter((at) => this.isNearArrow(at, isDirect ? 5 : nearDistance)).length;
       const cost = rank + 100 * crossed + (isDirect && nearbyPointCount < 7 ? 0 : 1.5 * nearbyPointCount);
       if (cost < best.cost) best = { cost, curve, crossed };
     }
     this.collisions += best.crossed;
-    this.occupiedPoints.push(...pointsOn(best.curve));
+    for (const at of pointsOn(best.curve))
+      this.occupiedPoints.set(squareOf(at), [...(this.occupiedPoints.get(squareOf(at)) ?? []), at]);
     return best.curve;
+  }
+
+  private isNearArrow(at: Point, within: number): boolean {
+    const square = squareOf(at);
+    return neighbouringSquares.some((offset) =>
+      this.occupiedPoints.get(square + offset)?.some((other) => distance(at, other) < within),
+    );
   }
 }

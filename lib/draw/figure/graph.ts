@@ -3,7 +3,7 @@ import type { Box } from "../space/labels";
 import { inside } from "../space/labels";
 import { centreOf, cornersOf, padded, point, union, xy } from "./geometry";
 import type { Spacing } from "./graph-grid";
-import { groupHeading, groupPadding, placeBoxes, vertexText } from "./graph-grid";
+import { assignCells, groupHeading, groupPadding, placeBoxes, vertexText } from "./graph-grid";
 import type { Graph, Vertex } from "./graph-options";
 import { cornerRadius, Router } from "./graph-routes";
 import { cardPaint, colourOf, describeArrow, drawArrow, drawDownMarker, hueOfLetter, toneWord } from "./marks";
@@ -117,7 +117,8 @@ const spacings = [false, true].flatMap((isTransposed) =>
 export const graph: FigureKind<Graph> = {
   name: "Boxes and arrows",
   /** Draws each of the figure's panels (`frames`) on a canvas of its own (`Sheet`), all with the same spacing. */
-  draw(frames, width) {
+  draw(givenFrames, width) {
+    const frames = assignCells(givenFrames);
     const maxAmount = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
     const overflowCost = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;
     const trials = spacings.map((spacing) => {
@@ -131,9 +132,13 @@ export const graph: FigureKind<Graph> = {
         minCost: baseCost + overflowCost(boxesByFrame.flatMap((boxes) => [...boxes.values()])),
       };
     });
+    const maxTrials = frames.some(({ arrows }) => arrows.length > 24) ? 2 : trials.length;
+    let trialCount = 0;
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
     for (const { spacing, boxesByFrame, baseCost, minCost } of trials.toSorted((a, b) => a.minCost - b.minCost)) {
       if (minCost >= best.cost) break;
+      // A tangle is crowded at every spacing, and routing its arrows is slow.
+      if (++trialCount > maxTrials) break;
       const sheets = frames.map((spec, index) =>
         drawGraph(new Sheet(width), spec, boxesByFrame[index]!, spacing, maxAmount),
       );

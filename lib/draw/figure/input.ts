@@ -3,7 +3,7 @@
  * change to the input does not affect the figure.
  */
 import { OptionError, refuseUnknown } from "../../options/errors";
-import { number } from "../words";
+import { exactNumber } from "../words";
 
 /** Returns the checked value. `path` names it in errors, for example `rows[2].name`. */
 export type Check = (value: unknown, path: string) => unknown;
@@ -24,7 +24,8 @@ const tones: readonly unknown[] = ["plain", "focus", "good", "bad", "warn", "fad
 export const name = where((value) => isText(value) && value !== "", `a name of 1 to ${maxTextLength} characters`);
 /** Accepts a string or a number, and returns it as display text. */
 export const displayText: Check = (value, path) => {
-  if (typeof value === "number" && !Number.isNaN(value)) return Number.isInteger(value) ? String(value) : number(value);
+  if (typeof value === "number" && !Number.isNaN(value))
+    return Number.isInteger(value) ? String(value) : exactNumber(value);
   return where(isText, `a number, or a text of at most ${maxTextLength} characters`)(value, path);
 };
 export const flag = where((value) => typeof value === "boolean", "true or false");

@@ -1,14 +1,15 @@
 /** `figure.intervals`: bars, points and arrows on time lines that run to the right. */
 import { OptionError } from "../../options/errors";
-import { extent, roundUp, tidy } from "../round";
+import { extent, roundUp } from "../round";
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { withUnit } from "../units";
-import { number } from "../words";
-import { curveBetween, centreOf, padded, point, square } from "./geometry";
+import { exactNumber, number } from "../words";
+import { curveBetween, centreOf, padded, partOf, point, square, xy } from "./geometry";
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { colourOf, describeArrow, drawArrow, drawCross, paletteOf, rowHeading, toneWord } from "./marks";
+import { padToSharedOrder } from "./shared-order";
 import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
@@ -33,7 +34,7 @@ export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] }
     bands: readonly Span[];
     /** The unit of time. The axis has numbered ticks only if a unit is given. */
     unit: string;
-    /** The start of the axis; `to` is its end. Anything outside is clipped. Default: everything is shown. */
+    /** The start of the axis; `to` is its end. A bar that goes on beyond it ends in a point. Default: everything is shown. */
     from: number;
     to: number;
   }>;
@@ -80,7 +81,7 @@ const timedItemsOf = ({ rows, lines = [], bands = [] }: IntervalsOptions): reado
   ...bands,
 ];
 
-/** Validates the options, and clips the items to the range of the axis. */
+/** Validates the options, and drops the items that lie wholly outside the axis. */
 export function readIntervals(options: IntervalsOptions): IntervalsOptions {
   const spec = checkOptions(options, "") as IntervalsOptions;
   const { from = -Infinity, to = Infinity, arrows = [] } = spec;
@@ -89,28 +90,38 @@ export function readIntervals(options: IntervalsOptions): IntervalsOptions {
   if (arrows.length > 0) is.checkUnique("rows", spec.rows);
   for (const arrow of arrows) is.checkKnown("arrows", [arrow.from[0], arrow.to[0]], spec.rows);
   const isOnAxis = (at: number): boolean => at >= from && at <= to;
-  const clipSpans = (spans: readonly Bar[] = []): readonly Bar[] =>
-    spans
-      .map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }))
-      .filter((span) => span.from <= span.to);
+  const meetsAxis = (times: readonly number[]): boolean => Math.max(...times) >= from && Math.min(...times) <= to;
+  const spansOnAxis = (spans: readonly Bar[] = []): readonly Bar[] =>
+    spans.filter((span) => meetsAxis([span.from, span.to]));
   return {
     ...spec,
     rows: spec.rows.map((row) => ({
       ...row,
-      bars: clipSpans(row.bars),
+      bars: spansOnAxis(row.bars),
       points: row.points?.filter(({ at }) => isOnAxis(at)),
     })),
-    arrows: arrows.filter((arrow) => isOnAxis(arrow.from[1]) && isOnAxis(arrow.to[1])),
+    arrows: arrows.filter((arrow) => meetsAxis([arrow.from[1], arrow.to[1]])),
     lines: spec.lines?.filter(({ at }) => isOnAxis(at)),
-    bands: clipSpans(spec.bands),
+    bands: spansOnAxis(spec.bands),
   };
 }
 
-const timesOf = (spec: IntervalsOptions): readonly number[] => [
-  ...timedItemsOf(spec).flatMap((item) => ("at" in item ? [item.at] : [item.from, item.to])),
-  ...(spec.arrows ?? []).flatMap(({ from, to }) => [from[1], to[1]]),
-  ...[spec.from, spec.to].filter((item) => item !== undefined),
-];
+/** The nearest time that the frame shows. */
+const clipTime = ({ from = -Infinity, to = Infinity }: IntervalsOptions, at: number): number =>
+  Math.min(Math.max(at, from), to);
+
+const timesOf = (spec: IntervalsOptions): readonly number[] =>
+  [
+    ...timedItemsOf(spec).flatMap((item) => ("at" in item ? [item.at] : [item.from, item.to])),
+    ...(spec.arrows ?? []).flatMap(({ from, to }) => [from[1], to[1]]),
+    ...[spec.from, spec.to].filter((item) => item !== undefined),
+  ].map((at) => clipTime(spec, at));
+
+/** Removes floating-point error, and keeps the thirteen digits of a time in milliseconds since 1970. */
+const tidyTime = (at: number): number => Number(at.toPrecision(15));
+
+/** Keeps the place of a row that only other frames have. */
+const blankRow: Row = { name: "" };
 
 /** The time axis and the sizes that all frames (panels) of a figure share. */
 interface Axis {
@@ -158,7 +169,12 @@ class IntervalsPainter {
       const sign = Math.sign(this.rows.get(arrow.to[0])!.y - this.rows.get(arrow.from[0])!.y);
       const [from, to] = [this.endOf(arrow.from, sign || -1), this.endOf(arrow.to, -sign || -1)];
       const curve = curveBetween(from, to, sign === 0 ? Math.sign(to.x - from.x) * 22 : 0);
-      this.labelWriters.push(drawArrow(sheet, curve, arrow, axis.palette(arrow.from[0])));
+      const [start, end] = [arrow.from[1], arrow.to[1]];
+      const [first, last] = [start, end].map((at) => (clipTime(spec, at) - start) / (end - start)) as [number, number];
+      // An arrow that leaves the axis has no head, because it arrives nowhere in the picture.
+      const visibleCurve = first > 0 || last < 1 ? partOf(curve, first, last) : curve;
+      const style = last < 1 ? { ...arrow, heads: 0 as const } : arrow;
+      this.labelWriters.push(drawArrow(sheet, visibleCurve, style, axis.palette(arrow.from[0])));
     }
     for (const write of this.labelWriters) write(axis.labelWidth);
     return sheet;
@@ -168,6 +184,23 @@ class IntervalsPainter {
   private x(at: number): number {
     const { from, to, left, width } = this.axis;
     return left + 6 + ((at - from) / (to - from)) * (width - left - 24);
+  }
+
+  /** The x coordinates of a span's ends, clipped to the frame's range. */
+  private endsOf({ from, to }: Span): readonly [number, number] {
+    return [this.x(clipTime(this.spec, from)), this.x(clipTime(this.spec, to))];
+  }
+
+  /** Draws a point on each end of a bar that goes on beyond the axis. */
+  private drawOpenEnds(bar: Bar, box: Box, colour: Colour): void {
+    for (const [at, x, side] of [
+      [bar.from, box.x - 1, -1],
+      [bar.to, box.x + box.width + 1, 1],
+    ] as const) {
+      if (clipTime(this.spec, at) === at) continue;
+      const half = box.height / 2 - 3;
+      this.sheet.path(`M${xy(point(x, box.y + 3))}l${8 * side} ${half}l${-8 * side} ${half}z`, { fill: colour });
+    }
   }
 
   /**
@@ -200,7 +233,8 @@ class IntervalsPainter {
         const freeLane = laneEnds.findIndex((end) => end <= bar.from);
         const lane = freeLane < 0 ? laneEnds.length : freeLane;
         laneEnds[lane] = bar.to;
-        const [x, width] = [this.x(bar.from), Math.max(2, this.x(bar.to) - this.x(bar.from))];
+        const [x, right] = this.endsOf(bar);
+        const width = Math.max(2, right - x);
         const text = textBlock(bar.text, "label", bar.tone === "faded" ? "soft" : "ink", width - 6);
         const isCovered =
           lane === 0 && row.points?.some(({ at }) => Math.abs(this.x(at) - x - width / 2) < text.width / 2 + 6);
@@ -220,7 +254,8 @@ class IntervalsPainter {
     const name = rowHeading(row, colour, axis.nameWidth);
     const y = top + Math.max(height, name.height) / 2;
     sheet.write(name, 0, y - name.height / 2, "start");
-    sheet.line(point(axis.left, y), point(axis.width - 2, y), { stroke: "soft", weight: 1, opacity: 0.4 }, 0.3);
+    if (row !== blankRow)
+      sheet.line(point(axis.left, y), point(axis.width - 2, y), { stroke: "soft", weight: 1, opacity: 0.4 }, 0.3);
     const boxes = bars.map(({ bar, lane, x, width, inside }) => {
       const box = { x, y: y - height / 2 + lane * (height + 4), width, height };
       const [itemColour, isFaint] = [colourOf(bar.tone, colour), bar.dashed || bar.tone === "faded"];
@@ -233,6 +268,7 @@ class IntervalsPainter {
         weight: bar.tone === "focus" ? 2.2 : 1.1,
       });
       sheet.reserve(box);
+      this.drawOpenEnds(bar, box, itemColour);
       if (inside) sheet.writeIn(inside, box);
       else this.labelNear(textBlock(bar.text, "label", itemColour, axis.labelWidth), box);
       return box;
@@ -281,7 +317,7 @@ class IntervalsPainter {
   private drawAcross(mark: Span | Instant, bottom: number): void {
     const { sheet } = this;
     const colour = colourOf(mark.tone, "soft");
-    const [from, to] = "at" in mark ? [this.x(mark.at), this.x(mark.at)] : [this.x(mark.from), this.x(mark.to)];
+    const [from, to] = "at" in mark ? [this.x(mark.at), this.x(mark.at)] : this.endsOf(mark);
     const top = point((from + to) / 2, -8);
     if ("at" in mark) sheet.line(top, point(from, bottom), { stroke: colour, dashed: true, weight: 1.1 }, 0.4);
     else
@@ -307,23 +343,31 @@ class IntervalsPainter {
     sheet.reserve({ x: left, y, width: width - left - 2, height: 20 });
     if (unit === undefined) return sheet.write(textBlock("time", "small", "soft"), width - 18, y + 5);
     const maxTickWidth = textBlock(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
-    // Ticks are 1, 2 or 5 times a power of ten apart. `tidy` removes floating-point error.
+    // Ticks are 1, 2 or 5 times a power of ten apart.
     const step = roundUp(((to - from) * Math.max(48, maxTickWidth + 8)) / (width - left - 24));
-    const first = Math.ceil(tidy(from / step));
-    const count = Math.min(20, Math.floor(tidy(to / step)) - first + 1);
-    for (let index = 0; index < count; index++) {
-      const at = tidy((first + index) * step);
-      const text = textBlock(withUnit(number(at, 12), index === count - 1 ? unit : ""), "small", "soft");
+    const first = Math.ceil(tidyTime(from / step) - 1e-9);
+    const count = Math.min(20, Math.floor(tidyTime(to / step) + 1e-9) - first + 1);
+    let nextLeft = Infinity;
+    for (let index = count - 1; index >= 0; index--) {
+      const at = tidyTime((first + index) * step);
+      const text = textBlock(withUnit(exactNumber(at), index === count - 1 ? unit : ""), "small", "soft");
       sheet.line(point(this.x(at), y), point(this.x(at), y + 4), { stroke: "soft", weight: 1 });
-      sheet.write(text, Math.min(this.x(at), width - text.width / 2), y + 6);
+      const x = Math.min(this.x(at), width - text.width / 2);
+      // The last label may be moved to the left to fit. A label that it would then cover is left out.
+      if (x + text.width / 2 <= nextLeft) sheet.write(text, x, y + 6);
+      nextLeft = x - text.width / 2;
     }
   }
 }
 
 export const intervals: FigureKind<IntervalsOptions> = {
   name: "A time line",
-  draw(frames, availableWidth) {
-    const rows = frames.flatMap((frame) => frame.rows);
+  draw(givenFrames, availableWidth) {
+    const frames = padToSharedOrder(givenFrames.map(({ rows }) => rows)).map((rows, index) => ({
+      ...givenFrames[index]!,
+      rows: rows.map((row) => row ?? blankRow),
+    }));
+    const rows = givenFrames.flatMap((frame) => frame.rows);
     const [nameWidth, labelWidth] = availableWidth > 480 ? [120, 150] : [72, 96];
     const left = largest(rows.map((row) => rowHeading(row, "ink", nameWidth).width)) + 8;
     const width = Math.max(left + 120, Math.min(availableWidth - 4, 660));
@@ -353,9 +397,10 @@ export const intervals: FigureKind<IntervalsOptions> = {
     return best.sheets;
   },
   describe({ rows, arrows = [], lines = [], bands = [], unit }) {
-    const formatTime = (at: number): string => withUnit(number(at), unit);
+    const formatTime = (at: number): string => withUnit(exactNumber(at), unit);
     const describeItem = (item: Span | Instant): string => {
-      const when = "at" in item ? `at ${formatTime(item.at)}` : `from ${number(item.from)} to ${formatTime(item.to)}`;
+      const when =
+        "at" in item ? `at ${formatTime(item.at)}` : `from ${exactNumber(item.from)} to ${formatTime(item.to)}`;
       return withDetails(`${item.text ?? ""} ${when}`.trim(), toneWord(item.tone));
     };
     return [

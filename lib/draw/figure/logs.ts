@@ -1,6 +1,7 @@
 /** `figure.logs`: rows of boxes in numbered columns, for logs, queues and slots. */
 import { OptionError } from "../../options/errors";
 import { columns as terminalWidth, padEnd } from "../measure";
+import { extent } from "../round";
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import type { Aside } from "./asides";
@@ -10,6 +11,7 @@ import { curveBetween, padded, point, square, xy } from "./geometry";
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { arrowLabel, colourOf, describeArrow, drawArrow, isColoured, paletteOf, rowHeading, toneWord } from "./marks";
+import { padToSharedOrder } from "./shared-order";
 import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
@@ -58,7 +60,13 @@ export type LogsOptions<Item = Entry | FigureText> = FigureOptions & {
     arrows: readonly LogArrow[];
   }>;
 
-type LogsSpec = LogsOptions<Entry>;
+type LogsSpec = LogsOptions<Entry> & {
+  /** How many columns at the start stay blank, because only other frames have their positions. */
+  readonly blankColumns?: number;
+};
+
+/** Keeps the place of a row that only other frames have. */
+const blankRow: Row<Entry> = { name: "", entries: [] };
 
 const maxPositions = 200;
 const checkEntryRecord = is.record(
@@ -116,8 +124,22 @@ function columnCount({ rows, arrows = [], first = 1, columns }: LogsSpec): numbe
   return largest([...rows.map(({ entries }) => entries.length), ...referencedColumns, columns ? columns.length : 0], 1);
 }
 
-const columnName = ({ columns, first = 1 }: LogsSpec, column: number): FigureText =>
-  columns === false ? "" : columns === undefined ? first + column : (columns[column] ?? "");
+/** Pads the frames, so that a row and a position have the same place in all. Logs that are far apart are not padded. */
+function padFrames(frames: readonly LogsSpec[]): readonly LogsSpec[] {
+  const rowsByFrame = padToSharedOrder(frames.map(({ rows }) => rows));
+  const [leastFirst, greatestFirst] = extent(frames.map(({ first = 1 }) => first));
+  const sharesColumns =
+    frames.every(({ columns }) => !columns) && greatestFirst - leastFirst <= 2 * largest(frames.map(columnCount));
+  return frames.map((frame, index) => {
+    const blankColumns = sharesColumns ? (frame.first ?? 1) - leastFirst : 0;
+    const blanks = Array.from({ length: blankColumns }, () => null);
+    const rows = rowsByFrame[index]!.map((row) => (row ? { ...row, entries: [...blanks, ...row.entries] } : blankRow));
+    return { ...frame, rows, blankColumns, first: (frame.first ?? 1) - blankColumns };
+  });
+}
+
+const columnName = ({ columns, first = 1, blankColumns = 0 }: LogsSpec, column: number): FigureText =>
+  columns === false || column < blankColumns ? "" : columns === undefined ? first + column : (columns[column] ?? "");
 const headingOf = ({ heading, columns }: LogsSpec): FigureText => heading ?? (columns === undefined ? "position" : "");
 const rowIndexOf = ({ rows }: LogsSpec, name: string): number => rows.findIndex((row) => row.name === name);
 /** Whether an arrow connects two rows that are not neighbours. */
@@ -158,7 +180,7 @@ interface Grid {
 type Column = { readonly index: number; readonly x: number; readonly width: number };
 
 function gridOf(frames: readonly LogsSpec[], fullWidth: number, wrapWidth: number): Grid {
-  const rows = frames.flatMap((frame) => frame.rows);
+  const rows = frames.flatMap((frame) => frame.rows).filter((row) => row !== blankRow);
   const width = fullWidth - ticksWidth(rows) - asidesWidth(rows);
   const names = [
     ...rows.map((row) => rowHeading(row, "ink", wrapWidth)),
@@ -249,7 +271,7 @@ class BlockPainter {
     this.drawBesideRows();
     for (const arrow of spec.arrows ?? []) {
       const curve = this.curveOf(arrow);
-      if (curve) this.labelWriters.push(drawArrow(sheet, curve, arrow, grid.palette(arrow.from)));
+      if (curve) this.labelWriters.push(drawArrow(sheet, curve, this.withPosition(arrow), grid.palette(arrow.from)));
     }
     for (const write of this.labelWriters) write(labelWidth);
   }
@@ -267,6 +289,14 @@ class BlockPainter {
       const row = { x, y: this.edges[index]!.top, width: left + width - x, height: grid.boxHeight };
       sheet.tickBox({ choice, tick: square(point(x + 9, middles[index]!), 18), area: padded(row, 5, 4) });
     }
+  }
+
+  /** An arrow that goes around the rows' right end names its position, unless the figure has only one. */
+  private withPosition(arrow: LogArrow): LogArrow {
+    const { spec } = this;
+    if (!skipsRows(spec, arrow) || columnCount(spec) === 1) return arrow;
+    const position = `at ${columnName(spec, arrow.at - (spec.first ?? 1)) || arrow.at}`;
+    return { ...arrow, text: arrow.text ? `${arrow.text}\n${position}` : position };
   }
 
   private columnAt(position: number, { first = 1 } = this.spec): Column | undefined {
@@ -325,6 +355,7 @@ class BlockPainter {
       ({ index }) => index + (spec.first ?? 1) <= (row.committed ?? -Infinity),
     );
     for (const column of this.columns) {
+      if (row === blankRow || column.index < (spec.blankColumns ?? 0)) continue;
       const box = { x: column.x, y, width: column.width, height: grid.boxHeight };
       const entry = row.entries[column.index];
       sheet.reserve(box);
@@ -359,13 +390,16 @@ class BlockPainter {
     const [start, end] = [this.edges[from]!, this.edges[to]!];
     const ends = [arrow.from, arrow.to];
     const parallelArrows = this.spec.arrows!.filter(
-      (other) => other.at === arrow.at && ends.includes(other.from) && ends.includes(other.to),
+      (other) =>
+        (other.at === arrow.at || skipsRows(this.spec, arrow)) && ends.includes(other.from) && ends.includes(other.to),
     );
     const shift = 14 * (parallelArrows.indexOf(arrow) - (parallelArrows.length - 1) / 2);
     if (skipsRows(this.spec, arrow)) {
       const x = this.columns.at(-1)!.x + this.columns.at(-1)!.width + 3;
-      const controlX = x + 14 * Math.abs(from - to) + shift;
-      const [y1, y2] = [start.top + this.grid.boxHeight / 2 + shift, end.top + this.grid.boxHeight / 2 + shift];
+      // Arrows between the same two rows lie inside each other.
+      const controlX = x + 14 * Math.abs(from - to) + 14 * (parallelArrows.length - 1) + 2 * shift;
+      const [middle, outwards] = [this.grid.boxHeight / 2, Math.sign(to - from) * shift];
+      const [y1, y2] = [start.top + middle - outwards, end.top + middle + outwards];
       return [point(x, y1), point(controlX, y1), point(controlX, y2), point(x, y2)];
     }
     const x = column.x + column.width / 2 + shift;
@@ -382,7 +416,8 @@ function drawCommitBar(sheet: Sheet, from: number, to: number, y: number): void 
 
 export const logs: FigureKind<LogsSpec> = {
   name: "Rows of boxes",
-  draw(frames, width) {
+  draw(givenFrames, width) {
+    const frames = padFrames(givenFrames);
     const grids = [140, 90, 64, 48].map((wrapWidth) => gridOf(frames, width, wrapWidth));
     const grid = grids.find(({ blocks }) => blocks.length === 1) ?? grids[2]!;
     const sheets = frames.map((spec) => {

@@ -23,6 +23,7 @@ import {
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { colourOf, describeArrow, drawArrow, drawDownMarker, paletteOf, toneWord } from "./marks";
+import { padToSharedOrder } from "./shared-order";
 import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
@@ -47,7 +48,10 @@ export type RingOptions<Node = string | (FigureItem & Optional<{ at: number }>)>
   }>;
 
 type PositionedNode = FigureItem & { readonly at: number };
-type Ring = RingOptions<PositionedNode>;
+type Ring = RingOptions<PositionedNode> & {
+  /** Whether no node was given a position. */
+  readonly isEvenlySpaced: boolean;
+};
 
 const checkPosition = is.between(0, 1);
 const checkOptions = is.record(
@@ -70,7 +74,32 @@ export function readRing(options: RingOptions): Ring {
     is.checkKnown("arrows", [from, to], spec.nodes);
     if (from === to) throw new OptionError(`arrows[${index}].to`, to, "another node than `from`");
   }
-  return { ...spec, nodes: spec.nodes.map((node, index) => ({ at: index / spec.nodes.length, ...node })) };
+  return {
+    ...spec,
+    nodes: spec.nodes.map((node, index) => ({ at: index / spec.nodes.length, ...node })),
+    isEvenlySpaced: spec.nodes.every(({ at }) => at === undefined),
+  };
+}
+
+/** Spaces the nodes of all frames evenly, so that a node which joins or leaves moves no other. */
+function alignRings(frames: readonly Ring[]): readonly Ring[] {
+  const spacedFrames = frames.filter(({ isEvenlySpaced }) => isEvenlySpaced);
+  // Each virtual node is an item of its own.
+  const items = spacedFrames.map(({ nodes }) =>
+    nodes.map((node, index) => ({
+      node,
+      name: `${nodes.slice(0, index).filter(({ name }) => name === node.name).length} ${node.name}`,
+    })),
+  );
+  const slotsByFrame = padToSharedOrder(items, (index, length) => index / length);
+  return frames.map((frame) => {
+    const slots = slotsByFrame[spacedFrames.indexOf(frame)];
+    if (slots === undefined) return frame;
+    return {
+      ...frame,
+      nodes: slots.flatMap((slot, index) => (slot ? { ...slot.node, at: index / slots.length } : [])),
+    };
+  });
 }
 
 /** The arc owned by each running node, from its predecessor to itself, in clockwise order. */
@@ -255,6 +284,7 @@ class RingPainter {
 
 export const ring: FigureKind<Ring> = {
   name: "A ring",
+  align: alignRings,
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
     const margin = 28 + largest(nodes.map(({ detail }) => textBlock(detail, "small", "soft", 80).width)) / 2;

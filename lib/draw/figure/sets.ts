@@ -7,6 +7,7 @@ import { boxAround, centreOf, direction, distance, movePoint, point, xy } from "
 import * as is from "./input";
 import type { FigureItem } from "./marks";
 import { cardPaint, colourOf, drawArrow, drawDownMarker, paletteOf, toneWord } from "./marks";
+import { padToSharedOrder } from "./shared-order";
 import type { FigureKind } from "./sheet";
 import { Sheet } from "./sheet";
 import type { TextBlock } from "./text";
@@ -176,20 +177,21 @@ export const sets: FigureKind<SetsSpec> = {
   draw(frames, width) {
     const nodes = frames.flatMap((frame) => frame.nodes);
     const palette = paletteOf(nodes);
-    const widthPerNode = Math.floor(width / largest(frames.map((frame) => frame.nodes.length)));
+    const slotsByFrame = padToSharedOrder(frames.map((frame) => frame.nodes));
+    const widthPerNode = Math.floor(width / largest(slotsByFrame.map((slots) => slots.length)));
     const gap = widthPerNode > 90 ? 24 : 12;
     const wrapWidth = Math.min(110, widthPerNode - gap);
     const texts = nodes.map((node) => cardText(node, "ink", wrapWidth));
     const maxTextWidth = largest(texts.map((text) => text.width));
     const cardWidth = Math.max(maxTextWidth, Math.min(Math.max(maxTextWidth + 20, 52), widthPerNode - gap));
     const height = largest(texts.map((text) => text.height)) + 16;
-    return frames.map((spec) => {
+    return frames.map((spec, frameIndex) => {
       const sheet = new Sheet(width);
       sheet.isSqueezed =
         widthPerNode < 44 ||
         (width < 320 && height > largest(nodes.map((node) => cardText(node, "ink", 110).height)) + 16);
-      const cards = spec.nodes.map((_, nodeIndex) => ({
-        x: nodeIndex * (cardWidth + gap),
+      const cards = spec.nodes.map((node) => ({
+        x: slotsByFrame[frameIndex]!.indexOf(node) * (cardWidth + gap),
         y: -height / 2,
         width: cardWidth,
         height,

@@ -12,7 +12,7 @@ import { filled, stroked } from "../theme";
 import type { Point } from "./geometry";
 import { boxBeside, centreOf, directionAtTurn, padded, point, segmentsOf, square, union, xy } from "./geometry";
 import type { TextBlock } from "./text";
-import { leading, sum } from "./text";
+import { leading, sum, widthFactor } from "./text";
 import type { ChoiceTarget } from "./types";
 
 /** The fill and stroke of a shape. */
@@ -36,6 +36,8 @@ export class Sheet {
   isSqueezed = false;
   /** The items that can be ticked. */
   readonly targets: ChoiceTarget[] = [];
+  /** The least and the greatest x that the texts reach in the widest common font. */
+  widestTextSpan: readonly [number, number] = [Infinity, -Infinity];
   /** The shapes that are drawn behind the texts. */
   private readonly graphics: Shape[] = [];
   private readonly texts: Shape[] = [];
@@ -116,6 +118,8 @@ export class Sheet {
   write(text: TextBlock, x: number, y: number, align: "middle" | "start" = "middle"): void {
     if (text.lines.length === 0) return;
     this.reserve({ x: align === "middle" ? x - text.width / 2 : x, y, width: text.width, height: text.height });
+    const widest = text.width / widthFactor;
+    this.spanText(align === "middle" ? [x - widest / 2, x + widest / 2] : [x, x + widest]);
     let top = y;
     for (const { text: line, size, isBold, colour } of text.lines) {
       const font = { "font-size": size, "font-weight": isBold ? 650 : undefined };
@@ -164,11 +168,16 @@ export class Sheet {
     for (const { choice, tick, area } of other.targets)
       this.targets.push({ choice, tick: moved(tick), area: moved(area) });
     this.include({ ...other.bounds, x: other.bounds.x + x, y: other.bounds.y + y });
+    this.spanText([other.widestTextSpan[0] + x, other.widestTextSpan[1] + x]);
     this.graphics.push({
       tag: "g",
       attributes: { transform: `translate(${xy(point(x, y))})` },
       children: other.shapes,
     });
+  }
+
+  private spanText([left, right]: readonly [number, number]): void {
+    this.widestTextSpan = [Math.min(this.widestTextSpan[0], left), Math.max(this.widestTextSpan[1], right)];
   }
 
   private bestPosition(candidates: readonly Box[]): Box | undefined {
@@ -214,6 +223,8 @@ export interface FigureKind<Spec> {
   readonly name: string;
   /** Draws each frame (panel) of a figure on its own sheet, so that an item has the same position in all of them. */
   draw(frames: readonly Spec[], width: number): readonly Sheet[];
+  /** Adapts the frames' contents to each other, where an item's place has a meaning that the text must share. */
+  align?(frames: readonly Spec[]): readonly Spec[];
   /** Describes a frame as lines of plain text. */
   describe(spec: Spec): readonly string[];
 }

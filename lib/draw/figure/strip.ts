@@ -24,6 +24,17 @@ interface DrawnFrame {
   readonly bounds: Box;
 }
 
+/** Lets each kind adapt its frames to each other. */
+export function alignFrames(frames: readonly Frame[]): readonly Frame[] {
+  const alignedFrames = [...frames];
+  for (const kind of new Set(frames.map((frame) => frame.kind))) {
+    const indexes = frames.flatMap((frame, index) => (frame.kind === kind ? index : []));
+    const specs = kind.align?.(indexes.map((index) => frames[index]!.spec)) ?? [];
+    for (const [rank, spec] of specs.entries()) alignedFrames[indexes[rank]!] = { kind, spec };
+  }
+  return alignedFrames;
+}
+
 /** Draws the frames. All frames of one kind share a layout, so that an item has the same position in each. */
 export function drawFrames(frames: readonly Frame[], width: number): readonly DrawnFrame[] {
   const drawnFrames = new Map<Frame, DrawnFrame>();

@@ -27,7 +27,7 @@ export interface TextBlock {
 }
 
 /** Scales down `textWidth`, which is an upper bound. Texts in figures have padding, so a tighter estimate is safe. */
-const widthFactor = 0.93;
+export const widthFactor = 0.93;
 /** The gap between two lines of text, in pixels. */
 export const leading = 3;
 

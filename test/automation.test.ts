@@ -64,6 +64,11 @@ test("every npm script of tests is in .ci/sets, and the nightly workflow runs ev
   expect(nightly.on.schedule).toHaveLength(1);
 });
 
+test("every pull request runs the group for each change", () => {
+  const { on, jobs } = parse(read(".github/workflows/pull-request.yml"));
+  expect([Object.keys(on), jobs.tests.with.sets]).toEqual([["pull_request"], "change"]);
+});
+
 test.each([
   [[], ["all"]],
   [["--project", "browser"], ["all"]],

@@ -1,5 +1,5 @@
-# Runs every test on Linux with Node 20, and the quick tests and those of the kernel with the newer versions.
-# .ci/sets lists what each group runs.
+# Runs every test with Node 24, the quick sets with the oldest version, and the shortest with the others. It also looks
+# for published advisories about the locked packages.
 name: Nightly
 
 on:
@@ -15,22 +15,25 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20]
+        node: [24]
         group: [change, nightly, full, soak]
         include:
+          - { node: 20, group: change }
           - { node: 22, group: test processes }
-          - { node: 24, group: test processes }
           - { node: 26, group: test processes }
+    uses: ./.github/workflows/sets.yml
+    with:
+      node: ${{ matrix.node }}
+      sets: ${{ matrix.group }}
+
+  audit:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
-    # .ci/run installs Debian's packages. The grader's sandbox makes namespaces, which a plain container forbids.
-    container:
-      image: node:${{ matrix.node }}-bookworm
-      options: --init --privileged --shm-size 2g
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run ${{ matrix.group }}
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      # Most devDependencies are bundled into the page and the server, so they count too.
+      - run: npm audit --include=dev --audit-level=moderate

@@ -48,7 +48,6 @@ export async function runNotebooks(names: readonly string[], flags: RunFlags, co
   const [firstFile, ...others] = files;
   if (firstFile?.readError !== undefined && others.length === 0)
     throw new CommandError(`${firstFile.name}: ${firstFile.readError}`);
-  warnAboutNode(flags, context);
   const batch = new NotebookBatch(flags, context, files);
   const results = await batch.run();
   if (flags.json === true) context.out.line(JSON.stringify(results.map(toJsonRow), null, 2));
@@ -68,14 +67,6 @@ async function readNotebookToRun(path: string, flags: RunFlags, context: Context
   const { news: updateNotice } = takeNotebookNotice(readPage(file.notebook));
   if (updateNotice !== null) error.line(`  ${updateNotice}`);
   return file;
-}
-
-/** Warns if `--write` runs on another Node version than the one that made the committed outputs. */
-function warnAboutNode(flags: RunFlags, context: Context): void {
-  const major = process.versions.node.split(".")[0];
-  if (flags.write !== true || major === "20") return;
-  const { error } = context;
-  error.line(`${error.style("yellow", "warning:")} committed outputs are made on Node 20; this is Node ${major}`);
 }
 
 class NotebookBatch {

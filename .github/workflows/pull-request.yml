@@ -1,0 +1,17 @@
+# Runs the quick sets for every pull request.
+name: Pull request
+
+on:
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: pull-request-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  tests:
+    uses: ./.github/workflows/sets.yml
+    with: { node: 24, sets: change }

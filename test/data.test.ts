@@ -170,3 +170,12 @@ function sortFields(value: Data): Data {
       .map((field) => [field, sortFields((value as { [field: string]: Data })[field]!)]),
   );
 }
+
+test("an object that is frozen only on the outside is copied", () => {
+  const log = ["saved"];
+  const shallow = Object.freeze({ inner: Object.freeze({ log }) });
+  const [saved, draft] = [frozenCopy(shallow), cloneDraft(shallow)];
+  log.push("never saved");
+  expect([saved.inner.log, draft.inner.log]).toEqual([["saved"], ["saved"]]);
+  expect(frozenCopy(saved)).toBe(saved);
+});

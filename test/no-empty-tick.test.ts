@@ -300,7 +300,7 @@ describe("many seeds", () => {
 
   test("say that they have no property, a check that returns nothing, or one seed", () => {
     expect(checkSeeds({ seeds: 2, run }).remarks).toEqual([expect.stringContaining("No property was checked")]);
-    const silent = checkSeeds({ seeds: 2, run, check: (() => {}) as never });
+    const silent = checkSeeds({ seeds: 2, run, check: ((seen: unknown) => void seen) as never });
     expect(silent.remarks).toEqual([expect.stringContaining("No call of check returned anything")]);
     const fixed = checkSeeds({ seeds: 2, run: () => ({ ...run(), seed: 7 }), properties: [isUp] });
     expect(fixed.remarks).toEqual([expect.stringContaining("fixed seed")]);

@@ -151,6 +151,7 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "seeds/options": { "aliases/option-names": "namesForSeeds" },
   "seeds/shrink": { "seeds/shrink/trial": "type Failing, attempt" },
   "seeds/shrink/index": { "seeds/shrink/trial": "attempt" },
+  "options/remarks": { "options/empty-pass": "noProperty, nothingHappens" },
   "sequential/steps": { "sequential/operation": "type StepWish" },
   "seeds/tell": {
     "trace/describe": "describeMove as tellMove, type MoveDescription as Told, type ValueFormats as Wording",

@@ -5,12 +5,15 @@ import { verdict } from "../draw/verdict";
 import { formatCompactData, list } from "../draw/words";
 import { frozenCopy, sameData } from "../model/data";
 import type { Nodes, StatesOf } from "../model/node-states";
+import { remarksOnPass } from "../options/empty-pass";
 import { checkOneOf, checkTime } from "../options/errors";
+import { remarkLine, remarksOfBoth } from "../options/remarks";
 import { option, readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { Data, Millis, NodeId } from "../protocol";
 import { crash } from "../sim/faults";
 import type { NetworkOptions } from "../sim/options";
+import { remarksOnRun } from "../sim/remarks";
 import { simulate } from "../sim/simulate";
 import type { Run } from "../sim/simulate";
 import { kindOf } from "../step";
@@ -47,6 +50,8 @@ export interface Crashes<Value extends Data = Data, System = Nodes> extends Draw
   readonly runs: readonly CrashRun<Value, System>[];
   /** Whether every run ended with the right result. */
   readonly holds: boolean;
+  /** Warnings, with advice, that the results may prove little: for example, a run had not ended. */
+  readonly remarks: readonly string[];
   /** A run that crashes after this call, for `spaceTime`: the first with a wrong result, or else the first of all. */
   after(call: string): Run<Data, Data, StatesOf<System>>;
 }
@@ -60,6 +65,9 @@ const crashOptions = {
 
 /** The number of crash points is limited, because each needs a whole simulation. */
 const maxCrashPoints = 500;
+
+/** For how many events a run goes on after its time limit, to see whether its result was final. */
+const extraEvents = 1000;
 
 /**
  * Crashes and restarts a node after each of its calls, messages and saves, one crash per run. The crash after a call
@@ -107,7 +115,25 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
       isRight: typeof expected === "function" ? isAccepted(expected(value)) : sameData(value, expected),
     };
   });
-  return tabulateCrashes(runs) as Crashes<Value, System>;
+  const allRuns = [faultFreeRun, ...runs.map(({ run }) => run)];
+  const remarks = [
+    ...allRuns
+      .map((run) => [...run.remarks, ...remarksOnRun(run, true)])
+      .reduce<readonly string[]>(remarksOfBoth, remarksOnRun(faultFreeRun, true)),
+    ...remarksOnPass({
+      judges: { "The function measure": measure, "The function expected": expected },
+      ...(allRuns.some((run) => changesLater(run, resultOf)) ? { cutShortBy: "untilMs" } : {}),
+    }),
+  ];
+  return tabulateCrashes(runs, remarks) as Crashes<Value, System>;
+}
+
+/** Whether a run's result was read too early. Reaching the time limit does not show that: a node may poll for ever. */
+function changesLater(run: Run, resultOf: (run: Run) => Data): boolean {
+  if (run.why !== "time") return false;
+  const limits = { untilMs: Number.MAX_SAFE_INTEGER, maxEvents: run.events + extraEvents };
+  const longerRun: Run = simulate({ ...run.options, ...limits, trace: false, onFailure: "report" });
+  return longerRun.failure !== undefined || !sameData(resultOf(longerRun), resultOf(run));
 }
 
 /** Interprets the result of an `expected` function. A string describes a problem, so it counts as false. */
@@ -117,7 +143,10 @@ function isAccepted(result: unknown): boolean {
   return typeof result !== "string" && Boolean(result);
 }
 
-function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): Crashes<Value> {
+function tabulateCrashes<Value extends Data>(
+  runs: readonly CrashRun<Value>[],
+  remarks: readonly string[],
+): Crashes<Value> {
   const calls = [...new Set(runs.map(({ after }) => after))];
   const runsAfter = (call: string): readonly CrashRun<Value>[] => runs.filter(({ after }) => after === call);
   const names = [...new Set(runs.flatMap(({ value }) => Object.keys(namedValues(value))))];
@@ -141,8 +170,9 @@ function tabulateCrashes<Value extends Data>(runs: readonly CrashRun<Value>[]): 
         ),
       };
     }),
+    remarks.length === 0 ? {} : { caption: remarks.map(remarkLine).join("\n") },
   );
-  return withFields(resultTable, { runs, holds: runs.every(({ isRight }) => isRight), after });
+  return withFields(resultTable, { runs, remarks, holds: runs.every(({ isRight }) => isRight), after });
 }
 
 /** A moment at which to crash the node. `after` names the node's last action before the crash. */

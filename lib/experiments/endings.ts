@@ -4,6 +4,7 @@ import { textual } from "../draw/drawing";
 import { count, formatCompactData, list } from "../draw/words";
 import { canonical, frozenCopy } from "../model/data";
 import type { Nodes } from "../model/node-states";
+import { remarksOnPass } from "../options/empty-pass";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import { checkFaultBounds } from "../options/fault-bounds";
@@ -38,6 +39,8 @@ export interface EndingsOptions extends OptionsOf<typeof endingsOptions> {}
 export interface Endings<Value extends Data = Data> extends Drawing {
   /** Every final result, sorted. Null stands for a result that cannot be read, because its node is down for good. */
   readonly values: readonly Value[];
+  /** Warnings, with advice, that the results may prove little: for example, no fault happened. */
+  readonly remarks: readonly string[];
   /** A shortest run after which this is the final result: draw it with `spaceTime`. */
   runTo(value: Value): Traced;
 }
@@ -110,10 +113,8 @@ export function endings<System extends Nodes, Value extends Data>(
       if (run) runs.set(batch[index]!, withoutViolation(run));
   }
   const values = [...runs.keys()].map((text) => valuesByText.get(text)!).toSorted(compareValues);
-  const protocolRemarks = remarks.filter((remark) =>
-    Object.values(system).some(({ name }) => remark.startsWith(`${name}: `)),
-  );
-  return createEndings(values, runs, formatBounds(bounds, network, firings), protocolRemarks);
+  const allRemarks = [...remarks, ...remarksOnPass({ judges: { "The function measure": measure } })];
+  return createEndings(values, runs, formatBounds(bounds, network, firings), allRemarks);
 }
 
 /** Builds the result. `runs` has a run for each final value, by its canonical text; `remarks` are warnings to print. */
@@ -134,7 +135,7 @@ function createEndings<Value extends Data>(
       () => ({}),
       () => text,
     ),
-    { values, runTo },
+    { values, remarks, runTo },
   );
 }
 

@@ -28,8 +28,8 @@ export class PlainDataError extends TypeError {
 }
 
 /**
- * A deeply frozen copy of `value`. Parts that are already frozen are shared, and assumed to be deeply frozen, so
- * sending or saving a value costs only as much as its new parts.
+ * A deeply frozen copy of `value`. Parts that are already deeply frozen are shared, so sending or saving a value
+ * costs only as much as its new parts.
  * @param path how an error names the value
  * @throws PlainDataError where `value` holds something that is not plain data
  */
@@ -56,8 +56,23 @@ function isPlainLeaf(value: unknown): boolean {
   }
 }
 
+/** The objects that `isDeeplyFrozen` has accepted, so that each is examined only once. */
+const deeplyFrozen = new WeakSet<object>();
+
+/** Whether nothing in the value can change. `Object.freeze` alone leaves the objects inside it writable. */
+export function isDeeplyFrozen(value: object, depth = 0): boolean {
+  if (!Object.isFrozen(value)) return false;
+  if (deeplyFrozen.has(value)) return true;
+  if (depth > maxDepth) return false;
+  for (const item of Array.isArray(value) ? (value as unknown[]) : Object.values(value)) {
+    if (typeof item === "object" && item !== null && !isDeeplyFrozen(item, depth + 1)) return false;
+  }
+  deeplyFrozen.add(value);
+  return true;
+}
+
 function copyFrozen(source: Container, depth: number): Container | typeof notPlain {
-  if (Object.isFrozen(source)) return source;
+  if (isDeeplyFrozen(source)) return source;
   if (depth > maxDepth) return notPlain;
   return Array.isArray(source) ? copyArray(source, depth) : copyObject(source, depth);
 }
@@ -166,7 +181,7 @@ export function cloneDraft<T>(value: T): T {
 }
 
 function cloneContainer(source: Container, depth: number, copies: Map<Container, Container>): Container {
-  if (Object.isFrozen(source)) return source;
+  if (isDeeplyFrozen(source)) return source;
   const existingCopy = copies.get(source);
   if (existingCopy) return existingCopy;
   if (depth > maxDepth) throw new PlainDataError("state", "nested too deeply, or contains itself");

@@ -67,3 +67,10 @@ export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]):
 export function checkBound(name: string, value: unknown): void {
   option.times.read(value as number, name, {});
 }
+
+/** Whether any bound is above 0. */
+export function asksForFaults(faults: FaultBounds): boolean {
+  const allowsAny = (bound: Bound = 0): boolean =>
+    typeof bound === "number" ? bound > 0 : Object.values(bound).some((max) => max > 0);
+  return (Object.values(faults) as (Bound | undefined)[]).some((bound) => allowsAny(bound));
+}

@@ -13,6 +13,11 @@ export interface FunctionAnalysis {
   readonly reassigned: { readonly name: string; readonly isNewValue: boolean } | undefined;
   /** The outer variables that the function assigns to or mutates. */
   readonly outside: readonly string[];
+  /**
+   * Those of `outside` that only receive method calls whose results are used, with the methods' names. Such a call may
+   * be a remote one: `node.within(50, queue.push(job))`.
+   */
+  readonly onlyCalled: ReadonlyMap<string, readonly string[]>;
   /** Whether the function schedules asynchronous work, with `then` or `nextTick`. */
   readonly defers: boolean;
   /** Whether the function certainly uses none of its arguments. */
@@ -71,6 +76,12 @@ function analyseSource(text: string): FunctionAnalysis {
   return {
     reassigned: reassigned && { name: reassigned.name, isNewValue: reassigned.isNewValue && !isDestructured },
     outside: [...new Set(outerVariables)],
+    onlyCalled: new Map(
+      outerVariables.flatMap((name) => {
+        const methods = writes.filter((write) => write.name === name).map(({ usedMethod }) => usedMethod);
+        return methods.includes(undefined) ? [] : [[name, methods as string[]] as const];
+      }),
+    ),
     defers: body.some(
       (token, index) => ["then", "nextTick"].includes(token) && body[index - 1] === "." && body[index + 1] === "(",
     ),
@@ -119,6 +130,8 @@ interface Write {
   readonly isWhole: boolean;
   /** Whether the write assigns an object or array literal, or uses an operator such as `+=` or `++`. */
   readonly isNewValue: boolean;
+  /** The method that makes the write, unless its result is discarded. */
+  readonly usedMethod?: string;
 }
 
 /** The write that begins with the name at `index`: `name = …`, `name.field[key] += …`, `++name`, `name.push(…)`. */
@@ -132,7 +145,7 @@ function parseWriteAt(tokens: readonly string[], index: number, parameters: read
   if (assignmentPattern.test(next) || before === "++" || before === "--") {
     return { name, isWhole, isNewValue: next !== "=" || value === "{" || value === "[" };
   }
-  if (isWhole || next !== "(") return undefined;
+  if (isWhole || next !== "(" || (before === "*" && tokens[index - 2] === "yield")) return undefined;
   // A handler whose whole body is `jobs.add({ video })` calls a service, and changes no Set.
   if (index === 1 && before === "=>" && value === "{" && setMutators.has(last)) return undefined;
   // `clocks.add(state.clock, 1)` and `const sum = vectors.add(…)` call helpers, and change no Set.
@@ -140,5 +153,6 @@ function parseWriteAt(tokens: readonly string[], index: number, parameters: read
   const isHelper =
     value === parameters[0] && (last !== "add" || tokens.slice(end, skipBalanced(tokens, end)).includes(","));
   const isMutation = arrayMutators.has(last) || (setMutators.has(last) && isStatement && !isHelper);
-  return isMutation ? { name, isWhole, isNewValue: false } : undefined;
+  if (!isMutation) return undefined;
+  return { name, isWhole, isNewValue: false, ...(isStatement && before !== "=>" ? {} : { usedMethod: last }) };
 }

@@ -8,14 +8,6 @@ import { nearest } from "./nearest";
 import { reassignedText } from "./protocols";
 import { userCode } from "./user-code";
 
-/** The warning for a check without properties. */
-export const noProperty = 'No property was checked. Add the option properties: [always("a claim", (world) => …)].';
-
-/** The warning for a run in which no message arrived and no timer fired. */
-export const nothingHappens =
-  "Nothing happened after the nodes started: no message arrived and no timer fired. " +
-  "Call out.send or out.setTimer in start, and check that no bound ends the run at once.";
-
 /** A remark as a line of a result's text. */
 export const remarkLine = (remark: string): string => `! ${remark}`;
 
@@ -71,22 +63,32 @@ export function watchGuards(protocols: Iterable<AnyProtocol>): () => readonly st
  */
 export function remarksOnProtocols(protocols: Iterable<AnyProtocol>, isChecked: boolean): readonly string[] {
   const originals = [...new Set(protocols)].map((protocol) => weakeningsOf(protocol).at(-1)?.inner ?? protocol);
-  return [
-    ...new Set(
-      originals.flatMap((protocol) => [...remarksOnFields(protocol), ...remarksOnHandlers(protocol, isChecked)]),
-    ),
-  ];
+  const requestKinds = originals.flatMap(({ onMessage }) => Object.keys(userCode.get(onMessage) ?? {}));
+  const remarks = originals.flatMap((protocol) => [
+    ...remarksOnFields(protocol),
+    ...remarksOnHandlers(protocol, isChecked, requestKinds),
+  ]);
+  return [...new Set(remarks)];
 }
 
 const handlerNames = ["start", "onMessage", "onTimer"] as const;
 
-function remarksOnHandlers(protocol: AnyProtocol, isChecked: boolean): readonly string[] {
+/** @param requestKinds the requests that the system's nodes serve: `queue.pop()` may be a call of sequential code */
+function remarksOnHandlers(
+  protocol: AnyProtocol,
+  isChecked: boolean,
+  requestKinds: readonly string[],
+): readonly string[] {
   const remarks: string[] = [];
   const userFunctions = Object.entries(userCode.get(protocol.onMessage) ?? {});
   for (const [handler, code] of [...handlerNames.map((name) => [name, protocol[name]] as const), ...userFunctions]) {
     if (typeof code !== "function") continue;
     // From the source: a reassigned first parameter, the outer variables written, and whether it schedules async work.
-    const { reassigned, outside, defers } = readFunction(code);
+    const { reassigned, outside: written, onlyCalled, defers } = readFunction(code);
+    const canCall = userFunctions.length > 0 && !("isService" in protocol);
+    const outside = written.filter(
+      (name) => !(canCall && onlyCalled.get(name)?.every((method) => requestKinds.includes(method))),
+    );
     const handlerLabel = `${protocol.name}: ${handler}`;
     const takesState =
       handler === "onMessage" || handler === "onTimer" || ("isService" in protocol && handler !== "start");

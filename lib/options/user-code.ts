@@ -16,3 +16,6 @@ export function withUserCode<Protocol extends { readonly onMessage: object }>(
   userCode.set(protocol.onMessage, code);
   return protocol;
 }
+
+/** The `onMessage` of each protocol with the option `once`, which takes a request with a known id for a repeat. */
+export const deduplicating = new WeakSet<object>();

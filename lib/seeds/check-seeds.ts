@@ -1,4 +1,5 @@
 /** `checkSeeds`: the same simulation under many seeds, and the smallest run that shows what went wrong. */
+import { remarksOnPass } from "../options/empty-pass";
 import { readOptions } from "../options/table";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
@@ -72,7 +73,15 @@ function trySeeds(
   }
   progressLine.clear();
   const heldInNoRun = [...neverHeldCounts].filter(([, times]) => times === doneCount).map(([name]) => name);
-  return { total: doneCount, failing, neverHeld: heldInNoRun, notJudged: [...notJudged], remarks: remarks.all, events };
+  const checkRemarks = failing.length > 0 ? [] : remarksOnPass({ judges: { "The function check": options.check } });
+  return {
+    total: doneCount,
+    failing,
+    neverHeld: heldInNoRun,
+    notJudged: [...notJudged],
+    remarks: [...remarks.all, ...checkRemarks],
+    events,
+  };
 }
 
 /** The options without the default properties, which come from the protocol's contract card. */

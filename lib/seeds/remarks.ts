@@ -1,5 +1,6 @@
 /** Collects the warnings of `checkSeeds` that passing seeds may prove less than they seem to. */
-import { isAbsenceRemark, noProperty, remarksOfBoth } from "../options/remarks";
+import { remarksOnPass } from "../options/empty-pass";
+import { remarksOfBoth } from "../options/remarks";
 import type { Run } from "../sim";
 import { remarksOnRun } from "../sim/remarks";
 
@@ -11,25 +12,19 @@ const noInvariantRemark =
 const sameSeedRemark =
   "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";
 
-/** The number of first runs that are always examined for warnings. */
-const runsToInspect = 20;
-
 export class SeedsRemarks {
   /** The warnings merged from the runs so far; undefined before the first run. */
   private remarks: readonly string[] | undefined;
-  private runCount = 0;
   /** The previous run, and the seed that `checkSeeds` requested for it (`asked`). */
   private last: { readonly asked: number; readonly run: Run } | undefined;
 
   /** @param check whether the `check` option is absent, returned nothing (`silent`), or returned a verdict */
   add(requestedSeed: number, run: Run, check: "none" | "silent" | "answered"): void {
-    // The first runs suffice for most warnings. Later runs matter only if they could refute a warning that something
-    // never happens.
-    if (++this.runCount > runsToInspect && !this.remarks!.some(isAbsenceRemark)) return;
     const { properties = [] } = run.options;
     // `timeStopped` is the warning that endless events at one instant kept time from advancing.
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
-    if (properties.length === 0) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
+    if (properties.length === 0)
+      remarks.push(...(check === "none" ? remarksOnPass({ hasRule: false }) : remarksOnRun(run, true)));
     else if (check === "none" && !run.failure && properties.every(({ kind }) => kind !== "always"))
       remarks.push(noInvariantRemark);
     if (check === "silent") remarks.push(silentCheckRemark);

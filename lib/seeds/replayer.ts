@@ -65,6 +65,8 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     for (const node of nodes) {
       if (!this.isOver && !down.includes(node.id)) this.boot(node, ownField(boots, node.id) ?? {});
     }
+    // As in a simulation, a node that is down from the start has crashed before its first boot.
+    if (!this.isOver) for (const node of down) this.recording.add({ kind: "crash", at: 0, node });
     this.checkProperties();
   }
 

@@ -13,9 +13,11 @@ import { untimed } from "./participants";
 import type { Participants } from "./participants";
 import { prefixOf } from "./prefix";
 import type { Move, Schedule } from "./schedule";
-import { ShrinkBudget } from "./shrink/referee";
+import { failsInTime } from "./shrink/in-time";
+import { Referee, ShrinkBudget } from "./shrink/referee";
 import { defaultMovesMax, mayOmitSteps, Reduction } from "./shrink/strategy";
 import { reproduceFailure } from "./shrink/trial";
+import type { FailingSchedule } from "./shrink/trial";
 import { ShrunkFailure } from "./shrunk-failure";
 import type { KeptSchedule } from "./shrunk-failure";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
@@ -46,7 +48,7 @@ const shrinkOptions = {
   time: option.any<CheckSeedsOptions["time"]>().by(checkOneOf, ["asynchronous", "as simulated"]).optional(),
   /** The budget: how many moves all attempts together may play. Default 300,000; with 0, the run is only explained. */
   movesMax: option.that<number>((moves) => Number.isInteger(moves) && moves >= 0, "a whole number from 0").optional(),
-  /** The `schedule` of an earlier failure: it is played in place of the run. */
+  /** The `schedule` of an earlier failure: it is played in place of the run, with the run's timers and latencies. */
   schedule: option.any<KeptSchedule>().optional(),
 };
 
@@ -67,7 +69,10 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
   // Whether steps that only timing constraints require may be removed. `untimed` drops those constraints.
   const mayOmit = mayOmitSteps(participants, options.time);
   const failing = reproduceFailure(run ? participants : untimed(participants), transcript.start, transcript.lines);
-  if (failing && (!storedSchedule || failing.lines.every((line, index) => line.origin === transcript.lines[index]))) {
+  const isReproduced = (replayed: FailingSchedule): boolean =>
+    replayed.lines.every((line, index) => line.origin === transcript.lines[index]) &&
+    (typeof simulation?.faults === "function" || isPossibleInTime(participants, replayed));
+  if (failing && (!storedSchedule || isReproduced(failing))) {
     const reduction = new Reduction(participants, failing, budget, mayOmit);
     // Remove the moves that the failure does not need, then try random mutations for an even smaller run.
     reduction.leaveOut();
@@ -93,6 +98,19 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
   return (
     stalledRun && stallFailure(stalledRun, setting, { suspects, work: budget, from: run && eventCount(run.trace) })
   );
+}
+
+/**
+ * Whether a stored schedule also fails with the steps that shrinking omitted, such as timers that are due earlier.
+ * Those steps may be the ones that a repair has changed. The caller must know the faults: an adversary's may delay anything.
+ */
+function isPossibleInTime(participants: Participants, failing: FailingSchedule): boolean {
+  const { timing } = participants;
+  // Handlers that read their clocks need the original run's times, which a schedule does not store.
+  if (!timing || failing.lines.some(({ move }) => "clockMs" in move)) return true;
+  if (reproduceFailure(participants, failing.start, failing.lines)) return true;
+  const referee = new Referee(untimed(participants), failing, new ShrinkBudget(Infinity));
+  return [false, true].some((isLossy) => failsInTime(referee, failing, { timing, isLossy, isPinned: false }));
 }
 
 /** The recorded moves to shrink, and the system that made them. `run` is set only if they were just simulated. */

@@ -38,6 +38,10 @@ export class ScheduledRun implements Traced {
     this.#participants = participants;
     const describedReplay = new DescribedReplay(participants, schedule, detail);
     const { replay } = describedReplay;
+    // A node that is down from the start has a crash in the trace, but no move.
+    const downCount = replay.events.filter(
+      (event) => event.kind === "crash" && schedule.down?.includes(event.node),
+    ).length;
     const steps = schedule.moves.map((move, index) => {
       const step = describedReplay.play(move);
       if (!step) throw impossibleMoveError(explainImpossibleMove(replay, move), move, index);
@@ -49,7 +53,7 @@ export class ScheduledRun implements Traced {
     this.schedule = schedule;
     if (replay.wrong) this.property = replay.wrong.name;
     this.sentence = describeFailure(replay.wrong, steps.at(-1));
-    this.size = eventCount(this.trace);
+    this.size = eventCount(this.trace) - downCount;
     this.lines = steps.map(({ line }) => line);
     this.headlines = steps.map(({ event }) => event);
   }

@@ -6,14 +6,23 @@ import { frozenCopy, thawedCopy } from "../model/data";
 import type { Data, Out } from "../protocol";
 import { isSteps, remark } from "./operation";
 import type { LocalOut } from "./operation";
-import { ownFields } from "../model/own-fields";
+import { fieldChangedInCopy, ownFields } from "../model/own-fields";
 import type { LocalOutcome } from "./steps";
 
 /** A callback's recorded outcome: null if it returned undefined, `[result]`, or the description of its error. */
 export type LocalEntry = null | readonly [Data] | string;
 
 /** Errors by their descriptions. A journal is plain data, but a `catch` needs the error with its class. */
-export type ThrownErrors = Map<string, unknown>;
+export type ThrownErrors = Map<string, ThrownError>;
+
+/** An error, and a copy of it from before any `catch` could change it. */
+interface ThrownError {
+  readonly error: unknown;
+  readonly asThrown: unknown;
+}
+
+/** How deep an error's fields are compared and copied. */
+const maxErrorDepth = 6;
 
 /**
  * Runs the callback `run`, and returns its outcome as a journal entry. `state.running` is the bookkeeping that
@@ -61,14 +70,22 @@ export function runLocal(
     throw new TypeError(
       "the function of node.local returned a call or a generator; it cannot wait, so run that outside",
     );
-  return result === undefined ? null : [frozenCopy(ownFields(result as Data), "the result of node.local")];
+  if (result === undefined) return null;
+  const entry = [frozenCopy(ownFields(result as Data), "the result of node.local")] as const;
+  const changedField = fieldChangedInCopy(result, state, "running");
+  if (changedField !== undefined)
+    remark(
+      "the function of node.local returns a changed copy of the state, which is only its result. " +
+        `To change the state, write state.${changedField} = ….`,
+    );
+  return entry;
 }
 
 function recordError(error: unknown, errors: ThrownErrors): string {
   const description = serialiseError(error, 0);
-  if (errors.has(description) && errors.get(description)?.constructor !== error?.constructor)
+  if (errors.has(description) && errors.get(description)!.error?.constructor !== error?.constructor)
     remark("node.local threw errors of two classes with one name. Declare the class once, outside the generator.");
-  errors.set(description, error);
+  errors.set(description, { error, asThrown: copyError(error, 0) });
   return description;
 }
 
@@ -76,14 +93,35 @@ function recordError(error: unknown, errors: ThrownErrors): string {
 function serialiseError(value: unknown, depth: number): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
-  const names = depth < 6 ? Object.getOwnPropertyNames(value).filter((name) => name !== "stack") : [];
+  const names = depth < maxErrorDepth ? Object.getOwnPropertyNames(value).filter((name) => name !== "stack") : [];
   const fields = names.toSorted().map((name) => `${name}: ${serialiseError(Reflect.get(value, name), depth + 1)}`);
   const type = value.constructor?.name;
   return `${type} {${fields.join(", ")}}`;
 }
 
+/** Copies errors, arrays and plain objects, with their classes. Other objects, such as a Map, are shared. */
+function copyError(value: unknown, depth: number): unknown {
+  if (typeof value !== "object" || value === null || depth >= maxErrorDepth) return value;
+  if (Array.isArray(value)) return value.map((item) => copyError(item, depth + 1));
+  const type = Object.prototype.toString.call(value);
+  if (type !== "[object Error]" && type !== "[object Object]") return value;
+  const copy: object = Object.setPrototypeOf(
+    type === "[object Error]" ? new Error() : {},
+    Object.getPrototypeOf(value),
+  );
+  for (const name of Object.getOwnPropertyNames(value)) {
+    const enumerable = Object.prototype.propertyIsEnumerable.call(value, name);
+    const field = copyError(Reflect.get(value, name), depth + 1);
+    Object.defineProperty(copy, name, { value: field, enumerable, writable: true, configurable: true });
+  }
+  return copy;
+}
+
 /** Decodes a journal entry. The result is a copy, which the user's code may change. */
 export function outcomeOf(entry: LocalEntry, errors: ThrownErrors): LocalOutcome {
   if (typeof entry !== "string") return { value: thawedCopy(entry?.[0]) };
-  return { error: errors.has(entry) ? errors.get(entry) : new Error(entry) };
+  const thrown = errors.get(entry);
+  if (!thrown) return { error: new Error(entry) };
+  // The error keeps its identity and its private fields, unless the `catch` of an earlier run has changed it.
+  return { error: serialiseError(thrown.error, 0) === entry ? thrown.error : copyError(thrown.asThrown, 0) };
 }

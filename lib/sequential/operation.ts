@@ -74,6 +74,19 @@ function* failStep(error: unknown): Steps {
 }
 
 /**
+ * Takes a branch of a race, so that any later attempt to run it fails. A used generator would end at once with
+ * undefined, which looks like a success.
+ */
+export function usedUp(steps: Steps<unknown>): Steps<unknown> {
+  const iterator = steps[Symbol.iterator]();
+  if (!(steps instanceof Operation)) Reflect.set(steps, Symbol.iterator, refuseSecondRun);
+  return iterator;
+}
+
+const refuseSecondRun = (): Steps =>
+  failStep(new TypeError("the same generator is run a second time; call its function again for each attempt"));
+
+/**
  * Creates an operation with `create`, which validates the arguments. While a node runs, a validation error is deferred
  * until the operation starts, and then fails the node's step, so that the user's `catch` cannot hide it.
  */

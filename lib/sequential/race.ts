@@ -4,7 +4,7 @@
  */
 import { formatForError } from "../options/errors";
 import type { Data } from "../protocol";
-import { remark, stackOf } from "./operation";
+import { remark, stackOf, usedUp } from "./operation";
 import type { Steps, StepCommand } from "./operation";
 
 /** Passed to a waiting branch instead of a result, to cancel the branch. */
@@ -13,21 +13,36 @@ const abandonSignal = Symbol("abandon");
 /** The input that resumes a waiting branch: a finished call or sleep with its result, or the signal to cancel. */
 type Wakeup = readonly [ticket: number, result: Data] | typeof abandonSignal;
 
-/** Starts a call or a sleep, and waits for it. */
-export function* waitFor(command: StepCommand): Steps<Data | undefined> {
+/** Starts a call or a sleep, and waits for it. `read` converts a call's result. */
+export function* waitFor(command: StepCommand, read = (result: Data): Data => result): Steps<Data | undefined> {
   const tickets = [(yield command) as number];
   const wakeup = (yield { kind: "wait", tickets }) as Wakeup;
-  if (wakeup !== abandonSignal) return command.kind === "call" ? wakeup[1] : undefined;
+  if (wakeup !== abandonSignal) return command.kind === "call" ? read(wakeup[1]) : undefined;
   yield { kind: "cancel", tickets };
   return undefined;
 }
 
-/** Stops waiting code, and runs its `finally` blocks from the inside out. */
+/** Clean-up that waits more often than this gets a remark, since it may be a loop that has come back to life. */
+const maxCleanUpWaits = 20;
+
+const revivalAdvice =
+  "A branch goes on if one of its finally blocks throws into a catch of the same function, or returns. " +
+  "Catch the error inside that block.";
+
+/**
+ * Stops waiting code, and runs its `finally` blocks from the inside out. A block that throws or returns makes
+ * JavaScript forget the stop. That cannot be told from more clean-up until the generator ends with another value.
+ */
 function* unwind(steps: Steps<unknown>, tickets: readonly number[]): Steps {
+  let waitCount = 0;
   for (const [depth, frame] of stackOf(steps).entries()) {
     try {
-      let next = depth === 0 ? frame.next(abandonSignal) : frame.return(undefined);
-      while (!next.done) next = frame.next(yield next.value);
+      let next = depth === 0 ? frame.next(abandonSignal) : frame.return(abandonSignal);
+      for (; !next.done; next = frame.next(yield next.value)) {
+        if (next.value?.kind === "wait" && ++waitCount === maxCleanUpWaits)
+          remark(`an abandoned branch has not ended after ${maxCleanUpWaits} more calls and sleeps. ${revivalAdvice}`);
+      }
+      if (depth > 0 && next.value !== abandonSignal) remark(`an abandoned branch ran on to its end. ${revivalAdvice}`);
     } catch (error) {
       warnOfLostError(error);
     }
@@ -86,7 +101,7 @@ export function* race<Result>(
     yield* advance(index, steps, wakeup);
   }
 
-  for (const [index, steps] of branches.entries()) yield* advance(index, steps[Symbol.iterator]());
+  for (const [index, steps] of branches.entries()) yield* advance(index, usedUp(steps));
   while (!isDecided()) yield* advanceNext();
   for (const [index, { steps, tickets }] of waitingBranches) yield* advance(index, unwind(steps, tickets));
   while (waitingBranches.size > 0) yield* advanceNext();

@@ -3,7 +3,7 @@ import { thawedCopy } from "../model/data";
 import { checkBoolean, checkPositive, OptionError } from "../options/errors";
 import { option, readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
-import { withUserCode } from "../options/user-code";
+import { deduplicating, withUserCode } from "../options/user-code";
 import type { Data, Millis, NodeId, NodeView, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import { admit, handlerFor, isRepeat, remarkOnReusedId, withKind } from "./messages";
@@ -135,6 +135,7 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
     view,
     at: (node) => callsTo(node, requests),
   };
+  if (once) deduplicating.add(protocol.onMessage);
   // Register the user's functions, so that their source can be analysed for warnings.
   return withUserCode(protocol, { state: options.state, main, ...requests });
 }

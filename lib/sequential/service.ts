@@ -3,13 +3,13 @@ import { canonical, frozenCopy, sameData, thawedCopy } from "../model/data";
 import { checkBoolean, OptionError } from "../options/errors";
 import { option, readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
-import { withUserCode } from "../options/user-code";
+import { deduplicating, withUserCode } from "../options/user-code";
 import type { Data, NodeId, Out, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import { admit, handlerFor, isRenewal, isRepeat, noteResult, remarkOnReusedId, replyTo, withKind } from "./messages";
 import type { DeduplicationTable, CallRequest } from "./messages";
 import { isSteps, watchingOperations } from "./operation";
-import { ownFields } from "../model/own-fields";
+import { fieldChangedInCopy, ownFields } from "../model/own-fields";
 import type { InferredFields, StateFields } from "./steps";
 import { callsTo } from "./typed-calls";
 import type { Callable, TypedCall } from "./typed-calls";
@@ -100,6 +100,7 @@ export function service<State extends InferredFields, Requests>(
     view: ({ serving: _serving, ...fields }) => ({ fields }),
     at: (node) => callsTo(node, requests),
   };
+  if (once) deduplicating.add(protocol.onMessage);
   return withUserCode(protocol, requests) as unknown as Service<State, ServiceCalls<Requests>>;
 }
 
@@ -196,11 +197,7 @@ function resultOf(kind: string, returnValue: unknown, state: ServiceState, diagn
   if (isSteps(returnValue))
     throw new TypeError(`${kind} returned a call or a generator; it must be ${handlerRequirement}`);
   const result = frozenCopy(ownFields((returnValue ?? null) as Data), `the result of ${kind}`);
-  const copy = returnValue as ServiceState | undefined;
-  if (copy?.serving !== state.serving) return result;
-  const changedField = Object.keys(state)
-    .toSorted()
-    .find((field) => field in copy && !sameData(copy[field], state[field]));
+  const changedField = fieldChangedInCopy(returnValue, state, "serving");
   if (changedField !== undefined)
     diagnostics.remark?.(
       `${kind} returns a changed copy of the state, which is only a reply. To change the state, write state.${changedField} = ….`,

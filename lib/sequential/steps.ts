@@ -62,12 +62,17 @@ export interface SequentialNode<State = {}> {
 
 /** Implements `node.call`: sends a request, with retries, and waits for its reply. */
 export function call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result> {
+  return callAndRead(to, request);
+}
+
+/** A call whose result is converted by `read`. Unlike a generator around `call`, it is still a tracked operation. */
+export function callAndRead<Result>(to: NodeId, request: CallRequest, read?: (result: Data) => Data): Steps<Result> {
   // `withArgumentCheck` keeps the user's `catch` from hiding these errors. `operation` names the steps for warnings.
   return withArgumentCheck(() => {
     const { kind } = withKind(request);
     if (kind === "ok") throw new RangeError('the kind of a request is "ok", which marks replies; use another');
     if ("id" in request) throw new RangeError(`the request ${kind} has a field id, which each call adds; rename yours`);
-    return operation(`${to}.${kind}`, waitFor({ kind: "call", to, request }) as Steps<Result>);
+    return operation(`${to}.${kind}`, waitFor({ kind: "call", to, request }, read) as Steps<Result>);
   });
 }
 

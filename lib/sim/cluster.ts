@@ -10,6 +10,7 @@ import { Remarks } from "../step/types";
 import type { Survives } from "./faults";
 import type { SimulatedNode, Arrival } from "./node";
 import type { Recording } from "./recording";
+import { ReusedIds } from "./reused-ids";
 import type { Scheduler, StepCrash, StepWatcher } from "./scheduler";
 import { Scripts } from "./scripts";
 
@@ -40,6 +41,7 @@ export class Cluster<Node extends SimulatedNode> {
     this.byName = new Map(nodes.map((node) => [node.id, node]));
     const effects = new Effects(scheduler, recording);
     this.effects = effects;
+    effects.reusedIds = ReusedIds.among(nodes, this.remarks);
     this.recorder = new Recorder(
       {
         localTime: () => scheduler.clockOf(effects.node),
@@ -88,6 +90,7 @@ export class Cluster<Node extends SimulatedNode> {
     node.up = true;
     if (node.plays) return this.scripts.start(node, node.plays);
     node.openOperation = -1;
+    this.effects.reusedIds?.boots(node.id);
     this.runHandler(node, { kind: "start", saved: node.disk.holds }, true);
     this.sharedParts.add(node.protocol!.name, node.state);
   }
@@ -98,6 +101,7 @@ export class Cluster<Node extends SimulatedNode> {
    */
   deliver(node: Node, arrival: Arrival, checkMutation = false): void {
     this.recording.counts.delivered += 1;
+    this.effects.reusedIds?.receives(node.id, arrival.from, arrival.message);
     if (node.protocol) this.runHandler(node, arrival, checkMutation);
     else this.scripts.deliver(node, arrival);
   }
@@ -187,6 +191,7 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   /** The crash that ends this step. */
   crash: StepCrash | undefined;
   watcher: StepWatcher | undefined;
+  reusedIds: ReusedIds | undefined;
 
   constructor(
     private readonly scheduler: Scheduler<Node>,
@@ -209,6 +214,7 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
 
   send(to: NodeId, message: Data): void {
     if (this.watcher) this.notifyWatcher({ kind: "send", to, message });
+    this.reusedIds?.sends(this.node.id, to, message);
     if (this.left-- > 0) this.scheduler.send(this.node, to, message);
   }
 

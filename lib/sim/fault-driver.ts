@@ -38,6 +38,8 @@ export class FaultDriver {
   private readonly stepCrashes: CrashInStepFault[] = [];
   /** The node on which each fault began. The fault ends on the same node, even if its role has moved. */
   private readonly nodeByFault = new Map<Fault, TimedNode>();
+  /** The changes of latency and load that have taken effect. */
+  private readonly scalings = new Set<Fault>();
   private readonly links: LinkFaults;
 
   constructor(
@@ -51,6 +53,14 @@ export class FaultDriver {
   /** All faults so far, with their end times. Passing this list to `simulate` reproduces the run. */
   get all(): readonly Fault[] {
     return this.faults.map((fault) => this.withEnd(fault));
+  }
+
+  /** How many faults have taken place so far. One that found no node or link does not count, nor does a restart. */
+  get begunCount(): number {
+    return this.faults.filter((fault) => {
+      if (fault.kind === "crashInStep" || "nth" in fault) return this.whyNeverTriggered(fault) === undefined;
+      return this.nodeByFault.has(fault) || this.scalings.has(fault) || this.links.hasAffected(fault);
+    }).length;
   }
 
   /** The messages that a `holdLinks` fault is holding back. */
@@ -103,6 +113,7 @@ export class FaultDriver {
       case "link":
         return begins ? this.links.change(fault) : this.links.restore(fault);
       case "scaleLatency":
+        this.scalings.add(fault);
         return this.network.scaleLatency(fault.factor, this.cluster.nodes);
       case "scaleLoad":
         return this.scaleLoad(fault);
@@ -153,8 +164,8 @@ export class FaultDriver {
   private scaleLoad(fault: ScaleFault): void {
     const sources = this.cluster.nodes.filter(({ protocol }) => protocol?.workTimer !== undefined);
     for (const node of sources) node.load = fault.factor;
-    if (sources.length === 0)
-      this.cluster.recording.notes.push(`${faultText(fault)} had no effect: no protocol has a workTimer`);
+    if (sources.length > 0) this.scalings.add(fault);
+    else this.cluster.recording.notes.push(`${faultText(fault)} had no effect: no protocol has a workTimer`);
   }
 
   private begin(fault: NodeFault): void {
@@ -291,6 +302,11 @@ class LinkFaults {
     private readonly network: Network,
     private readonly queue: EventQueue,
   ) {}
+
+  /** Whether the fault has begun, on at least one link. */
+  hasAffected(fault: Fault): boolean {
+    return (this.cuts.get(fault)?.links ?? this.linksByFault.get(fault) ?? []).length > 0;
+  }
 
   cut(fault: PartitionFault | CutFault): void {
     const cut =

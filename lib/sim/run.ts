@@ -33,6 +33,8 @@ export interface Run<
   /** The operations of clients, in the order in which they were invoked. */
   readonly history: readonly Operation[];
   readonly counts: Readonly<Counts>;
+  /** How many of the faults took place; undefined if `faults` asked for none. */
+  readonly faultsBegun?: number;
   /** The error of the handler that failed, if one did and `onFailure` is "report". */
   readonly failure?: SimulationFailure;
   /** The first property that failed, if any. */

@@ -61,6 +61,7 @@ class FinishedRun implements Run {
   readonly states: { readonly [node: NodeId]: Data };
   readonly saved: { readonly [node: NodeId]: Data };
   readonly history: readonly Operation[];
+  declare readonly faultsBegun?: number;
   declare readonly failure?: SimulationFailure;
   declare readonly violation?: Violation;
   /** The names of the `sometimes` properties that never held. */
@@ -96,6 +97,7 @@ class FinishedRun implements Run {
     this.notes = engine.recording.notes;
     this.protocols = engine.options.protocols;
     this.trace = engine.trace;
+    if (engine.options.adversary || engine.options.faults.length > 0) this.faultsBegun = engine.faults.begunCount;
     if (engine.violation) this.violation = engine.violation;
     if (engine.failure) this.failure = new SimulationFailure(engine.failure, this);
     const { cluster, timeStopped } = engine;

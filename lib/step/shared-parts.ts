@@ -2,6 +2,7 @@
  * Detects when a protocol's `start` gives the same object to several nodes (`start: () => initial`) and handlers then
  * change it. The simulator mutates states in place, so one node would write into another's state.
  */
+import { isDeeplyFrozen } from "../model/data";
 import type { Data } from "../model/data";
 
 export class SharedParts {
@@ -23,7 +24,7 @@ export class SharedParts {
   /** Registers an object, and returns whether it is new. A mutable object that is not new is recorded as shared. */
   private register(part: object, protocol: string, field: string): boolean {
     if (!this.seen.has(part)) return this.seen.add(part).size > 0;
-    if (!this.shared.has(part) && !Object.isFrozen(part)) {
+    if (!this.shared.has(part) && !isDeeplyFrozen(part)) {
       const description = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;
       this.shared.set(part, { what: description, text: JSON.stringify(part) });
     }

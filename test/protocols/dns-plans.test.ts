@@ -1,6 +1,6 @@
 /** DynamoDB's endpoint without addresses, October 2025: the race is found, and the comparison at the write prevents it. */
 import { describe, expect, test } from "vitest";
-import { dnsPlans, explore, pause, simulate } from "distlab";
+import { always, dnsPlans, explore, pause, simulate } from "distlab";
 import { endpointHasAddresses, newestPlanIsInForce } from "../../lib/protocols/services/dns-plans";
 import { expectTrace } from "../traces";
 
@@ -15,6 +15,15 @@ describe("a planner and two enactors (AWS 2025)", () => {
       const run = simulate({ protocol: dnsPlans({ compares }), properties, network });
       expect([run.violation, run.neverHeld]).toEqual([undefined, []]);
     }
+  });
+
+  test("an enactor is idle only if the newest plan that it knows is in force", () => {
+    type Nodes = { enactor1: { applying: number | null; latest: number }; dns: { inForce: number } };
+    const skipsNoPlan = always("no plan is skipped", (world) => {
+      const [enactor, dns] = [world.state("enactor1") as Nodes["enactor1"], world.state("dns") as Nodes["dns"]];
+      return enactor.applying !== null || enactor.latest <= dns.inForce;
+    });
+    expect(explore({ protocol: dnsPlans(), properties: [skipsNoPlan] }).holds).toBe(true);
   });
 
   test("an enactor that is delayed after its check writes an old plan, which is then deleted", () => {

@@ -129,7 +129,9 @@ function sequentialLog(program: Code, isReplayed: boolean): readonly string[] {
     untilMs: 1e10,
   });
   expect(run.states.ann!.running).toMatchObject({ tasks: [], waits: [] });
-  expect(run.remarks.filter((remark) => !/abandoned branch threw|Nothing happened/.test(remark))).toEqual([]);
+  expect(
+    run.remarks.filter((remark) => !/abandoned branch (?:threw|has not ended)|Nothing happened/.test(remark)),
+  ).toEqual([]);
   return run.states.ann!.log.toSorted();
 }
 

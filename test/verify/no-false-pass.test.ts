@@ -157,7 +157,7 @@ const noInvariant = { properties: "[], sometimes, canAlwaysReach" };
 /** The values that rightly remove the bug, by subject and option. */
 const rightlyPass: Record<string, Record<string, string>> = {
   // One run with random faults may miss the bug, and one without properties claims nothing.
-  simulate: { faults: "[], {}, bounds, crash count, adversary()", properties: "[]" },
+  simulate: { faults: "[], {}, adversary()", properties: "[]" },
   "checkSeeds run": { faults: "[], {}, crash count" },
   "checkSeeds faults": { crashes: none, restarts: none },
   // The faults end before the first charge, or A never crashes.
@@ -166,13 +166,13 @@ const rightlyPass: Record<string, Record<string, string>> = {
   shrinkRun: noInvariant,
   playSchedule: noInvariant,
   explore: tooFew,
-  "explore faults": { crashes: none, restarts: none },
+  "explore faults": { restarts: none },
   exploreInSlices: tooFew,
   checkContract: { firings: "1" },
   "checkContract bounds": { crashes: "0" },
   knockOut: tooFew,
-  // The caller accepts two charges, or keeps A down until the end.
-  crashEverywhere: { expected: "2, () => true, () => faults, simulation, adversary", restartAfterMs: "5000" },
+  // The caller accepts two charges.
+  crashEverywhere: { expected: "2, adversary" },
   endings: { firings: "1" },
   "endings faults": { crashes: none },
 };

@@ -109,6 +109,7 @@ function enactorOf(workMs: Millis): Enactor {
       } else if (message.kind === "InForce" && state.applying !== null) {
         // The only check. What it finds may be out of date before the timer fires.
         if (state.applying > message.plan) out.setTimer("write", [workMs, workMs]);
+        else if (state.latest > state.applying) begin(state, out);
         else state.applying = null;
       } else if (message.kind === "Applied" && message.plan === state.applying) {
         if (message.done) out.send("dns", { kind: "CleanUp", before: message.plan });

@@ -2,9 +2,10 @@
 import { checkCount } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
+import type { Data } from "../../protocol";
 import { notYet, service } from "../service";
 import type { Service } from "../service";
-import { call } from "../steps";
+import { call, callAndRead } from "../steps";
 import type { Steps } from "../steps";
 
 /** The calls to a broker. */
@@ -62,15 +63,15 @@ export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBro
     ...service({ name: "broker", state: { records: initialRecords, committed: 0 }, requests }),
     view: ({ records: { length: end }, committed }) => ({ fields: { end, committed, lag: end - committed } }),
     at: (node) => ({
-      append: (record) => offsetOf(call(node, { kind: "append", record })),
+      append: (record) => callAndRead(node, { kind: "append", record }, offsetOf),
       poll: (offset) => call(node, { kind: "poll", offset }),
       commit: (offset) => call(node, { kind: "commit", offset }),
-      committed: () => offsetOf(call(node, { kind: "committed" })),
+      committed: () => callAndRead(node, { kind: "committed" }, offsetOf),
     }),
   };
 }
 
 /** Unwraps the offset. Replies carry it in a named field, so that diagrams label it. */
-function* offsetOf(reply: Steps<{ offset: number }>): Steps<number> {
-  return (yield* reply).offset;
+function offsetOf(result: Data): number {
+  return (result as { offset: number }).offset;
 }

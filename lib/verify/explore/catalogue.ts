@@ -146,6 +146,11 @@ class Histories {
     return this.histories[history]!.entries;
   }
 
+  /** Whether any operation has returned; undefined if none was invoked. */
+  get hasResults(): boolean | undefined {
+    return this.events.length === 0 ? undefined : this.events.some(({ kind }) => kind === "complete");
+  }
+
   /** Interns an event, and returns its id. */
   event(event: OperationEvent): number {
     const key = `${event.kind} ${event.node} ${canonical(event.data)}`;

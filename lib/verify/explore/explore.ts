@@ -6,7 +6,7 @@
  * state. In a breadth-first search, the first counterexample found is a shortest one.
  */
 import type { ProtocolOrProtocols } from "../../model/node-states";
-import { noProperty } from "../../options/remarks";
+import { remarksOnPass } from "../../options/empty-pass";
 import { HandlerError } from "../../step";
 import { explorationOf, stopText } from "./exploration";
 import type { Conclusion, Exploration, ExplorationFailure, Verdict, CheckedProperty } from "./exploration";
@@ -170,7 +170,7 @@ function remarksOn(search: Search): readonly string[] {
     isBoundVague: withinReturnedUndefined,
   } = search;
   const remarks = [...subject.remarks(stop === undefined && !failure && !withinExcludesAll)];
-  if (subject.properties.length === 0) remarks.push(noProperty);
+  remarks.push(...remarksOnPass({ hasRule: subject.properties.length > 0 }));
   if (withinExcludesAll) {
     remarks.push(
       "`within` is false from the beginning, so no step was taken. Return true for the states to go on from.",

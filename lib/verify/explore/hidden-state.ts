@@ -4,7 +4,7 @@
  * generators. After a search, steps are repeated as the simulator would run them, and a different result causes a
  * warning (a remark).
  */
-import { cloneDraft } from "../../model/data";
+import { cloneDraft, isDeeplyFrozen } from "../../model/data";
 import type { Data } from "../../model/data";
 import { ownFields } from "../../model/own-fields";
 import { handlerName } from "../../step";
@@ -21,7 +21,7 @@ export interface LocalStep {
 
 /** Whether a mutable object occurs twice in the value. */
 function hasAlias(value: Data, seen = new Set<object>()): boolean {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return false;
+  if (typeof value !== "object" || value === null || isDeeplyFrozen(value)) return false;
   if (seen.size === seen.add(value).size) return true;
   for (const item of Array.isArray(value) ? value : Object.values(value)) if (hasAlias(item, seen)) return true;
   return false;
@@ -29,7 +29,7 @@ function hasAlias(value: Data, seen = new Set<object>()): boolean {
 
 /** Each pair of paths that lead to one mutable object. */
 export function aliasesIn(value: Data, path = "state", seen = new Map<object, string>()): readonly string[] {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return [];
+  if (typeof value !== "object" || value === null || isDeeplyFrozen(value)) return [];
   if (seen.has(value)) return [`${seen.get(value)} and ${path}`];
   seen.set(value, path);
   return Object.keys(value)

@@ -75,6 +75,8 @@ export class NodeMoves {
   readonly cells: Cells;
   /** The encoded moves. Each cell has a block: its move count, its `isUrgent` count, then the moves themselves. */
   readonly pool = new Integers();
+  /** Whether any move so far is a fault. */
+  hasFaults = false;
   private readonly reactions: Reactions;
   /** By cell: the offset of its block in `pool`, or −1 if it has not been computed. */
   private readonly poolOffsets = new Integers();
@@ -135,6 +137,7 @@ export class NodeMoves {
 
   private appendToPool(moves: readonly Move[]): number {
     const start = this.pool.size;
+    this.hasFaults ||= moves.some(isFault);
     this.pool.push(moves.length);
     this.pool.push(moves.filter(isUrgent).length);
     for (const move of moves) {

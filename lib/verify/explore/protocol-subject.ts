@@ -6,7 +6,9 @@
  * Moves are read from each node's `pool`, in blocks: the number of moves, the number of urgent ones (which precede all
  * timers in synchronous time), and then for each move its new cell, its effects, its cost, and 1 if it is a fault.
  */
-import { nothingHappens, remarksOnProperties, remarksOnProtocols, watchGuards } from "../../options/remarks";
+import { remarksOnPass } from "../../options/empty-pass";
+import { asksForFaults } from "../../options/fault-bounds";
+import { remarksOnProperties, remarksOnProtocols, watchGuards } from "../../options/remarks";
 import type { Data, Envelope, NodeId, Operation, World } from "../../protocol";
 import { HandlerError } from "../../step";
 import type { Input } from "../../step";
@@ -99,7 +101,7 @@ export class ProtocolSubject extends Subject {
   }
 
   readonly remarks = (isComplete: boolean): readonly string[] => {
-    const { protocols, members, properties } = this.setting;
+    const { protocols, members, properties, faults } = this.setting;
     // Remarks are warnings for the user. `isComplete` means that all states were explored.
     const { remarks, hasReacted, hasChanged } = this.catalogue.handlers;
     const hasProperties = properties.length > 0;
@@ -109,9 +111,13 @@ export class ProtocolSubject extends Subject {
       ...remarksOnProperties(properties),
     ];
     if (!isComplete) return allRemarks;
-    if (!hasReacted) allRemarks.push(nothingHappens);
-    else if (!hasChanged && allRemarks.length === 0) allRemarks.push(noStateChangeRemark);
-    return [...allRemarks, ...this.unreachedGuardRemarks()];
+    if (hasReacted && !hasChanged && allRemarks.length === 0) allRemarks.push(noStateChangeRemark);
+    const coverage = {
+      hasActivity: hasReacted,
+      hasResults: this.catalogue.histories.hasResults,
+      ...(asksForFaults(faults) ? { hasFaults: this.nodes.some(({ hasFaults }) => hasFaults) } : {}),
+    };
+    return [...allRemarks, ...remarksOnPass(coverage), ...this.unreachedGuardRemarks()];
   };
 
   /** Whether the current move is the firing of a timer. */

@@ -1,8 +1,9 @@
 /** The result of a history check, and its text. */
+import { remarksOnPass } from "../../options/empty-pass";
 import type { Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 import { rounded } from "./sentences";
-import { remarksOn } from "./well-formed";
+import { hasJudgedResult, remarksOn } from "./well-formed";
 
 /** The result of a history check: the condition held, was violated, or could not be decided within the limits. */
 export interface HistoryVerdict<Condition extends string = string> {
@@ -53,11 +54,13 @@ const omittedFields: readonly string[] = ["history", "describe", "noun", "remark
 /** Builds a printable verdict. It contains neither the history nor anything else that is large. */
 export function verdictOf<Condition extends string>(parts: VerdictParts<Condition>): HistoryVerdict<Condition> {
   const { history, describe, remark, wrong = [] } = parts;
-  const remarks = remarksOn(history).concat(remark ?? []);
+  const emptyPassRemarks =
+    parts.verdict === parts.checked ? remarksOnPass({ hasResults: history.some(hasJudgedResult) }) : [];
+  const remarks = remarksOn(history).concat(remark ?? [], emptyPassRemarks);
   let text = formatHeadline(parts);
   for (const index of wrong.slice(0, maxListedOperations)) text += `\n${formatOperationLine(history, index, describe)}`;
   if (wrong.length > maxListedOperations) text += `\n  and ${wrong.length - maxListedOperations} more`;
-  for (const note of remarks) text += `\nNote: ${note}.`;
+  for (const note of remarks) text += `\nNote: ${note.replace(/\.$/, "")}.`;
   const verdict: Record<string, unknown> = {};
   for (const name in parts) if (!omittedFields.includes(name)) verdict[name] = parts[name as keyof typeof parts];
   if (remarks.length > 0) verdict["remarks"] = remarks;

@@ -3,6 +3,9 @@ import { canonical, sameData } from "../../model/data";
 import { formatForError } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
 import { counted } from "../../text/plural";
+import { wasRefused } from "./events";
+
+const unansweredAdvice = "Leave `returned` out if the call timed out or never returned";
 
 /**
  * Validates the fields of every operation.
@@ -19,7 +22,9 @@ export function assertHistory(history: readonly Operation[]): void {
     }
     if (returned === undefined) continue;
     if (!Number.isFinite(returned)) {
-      throw new RangeError(`history[${index}].returned is ${formatForError(returned)}; it must be a finite number`);
+      throw new RangeError(
+        `history[${index}].returned is ${formatForError(returned)}; it must be a finite number. ${unansweredAdvice}`,
+      );
     }
     if (returned < invoked) {
       throw new RangeError(`history[${index}].returned is ${returned}; it must not be before invoked, ${invoked}`);
@@ -29,9 +34,18 @@ export function assertHistory(history: readonly Operation[]): void {
 
 /** Warnings about the history that weaken its verdict. The history is still checked as given. */
 export function remarksOn(history: readonly Operation[]): readonly string[] {
-  return [remarkOnMissingResults(history), remarkOnOverlaps(history), remarkOnLargeTimes(history)].filter(
-    (remark) => remark !== undefined,
-  );
+  return [
+    remarkOnMissingResults(history),
+    remarkOnMissingReturn(history),
+    remarkOnFailedWrite(history),
+    remarkOnOverlaps(history),
+    remarkOnLargeTimes(history),
+  ].filter((remark) => remark !== undefined);
+}
+
+/** Whether the operation has returned something that a checker can object to. */
+export function hasJudgedResult(operation: Operation): boolean {
+  return operation.returned !== undefined && !mayBeSilent(operation.operation) && !wasRefused(operation);
 }
 
 /** The operations of `model.ts` whose results are checked, and those whose results are ignored. */
@@ -63,6 +77,47 @@ function remarkOnMissingResults(history: readonly Operation[]): string | undefin
   return (
     `history[${first}] returned without a result (${describeOperation(history, first)})${othersText}: any answer would do. ` +
     "If it found nothing, its result is null"
+  );
+}
+
+function remarkOnMissingReturn(history: readonly Operation[]): string | undefined {
+  const first = history.findIndex(
+    (operation) =>
+      operation.returned === undefined &&
+      (operation.result ?? null) !== null &&
+      !wasRefused(operation) &&
+      !looksLikeError(operation.result),
+  );
+  if (first < 0) return undefined;
+  return (
+    `history[${first}] has a result but no field \`returned\` (${describeOperation(history, first)}): it counts as ` +
+    "unanswered, and its result was not judged. Give it the time at which it returned"
+  );
+}
+
+const errorPattern = /^(?:time[sd]?[ _-]?out|err(?:or)?|fail(?:ed|ure)?|unknown|unavailable)\b/i;
+
+/** Whether a result is one of the usual ways to record a failure: "timeout", `{ error: … }`, `{ ok: false }`. */
+function looksLikeError(result: Data | undefined): boolean {
+  if (typeof result === "string") return errorPattern.test(result);
+  if (typeof result !== "object" || result === null) return false;
+  const { error, ok, kind, status, type } = result as { readonly [field: string]: Data | undefined };
+  return Boolean(error) || ok === false || [kind, status, type].some(looksLikeError);
+}
+
+/** Warns of a write that counts as a success, because its result is ignored. */
+function remarkOnFailedWrite(history: readonly Operation[]): string | undefined {
+  const first = history.findIndex(
+    (write) =>
+      write.returned !== undefined &&
+      mayBeSilent(write.operation) &&
+      !wasRefused(write) &&
+      looksLikeError(write.result),
+  );
+  if (first < 0) return undefined;
+  return (
+    `history[${first}] returned ${formatForError(history[first]!.result)} (${describeOperation(history, first)}), and was judged as a ` +
+    `success. ${unansweredAdvice}. If it certainly had no effect, its result is { kind: "refused" }`
   );
 }
 

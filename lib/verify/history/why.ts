@@ -8,6 +8,7 @@ import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { appliedTwice } from "./applied-twice";
 import { describePossibleResults, maxListedAlternatives } from "./possible-results";
+import { comesBefore } from "./events";
 import type { AnyModel } from "./model";
 import type { Fields } from "./operations";
 import { isRegister } from "./register";
@@ -71,9 +72,11 @@ function explainUncausedResult({ history, model, part, unit }: ViolationContext,
 }
 
 /** Explains a stale read, the commonest violation. Undefined if the two operations conflict in another way. */
-function explainStaleRead({ model, unit }: ViolationContext, earlier: Operation, last: Operation): string | undefined {
+function explainStaleRead(context: ViolationContext, earlier: Operation, last: Operation): string | undefined {
+  const { model, unit } = context;
   const readValue = valueReadBy(model, last);
   if (readValue === undefined || model.readOnly?.(last.operation, last.result) !== true) return undefined;
+  if (!comesBefore(earlier, last)) return explainOverlappingReads(context, earlier, last);
   const writtenValue = model.values?.leaves(earlier.operation);
   const timeText = atTime(earlier.returned!, unit);
   const notRewrittenText = readValue === null ? "" : ` and no client wrote ${formatReportValue(readValue)} again`;
@@ -96,6 +99,25 @@ function explainStaleRead({ model, unit }: ViolationContext, earlier: Operation,
   // A failed compare-and-set shows only that one value was absent, not which value was there.
   const earlierText = read === undefined ? describeWithModel(model, earlier) : `had read ${formatReportValue(read)}`;
   return `although ${reader} ${earlierText}${timeText}${notRewrittenText}`;
+}
+
+/** Explains reads that overlap and disagree. Either order is possible, so the reason is that no write came between. */
+function explainOverlappingReads(
+  { history, model, part, unit }: ViolationContext,
+  other: Operation,
+  last: Operation,
+): string | undefined {
+  const [otherValue, lastValue] = [valueReadBy(model, other), valueReadBy(model, last)];
+  if (otherValue === undefined || model.readOnly!(other.operation, other.result) !== true) return undefined;
+  const [from, to] = [Math.min(other.invoked, last.invoked), Math.max(other.returned!, last.returned!)];
+  const mayWriteEither = ({ operation, result, invoked, returned = Infinity }: Operation): boolean => {
+    if (invoked > to || returned < from || model.readOnly!(operation, result) === true) return false;
+    const written = model.values?.leaves(operation);
+    return written === undefined || sameData(written, otherValue) || sameData(written, lastValue);
+  };
+  if (part.indices.some((index) => mayWriteEither(history[index]!))) return undefined;
+  const otherRead = `${other.client} read ${formatReportValue(otherValue)}${atTime(other.returned!, unit)}`;
+  return `although ${otherRead} and no write of either value was under way during the two reads`;
 }
 
 function possessiveOf(earlier: Operation, last: Operation): string {

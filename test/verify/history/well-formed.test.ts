@@ -42,7 +42,7 @@ describe.each(Object.entries(checks))("%s judges, and remarks on", (_name, check
     for (const history of [
       [second!, second!],
       [second!, { ...second! }],
-      [open, open],
+      [open, open, second!],
     ]) {
       expect(check([first!, ...history]).remarks).toEqual([
         expect.stringMatching(/^history\[1\] and history\[2\] are the same .*: they were judged as two operations/),

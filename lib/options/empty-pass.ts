@@ -1,0 +1,69 @@
+/**
+ * The judge of empty passes. A check that finds nothing wrong may have tried nothing. Every way to check describes what
+ * it did as a `CheckCoverage`, and shows the remarks that follow from it.
+ */
+import { readFunction } from "./function-text";
+
+/** What a check that found nothing wrong has done. Leave out a field that the check cannot know. */
+export interface CheckCoverage {
+  /** Whether anything could have failed: a property, a `check` or a lab's rule. */
+  readonly hasRule?: boolean;
+  /** The user's functions that judge or measure, each with its description, such as `The function measure`. */
+  readonly judges?: { readonly [description: string]: unknown };
+  /** Whether a message arrived or a timer fired. */
+  readonly hasActivity?: boolean;
+  /** Whether a client got a result that can be judged. */
+  readonly hasResults?: boolean | undefined;
+  /** Whether a fault took place. Leave it out if none was asked for. */
+  readonly hasFaults?: boolean;
+  /** What ended a run before it had finished: the limit of events, or the time at which its result was read. */
+  readonly cutShortBy?: "maxEvents" | "untilMs";
+}
+
+/** A reason why a pass means less than it seems to. */
+export interface EmptyPass {
+  readonly kind: "nothing was judged" | "no fault happened" | "cut short";
+  /** What was observed, and what to do. If it begins with "No" or "Nothing", one more run can refute it. */
+  readonly remark: string;
+}
+
+export const noProperty = 'No property was checked. Add the option properties: [always("a claim", (world) => …)].';
+
+export const nothingHappens =
+  "Nothing happened after the nodes started: no message arrived and no timer fired. " +
+  "Call out.send or out.setTimer in start, and check that no bound ends the run at once.";
+
+const noResult =
+  "No result was judged, because no operation has returned one that could be wrong, as a read does. " +
+  "An operation without the field `returned` counts as unanswered.";
+
+const noFault =
+  "No fault happened, although some were asked for. Check that each can take place before the run ends. " +
+  "A function given as faults must inject them: what it returns is ignored.";
+
+const cutShortTexts = {
+  maxEvents: "The limit maxEvents ended a run early, so later events were not checked.",
+  untilMs: "The limit untilMs ended a run early: its result changes if the run goes on. Raise untilMs.",
+};
+
+/** The reasons why a pass is empty; none if it is not. */
+export function emptyPasses(coverage: CheckCoverage): readonly EmptyPass[] {
+  const { hasRule, judges = {}, hasActivity, hasResults, hasFaults, cutShortBy } = coverage;
+  const found: EmptyPass[] = [];
+  const nothingJudged = (remark: string): void => void found.push({ kind: "nothing was judged", remark });
+  if (hasRule === false) nothingJudged(noProperty);
+  for (const [description, judge] of Object.entries(judges)) {
+    if (typeof judge === "function" && readFunction(judge as () => unknown).ignoresArguments)
+      nothingJudged(`${description} does not look at its argument, so it says nothing about the run that is checked.`);
+  }
+  if (hasActivity === false) nothingJudged(nothingHappens);
+  else if (hasResults === false) nothingJudged(noResult);
+  // A run that was cut short might have had its faults later.
+  if (cutShortBy !== undefined) found.push({ kind: "cut short", remark: cutShortTexts[cutShortBy] });
+  else if (hasFaults === false) found.push({ kind: "no fault happened", remark: noFault });
+  return found;
+}
+
+/** The remarks of `emptyPasses`. */
+export const remarksOnPass = (coverage: CheckCoverage): readonly string[] =>
+  emptyPasses(coverage).map(({ remark }) => remark);

@@ -1,5 +1,5 @@
-// Measures how well the reader's confidence in predictions matches the results: of the answers given with 80%
-// confidence, 80% should be right.
+// Measures how well the reader's confidence in predictions matches the results: of the answers given with 70%
+// confidence, 70% should be right.
 
 /** A prediction's confidence and outcome. */
 export interface PredictionOutcome {
@@ -33,15 +33,18 @@ export interface Calibration {
   readonly curve: readonly ConfidenceLevel[];
 }
 
-/** The levels by which answers are grouped. The first three are guesses among four, three and two choices. */
+/**
+ * The levels by which answers are grouped. The first three are guesses among four, three and two choices. An answer
+ * that is stored or written in code may have any confidence, so there are more levels than buttons.
+ */
 export const confidenceLevels = [0.25, 0.33, 0.5, 0.6, 0.7, 0.8, 0.9, 0.99] as const;
 
-/** The confidence levels offered for this number of choices, in per cent: from a guess to nearly certain. */
-export function confidencePercentsFor(choiceCount: number): readonly number[] {
-  const guess = Math.floor(100 / choiceCount);
-  const steps = confidenceLevels.map((level) => Math.round(level * 100));
-  return [guess, ...steps.filter((step) => step >= 50 && step > guess)];
-}
+/** The confidence levels offered for this number of choices, in per cent: a guess, 70 and 90. */
+export const confidencePercentsFor = (choiceCount: number): readonly number[] => [
+  Math.floor(100 / choiceCount),
+  70,
+  90,
+];
 
 const minAnswersForVerdict = 10;
 const minAnswersPerPoint = 5;

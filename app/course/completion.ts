@@ -1,11 +1,13 @@
 // Computes how much of a chapter the learner has completed, for the page and the command line. A chapter is done when
-// its exercises are passed and its predictions are answered.
+// the exercises of its main path are passed and the predictions there are answered.
+import type { DeeperTasks } from "./contract";
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {
   /** Each exercise's maximum score (`points`; null if it has no checks), and the learner's `best` score. */
-  readonly exercises: readonly { readonly points: number | null; readonly best: number }[];
-  readonly predictions: readonly { readonly answered: boolean }[];
+  readonly exercises: readonly { readonly id: string; readonly points: number | null; readonly best: number }[];
+  readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
+  readonly deeper?: DeeperTasks | undefined;
 }
 
 export interface ChapterCompletion {
@@ -20,7 +22,15 @@ export interface ChapterCompletion {
   readonly done: boolean;
 }
 
-export function chapterCompletionOf({ exercises, predictions }: ChapterTasks): ChapterCompletion {
+/** A chapter without the exercises and predictions of its deeper sections. */
+export const withMainTasks = <Tasks extends ChapterTasks>(chapter: Tasks): Tasks => ({
+  ...chapter,
+  exercises: chapter.exercises.filter(({ id }) => !chapter.deeper?.exercises.includes(id)),
+  predictions: chapter.predictions.filter(({ id }) => !chapter.deeper?.predictions.includes(id)),
+});
+
+export function chapterCompletionOf(chapter: ChapterTasks): ChapterCompletion {
+  const { exercises, predictions } = withMainTasks(chapter);
   // An exercise without points is a file that the reader added. It has no checks, so it is not counted.
   const passFlags = exercises.flatMap(({ points, best }) => (points === null ? [] : [best >= points]));
   const passed = passFlags.filter(Boolean).length;

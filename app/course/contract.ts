@@ -133,12 +133,20 @@ export interface Chapter {
   readonly cells: readonly string[];
   /** The questions in which the chapter asks the reader to predict a cell's result. */
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
+  /** Omitted if all exercises and predictions are on the main path. */
+  readonly deeper?: DeeperTasks | undefined;
   /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
   /** The error message, if the notebook cannot be read. */
   readonly fault?: string | null;
   /** Null until the chapter was opened. */
   readonly progress: ChapterProgress | null;
+}
+
+/** The ids of the exercises and predictions in a chapter's deeper sections. The chapter is done without them. */
+export interface DeeperTasks {
+  readonly exercises: readonly string[];
+  readonly predictions: readonly string[];
 }
 
 export interface Exercise {

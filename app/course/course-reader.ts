@@ -2,7 +2,10 @@
 // minutes, prerequisites, question and exercises from `metadata.distlab`), exercises also from the folders beside them.
 import { open, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { readNotebook } from "../notebook/notebook";
+import { deeperSectionsOf } from "../notebook/deeper";
+import { exerciseOf } from "../notebook/exercise";
+import { readNotebook, type Notebook as NotebookModel } from "../notebook/notebook";
+import type { DeeperTasks } from "./contract";
 import { copiesFolder } from "./folders";
 import { searchEntriesIn } from "./search-index";
 import type { NotebookSearchEntry } from "./search-index";
@@ -35,6 +38,7 @@ export interface ChapterInfo {
   readonly cells: readonly string[];
   /** Predictions with their correct answers. Must not be shown to a reader who has not answered. */
   readonly questions: readonly ChapterQuestion[];
+  readonly deeper?: DeeperTasks | undefined;
   /** The chapter's search entries. */
   readonly searchEntries: readonly NotebookSearchEntry[];
   /** True for a notebook that the reader created, as opposed to one of the course's. */
@@ -95,6 +99,13 @@ async function listBaseNames(folder: string, extension: string): Promise<string[
 export const isReadersNotebook = (id: string, metadata: Json | undefined): boolean =>
   !isObject(metadata) || (metadata["id"] ?? id) !== id;
 
+function deeperTasksOf(notebook: NotebookModel): DeeperTasks | undefined {
+  const cells = deeperSectionsOf(notebook.cells).flatMap((section) => section.cells);
+  const exercises = cells.flatMap((cell) => exerciseOf(cell) ?? []);
+  const predictions = questionsIn({ ...notebook, cells }).map(({ id }) => id);
+  return exercises.length + predictions.length === 0 ? undefined : { exercises, predictions };
+}
+
 function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): ChapterInfo {
   const metadata = notebook.metadata["distlab"];
   const fields = isObject(metadata) ? metadata : {};
@@ -110,6 +121,7 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): Chapte
     exercises: asArray(fields["exercises"]).flatMap((entry) => parseExerciseInfo(entry, id) ?? []),
     cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (asText(cell["id"]) ?? []) : [])),
     questions: questionsIn(model),
+    deeper: deeperTasksOf(model),
     searchEntries: scope === "all" ? searchEntriesIn(model) : [],
     own: isReadersNotebook(id, metadata),
     fault: null,

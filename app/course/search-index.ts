@@ -5,6 +5,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { exercisesAnsweredBy } from "../notebook/summary";
 import { exerciseOf } from "../notebook/exercise";
+import { deeperSectionsOf } from "../notebook/deeper";
 import { isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
@@ -88,14 +89,15 @@ function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook)
   return questions.map((name) => ({ kind: "question", name, detail, cell: null, question: name, subject }));
 }
 
-/** The question that a chapter's section answers. The notebook's metadata lists these by heading. */
+/** The question that a chapter's section answers: from the list `asked`, by heading, or else its mark as deeper. */
 function sectionQuestion(
-  { metadata: { distlab: courseMetadata } }: Notebook,
+  { metadata: { distlab: courseMetadata }, cells }: Notebook,
   heading: string,
 ): Pick<NotebookSearchEntry, "detail" | "question"> {
   const questionsByHeading = isObject(courseMetadata) ? courseMetadata["asked"] : undefined;
   const question = isObject(questionsByHeading) ? questionsByHeading[heading] : undefined;
-  return typeof question === "string" ? { detail: question, question } : { detail: "" };
+  if (typeof question === "string") return { detail: question, question };
+  return { detail: deeperSectionsOf(cells).find(({ title }) => plainText(title) === heading)?.question ?? "" };
 }
 
 function functionEntries({ cells }: Notebook): NotebookSearchEntry[] {

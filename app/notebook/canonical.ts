@@ -6,7 +6,7 @@
  * - every cell has a readable id that is unique in its notebook;
  * - execution counts run 1, 2, 3 … in the order of the cells, and results repeat their cell's count;
  * - adjacent streams are merged; nothing records when or on which machine a cell ran;
- * - no output is collapsed: a result that readers must predict is under a collapsed heading (`jupyter-cells.ts`).
+ * - no output is collapsed: a result that readers must predict is under a collapsed heading (`to-jupyter.ts`).
  *
  * Making a canonical notebook canonical changes nothing.
  */

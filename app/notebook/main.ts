@@ -3,11 +3,15 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 import { formatNotebook, parseNotebook } from "./nbformat";
 import { canonicalNotebook } from "./canonical";
+import { mainPathOf } from "./deeper";
+import { describeSections, mainPathProblems, withComputedFields } from "./main-path";
 import { fromText, toText } from "./text-form";
 
 interface ToTextFlags {
   /** Whether to include the cells' outputs. */
   readonly outputs?: true;
+  /** Whether to leave out the deeper sections. */
+  readonly mainPath?: true;
   /** The file to write instead of stdout. */
   readonly out?: string;
 }
@@ -20,9 +24,12 @@ function createProgram(): Command {
     .command("to-text <notebook>")
     .description("write the text form to the terminal")
     .option("--outputs", "also what each cell shows (to read; not read back)")
+    .option("--main-path", "without the deeper sections (to read; not read back)")
     .option("-o, --out <file>", "write to a file instead")
     .action((path: string, flags: ToTextFlags) => {
-      const text = toText(parseNotebook(readFileSync(path, "utf8")), { outputs: flags.outputs === true });
+      const notebook = parseNotebook(readFileSync(path, "utf8"));
+      const cells = flags.mainPath === true ? mainPathOf(notebook.cells) : notebook.cells;
+      const text = toText({ ...notebook, cells }, { outputs: flags.outputs === true });
       if (flags.out === undefined) process.stdout.write(text);
       else writeFileSync(flags.out, text);
     });
@@ -31,20 +38,33 @@ function createProgram(): Command {
     .description("write a notebook; outputs stay up to the first cell whose code has changed")
     .action((from: string, to: string) => {
       const previous = existsSync(to) ? parseNotebook(readFileSync(to, "utf8")) : undefined;
-      writeFileSync(to, formatNotebook(fromText(readFileSync(from, "utf8"), previous)));
+      writeFileSync(to, formatNotebook(withComputedFields(fromText(readFileSync(from, "utf8"), previous))));
     });
   command
     .command("format <notebook...>")
-    .description("rewrite notebooks in canonical form")
+    .description("rewrite notebooks in canonical form, with their computed minutes")
     .option("--check", "change nothing; exit code 1 if one is not canonical")
     .action((paths: readonly string[], flags: { readonly check?: true }) => formatFiles(paths, flags.check === true));
+  command
+    .command("sections <notebook...>")
+    .description("list the sections with their minutes; exit code 1 if the main path has a problem")
+    .action((paths: readonly string[]) => listSections(paths));
   return command;
+}
+
+function listSections(paths: readonly string[]): void {
+  for (const path of paths) {
+    const notebook = parseNotebook(readFileSync(path, "utf8"));
+    const problems = mainPathProblems(notebook);
+    console.log([path, describeSections(notebook), ...problems.map((problem) => `problem: ${problem}`)].join("\n"));
+    if (problems.length > 0) process.exitCode = 1;
+  }
 }
 
 function formatFiles(paths: readonly string[], onlyCheck: boolean): void {
   for (const path of paths) {
     const before = readFileSync(path, "utf8");
-    const after = formatNotebook(canonicalNotebook(parseNotebook(before)));
+    const after = formatNotebook(withComputedFields(canonicalNotebook(parseNotebook(before))));
     if (before === after) continue;
     console.log(onlyCheck ? `${path} is not canonical` : `${path} formatted`);
     if (onlyCheck) process.exitCode = 1;

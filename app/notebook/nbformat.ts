@@ -1,9 +1,10 @@
 // Parses, validates and writes notebook files (nbformat 4). In memory a text is one string. On disk it is a list of
 // lines and the keys are sorted, exactly as Jupyter writes them, so that saving with either program gives the same
 // file.
-import { isObject } from "./json";
+import { courseMetadataOf, isObject } from "./json";
 import type { Json, JsonObject } from "./json";
-import { isGeneratedCell, withGeneratedCells } from "./jupyter-cells";
+import { fromJupyterForm } from "./from-jupyter";
+import { toJupyterForm } from "./to-jupyter";
 
 export interface Notebook extends JsonObject {
   readonly nbformat: number;
@@ -203,15 +204,19 @@ export function parseNotebook(text: string): Notebook {
 export function checkNotebook(value: unknown): Notebook {
   const problem = findNotebookProblem(value);
   if (problem !== null) throw new Error(`This is not a notebook: ${problem}.`);
-  const notebook = mapNotebook(value as Notebook, joinLines, (mime) => !isJsonMime(mime));
-  // Generated cells, such as links to exercise files, are only for Jupyter. `formatNotebook` adds them again.
-  return { ...notebook, cells: notebook.cells.filter((cell) => !isGeneratedCell(cell)) };
+  return inMemoryForm(value as Notebook);
+}
+
+/** Joins each text's lines, and removes what is only for Jupyter. `formatNotebook` adds that again. */
+function inMemoryForm(notebook: Notebook): Notebook {
+  const joined = mapNotebook(notebook, joinLines, (mime) => !isJsonMime(mime));
+  return { ...joined, cells: fromJupyterForm(joined.cells) };
 }
 
 /** The text of a notebook's file: lists of lines, sorted keys, one space of indent, a newline at the end. */
 export function formatNotebook(notebook: Notebook): string {
-  const splitNotebook = mapNotebook(notebook, splitLines, isSplitMime);
-  return `${stringify({ ...splitNotebook, cells: withGeneratedCells(splitNotebook.cells) }, "\n")}\n`;
+  const cells = toJupyterForm(inMemoryForm(notebook).cells, "id" in courseMetadataOf(notebook)) as Cell[];
+  return `${stringify(mapNotebook({ ...notebook, cells }, splitLines, isSplitMime), "\n")}\n`;
 }
 
 /** JSON with sorted keys. JSON.stringify cannot sort keys that look like numbers: engines always list those first. */

@@ -6,7 +6,7 @@
  */
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
-import { isGeneratedCell } from "./jupyter-cells";
+import { fromJupyterForm } from "./from-jupyter";
 
 export type CellKind = "code" | "markdown" | "raw";
 
@@ -131,9 +131,7 @@ export function readNotebook(raw: unknown): Notebook {
     throw new Error(`this notebook has format ${String(raw["nbformat"])}; only format 4 is supported`);
   const usedIds = new Set<string>();
   return {
-    cells: raw["cells"]
-      .filter((cell: Json) => !isGeneratedCell(cell))
-      .map((cell: Json, position: number) => readCell(cell, position, usedIds)),
+    cells: fromJupyterForm<Json>(raw["cells"]).map((cell, position) => readCell(cell, position, usedIds)),
     metadata: isObject(raw["metadata"]) ? raw["metadata"] : {},
     formatMinor: Math.max(5, numberOrNull(raw["nbformat_minor"]) ?? 5),
   };

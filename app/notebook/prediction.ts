@@ -55,7 +55,7 @@ export interface PredictionSolution {
   readonly formerly: { readonly [oldText: string]: string | null };
 }
 
-export function predictionSolutionOf(cell: Cell): PredictionSolution | null {
+export function predictionSolutionOf(cell: Pick<Cell, "metadata">): PredictionSolution | null {
   const courseMetadata = cell.metadata["distlab"];
   const prediction = isObject(courseMetadata) ? courseMetadata["prediction"] : undefined;
   if (!isObject(prediction)) return null;

@@ -9,6 +9,7 @@ import {
   loadReadingPosition,
   scrollBelowToolbar,
   findSectionHeading,
+  unfoldAround,
 } from "./state/navigation/reading-position";
 
 const root = document.documentElement;
@@ -34,6 +35,7 @@ function restoreView(chapter: string): void {
   const details = target?.closest<HTMLDetailsElement>("details.held-back");
   if (details) details.open = true;
   if (target !== null) {
+    unfoldAround(target);
     layOutTo(target);
     scrollBelowToolbar(target, position?.below);
   }

@@ -55,8 +55,10 @@ async function hydrateChapter(hydrationData: ChapterHydrationData): Promise<void
   const hidesOtherCells = presenting.peek() || areAllOutcomesShown.peek();
   if (hidesOtherCells || !chapter.saver.matchesVersion(hydrationData.version)) {
     const focused = document.activeElement;
+    const openSections = [...root.querySelectorAll(".deeper[open]")];
     root.replaceChildren();
     render(h(App, {}), root);
+    for (const { id } of openSections) root.querySelector(`#${CSS.escape(id)}`)?.setAttribute("open", "");
     const replacement = focused === null ? null : findLiveElement(focused);
     return replacement === null || replacement === focused ? undefined : restoreFocusTo(replacement);
   }

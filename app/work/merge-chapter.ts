@@ -1,5 +1,6 @@
 // A three-way merge of a learner's chapter copy with the course's newer version. Untouched cells are updated, and the
 // learner's edits and outputs stay. A cell that both changed appears in both versions, for the learner to choose.
+import { courseMetadataOf } from "../notebook/json";
 import { merge, otherVersionOf } from "../notebook/merge";
 import type { AncestorCell } from "../notebook/merge";
 import { writeNotebook } from "../notebook/notebook";
@@ -26,7 +27,12 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   // Both list cell ids. The cells in `ran` differ only in their outputs.
   const { edited, ran } = changedCellsSince(base, mine.marks);
   if (edited.length === 0 && ran.length === 0) return null;
-  const merged = merge(reconstructBase(base, mine, theirs, new Set(ran)), mine.notebook, theirs.notebook);
+  const merged = merge(
+    reconstructBase(base, mine, theirs, new Set(ran)),
+    mine.notebook,
+    theirs.notebook,
+    (other, chosen) => withMarksOf(theirs.notebook.cells.includes(other) ? other : chosen, chosen),
+  );
   // A merge is repeated after a crash between writing the copy and its base. Do not add the same conflict twice.
   const existingConflicts = new Set(
     mine.notebook.cells.filter((cell) => otherVersionOf(cell) !== null).map(conflictKey),
@@ -36,6 +42,16 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   const cells = merged.notebook.cells.filter((cell) => !isDuplicateConflict(cell));
   const duplicateCount = merged.notebook.cells.length - cells.length;
   return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount };
+}
+
+/** A cell that the learner has edited or run still follows the course in whether and how it is folded. */
+function withMarksOf(courseCell: Cell, cell: Cell): Cell {
+  const isMark = ([field]: readonly [string, unknown]): boolean =>
+    ["deeper", "minutes", "fold", "imports"].includes(field);
+  const [own, course] = [Object.entries(courseMetadataOf(cell)), Object.entries(courseMetadataOf(courseCell))];
+  if (cell === courseCell || ![...own, ...course].some(isMark)) return cell;
+  const distlab = Object.fromEntries([...own.filter((entry) => !isMark(entry)), ...course.filter(isMark)]);
+  return { ...cell, metadata: { ...cell.metadata, distlab } };
 }
 
 /** Identifies a conflict cell by the id of the cell that it conflicts with, and by its own content. */

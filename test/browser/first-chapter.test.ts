@@ -88,14 +88,14 @@ test("the first player has at most five controls, Tab reaches the others, and it
 
 test("a prediction is answered in its own box, right or wrong", async () => {
   for (const [id, choice, verdict] of [
-    ["predict-repair", "Both help by the same amount", /^You said Both help .*80% sure\. That is right\.\w+/],
-    ["predict-two", "99%", /^You said 99%, 80% sure\. The answer is: 98%\.The shop is open only while/],
+    ["predict-repair", "Both help by the same amount", /^You said Both help .*90% sure\. That is right\.\w+/],
+    ["predict-two", "99%", /^You said 99%, 90% sure\. The answer is: 98%\.The shop is open only while/],
   ] as const) {
     const cell = cellOf(page, id);
     await scrollTo(cell);
     await button(cell.getByRole("group", { name: "Your answer" }), choice).dblclick();
     await page.waitForTimeout(hesitateMs);
-    await button(cell, "80%").dblclick();
+    await button(cell, "90%").dblclick();
     await poll(() => cell.getByRole("group", { name: "Your prediction" }).textContent()).toMatch(verdict);
   }
 });

@@ -194,7 +194,7 @@ export async function newContext(
 
 /**
  * Opens the home page (`""`) or a chapter in a tab of the context.
- * @param outcomes "held back" leaves the page as readers get it; the others want all cells, answered or not
+ * @param outcomes "held back" leaves the page as readers get it; the others want all cells, also deeper ones
  */
 export async function open(
   context: BrowserContext,
@@ -219,7 +219,13 @@ export async function open(
   // From then on nothing moves by itself.
   await page.locator(".is-far").first().waitFor({ state: "detached" });
   if (!keepsWork && outcomes === "shown" && chapter !== "") await showOutcomes(page);
+  if (outcomes === "shown") await openDeeperSections(page);
   return { page, context, faults };
+}
+
+/** Opens all *Going deeper* sections of the chapter in the page. */
+export async function openDeeperSections(page: Page): Promise<void> {
+  await page.evaluate("for (const section of document.querySelectorAll('details.deeper')) section.open = true");
 }
 
 /** Where the browser keeps nothing, the page has to be told each time. */

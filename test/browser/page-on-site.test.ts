@@ -73,15 +73,15 @@ test("a prediction uncovers the result, and is there after a reload", async () =
   expect(await cellOf(page, "thousand-afternoons").isVisible()).toBe(false);
   const question = cellOf(page, "predict-once").getByRole("region", { name: "Prediction" });
   await question.getByRole("button").first().click();
-  await question.getByRole("button", { name: "80%" }).click();
+  await question.getByRole("button", { name: "90%" }).click();
   await cellOf(page, "thousand-afternoons").waitFor();
   await page.reload();
-  await question.getByText(/You said .*80% sure/).waitFor();
+  await question.getByText(/You said .*90% sure/).waitFor();
   // The page then writes the chapter anew, since it came with another text.
   await typeInto(page, "same-state", "const mine: number = 1;");
   await savedIs(page, "saved");
   await page.reload();
-  await question.getByText(/You said .*80% sure/).waitFor();
+  await question.getByText(/You said .*90% sure/).waitFor();
 });
 
 test("a run is changed at one moment, and goes on differently", async () => {

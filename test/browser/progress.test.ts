@@ -89,10 +89,10 @@ if (keepsWork) {
   test("an answer fills the ring at once, is settled in its own box, and is listed; others stay secret", async () => {
     const { page, faults } = await open(context, server, chapter, "held back");
     await poll(() => ringOf(page).getAttribute("aria-label")).toMatch(/begun/);
-    await predict(page, "messengers", "nothing", "80%");
+    await predict(page, "messengers", "nothing", "90%");
     await poll(() => ringOf(page).getAttribute("aria-label")).toBe("33% done");
     const settled = cellOf(page, "messengers").getByRole("group", { name: "Your prediction" });
-    expect(await settled.textContent()).toMatch(/You said nothing, 80% sure\..*everything.*to do with messengers/);
+    expect(await settled.textContent()).toMatch(/You said nothing, 90% sure\..*everything.*to do with messengers/);
 
     await page.getByText("One thing is left to do in this chapter").click();
     await page.getByRole("link", { name: "What happens to answers?" }).click();

@@ -8,7 +8,7 @@ import { parseNotebook } from "../../app/notebook/nbformat";
 import { fromText } from "../../app/notebook/text-form";
 import { multilineText as textOf } from "../../app/notebook/canonical";
 import { stagedFiles } from "../tidy/source";
-import { chapterOf, minutesOf, missingParts, proseOverCode, readChapter, rules, solvedIn } from "./parts";
+import { chapterOf, missingParts, proseOverCode, readChapter, rules, solvedIn } from "./parts";
 import type { PartRule } from "./parts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url)).replace(/\/$/, "");
@@ -135,21 +135,6 @@ describe("the rules", () => {
   }
 });
 
-test("minutes are counted from words, results and controls, without exercises and what is optional", () => {
-  const prose = (heading: string, words: number) => `%% md -\n## ${heading}\n\n${"word ".repeat(words)}\n`;
-  const minutes = (...parts: string[]) =>
-    minutesOf(
-      fromText(`---\nid: any\n---\n${parts.join("\n")}`).cells.map((cell) =>
-        cell.cell_type === "code" ? { ...cell, outputs: [{}] } : cell,
-      ),
-    );
-  expect(minutes(prose("One", 3000))).toBe(20);
-  expect(minutes(prose("One", 3000), `%% ts -\n${"step();\n".repeat(90)}`)).toBe(30);
-  expect(minutes(prose("One", 3000), "%% ts -\nshow(player(run, slider(1)));")).toBe(25);
-  expect(minutes(prose("One", 1500), prose("Exercises", 3000), prose("Two", 750))).toBe(15);
-  expect(minutes(prose("One", 1500), prose("Beyond the hour", 20), prose("Two", 3000))).toBe(10);
-});
-
 test("a cell that shows an exercise with points is found, one without is not", () => {
   const cells = fromText(good).cells.map((cell) => {
     if (cell.cell_type !== "code") return cell;
@@ -178,10 +163,6 @@ describe("the committed chapters", () => {
   for (const { name, chapter } of chapters) {
     test(`${name} has its parts (${proseOverCode(chapter).toFixed(2)} characters of prose for one of code)`, () => {
       expect(missingParts(chapter, exists)).toEqual([]);
-    });
-
-    test(`${name} takes as long as the formula says`, () => {
-      expect(chapter.minutes).toBe(chapter.minutesNeeded);
     });
   }
 });

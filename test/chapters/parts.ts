@@ -3,11 +3,12 @@ import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import type { Cell, Notebook } from "../../app/notebook/nbformat";
+import type { Notebook } from "../../app/notebook/nbformat";
 import { isNumberedChapter } from "../../app/course/notebook-ids";
 import { partTitleOf as partOfCourse } from "../../app/course/reading-order";
 import { multilineText } from "../../app/notebook/canonical";
 import { exerciseOf } from "../../app/notebook/exercise";
+import { isFoldedCode } from "../../app/notebook/folding";
 import { readNotebook } from "../../app/notebook/notebook";
 import type { Json, JsonObject } from "../../app/notebook/json";
 import { isObject } from "../../app/notebook/json";
@@ -33,8 +34,6 @@ export interface Chapter {
   readonly minutes: Json | undefined;
   readonly prerequisites: readonly string[];
   readonly exercises: readonly string[];
-  /** How long it takes by the formula of docs/running-notebooks.md. */
-  readonly minutesNeeded: number;
   /** The text of each Markdown cell. */
   readonly prose: readonly string[];
   /** The text of each code cell. */
@@ -69,43 +68,15 @@ export function chapterOf(notebook: Notebook): Chapter {
   return {
     id: multilineText(id),
     minutes,
-    minutesNeeded: minutesOf(cells),
     prerequisites: isList(prerequisites) ? prerequisites.filter(isText) : [],
     exercises: listed.filter(isText),
     prose: textsOf("markdown"),
     code: textsOf("code"),
     openCode: cells
-      .filter((cell) => cell.cell_type === "code" && !isFolded(cell))
+      .filter((cell) => cell.cell_type === "code" && !isFoldedCode(cell))
       .map((cell) => multilineText(cell.source)),
     checked: readNotebook(notebook).cells.map(exerciseOf).filter(isText),
   };
-}
-
-const wordsPerMinute = 150;
-const linesPerMinute = 10;
-const minutesToPlay = 2;
-
-/** The time for the text, the open code, the cells that show something, the predictions and what can be played with, to five minutes. */
-export function minutesOf(cells: readonly Cell[]): number {
-  let minutes = 0;
-  let heading = "";
-  for (const cell of cells) {
-    const source = multilineText(cell.source);
-    const isProse = cell.cell_type === "markdown";
-    if (isProse) heading = /^## (.*)/m.exec(source)?.[1] ?? heading;
-    if (heading === "Beyond the hour" || heading === "Further reading") break;
-    if (heading === "Exercises") continue;
-    if (isProse) minutes += matches(/(\S+)/g, source).length / wordsPerMinute;
-    else minutes += minutesToPlay * matches(/\b(slider|choice|player|contractCard)\(/g, source).length;
-    if (!isProse && !isFolded(cell)) minutes += matches(/(\S.*)/g, source).length / linesPerMinute;
-    if (isList(cell["outputs"]) && cell["outputs"].length > 0) minutes += /\bfigure\.\w+\(/.test(source) ? 0.5 : 1;
-  }
-  return 5 * Math.round(minutes / 5);
-}
-
-function isFolded({ metadata }: Cell): boolean {
-  const own = metadata["distlab"];
-  return isObject(own) && ("fold" in own || "prediction" in own || "answers" in own);
 }
 
 /** A lab is a specification: the reader writes one large answer instead of predicting and dragging. */

@@ -1,6 +1,7 @@
 /** GitHub and other viewers take `<style>` and `style` attributes out of drawings: what is left can still be read. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseNotebook } from "../../app/notebook/nbformat";
 import { describe, expect, test } from "vitest";
 import { player } from "../../lib/draw/player";
 import { colourValue } from "../../lib/draw/theme";
@@ -83,7 +84,7 @@ describe("without any style", () => {
   test.each(readdirSync(notebooks).filter((name) => name.endsWith(".ipynb")))(
     "every drawing in %s can be read",
     (name) => {
-      const { cells } = JSON.parse(readFileSync(join(notebooks, name), "utf8")) as {
+      const { cells } = parseNotebook(readFileSync(join(notebooks, name), "utf8")) as {
         readonly cells: readonly {
           readonly outputs?: readonly { readonly data?: Record<string, string | string[]> }[];
         }[];

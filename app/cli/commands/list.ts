@@ -37,8 +37,9 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
   if (chapters.length === 0) context.out.line("There are no chapters in notebooks/ yet.");
   const rows = chapters.map((chapter) => {
     const completion = chapterCompletionOf({
-      exercises: chapter.exercises.map(({ id, points }) => ({ points, best: attempts[id]?.best ?? 0 })),
+      exercises: chapter.exercises.map(({ id, points }) => ({ id, points, best: attempts[id]?.best ?? 0 })),
       predictions: answerStatusOf(chapter.questions, predictions),
+      deeper: chapter.deeper,
     });
     return chapterRow(chapter, completion, progress.chapters[chapter.id] !== undefined, attempts, context);
   });

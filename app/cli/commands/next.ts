@@ -1,4 +1,4 @@
-/** `distlab next`: shows the first exercise without full points, and how to start it. */
+/** `distlab next`: shows the first exercise without full points, those of the main path first, and how to start it. */
 import type { Command } from "commander";
 import { grading } from "distlab";
 import { prepareAnswers } from "../../work/disk/answers";
@@ -24,7 +24,10 @@ async function showNextExercise(context: Context): Promise<void> {
   const maxPointsById = new Map(
     chapters.flatMap(({ exercises }) => exercises.map((candidate) => [candidate.id, candidate.points])),
   );
-  const ids = inReadingOrder(grading.exerciseIds(root));
+  const deeperIds = new Set(chapters.flatMap(({ deeper }) => deeper?.exercises ?? []));
+  const ids = inReadingOrder(grading.exerciseIds(root)).toSorted(
+    (left, right) => Number(deeperIds.has(left)) - Number(deeperIds.has(right)),
+  );
   const id = ids.find(
     (candidate) =>
       (records[candidate]?.best ?? 0) < (maxPointsById.get(candidate) ?? (records[candidate]?.maxScore || 1)),

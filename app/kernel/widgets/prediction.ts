@@ -5,15 +5,32 @@
 import { confidencePercentsFor } from "../../course/calibration";
 import type { Prediction } from "../../course/contract";
 import { findCourseFolders } from "../../course/folders";
-import type { Question } from "../../notebook/prediction";
+import { currentChoiceText, type PredictionSolution, type Question } from "../../notebook/prediction";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
 import { displayOutput, modelReference, type Fields, type WidgetModels } from "./models";
 
 const markdownOutputState = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });
 
-/** @returns the widget's id */
-export function predictionWidget(models: WidgetModels, cellId: string, { id, question, choices }: Question): string {
+/** The reader's answer, whether it was right, and why, in Markdown. */
+function formatVerdict({ answer, confidence }: Prediction, solution: PredictionSolution | null): string {
+  const choice = currentChoiceText(String(answer), solution);
+  const said = `You predicted: **${choice}**, ${Math.round(confidence * 100)}% sure.`;
+  if (solution === null) return said;
+  const verdict = choice === solution.right ? "**That is right.**" : `The answer is: **${solution.right}**.`;
+  return `${said} ${verdict}\n\n${solution.why}`;
+}
+
+/**
+ * @param solution the right answer and its explanation, if they are known
+ * @returns the widget's id
+ */
+export function predictionWidget(
+  models: WidgetModels,
+  cellId: string,
+  { id, question, choices }: Question,
+  solution: PredictionSolution | null,
+): string {
   const heading = models.open(cellId, "Output", markdownOutputState(`**Predict.** ${question}`));
   const box = models.open(cellId, "VBox", { children: [modelReference(heading)] });
   const showChildren = (...ids: string[]): void =>
@@ -22,10 +39,9 @@ export function predictionWidget(models: WidgetModels, cellId: string, { id, que
   let warning = "";
   const records = new ProgressRecords(
     new DiskStore(findCourseFolders()),
-    () => (warning = " This answer could not be saved."),
+    () => (warning = "\n\nThis answer could not be saved."),
   );
-  const showPrediction = ({ answer, confidence }: Prediction): void =>
-    showMessage(`You predicted: **${answer}**, ${Math.round(confidence * 100)}% sure.${warning}`);
+  const showPrediction = (prediction: Prediction): void => showMessage(formatVerdict(prediction, solution) + warning);
   const showError = (error: unknown): void =>
     showMessage(`Your predictions could not be read or saved: ${String(error)}`);
   const createInput = (

@@ -3,8 +3,8 @@
  * saved notebook still gets the ordinary outputs for the controls' initial values; see docs/decisions/jupyter.md.
  */
 import { controlMime, predictMime } from "../../notebook/display";
-import { isObject } from "../../notebook/json";
-import { readPrediction } from "../../notebook/prediction";
+import { isObject, type JsonObject } from "../../notebook/json";
+import { predictionSolutionOf, readPrediction } from "../../notebook/prediction";
 import { createMessage, type Header, type Message } from "../protocol/messages";
 import { setImmediate } from "../runtime/native-timers";
 import { ControlPanel, type Control } from "./control-panel";
@@ -108,7 +108,7 @@ export class Widgets {
       const control = data[controlMime] as Control | undefined;
       const isFirstControl = control !== undefined && !isAfterControl;
       isAfterControl ||= isFirstControl;
-      if (originalRun === undefined && !isAfterControl) return this.#showPrediction(request.header, cellId, data);
+      if (originalRun === undefined && !isAfterControl) return this.#showPrediction(request, cellId, data);
       if (!isAfterControl && type !== "error") return true;
       const panel = (run.panel ??= new ControlPanel(this.#models, cellId));
       if (control === undefined) panel.addOutput(type, content);
@@ -122,11 +122,13 @@ export class Widgets {
   }
 
   /** Shows an unanswered prediction as a widget. @returns false for any other output */
-  #showPrediction(parent: Header, cellId: string, data: Fields): boolean {
+  #showPrediction({ header, metadata }: Message, cellId: string, data: Fields): boolean {
     const question = readPrediction(data[predictMime]);
     // `mine` is an answer that the reader has written into the cell's code.
     if (question?.mine !== null) return false;
-    this.#publishWithView(parent, "display_data", { data }, predictionWidget(this.#models, cellId, question));
+    // JupyterLab sends the cell's metadata with its code.
+    const solution = predictionSolutionOf({ metadata: metadata as JsonObject });
+    this.#publishWithView(header, "display_data", { data }, predictionWidget(this.#models, cellId, question, solution));
     return true;
   }
 

@@ -5,9 +5,14 @@ import { describeCalibration, calibrationOf, confidencePercentsFor } from "../..
 const answers = (confidence: number | null, right: number, all: number) =>
   Array.from({ length: all }, (_, at) => ({ confidence, isRight: at < right }));
 
+test("a stored confidence that has no button keeps its number", () => {
+  const { levels, expected } = calibrationOf([...answers(0.8, 1, 1), ...answers(0.99, 1, 1)]);
+  expect([levels.map(({ confidence }) => confidence), expected]).toEqual([[0.8, 0.99], 0.8 + 0.99]);
+});
+
 test("the scale begins with a guess, which is not counted as an even chance", () => {
-  expect(confidencePercentsFor(4)).toEqual([25, 50, 60, 70, 80, 90, 99]);
-  expect(confidencePercentsFor(2)).toEqual([50, 60, 70, 80, 90, 99]);
+  expect(confidencePercentsFor(4)).toEqual([25, 70, 90]);
+  expect(confidencePercentsFor(2)).toEqual([50, 70, 90]);
   const { levels } = calibrationOf([...answers(0.25, 1, 4), ...answers(0.5, 1, 2)]);
   expect(levels.map(({ confidence: sure }) => sure)).toEqual([0.25, 0.5]);
 });

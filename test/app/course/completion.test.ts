@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { formatCompletion, chapterCompletionOf } from "../../../app/course/completion";
 
-const exercise = (best: number, points: number | null = 10) => ({ best, points });
-const answered = { answered: true };
-const open = { answered: false };
+const exercise = (best: number, points: number | null = 10) => ({ id: "any", best, points });
+const answered = { id: "one", answered: true };
+const open = { id: "other", answered: false };
 
 test("a chapter is done when its exercises have passed and its predictions are answered", () => {
-  const done = (exercises: ReturnType<typeof exercise>[], predictions: { answered: boolean }[]) =>
+  const done = (exercises: ReturnType<typeof exercise>[], predictions: (typeof open)[]) =>
     chapterCompletionOf({ exercises, predictions }).done;
   expect(done([exercise(10)], [answered])).toBe(true);
   expect(done([exercise(9)], [answered])).toBe(false);
@@ -25,9 +25,16 @@ test("a file that nothing checks does not keep a chapter from being done", () =>
   });
 });
 
+test("the exercises and predictions of deeper sections do not count", () => {
+  const chapter = { exercises: [exercise(10), { ...exercise(0), id: "hard" }], predictions: [answered, open] };
+  const done = (exercises: string[], predictions: string[]) =>
+    chapterCompletionOf({ ...chapter, deeper: { exercises, predictions } }).done;
+  expect([done(["hard"], ["other"]), done(["hard"], []), done(["other"], ["hard"])]).toEqual([true, false, false]);
+});
+
 test("in words", () => {
   const words = (share: number, begun: boolean) => {
-    const predictions = Array.from({ length: 300 }, (_, at) => ({ answered: at < share * 300 }));
+    const predictions = Array.from({ length: 300 }, (_, at) => ({ id: String(at), answered: at < share * 300 }));
     return formatCompletion(chapterCompletionOf({ exercises: [], predictions }), begun);
   };
   expect([words(0, false), words(0, true), words(0.4, true), words(1, true)]).toEqual([

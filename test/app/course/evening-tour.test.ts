@@ -3,13 +3,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eveningTour, hasEveningTour } from "../../../app/course/evening-tour";
+import { mainPathOf } from "../../../app/notebook/deeper";
 import { exerciseOf } from "../../../app/notebook/exercise";
+import { minutesOf } from "../../../app/notebook/minutes";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { outline } from "../../../app/notebook/outline";
 import { withChapterList } from "../../../app/site/pages";
 import { exerciseIds } from "../../../lib/grade/loader";
-import { minutesOf } from "../../chapters/parts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -21,6 +22,13 @@ test.each(links)("$title: the link leads somewhere", ({ chapter, target: place }
   const notebook = notebookOf(chapter);
   const sections = outline(notebook).map(({ slug }) => ({ section: slug }));
   expect([null, ...sections, ...notebook.cells.map(({ id }) => ({ cell: id }))]).toContainEqual(place);
+});
+
+test.each(eveningTour.stops)("$title: it begins on the main path", ({ chapter, target: place }) => {
+  const notebook = notebookOf(chapter);
+  const cells = mainPathOf(notebook.cells);
+  const sections = outline({ ...notebook, cells }).map(({ slug }) => ({ section: slug }));
+  expect([...sections, ...cells.map(({ id }) => ({ cell: id }))]).toContainEqual(place);
 });
 
 test.each(eveningTour.stops.filter(({ endHeading: until }) => until !== null))(

@@ -3,14 +3,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
+import { mainPathOf } from "../../../app/notebook/deeper";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
 import { exerciseIds } from "../../../lib/grade/loader";
 import { linksIn, planOf, rowsOf } from "./plans";
 
 const root = join(import.meta.dirname, "../../..");
-const stepsIn = (chapter: string): readonly PresentationStep[] =>
-  presentationStepsOf(readNotebook(JSON.parse(readFileSync(join(root, `notebooks/${chapter}.ipynb`), "utf8"))));
+const notebookOf = (chapter: string) =>
+  readNotebook(JSON.parse(readFileSync(join(root, `notebooks/${chapter}.ipynb`), "utf8")));
+const stepsIn = (chapter: string): readonly PresentationStep[] => presentationStepsOf(notebookOf(chapter));
+
+const weekRows = ["Twelve weeks", "Two more weeks"].flatMap((title) => rowsOf(planOf(title)));
 
 function minutesOf(number: string): number {
   const name = readdirSync(join(root, "notebooks")).find((one) => one.startsWith(number) && one.endsWith(".ipynb"))!;
@@ -18,10 +22,32 @@ function minutesOf(number: string): number {
   return (metadata["distlab"] as { minutes: number }).minutes;
 }
 
-test("each of the two days has 5 to 6 hours of chapters", () => {
-  const days = rowsOf(planOf("Two days")).map((row) => linksIn(row.join(" ").replace(/ or \[\d+\]/, "")));
-  const hours = days.map((links) => Math.ceil(links.reduce((sum, { words }) => sum + minutesOf(words), 0) / 60));
-  expect(hours).toEqual([6, 6]);
+/** The minutes of a row of the weekly plans. A chapter that takes two weeks is shared between them. */
+function minutesOfWeek([, chapters = "", exercises = ""]: readonly string[]): number {
+  const weeksOf = (chapter: string): number => weekRows.filter((row) => row[1]!.includes(`[${chapter}]`)).length;
+  const reading = linksIn(chapters).map(({ words }) => minutesOf(words) / weeksOf(words));
+  const solving = exercises.split(", ").map((one) => Number(one.split(" ")[1]));
+  return [...reading, ...solving].reduce((sum, minutes) => sum + minutes, 0);
+}
+
+/** To the nearest half hour: "4½". */
+const formatHours = (minutes: number): string => String(Math.round(minutes / 30) / 2).replace(".5", "½");
+
+test("the plans' times follow from the chapters' minutes (-u writes them)", async () => {
+  const path = join(root, "docs/instructor.md");
+  const [first, second] = rowsOf(planOf("Two days"))
+    .map((row) => linksIn(row.join(" ").replace(/ or \[\d+\]/, "")))
+    .map((links) => formatHours(links.reduce((sum, { words }) => sum + minutesOf(words), 0)));
+  let text = readFileSync(path, "utf8")
+    .replace(/(?<=Chapter \[(\d\d)\] \()\d+(?= minutes\))/g, (_, chapter: string) => String(minutesOf(chapter)))
+    .replace(
+      /The main paths take .*? on the second/,
+      `The main paths take ${first} hours on the first day and ${second} on the second`,
+    );
+  expect(text).toContain(`take ${first} hours on the first day`);
+  for (const row of weekRows)
+    text = text.replace(row.join(" | "), () => row.with(3, formatHours(minutesOfWeek(row))).join(" | "));
+  await expect(text).toMatchFileSnapshot(path);
 });
 
 test("the notes follow a plan that goes back in a chapter", () => {
@@ -41,6 +67,17 @@ test.each(["Ninety minutes", "Half a day", "Two days", "Twelve weeks"])("%s: eac
     expect([words, address, found.length]).toEqual([words, address, 1]);
   }
 });
+
+test.each(lesson.flatMap(({ title, target }) => (target ? [{ title, ...target }] : [])))(
+  "ninety minutes: $title is on the main path",
+  ({ chapter, place }) => {
+    const notebook = notebookOf(chapter);
+    const steps = presentationStepsOf({ ...notebook, cells: mainPathOf(notebook.cells) });
+    expect("cell" in place ? steps.flatMap(({ cells }) => cells) : steps.map(({ slug }) => slug)).toContain(
+      Object.values(place)[0],
+    );
+  },
+);
 
 test("ninety minutes have no gap, and each part but the break is a link", () => {
   const rows = rowsOf(planOf("Ninety minutes"));
@@ -65,9 +102,8 @@ test("a lesson is late when a part goes on beyond its minutes; a break counts wi
   expect(partAt("07-clocks", ["section-one-row"])).toBeUndefined();
 });
 
-test("twelve weeks and two more: 19 chapters, two weeks for chapter 15, a time for each exercise, and hours that add up", () => {
-  const rows = ["Twelve weeks", "Two more weeks"].flatMap((title) => rowsOf(planOf(title)));
-  const weeks = rows.map(([, chapters = "", exercises = "", hours = ""]) => ({
+test("twelve weeks and two more: 19 chapters, two weeks for chapter 15, and a time for each exercise", () => {
+  const weeks = weekRows.map(([, chapters = "", exercises = "", hours = ""]) => ({
     chapters: linksIn(chapters).map(({ words }) => words),
     exercises: exercises.split(", ").map((one) => /^`([\w-]+)` (\d+)$/.exec(one)?.slice(1) ?? [one, "no time"]),
     hours: Number(hours.replace("½", ".5")),
@@ -82,10 +118,6 @@ test("twelve weeks and two more: 19 chapters, two weeks for chapter 15, a time f
       ([name]) => !ids.some((id) => chapters.includes(id.slice(0, 2)) && id.endsWith(`/${name}`)),
     );
     expect(unknown).toEqual([]);
-    // To the nearest half hour.
-    const reading = chapters.reduce((sum, chapter) => sum + minutesOf(chapter) / weeksOf(chapter), 0);
-    const solving = exercises.reduce((sum, [, minutes]) => sum + Number(minutes), 0);
-    expect([chapters, hours]).toEqual([chapters, Math.round((reading + solving) / 30) / 2]);
     expect(hours).toBeLessThanOrEqual(8);
   }
 });

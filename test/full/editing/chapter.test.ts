@@ -118,13 +118,13 @@ describe("a chapter", () => {
       expect(await editorOf(page, "predict").isVisible()).toBe(false);
       await run(page, "first");
       await question.getByRole("button", { name: "never" }).click();
-      await question.getByRole("button", { name: "80%" }).click();
+      await question.getByRole("button", { name: "90%" }).click();
       await question.getByText(/You said/).waitFor();
       expect(await server.ask("course/predictions")).toMatchObject([
-        { id: "14-raft-election/no-randomness", answer: "never", confidence: 0.8 },
+        { id: "14-raft-election/no-randomness", answer: "never", confidence: 0.9 },
       ]);
       await page.reload();
-      await question.getByText(/You said never, 80% sure/).waitFor();
+      await question.getByText(/You said never, 90% sure/).waitFor();
       await cellOf(page, "predict").focus();
       await page.keyboard.press("Enter");
       await editorOf(page, "predict").waitFor();
@@ -166,7 +166,7 @@ describe("a chapter", () => {
       const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
       await question.getByRole("button", { name: "never" }).click();
       expect(await player.isVisible()).toBe(false);
-      await question.getByRole("button", { name: "80%" }).click();
+      await question.getByRole("button", { name: "90%" }).click();
       await player.waitFor();
       await page.reload();
       await player.waitFor();

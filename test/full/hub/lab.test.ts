@@ -61,6 +61,13 @@ async function run(code: string): Promise<void> {
   await command("notebook:run-cell");
 }
 
+/** Runs the first cell, whose code is collapsed. */
+async function runQuestion(): Promise<void> {
+  await shown("// A prediction: run this cell").waitFor();
+  await page.evaluate("void (jupyterapp.shell.currentWidget.content.activeCellIndex = 0)");
+  await command("notebook:run-cell");
+}
+
 async function reload(): Promise<void> {
   await command("docmanager:save");
   await page.reload();
@@ -98,10 +105,12 @@ c.MappingKernelManager.transport_encryption = "auto"
   });
 
   test("a prediction is answered by clicks, and its result is hidden until the reader opens it", async () => {
-    await run("How often do both work?");
+    await runQuestion();
     await page.getByRole("radio", { name: "98%" }).click();
     await page.getByRole("button", { name: "50% (a guess)" }).click();
-    await shown("You predicted: 98%, 50% sure.").waitFor();
+    await shown("You predicted: 98%, 50% sure. That is right.").waitFor();
+    await shown("Both are needed.").waitFor();
+    expect(await page.getByText("How often do both work?").filter({ visible: true }).count()).toBe(1);
     expect(JSON.parse(read(".distlab/predictions.json"))).toMatchObject({
       "01-why-distribute/both": { answer: "98%", confidence: 0.5 },
     });
@@ -155,7 +164,7 @@ c.MappingKernelManager.transport_encryption = "auto"
   test("a new kernel shows the saved result with its value, and remembers the prediction", async () => {
     await page.evaluate("jupyterapp.shell.currentWidget.sessionContext.restartKernel()");
     await page.locator(".noUi-handle").waitFor({ state: "hidden" });
-    await run("How often do both work?");
+    await runQuestion();
     await shown("You predicted: 98%, 50% sure.").waitFor();
     await reload();
     await shown("Time to repair: 7 hours").waitFor();
@@ -186,6 +195,6 @@ c.MappingKernelManager.transport_encryption = "auto"
       .filter((text) => /(predict|control)\+json/.test(text));
     expect(inputs.length).toBeGreaterThan(questions);
     expect(inputs.filter((text) => !text.includes("widget-view"))).toEqual([]);
-    expect(count('"jp-MarkdownHeadingCollapsed": true')).toBe(questions);
+    expect(count('"jp-MarkdownHeadingCollapsed": true')).toBe(questions + count('"deeper": '));
   });
 });

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { readNotebook } from "../../../app/notebook/notebook";
 import { encodeLink } from "../../../app/page/model/link";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
 import {
@@ -27,10 +28,8 @@ import { serveFolder, type StaticServer } from "../../browser/static-server";
 
 const repository = join(import.meta.dirname, "../../..");
 const chapter = "05-two-generals";
-const notebook = JSON.parse(readFileSync(join(repository, `notebooks/${chapter}.ipynb`), "utf8")) as {
-  readonly cells: readonly { readonly id: string; readonly source: string | readonly string[] }[];
-};
-const original = [notebook.cells.find(({ id }) => id === "two-bobs")!.source].flat().join("");
+const notebook = readNotebook(JSON.parse(readFileSync(join(repository, `notebooks/${chapter}.ipynb`), "utf8")));
+const original = notebook.cells.find(({ id }) => id === "two-bobs")!.source;
 const linkWith = (source: string): Promise<string> =>
   encodeLink({ cells: [{ cell: "two-bobs", original, source, controls: [] }] });
 

@@ -1,8 +1,11 @@
 /**
  * The cells that are hidden until the reader answers a question that asks to predict their result. Keyboard navigation
  * skips them, but jumping to one from a link or an error reveals it, so the selected cell is never hidden.
+ * The same goes for the cells of a folded *Going deeper* section.
  */
 import { computed, effect, type ReadonlySignal } from "@preact/signals";
+import { deeperSectionsOf, type DeeperSection } from "../../../notebook/deeper";
+import type { Cell } from "../../../notebook/notebook";
 import { questionOf } from "../../../notebook/prediction";
 import { announce } from "../../announcer";
 import { findHiddenCells } from "../../model/hidden-cells";
@@ -23,11 +26,28 @@ export class HiddenCells {
     () => new Map(JSON.parse(this.#hiddenJson.value) as [string, string][]),
   );
 
+  /** Maps the id of each cell in a deeper section to that section. Typing a heading moves no cell out of sight. */
+  readonly deeperSectionOf: ReadonlySignal<ReadonlyMap<string, DeeperSection<Cell>>> = computed(() => {
+    const sections = this.document.structureKey.value === "" ? [] : deeperSectionsOf(this.document.cells);
+    return new Map(sections.flatMap((section) => section.cells.map(({ id }) => [id, section])));
+  });
+
   constructor(
     readonly document: ChapterDocument,
     /** Whether the backend has the course's API. On a plain Jupyter server, no cells are hidden. */
     readonly isCourse: boolean,
   ) {}
+
+  /** The element that folds a cell's deeper section; null on the main path. */
+  #foldOf(id: string): Element | null {
+    const first = this.deeperSectionOf.peek().get(id)?.cells[0];
+    return first === undefined ? null : document.querySelector(`#deeper-${CSS.escape(first.id)}`);
+  }
+
+  /** Whether a cell is in a deeper section that is closed. */
+  isFoldedAway(id: string): boolean {
+    return this.#foldOf(id)?.hasAttribute("open") === false;
+  }
 
   /** Reveals the cells that this cell's question hides. */
   skipQuestionIn(questionCellId: string): void {
@@ -48,10 +68,17 @@ export class HiddenCells {
 
   /** Reveals whichever cell is selected. Returns a function that unsubscribes. */
   followSelection(): () => void {
-    return effect(() => {
+    const stopRevealing = effect(() => {
       const id = this.document.selected.value;
       if (id !== null && this.hiddenBy.value.has(id)) this.reveal(id);
     });
+    const stopUnfolding = effect(() =>
+      this.#foldOf(this.document.focusRequest.value?.id ?? "")?.setAttribute("open", ""),
+    );
+    return () => {
+      stopRevealing();
+      stopUnfolding();
+    };
   }
 
   /** Selects the next visible cell above or below. Returns false at either end of the chapter. */
@@ -60,8 +87,9 @@ export class HiddenCells {
     const selectedIndex = cells.findIndex(({ id }) => id === selected.peek());
     const cellsAhead =
       step === 1 ? cells.slice(selectedIndex + 1) : cells.slice(0, Math.max(0, selectedIndex)).toReversed();
-    const next = cellsAhead.find(({ id }) => !this.hiddenBy.peek().has(id));
-    if (next !== cellsAhead[0]) announce("A result is held back here until you have predicted it.");
+    const unfolded = cellsAhead.filter(({ id }) => !this.isFoldedAway(id));
+    const next = unfolded.find(({ id }) => !this.hiddenBy.peek().has(id));
+    if (next !== unfolded[0]) announce("A result is held back here until you have predicted it.");
     if (next !== undefined) this.document.enter(next, mode, step === 1 ? "start" : "end");
     return cellsAhead.length > 0;
   }

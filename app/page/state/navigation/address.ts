@@ -28,6 +28,8 @@ export interface Route {
   readonly text: string | null;
   /** The exercise whose workbench covers the chapter: its id after the slash. */
   readonly workbench?: string;
+  /** True if the presenter stepped to the section. Unlike a link, that leaves a deeper section folded. */
+  readonly isStep?: boolean;
 }
 
 /** A link's target within a chapter: a section, or a cell and optionally some words in it. */

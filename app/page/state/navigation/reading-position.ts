@@ -38,10 +38,18 @@ export const findCellElement = (cell: string): HTMLElement | null =>
 export const findSectionHeading = (slug: string): HTMLElement | null =>
   document.querySelector<HTMLElement>(`main [id="section-${CSS.escape(slug)}"]`);
 
+/** The closed *Going deeper* section that hides an element, if any. A browser may still give the element a position. */
+export const closedSectionAround = (element: Element | null): HTMLDetailsElement | null =>
+  element?.closest("details.deeper:not([open])") ?? null;
+
+/** Opens the deeper section that hides an element. */
+export const unfoldAround = (element: Element | null): void => closedSectionAround(element)?.setAttribute("open", "");
+
 /** The cell at the top of the window, and its offset below the toolbar. */
 export function currentReadingPosition(): Required<ReadingPosition> | null {
   const toolbarEdge = toolbarBottom();
   for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
+    if (closedSectionAround(element) !== null) continue;
     const { top, bottom } = element.getBoundingClientRect();
     if (bottom >= toolbarEdge + minVisiblePixels)
       return { cell: element.dataset["cell"]!, below: Math.round(top - toolbarEdge) };

@@ -16,6 +16,7 @@ import { addressOf, homeAddress } from "../../state/navigation/route";
 import { useScrollToRoute, useSaveScrollPosition } from "./scroll-position";
 import { Banners } from "./banners";
 import { InsertCellButtons } from "../cell/cell-frame";
+import { Deeper } from "./deeper-section";
 import { GalleryCellFooter } from "./gallery";
 import { HiddenCellsPlaceholder } from "../cell/hidden-cells";
 import { ShortcutsDialog } from "./shortcuts-dialog";
@@ -53,9 +54,12 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const blockerByCell = chapter.hiddenCells.hiddenBy.value;
   const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.anchorCellId) ?? cellEntries.at(-1))?.id;
   const stepEnds = eveningStepEnds(chapter);
+  const endOfStepAt = (id: string): JSX.Element | null =>
+    stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null;
+  const deeperSectionOf = chapter.hiddenCells.deeperSectionOf.value;
   const renderCell = ({ key, id, position }: (typeof cellEntries)[number]): JSX.Element => (
     <Fragment key={key}>
-      {stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null}
+      {deeperSectionOf.get(id)?.cells[0]?.id === id ? null : endOfStepAt(id)}
       <CellView chapter={chapter} id={id} position={position} />
       {chapter.id === galleryId ? <GalleryCellFooter chapter={chapter} id={id} /> : null}
       {linkedCode !== null && id === linkedCodeAnchor ? (
@@ -64,18 +68,29 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
       <InsertCellButtons chapter={chapter} cellAbove={id} />
     </Fragment>
   );
+  const renderOrHold = (entry: (typeof cellEntries)[number]): JSX.Element | null => {
+    const blockerId = blockerByCell.get(entry.id);
+    if (blockerId === undefined) return renderCell(entry);
+    if (blockerByCell.get(cellEntries[entry.position - 1]?.id ?? "") === blockerId) return null;
+    return (
+      <HiddenCellsPlaceholder key={entry.key} chapter={chapter} blockerId={blockerId}>
+        {isPrerendering ? cellEntries.filter(({ id }) => blockerByCell.get(id) === blockerId).map(renderCell) : null}
+      </HiddenCellsPlaceholder>
+    );
+  };
   return (
     <div class="cells" onKeyDown={useCommandKeys(chapter)}>
       {cellEntries.map((entry) => {
-        const blockerId = blockerByCell.get(entry.id);
-        if (blockerId === undefined) return renderCell(entry);
-        if (blockerByCell.get(cellEntries[entry.position - 1]?.id ?? "") === blockerId) return null;
+        const section = deeperSectionOf.get(entry.id);
+        if (section === undefined) return renderOrHold(entry);
+        if (section.cells[0]!.id !== entry.id) return null;
         return (
-          <HiddenCellsPlaceholder key={entry.key} chapter={chapter} blockerId={blockerId}>
-            {isPrerendering
-              ? cellEntries.filter(({ id }) => blockerByCell.get(id) === blockerId).map(renderCell)
-              : null}
-          </HiddenCellsPlaceholder>
+          <Fragment key={`deeper ${entry.key}`}>
+            {endOfStepAt(entry.id)}
+            <Deeper section={section}>
+              {cellEntries.slice(entry.position, entry.position + section.cells.length).map(renderOrHold)}
+            </Deeper>
+          </Fragment>
         );
       })}
     </div>

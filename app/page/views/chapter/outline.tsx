@@ -2,15 +2,17 @@
 import { computed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import type { Heading } from "../../../notebook/outline";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { setSidebarSections, sectionInView, SectionLink, sectionsOf } from "./sections";
+import { closedSectionAround } from "../../state/navigation/reading-position";
+import { setSidebarSections, sectionInView, SectionLink, sectionsOf, type SectionHeading as Heading } from "./sections";
 
 const headingKey = (heading: Heading): string => `${heading.cellId}/${heading.slug}`;
 
 function elementOf(heading: Heading): HTMLElement | null {
   const cell = document.querySelector(`[data-cell="${CSS.escape(heading.cellId)}"]`);
-  return cell?.querySelector<HTMLElement>(`[id="section-${CSS.escape(heading.slug)}"]`) ?? null;
+  return (
+    closedSectionAround(cell) ?? cell?.querySelector<HTMLElement>(`[id="section-${CSS.escape(heading.slug)}"]`) ?? null
+  );
 }
 
 /** The last heading that has scrolled into, or past, the upper third of the window. */

@@ -1,7 +1,7 @@
-/** The list at a chapter's end that links to its unanswered predictions and unfinished exercises. */
+/** The list at a chapter's end that links to the unanswered predictions and unfinished exercises of its main path. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { chapterCompletionOf } from "../../../course/completion";
+import { chapterCompletionOf, withMainTasks } from "../../../course/completion";
 import type { Chapter } from "../../client/course";
 import { exerciseOf } from "../../../notebook/exercise";
 import type { Cell } from "../../../notebook/notebook";
@@ -40,7 +40,9 @@ export function RemainingTasks({
   // Serialised, so that typing in a cell re-renders the list only if the tasks change.
   const tasksJson = useComputed(() => {
     const latestInfo = chapterOf(chapter.id);
-    return JSON.stringify(latestInfo === undefined ? [] : findRemainingTasks(notebook.value.cells, latestInfo));
+    return JSON.stringify(
+      latestInfo === undefined ? [] : findRemainingTasks(notebook.value.cells, withMainTasks(latestInfo)),
+    );
   }).value;
   const tasks = JSON.parse(tasksJson) as Task[];
   const progress = chapterCompletionOf(chapterInfo);

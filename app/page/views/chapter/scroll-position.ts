@@ -12,6 +12,8 @@ import {
   findSectionHeading,
   takePositionFromHistory,
   currentReadingPosition,
+  closedSectionAround,
+  unfoldAround,
 } from "../../state/navigation/reading-position";
 import { presenting } from "../../state/navigation/presenting";
 import { route } from "../../state/navigation/route";
@@ -34,6 +36,7 @@ function holdInView(findElement: () => HTMLElement | null, offset?: number): voi
   const scrollToElement = (): void => {
     const element = findElement();
     if (element === null) return;
+    unfoldAround(element);
     layOutTo(element);
     scrollBelowToolbar(element, offset);
   };
@@ -153,6 +156,7 @@ export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean)
     const { hasScrolled, hasInteracted } = consumeEarlyScroll();
     if (hasInteracted || currentRoute.workbench !== undefined) return;
     const { section, cell, text } = currentRoute;
+    if (currentRoute.isStep && closedSectionAround(findSectionHeading(section ?? "")) !== null) return;
     const historyPosition = takePositionFromHistory();
     if (historyPosition !== null && findCellElement(historyPosition.cell) !== null)
       return holdInView(() => findCellElement(historyPosition.cell), historyPosition.below);

@@ -4,6 +4,7 @@
  */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
+import { mainPathOf } from "../../../notebook/deeper";
 import { outline, type Heading } from "../../../notebook/outline";
 import { galleryId } from "../../../course/notebook-ids";
 import { type Notebook } from "../../../notebook/notebook";
@@ -14,31 +15,40 @@ import { isObject } from "../../../notebook/json";
 /** The slug of the section in view. */
 export const sectionInView = signal<string | null>(null);
 
-const sections = signal<readonly Heading[]>([]);
-
-/** The headings to list: level 2, or level 3 in the gallery of famous failures, which has one for each failure. */
-export function sectionsOf(notebook: Notebook): readonly Heading[] {
-  const { distlab } = notebook.metadata;
-  const level = isObject(distlab) && distlab["id"] === galleryId ? 3 : 2;
-  return outline(notebook).filter((heading) => heading.level === level);
+export interface SectionHeading extends Heading {
+  readonly isDeeper: boolean;
 }
 
-export function setSidebarSections(headings: readonly Heading[]): void {
+const sections = signal<readonly SectionHeading[]>([]);
+
+/** The headings to list: level 2, or level 3 in the gallery of famous failures, which has one for each failure. */
+export function sectionsOf(notebook: Notebook): readonly SectionHeading[] {
+  const { distlab } = notebook.metadata;
+  const level = isObject(distlab) && distlab["id"] === galleryId ? 3 : 2;
+  const mainIds = new Set(mainPathOf(notebook.cells).map(({ id }) => id));
+  return outline(notebook).flatMap((heading) =>
+    heading.level === level ? [{ ...heading, isDeeper: !mainIds.has(heading.cellId) }] : [],
+  );
+}
+
+export function setSidebarSections(headings: readonly SectionHeading[]): void {
   sections.value = headings;
 }
 
 interface Properties {
   /** The chapter's id. */
   readonly chapter: string;
-  readonly heading: Heading;
+  readonly heading: SectionHeading;
   /** Whether this is the section in view. */
   readonly isCurrent: boolean;
 }
 
-export function SectionLink({ chapter, heading: { slug, text }, isCurrent }: Properties): JSX.Element {
+export function SectionLink({ chapter, heading: { slug, text, isDeeper }, isCurrent }: Properties): JSX.Element {
   return (
     <a
       href={addressOf(chapter, { section: slug })}
+      class={isDeeper ? "is-deeper" : undefined}
+      title={isDeeper ? "Going deeper" : undefined}
       aria-current={isCurrent ? "location" : undefined}
       onClick={(event) => {
         event.preventDefault();

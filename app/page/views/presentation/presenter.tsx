@@ -205,15 +205,23 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
   const stepIndex = Math.max(0, routeStepIndex);
   const cells = steps[stepIndex]?.cells ?? [];
-  // The first cell of this step whose unanswered question hides other cells.
-  const blockerId = [...chapter.hiddenCells.hiddenBy.value.values()].find((id) => cells.includes(id));
   const advance = (direction: number): void => {
+    // The first cell of this step whose unanswered question hides other cells.
+    const blockerId = [...chapter.hiddenCells.hiddenBy.peek().values()].find(
+      (id) => cells.includes(id) && !chapter.hiddenCells.isFoldedAway(id),
+    );
     if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;
     if (direction > 0 && blockerId !== undefined) return revealAnswer(chapter, blockerId);
     const step = steps[stepIndex + direction];
     if (step === undefined) return;
     setSectionInUrl(chapter.id, step.slug === "" ? null : step.slug);
-    route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
+    route.value = {
+      ...route.peek(),
+      section: step.slug === "" ? null : step.slug,
+      cell: null,
+      text: null,
+      isStep: true,
+    };
     scrollTo({ top: 0 });
   };
   usePresentationKeys(advance);

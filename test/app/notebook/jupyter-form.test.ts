@@ -1,0 +1,113 @@
+/** A notebook's file has headings, labels, imports and images for Jupyter; the course's programs never see them. */
+import { expect, test } from "vitest";
+import { formatNotebook, parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
+import { readNotebook } from "../../../app/notebook/notebook";
+import { fromText } from "../../../app/notebook/text-form";
+import { computeCellDigests } from "../../../app/work/chapter-digests";
+
+const question = (id: string): string => `%% ts ${id} {"distlab":{"prediction":{"right":"One","why":"No other."}}}
+predict({ id: "05-two-generals/${id}", question: "How many?", choices: ["One", "Two"] });
+`;
+
+const notebook = fromText(`---
+id: 05-two-generals
+---
+${question("first")}
+%% ts answer {"collapsed":true,"jupyter":{"outputs_hidden":true}}
+1;
+
+${question("second")}
+%% md next
+## The next section
+
+${question("third")}
+%% md task
+### An exercise
+
+%% ts check {"distlab":{"exercise":"05-two-generals/retry"}}
+await check("05-two-generals/retry");
+`);
+const file = formatNotebook(notebook);
+const { cells } = JSON.parse(file) as Notebook;
+
+test("a collapsed heading follows each prediction, one level deeper within a section", () => {
+  const headings = cells.flatMap(({ metadata, source }, at) =>
+    metadata["jp-MarkdownHeadingCollapsed"] === true
+      ? [`${String(cells[at - 1]!["id"])} ${source[0]!.split(" ")[0]}`]
+      : [],
+  );
+  expect(headings).toEqual(["first ####", "second #####", "third ####"]);
+  expect(file).not.toContain("outputs_hidden");
+});
+
+test("a link to the exercise's file precedes its check", () => {
+  expect(cells.at(-2)!.source[0]).toContain("](../exercises/05-two-generals/retry.ts)");
+});
+
+test("reading drops these cells, so a merge finds no change against a file without them", () => {
+  expect(parseNotebook(file)).toEqual(notebook);
+  expect(readNotebook(JSON.parse(file))).toEqual(readNotebook(notebook));
+  expect(computeCellDigests(parseNotebook(file), String)).toEqual(computeCellDigests(notebook, String));
+  expect(formatNotebook(JSON.parse(file) as Notebook)).toBe(file);
+});
+
+test("a note that a reader wrote into such a cell stays", () => {
+  const edited = cells.with(1, { ...cells[1]!, source: "#### I was wrong here" });
+  const saved = formatNotebook(parseNotebook(JSON.stringify({ ...notebook, cells: edited })));
+  expect(parseNotebook(saved).cells[1]!.source).toBe("#### I was wrong here");
+  expect((JSON.parse(saved) as Notebook).cells).toHaveLength(cells.length);
+});
+
+const svg = `<svg aria-label="Ann's 50%25 &amp; é">\n<path fill="#123"/>\r\n</svg>`;
+const folded = fromText(`---
+id: 05-two-generals
+---
+%% md aside {"distlab":{"deeper":"Why?","minutes":4}}
+## An aside
+
+Its text.
+
+%% ts helper {"distlab":{"fold":"Draw the generals","imports":["figure","show"]}}
+import { show } from "distlab";
+
+%% ts whole {"distlab":{"answers":["05-two-generals/retry"]}}
+1;
+`);
+const outputs = [{ output_type: "display_data", metadata: {}, data: { "image/svg+xml": svg, "text/plain": "Ann" } }];
+const drawn = { ...folded, cells: folded.cells.with(1, { ...folded.cells[1]!, outputs }) };
+const inJupyter = JSON.parse(formatNotebook(drawn)) as Notebook;
+const textOf = (at: number): string => [inJupyter.cells[at]!.source].flat().join("");
+
+test("a deeper section is a collapsed heading with its question, and its text is below that cell", () => {
+  expect(inJupyter.cells[0]!.metadata["jp-MarkdownHeadingCollapsed"]).toBe(true);
+  expect([textOf(0), textOf(1)]).toEqual([
+    "## An aside\n\n*Going deeper · 4 minutes:* Why?",
+    "<!-- ## An aside -->\n\nIts text.",
+  ]);
+});
+
+test("folded code is collapsed under its label, and imports what it lacks", () => {
+  expect(textOf(2)).toBe('// Draw the generals\nimport { figure } from "distlab";\nimport { show } from "distlab";');
+  expect(textOf(3)).toMatch(/^\/\/ Spoiler: /);
+  for (const { metadata } of [inJupyter.cells[2]!, inJupyter.cells[3]!, cells[0]!])
+    expect(metadata["jupyter"]).toEqual({ source_hidden: true });
+});
+
+test("a drawing is stored once, as an image that a browser decodes to the same SVG", async () => {
+  const [{ data }] = inJupyter.cells[2]!["outputs"] as [{ data: Record<string, string[]> }];
+  expect(Object.keys(data)).toEqual(["text/html", "text/plain"]);
+  const address = /src='([^']*)'/.exec(data["text/html"]!.join(""))![1]!;
+  expect(await (await fetch(address)).text()).toBe(svg);
+  expect(formatNotebook({ ...drawn, metadata: {} })).not.toContain("text/html");
+});
+
+test("reading undoes all of that, and keeps what the reader wrote in Jupyter", () => {
+  expect(parseNotebook(JSON.stringify(inJupyter))).toEqual(drawn);
+  expect(readNotebook(inJupyter)).toEqual(readNotebook(drawn));
+  const readAs = (at: number, source: string) =>
+    readNotebook({ ...inJupyter, cells: inJupyter.cells.with(at, { ...inJupyter.cells[at]!, source }) }).cells[at - 1]!
+      .source;
+  expect(readAs(1, `${textOf(1)} Mine.`)).toBe("## An aside\n\nIts text. Mine.");
+  expect(readAs(2, `${textOf(2)}\nmine();`)).toBe('import { show } from "distlab";\nmine();');
+  expect(readAs(2, `mine();\n${textOf(2)}`)).toBe(`mine();\n${textOf(2)}`);
+});

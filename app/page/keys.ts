@@ -1,6 +1,7 @@
 /**
  * Jupyter's shortcuts in command mode, as data: the keys, their commands, and their help texts. In edit mode the
- * editor has its own map. Single letters act only while a cell itself has the focus, never while one types.
+ * editor has its own map. Single letters act only while a cell itself has the focus, never while one types. In a
+ * chapter they change no cell.
  */
 
 export type Command =
@@ -61,8 +62,8 @@ export const keyBindings: readonly Binding[] = [
   { keys: ["a"], command: "insert-above", description: "Add a cell above" },
   { keys: ["b"], command: "insert-below", description: "Add a cell below" },
   { keys: ["d d"], command: "delete", description: "Delete the cell" },
-  { keys: ["z"], command: "undo", description: "Undo cell change" },
-  { keys: ["Shift-z"], command: "redo", description: "Redo" },
+  { keys: ["Mod-z", "z"], command: "undo", description: "Undo cell change" },
+  { keys: ["Mod-Shift-z", "Shift-z"], command: "redo", description: "Redo" },
   { keys: ["x"], command: "cut", description: "Cut the cell" },
   { keys: ["c"], command: "copy", description: "Copy the cell" },
   { keys: ["v"], command: "paste-below", description: "Paste below" },
@@ -81,6 +82,29 @@ export const keyBindings: readonly Binding[] = [
   { keys: ["Shift- "], command: "scroll-up", description: "Scroll up" },
   { keys: ["h", "?"], command: "help", description: "Show keyboard shortcuts" },
 ];
+
+/** The commands that add, remove, move or rewrite a cell. */
+export const changingCommands: ReadonlySet<Command> = new Set<Command>([
+  "run-and-insert",
+  "insert-above",
+  "insert-below",
+  "delete",
+  "undo",
+  "redo",
+  "cut",
+  "paste-below",
+  "paste-above",
+  "move-up",
+  "move-down",
+  "to-text",
+  "to-code",
+  "merge-below",
+  "clear-output",
+]);
+
+/** Whether a shortcut works in a chapter of the course, where text that is typed by mistake must not change cells. */
+export const worksInChapter = (keys: string, command: Command): boolean =>
+  !changingCommands.has(command) || /^(?:Mod|Alt)-/.test(keys);
 
 /** Formats a key press as `Binding.keys` spells it, with letters in lower case: "Shift-Enter", "d", "Mod-s". */
 export function formatKeyPress({ key, shift: shifted, mod, alt }: KeyPress): string {

@@ -70,12 +70,14 @@ describe("an exercise's file", () => {
     });
   }
 
-  test("is left by the keyboard: Esc goes to a cell", async () => {
+  test("is left by the keyboard: Esc goes to its own cell, and Enter back", async () => {
     const { page } = await open(context, server, chapter);
-    await cellOf(page, "exercise").focus();
+    await cellOf(page, "first").focus();
     await exerciseOf(page).locator(".cm-content").click();
     await page.keyboard.press("Escape");
     await poll(() => page.evaluate("document.activeElement.dataset.cell")).toBe("exercise");
+    await page.keyboard.press("Enter");
+    await exerciseOf(page).locator(".cm-focused").waitFor();
   });
 
   // Files on a disk, which others change, too.

@@ -51,21 +51,38 @@ test("DynamoDB 2025: from a link to the moment before, and saved by one lost mes
   expect(faults).toEqual([]);
 }, 120_000);
 
-test("the first page leads to the gallery, its pictures to a failure, and that explains itself on a phone", async () => {
+test("Your turn opens the choices after the run's end, and a prevented failure leads on and gets its tick", async () => {
+  const page = await context.newPage();
+  await page.goto(`${server.origin}/failure-dynamodb.html`);
+  await page.getByRole("group", { name: /^Player/ }).press("End");
+  await page.getByRole("button", { name: "What if …" }).click();
+  const refusal = page.locator(".what-if-problem");
+  await refusal.waitFor({ timeout: 60_000 });
+  await page.getByRole("button", { name: "Your turn" }).click();
+  const first = page.locator(".what-if-choices button").first();
+  await first.waitFor();
+  expect([await first.innerText(), await refusal.count()]).toEqual(["is lost", 0]);
+  await page.getByRole("button", { name: /^Apply.* enactor1 → dns is lost$/ }).click();
+  await page.getByRole("link", { name: `Next failure: ${failures[1]!.title}` }).waitFor();
+  await page.getByRole("link", { name: "All famous failures" }).click();
+  await poll(() => page.locator(".failure-list a:has(b) strong").allInnerTexts()).toEqual(["DynamoDB, 2025"]);
+  await page.close();
+}, 120_000);
+
+test("the first page leads to the gallery, its list to a failure, and that explains itself on a phone", async () => {
   const small = await newContext(browser, server, phone);
   const { page, faults } = await open(small, server, "");
   const chapters = chaptersOfTheCourse().filter(isNumberedChapter);
   expect(await page.locator(".kicker").first().innerText()).toMatch(new RegExp(`^${chapters.length} chapters`, "i"));
-  await page.getByRole("region", { name: "Gallery" }).getByRole("link").tap();
+  await page
+    .getByRole("navigation", { name: "Also in the course" })
+    .getByRole("link", { name: "Famous failures" })
+    .tap();
   const list = page.getByRole("navigation", { name: "Failures" });
   await list.waitFor();
   expect(await page.locator(".kicker").first().innerText()).toMatch(/^gallery · 45 minutes/i);
-  expect(await list.getByRole("link").allInnerTexts()).toEqual(failures.map(({ title }) => title));
-  const widths = () =>
-    list
-      .locator("img")
-      .evaluateAll((all) => all.map((one) => (one as unknown as { naturalWidth: number }).naturalWidth));
-  await poll(async () => (await widths()).filter((width) => width > 0).length).toBe(12);
+  expect(await list.locator("a strong").allInnerTexts()).toEqual(failures.map(({ title }) => title));
+  expect(new Set(await list.locator("a span").allInnerTexts()).size).toBe(12);
   expect(await page.locator(".sections a").count()).toBe(12);
 
   const github = failures.find(({ id }) => id === "github")!;

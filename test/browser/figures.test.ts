@@ -2,7 +2,7 @@
 import type { Browser, BrowserContext, Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "./course";
-import { cellOf, launch, newContext, open, poll, scrollTo, serve } from "./harness";
+import { cellOf, chooseForCell, launch, newContext, open, poll, scrollTo, serve } from "./harness";
 import type { CourseServer } from "./place";
 import { buttonOf, standingStill } from "./player-parts";
 
@@ -44,6 +44,9 @@ test("another node changes chapter 09's ring, which stands above its code and is
   await cell.getByRole("radio", { name: "F", exact: true }).click();
   await poll(() => wordsIn(cell)).toMatch(/\bF\b/);
   expect(await wordsIn(cell)).not.toMatch(/\bE\b/);
+  await cell.locator(".cell-bar").waitFor({ state: "hidden" });
+  await chooseForCell(cell.page(), "ring-figure", "Show code");
+  await cell.locator(".cell-bar").waitFor();
   const wide = (await pictureIn(cell).boundingBox())!;
   expect(wide.y).toBeLessThan((await cell.locator(".cell-bar").boundingBox())!.y);
   await cell.page().setViewportSize({ width: 390, height: 844 });

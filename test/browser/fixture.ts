@@ -1,6 +1,7 @@
 /** The chapters and the exercise that the browser tests use. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { makeCourse, shown, type ChapterSource, type CourseFolder } from "./course";
 
 const chart = {
@@ -202,6 +203,12 @@ export function requestVote(term: number, currentTerm: number): boolean {
   throw new Error("write me");
 }
 `;
+
+/** Makes a notebook of the reader's own, in which Jupyter's letters work. It has the cells "title" and "first". */
+export async function startOwnNotebook(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "New notebook" }).click();
+  await page.locator('[data-cell="first"] .cm-content').waitFor();
+}
 
 /** @param caller the address that hostile cells call */
 export function fixtureCourse(caller = evil): CourseFolder {

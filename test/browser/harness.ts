@@ -300,8 +300,11 @@ export async function ended(page: Page, id: string, timeout = 30_000): Promise<v
     .waitFor({ state: "attached", timeout });
 }
 
-/** The text of a cell's editor, line by line as one sees it. */
+/** The text of a cell's editor, line by line as one sees it once its imports are unfolded. */
 export async function textOf(page: Page, id: string): Promise<string> {
+  await editorOf(page, id)
+    .locator(".imports-fold")
+    .evaluateAll((folds) => folds.forEach((fold) => (fold as unknown as { click(): void }).click()));
   const lines = await editorOf(page, id).locator(".cm-line").allTextContents();
   return lines.join("\n");
 }
@@ -315,4 +318,13 @@ export function poll<Value>(ask: () => Value | Promise<Value>): ReturnType<typeo
 export async function stop(page: Page, id: string): Promise<void> {
   await page.waitForTimeout(600);
   await cellOf(page, id).getByRole("button", { name: "Interrupt", exact: true }).click();
+}
+
+/** Chooses an item of a cell's menu, also one that a chapter has behind "More". */
+export async function chooseForCell(page: Page, id: string, name: string): Promise<void> {
+  await cellOf(page, id).getByRole("button", { name: "Cell actions" }).click();
+  const item = page.getByRole("menuitem", { name });
+  await page.getByRole("menu").waitFor();
+  if ((await item.count()) === 0) await page.getByRole("menuitem", { name: "More" }).click();
+  await item.click();
 }

@@ -179,6 +179,12 @@ test.runIf(hasServer)(
     const violations = "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html]))";
     expect(await page.evaluate(violations)).toEqual([]);
 
+    // At 400% zoom the editor still has room for several lines.
+    const size = page.viewportSize()!;
+    await page.setViewportSize({ width: 320, height: 256 });
+    await poll(async () => (await page.locator(".workbench-editor").boundingBox())!.height).toBeGreaterThan(6 * 17);
+    await page.setViewportSize(size);
+
     // The marks follow an edit above them, also into the whole run.
     await marked.click();
     for (const key of ["ArrowUp", "End", "Enter"]) await page.keyboard.press(key);

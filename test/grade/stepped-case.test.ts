@@ -55,6 +55,17 @@ describe("a handler", () => {
     ]);
   });
 
+  test.each([
+    ["an example", 1],
+    ["a run", -1],
+  ])("has what it printed in %s at the step that printed it", { tags: "long" }, async (_, check) => {
+    const source = silent.replace('"called"', '"from", client, state.rows.length').replace('client + "/" + ', '"" + ');
+    const handled = (await caseOf(receiver, check, source))!.steps.filter(({ hits }) => hits.length > 0);
+    expect(handled.map(({ printed }) => printed?.length)).toEqual(handled.map(() => 1));
+    expect(handled[0]!.printed![0]).toMatch(/^from \w+ 0$/);
+    expect(handled.at(-1)!.printed![0]).toMatch(/^from \w+ [1-9]/);
+  });
+
   test("has the events of a failing run as its steps, and opens at the last one that it handles", async () => {
     const found = (await caseOf(receiver, -1, readMutant(root, receiver, "forgets").source))!;
     const handled = found.steps.filter(({ hits }) => hits.length > 0);

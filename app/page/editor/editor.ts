@@ -19,7 +19,7 @@ import {
   toggleComment,
 } from "@codemirror/commands";
 import { javascriptLanguage, typescriptLanguage } from "@codemirror/lang-javascript";
-import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
+import { bracketMatching, foldedRanges, indentOnInput, indentUnit, unfoldEffect } from "@codemirror/language";
 import type { Diagnostic } from "@codemirror/lint";
 import { Annotation, EditorState, Prec, type Extension } from "@codemirror/state";
 import {
@@ -33,24 +33,23 @@ import {
   type KeyBinding,
 } from "@codemirror/view";
 import type { ErrorMark } from "../model/errors";
-import { taskFolding, foldTask } from "./task-fold";
+import { foldedRangeOf, folding, withFold, type FoldOptions } from "./fold";
 import { kernelHelp, suppressCompletion, type KernelHelp } from "./kernel-help";
 import { editorTheme } from "./theme";
 import { visibleCaret } from "./visible-caret";
 import { wrapCode } from "./wrap";
 
-export interface EditorOptions {
+export interface EditorOptions extends FoldOptions {
   readonly parent: HTMLElement;
-  readonly text: string;
   readonly language: "typescript" | "markdown";
   /** The accessible name. */
   readonly label: string;
   readonly placeholder?: string;
   readonly lineNumbers?: boolean;
-  /** The exercise's task, shown beside the editor. The comment that repeats it is folded. */
-  readonly task?: string | null;
   /** The source of completions and hover tooltips. */
   readonly help?: KernelHelp;
+  /** Whether completion also offers the library's names that are not imported yet. */
+  readonly offersImports?: boolean;
   readonly extensions?: Extension;
   /** Key bindings that take precedence over the editor's own. */
   readonly keys: readonly KeyBinding[];
@@ -78,10 +77,36 @@ function acceptSelectedOrFirst(view: EditorView): boolean {
   return true;
 }
 
-/** Tab accepts or requests a completion after a word, and indents elsewhere. Esc leaves the editor. */
+/** The editors in which the reader has typed or selected something since they got the focus. */
+const editorsInUse = new WeakSet<EditorView>();
+
+/** Keeps keys from changing an editor that the reader is only passing through, or has left. */
+const strayKeyGuard: Extension = [
+  EditorView.domEventObservers({
+    keydown: ({ key }, view) => void (/^(?:Tab|Shift|Control|Alt|Meta)$/.test(key) || editorsInUse.add(view)),
+    // When the whole window loses the focus, the editor stays its active element.
+    blur: (_event, view) => void (document.activeElement === view.contentDOM || editorsInUse.delete(view)),
+  }),
+  EditorView.updateListener.of(({ transactions, state, view }) => {
+    const hasSelected = !state.selection.main.empty && transactions.some((one) => one.isUserEvent("select.pointer"));
+    if (hasSelected || transactions.some((one) => one.isUserEvent("input"))) editorsInUse.add(view);
+  }),
+  // The browser sends its own Undo and Redo to the editor that was changed last, wherever the focus is.
+  Prec.highest(
+    EditorView.domEventHandlers({
+      beforeinput: ({ inputType }, view) => inputType.startsWith("history") && !view.hasFocus,
+    }),
+  ),
+];
+
+/**
+ * Tab moves the focus on until the reader uses the editor. Then it accepts or requests a completion after a word, and
+ * indents elsewhere.
+ */
 const tabKey: KeyBinding = {
   key: "Tab",
   run: (view) => {
+    if (!editorsInUse.has(view)) return false;
     if (completionStatus(view.state) === "active") return acceptSelectedOrFirst(view);
     const { from, empty } = view.state.selection.main;
     if (!empty) return indentMore(view);
@@ -90,7 +115,7 @@ const tabKey: KeyBinding = {
     if (isAfterWord && completionStatus(view.state) === null) return startCompletion(view);
     return isAfterWord ? false : insertTab(view);
   },
-  shift: indentLess,
+  shift: (view) => editorsInUse.has(view) && indentLess(view),
 };
 
 function languageOf(options: EditorOptions): Extension {
@@ -128,10 +153,11 @@ function extensionsOf(options: EditorOptions): Extension {
     languageOf(options),
     editorTheme,
     visibleCaret,
+    strayKeyGuard,
     options.extensions ?? [],
     options.lineNumbers === true ? fileExtensions : [],
-    typeof options.task === "string" ? taskFolding : [],
-    options.help === undefined ? [] : kernelHelp(options.help),
+    folding(options.foldsImports === true ? "imports" : "task"),
+    options.help === undefined ? [] : kernelHelp(options.help, options.offersImports === true),
     options.placeholder === undefined ? [] : placeholder(options.placeholder),
     EditorView.contentAttributes.of({
       "aria-label": options.label,
@@ -159,7 +185,7 @@ export function createEditor(options: EditorOptions): EditorView {
   const state = EditorState.create({ doc: options.text, extensions: extensionsOf(options) });
   return new EditorView({
     parent: options.parent,
-    state: typeof options.task === "string" ? foldTask(state, options.task) : state,
+    state: withFold(state, foldedRangeOf(options)),
   });
 }
 
@@ -202,9 +228,18 @@ function diagnosticsOf(view: EditorView, marks: readonly ErrorMark[]): readonly 
 /** The lint module, loaded with the first error. If it fails to load, the error message still gives the position. */
 let lintModule: Promise<typeof import("@codemirror/lint") | null> | undefined;
 
+/** Opens the folds that hide these errors. */
+function unfoldErrors(view: EditorView, diagnostics: readonly Diagnostic[]): void {
+  for (const { from: offset } of diagnostics)
+    foldedRanges(view.state).between(offset, offset, (from, to) =>
+      view.dispatch({ effects: unfoldEffect.of({ from, to }) }),
+    );
+}
+
 /** Underlines errors. An empty list clears the marks. */
 export function underlineErrors(view: EditorView, marks: readonly ErrorMark[]): void {
   if (marks.length > 0) lintModule ??= import("@codemirror/lint").catch(() => null);
+  unfoldErrors(view, diagnosticsOf(view, marks));
   void lintModule?.then(
     (loaded) => loaded && view.dispatch(loaded.setDiagnostics(view.state, diagnosticsOf(view, marks))),
   );

@@ -36,14 +36,29 @@ function shouldSkipCompletion(state: EditorState, position: number): boolean {
   return to === position && text.length > 1 && text.endsWith(text[0]!);
 }
 
-async function fetchCompletions(help: KernelHelp, context: CompletionContext): Promise<CompletionResult | null> {
+/** Completes a word that begins no known name with the library's names, which are imported when one is chosen. */
+async function fetchImports(help: KernelHelp, context: CompletionContext): Promise<CompletionResult | null> {
+  const word = context.matchBefore(/[\w$.]+/);
+  const isVariable = syntaxTree(context.state).resolveInner(context.pos, -1).name === "VariableName";
+  if (word === null || !isVariable || word.text.includes(".") || (word.text.length < 3 && !context.explicit))
+    return null;
+  const { importingCompletion, libraryNames } = await import("./library-names");
+  return { from: word.from, options: (await libraryNames(help, word.text)).map(importingCompletion) };
+}
+
+async function fetchCompletions(
+  help: KernelHelp,
+  context: CompletionContext,
+  offersImports: boolean,
+): Promise<CompletionResult | null> {
   const { explicit, pos, state, view } = context;
   const isSuppressed = view !== undefined && suppressedDocuments.get(view) === state.doc;
   if ((isSuppressed || shouldSkipCompletion(state, pos)) && !explicit) return null;
   const prefix = context.matchBefore(/[\w$]+|\.[\w$]*|["'`/][\w@./-]*/);
   if (prefix === null && !explicit) return null;
   const reply = await help.complete(state.doc.toString(), pos).catch(() => null);
-  if (context.aborted || reply === null || reply.matches.length === 0) return null;
+  if (context.aborted || reply === null) return null;
+  if (reply.matches.length === 0) return offersImports ? fetchImports(help, context) : null;
   // A word that is complete needs no list, even if longer ones begin with it.
   const isCompleteWord = (text: string): boolean => !explicit && reply.matches.includes(text);
   if (isCompleteWord(state.sliceDoc(reply.from, pos))) return null;
@@ -72,10 +87,10 @@ async function fetchTooltip(help: KernelHelp, code: string, position: number, st
 }
 
 /** The editor extension for completion and hover tooltips. */
-export function kernelHelp(help: KernelHelp): Extension {
+export function kernelHelp(help: KernelHelp, offersImports: boolean): Extension {
   return [
     autocompletion({
-      override: [(context) => fetchCompletions(help, context)],
+      override: [(context) => fetchCompletions(help, context, offersImports)],
       activateOnTypingDelay: 120,
       icons: false,
       // Enter inserts a line break unless the reader has selected a completion.

@@ -2,17 +2,15 @@
  * A static placeholder for an editor. The code is readable and searchable at once, and has the editor's size, which
  * avoids a layout shift.
  */
-import { taskOf } from "../../course/task";
 import type { EditorOptions } from "./editor";
+import { foldedRangeOf, importsLabel, type FoldOptions } from "./fold";
 import { hangingIndentOf } from "./wrap";
 
-export function createEditorPlaceholder({
-  text,
-  lineNumbers,
-  task,
-}: Pick<EditorOptions, "text" | "lineNumbers" | "task">): HTMLElement {
-  const isFolded = typeof task === "string" && taskOf(text) === task;
-  const visibleText = isFolded ? text.replace(/\/\*\*[^]*?\*\//, "/** the task, as above */") : text;
+export function createEditorPlaceholder(options: FoldOptions & Pick<EditorOptions, "lineNumbers">): HTMLElement {
+  const { text, lineNumbers, foldsImports } = options;
+  const fold = foldedRangeOf(options);
+  const label = foldsImports === true ? importsLabel : " the task, as above ";
+  const visibleText = fold === null ? text : `${text.slice(0, fold.from)}${label}${text.slice(fold.to)}`;
   const placeholder = document.createElement("div");
   placeholder.className = lineNumbers === true ? "still-code is-numbered" : "still-code";
   placeholder.setAttribute("translate", "no");
@@ -21,6 +19,7 @@ export function createEditorPlaceholder({
       const element = document.createElement("div");
       element.style.setProperty("--hang", `${hangingIndentOf(line)}ch`);
       element.textContent = line;
+      if (line === importsLabel) element.className = "imports-fold";
       return element;
     }),
   );

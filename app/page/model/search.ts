@@ -39,6 +39,9 @@ const expansions = new Map([
   ["p99", ["99th", "percentile"]],
 ]);
 
+/** Rewrites "double charge" or "double booking" as the chapters say it. "Double spend" is a term of its own. */
+const inCourseWords = (query: string): string => query.replaceAll(/\bdouble[ -](?!spen)(\w+)/gi, "$1 twice");
+
 const stemCache = new Map<string, string>();
 
 /** A word without its ending, so that "safely" finds "safe". */
@@ -166,12 +169,16 @@ export function search(entries: readonly SearchIndexEntry[], query: string, maxR
   // Build the index even for an empty query, so that it is ready for the first keystroke.
   const index = indexCache.get(entries) ?? buildIndex(entries);
   indexCache.set(entries, index);
-  const queryWords = withoutStopWords(tokenize(query).flatMap((word) => expansions.get(word) ?? word)).slice(
-    0,
-    maxQueryWords,
-  );
+  const queryWords = withoutStopWords(
+    tokenize(inCourseWords(query)).flatMap((word) => expansions.get(word) ?? word),
+  ).slice(0, maxQueryWords);
   if (queryWords.length === 0) {
     return { entries: entries.filter(({ kind }) => kind === "chapter"), words: [], corrections: [], missing: [] };
+  }
+  if (queryWords.join() === "glossary") {
+    const terms = entries.filter(({ kind }) => kind === "term");
+    const sorted = terms.toSorted((first, second) => first.name.localeCompare(second.name, "en"));
+    return { entries: sorted, words: [], corrections: [], missing: [] };
   }
   const resolvedWords = queryWords.map((word) => resolveWord(word, index));
   const words = resolvedWords.filter((word) => word !== undefined);

@@ -214,7 +214,11 @@ function scrollPlayerIntoView(container: HTMLElement, player: PagePlayer, prefer
 
 /** Executes a command that the what-if state has queued for the player: a jump, a click, or a move of the focus. */
 function executeCommand(command: PlayerCommand, container: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
-  if (command.kind === "go") return player.navigateTo(command.to);
+  if (command.kind === "go") {
+    player.navigateTo(command.to);
+    if (command.offersChoices) void whatIf.offerChoices();
+    return;
+  }
   // "scaled": the reader has changed the load or the latency.
   if (command.kind === "scaled") {
     player.resumeAfterScaling(command);

@@ -109,12 +109,33 @@ function CutLinkForm({
   );
 }
 
+/** The rows of choices. The simplest fault, a lost message, comes first. */
+function rowsOf(
+  possibilities: Possibilities,
+  forMs: number | undefined,
+): readonly (Pick<RowProperties, "name" | "choices"> & { readonly key: string })[] {
+  const { nodes, messages, cuts } = possibilities;
+  return [
+    ...messages.map(({ id, text }) => ({ key: `message ${id}`, name: text, choices: choicesOfMessage(id, forMs) })),
+    ...cuts.map(({ id, text }) => ({
+      key: `cut ${id}`,
+      name: text,
+      choices: [{ verb: "is repaired", change: { kind: "heal", cut: id } } as const],
+    })),
+    ...nodes.map(({ name, condition }) => ({
+      key: `node ${name}`,
+      name,
+      choices: choicesOfNode(name, condition, othersThan(name, possibilities), forMs),
+    })),
+  ];
+}
+
 /** Lists the faults to inject, with a field for their duration. `refuse` shows an error message. */
 function Choices(
   properties: ChoicesProperties & { readonly refuse: (reason: string) => void; readonly prepare: InterventionHandler },
 ): JSX.Element {
   const { possibilities, link, prepare } = properties;
-  const { nodes, messages, cuts } = possibilities;
+  const { nodes } = possibilities;
   const [duration, setDuration] = useState("");
   const forMs = duration.trim() === "" ? undefined : Number(duration);
   const isInvalid = forMs !== undefined && !(forMs > 0 && forMs < Infinity);
@@ -123,6 +144,9 @@ function Choices(
       ? properties.refuse(`The duration is “${duration}”; it must be a number above 0, or empty.`)
       : properties.choose(change);
   const durationMs = isInvalid ? undefined : forMs;
+  // The form comes last, unless the reader has asked for it.
+  const cutForm =
+    nodes.length > 1 ? <CutLinkForm key={link?.join()} {...properties} forMs={durationMs} choose={choose} /> : null;
   return (
     <>
       <label class="what-if-line">
@@ -137,36 +161,13 @@ function Choices(
         />
         ms
       </label>
-      {nodes.length > 1 ? <CutLinkForm key={link?.join()} {...properties} forMs={durationMs} choose={choose} /> : null}
+      {link === undefined ? null : cutForm}
       <ul class="what-if-choices">
-        {cuts.map(({ id, text }) => (
-          <ChoiceRow
-            key={`cut ${id}`}
-            name={text}
-            choices={[{ verb: "is repaired", change: { kind: "heal", cut: id } }]}
-            prepare={prepare}
-            choose={choose}
-          />
-        ))}
-        {nodes.map(({ name, condition }) => (
-          <ChoiceRow
-            key={name}
-            name={name}
-            choices={choicesOfNode(name, condition, othersThan(name, possibilities), durationMs)}
-            prepare={prepare}
-            choose={choose}
-          />
-        ))}
-        {messages.map(({ id, text }) => (
-          <ChoiceRow
-            key={id}
-            name={text}
-            choices={choicesOfMessage(id, durationMs)}
-            prepare={prepare}
-            choose={choose}
-          />
+        {rowsOf(possibilities, durationMs).map(({ key, ...row }) => (
+          <ChoiceRow key={key} {...row} prepare={prepare} choose={choose} />
         ))}
       </ul>
+      {link === undefined ? cutForm : null}
     </>
   );
 }

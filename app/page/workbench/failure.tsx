@@ -10,7 +10,7 @@ import type { StoryFrame } from "../../../lib/labs/evidence";
 import { InlineMarkdown } from "../output/inline-markdown";
 import { PlayerOutput } from "../player/output";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
-import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise/outcome";
+import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise/check-failure";
 import { errorHighlightAt, highlightedStepOf, type HighlightedStep } from "./step";
 import { StoryboardTable } from "./storyboard";
 

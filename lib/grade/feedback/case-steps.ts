@@ -287,8 +287,12 @@ function replayPlan({ before, steps }: Plan, instrumented: JudgedAnswer): readon
     // Omit a protocol object's variables, which hold only its configuration.
     const ownVariables = calls[0]?.request.kind === "handle" ? [] : (observations[0]?.ownVariables ?? []);
     const given = [...ownVariables.map(([name, value]) => `${name} = ${value}`), ...step.given];
+    const printed = observations.flatMap((observation) => observation.printed);
     // The answer controls these values, so they are truncated before they leave its process.
-    return boundedStep({ ...step, hits: [...hits.values()], changes, given }, Infinity);
+    return boundedStep(
+      { ...step, hits: [...hits.values()], changes, given, ...(printed.length > 0 && { printed }) },
+      Infinity,
+    );
   });
 }
 
@@ -314,7 +318,11 @@ interface ObservedCall {
   readonly changes: readonly FieldChange[];
   /** The object's variables before the call. */
   readonly ownVariables: Variables;
+  readonly printed: readonly string[];
 }
+
+/** A look at an object, with the lines that the answer has printed since the last look. */
+type Inspection = ObjectObservation & Pick<ObservedCall, "printed">;
 
 /** Replays calls in the instrumented copy. */
 class Replay {
@@ -343,7 +351,7 @@ class Replay {
     if (before === undefined) return undefined;
     const after = this.inspect(call.objectId);
     const changes = [...changedVariables(before.own, after.own), ...changedVariables(before.shared, after.shared)];
-    return { hits: after.hits.slice(0, maxStepHits), changes, ownVariables: before.own };
+    return { hits: after.hits.slice(0, maxStepHits), changes, ownVariables: before.own, printed: after.printed };
   }
 
   private replayEndlessCall(call: Call): void {
@@ -360,10 +368,10 @@ class Replay {
     this.copy(this.anyCall, JSON.stringify({ kind: "grant", objectId: 0, name: "", steps }));
   }
 
-  private inspect(objectId: number): ObjectObservation {
+  private inspect(objectId: number): Inspection {
     const reply = replyOf({ said: this.copy(this.anyCall, JSON.stringify({ kind: "look", objectId, name: "" })) });
     if (reply.kind !== "value") throw new AnswerError("threw", "the answer cannot be looked at");
-    const observation = reply.value as ObjectObservation;
+    const observation = reply.value as Inspection;
     return objectId === 0 ? { ...observation, own: [] } : observation;
   }
 }

@@ -11,7 +11,7 @@ import { createLocalNodes, nodesSource } from "./guest-nodes";
 export interface GuestRequest {
   /**
    * The operation. `copy` loads the answer again, `calls` runs a batch of calls, `handle` calls a protocol's handler,
-   * `grant` resets the step budget, and `look` reads an instrumented answer's line hits and variables.
+   * `grant` resets the step budget, and `look` reads an instrumented answer's line hits, variables and printed lines.
    */
   readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant" | "look";
   readonly objectId: number;
@@ -147,6 +147,12 @@ function makeTextTools() {
     describe,
     formatError,
     lines: allLines,
+    /** Adds the lines that were printed since the last call to an observation, and collects the next ones. */
+    withPrinted(observation: unknown): object {
+      const lines = consoleMode.lines ?? [];
+      consoleMode.lines = [];
+      return { ...(observation as object), printed: lines };
+    },
     shorten,
     snapshot,
     consoleMode,
@@ -317,7 +323,7 @@ function makeHandlerRunner(
 /** The handler for each kind of request. */
 function makeRequestHandlers(
   program: Program,
-  { describe, formatError, snapshot }: TextTools,
+  { describe, formatError, snapshot, withPrinted }: TextTools,
   { Fault, expectPlain, decode }: DataTools,
   handle: RequestHandlers["handle"],
   { objects, find, missing, run, expectUnchanged }: ObjectTable,
@@ -342,7 +348,7 @@ function makeRequestHandlers(
       const copy = program.run();
       return { kind: "created", objectId: copy === objects[0] ? 0 : objects.push(copy) - 1 };
     },
-    look: ({ objectId }) => ({ kind: "value", value: program.look?.(objects[objectId] as object) }),
+    look: ({ objectId }) => ({ kind: "value", value: withPrinted(program.look?.(objects[objectId] as object)) }),
     has: ({ objectId, name }) => ({ kind: "has", has: typeof find(objectId, name) === "function" }),
     value({ objectId, name }) {
       const value = find(objectId, name);

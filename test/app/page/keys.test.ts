@@ -1,6 +1,6 @@
 /** Jupyter's keys: what each press means. */
 import { describe, expect, test } from "vitest";
-import { keyBindings, formatKeyPress, resolveKeyPress, type KeyPress } from "../../../app/page/keys";
+import { keyBindings, formatKeyPress, resolveKeyPress, worksInChapter, type KeyPress } from "../../../app/page/keys";
 
 const key = (name: string, held: Partial<KeyPress> = {}): string =>
   formatKeyPress({ key: name, shift: false, mod: false, alt: false, ...held });
@@ -53,6 +53,13 @@ describe("keys", () => {
     ] as const) {
       expect(resolveKeyPress(name, name).command).toBe(command);
     }
+  });
+
+  test("that are plain letters only move, run, copy, save or explain in a chapter", () => {
+    const letters = keyBindings.flatMap(({ keys, command }) =>
+      keys.filter((name) => /^(?:Shift-)?[a-z](?: [a-z])?$/.test(name) && worksInChapter(name, command)),
+    );
+    expect(letters).toEqual(["j", "k", "c", "i i", "s", "Shift-a", "h"]);
   });
 
   test("are each bound once, and each is explained", () => {

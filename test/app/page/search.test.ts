@@ -49,6 +49,10 @@ test("an unknown word is named, and the others are found", () => {
   );
 });
 
+test("“glossary” lists the terms", () => {
+  expect(names("Glossary")).toEqual(["quorum", "two-phase commit"]);
+});
+
 test("with nothing typed yet one sees the chapters", () => {
   expect(names(" ")).toEqual(["How many must answer"]);
 });
@@ -105,6 +109,8 @@ describe("in the course itself", async () => {
     ["why odd number of nodes", 1, /^14-raft-election How many servers\? .*odd number/],
     ["exactly once", 1, /^05-two-generals exactly once /],
     ["backpressure", 1, /^04-back-pressure /],
+    ["double charge", 1, /charg\w+ .*twice/i],
+    ["double spend", 1, /double.spend/i],
     ["DLQ", 1, /dead.letter/i],
     ["power strip", 1, /plugged into the same power strip/],
   ])("“%s” has its answer among the first %i", (typed, count, answer) => {

@@ -6,6 +6,7 @@ import type { CourseFolder } from "../../browser/course";
 import { fixtureCourse } from "../../browser/fixture";
 import {
   cellOf,
+  chooseForCell,
   editorOf,
   ended,
   kernelIs,
@@ -135,9 +136,9 @@ describe("a chapter", () => {
       await run(page, "first");
       const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
       await question.getByRole("button", { name: "never" }).click();
-      await cellOf(page, "predict").focus();
-      await page.keyboard.press("o");
+      await chooseForCell(page, "predict", "Clear output");
       await question.waitFor({ state: "detached" });
+      await cellOf(page, "predict").focus();
       await page.keyboard.press("Control+Enter");
       await question.getByRole("button", { name: "never", pressed: true }).waitFor({ timeout: 10_000 });
     });

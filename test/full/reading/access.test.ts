@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../../browser/course";
-import { fixtureCourse } from "../../browser/fixture";
+import { fixtureCourse, startOwnNotebook } from "../../browser/fixture";
 import {
   cellOf,
   editorOf,
@@ -136,10 +136,10 @@ describe("the keyboard alone", () => {
     await press(page, "Tab");
     expect(await page.evaluate("document.activeElement.textContent")).toBe("Skip to the text");
     await page.getByRole("button", { name: /^Crash A/ }).waitFor();
-    await press(page, "Enter", "Tab", "Enter");
+    await press(page, "Enter", "Tab", "Tab", "Enter");
     await page.getByRole("button", { name: "Restart A down" }).waitFor();
-    // Past the other four servers and the button that pauses them.
-    await press(page, ...Array<string>(6).fill("Tab"), "Enter");
+    // Back to the page's beginning, which is its first link.
+    await press(page, "Shift+Tab", "Enter");
     await page.locator(".cell").first().waitFor();
     // Without storage, a page cannot know that a link was followed.
     if (keepsWork) await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
@@ -176,39 +176,43 @@ describe("the keyboard alone", () => {
     });
   }
 
-  test("selects, adds, deletes, moves and brings back cells as in Jupyter", async () => {
-    const page = await openIn({}, chapter);
-    await cellOf(page, "first").focus();
-    await press(page, "ArrowDown");
-    await poll(() => focusedCell(page)).toBe("print");
-    await press(page, "k");
-    await poll(() => focusedCell(page)).toBe("first");
-    await press(page, "b");
-    await poll(() => focusedCell(page)).toBe("new-code");
-    await press(page, "Enter");
-    await page.keyboard.insertText("6 * 7");
-    await press(page, "Control+Enter");
-    await ended(page, "new-code");
-    expect(await outputOf(page, "new-code").textContent()).toContain("42");
-    await press(page, "Escape");
-    await poll(() => focusedCell(page)).toBe("new-code");
-    await press(page, "d");
-    expect(await cellOf(page, "new-code").count()).toBe(1);
-    await press(page, "d");
-    await poll(() => cellOf(page, "new-code").count()).toBe(0);
-    await poll(() => focusedCell(page)).toBe("print");
-    await press(page, "z");
-    await poll(() => focusedCell(page)).toBe("new-code");
-    expect(await textOf(page, "new-code")).toBe("6 * 7");
-    await press(page, "Alt+ArrowUp");
-    const order = (): Promise<unknown> =>
-      page.evaluate("[...document.querySelectorAll('[data-cell]')].map((cell) => cell.dataset.cell).slice(2, 5)");
-    await poll(order).toEqual(["new-code", "first", "print"]);
-    await press(page, "m");
-    await cellOf(page, "new-code").getByText("Text (Markdown)").waitFor();
-    await press(page, "Escape", "y");
-    await cellOf(page, "new-code").getByText("TypeScript", { exact: true }).waitFor();
-  });
+  test.runIf(keepsWork)(
+    "selects, adds, deletes, moves and brings back cells of one's own notebook as in Jupyter",
+    async () => {
+      const page = await openIn({}, "");
+      await startOwnNotebook(page);
+      await cellOf(page, "first").focus();
+      await press(page, "k");
+      await poll(() => focusedCell(page)).toBe("title");
+      await press(page, "ArrowDown");
+      await poll(() => focusedCell(page)).toBe("first");
+      await press(page, "b");
+      await poll(() => focusedCell(page)).toBe("new-code");
+      await press(page, "Enter");
+      await page.keyboard.insertText("6 * 7");
+      await press(page, "Control+Enter");
+      await ended(page, "new-code");
+      expect(await outputOf(page, "new-code").textContent()).toContain("42");
+      await press(page, "Escape");
+      await poll(() => focusedCell(page)).toBe("new-code");
+      await press(page, "d");
+      expect(await cellOf(page, "new-code").count()).toBe(1);
+      await press(page, "d");
+      await poll(() => cellOf(page, "new-code").count()).toBe(0);
+      await poll(() => focusedCell(page)).toBe("first");
+      await press(page, "z");
+      await poll(() => focusedCell(page)).toBe("new-code");
+      expect(await textOf(page, "new-code")).toBe("6 * 7");
+      await press(page, "Alt+ArrowUp");
+      const order = (): Promise<unknown> =>
+        page.evaluate("[...document.querySelectorAll('[data-cell]')].map((cell) => cell.dataset.cell)");
+      await poll(order).toEqual(["title", "new-code", "first"]);
+      await press(page, "m");
+      await cellOf(page, "new-code").getByText("Text (Markdown)").waitFor();
+      await press(page, "Escape", "y");
+      await cellOf(page, "new-code").getByText("TypeScript", { exact: true }).waitFor();
+    },
+  );
 
   test("runs with Shift-Enter and goes on to the next, and leaves an editor with Esc", async () => {
     const page = await openIn({}, chapter);
@@ -243,7 +247,7 @@ describe("the keyboard alone", () => {
     await cellOf(page, "first").focus();
     await press(page, "h");
     const sheet = page.getByRole("dialog", { name: "Keys" });
-    await sheet.getByText("Delete the cell").waitFor();
+    await sheet.getByText("Move the cell up").waitFor();
     await press(page, "Escape");
     await poll(() => focusedCell(page)).toBe("first");
   });

@@ -2,9 +2,10 @@
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../../browser/course";
-import { fixtureCourse } from "../../browser/fixture";
+import { fixtureCourse, startOwnNotebook } from "../../browser/fixture";
 import {
   cellOf,
+  chooseForCell,
   ended,
   launch,
   newContext,
@@ -169,25 +170,25 @@ describe("a second click does not undo the first", () => {
 });
 
 describe("what one key takes away can be had back with a click", () => {
-  test.each([
+  test.runIf(keepsWork).each([
     ["x", "x"],
     ["d d", "d", "d"],
   ])("%s", async (_, ...keys) => {
-    const { page } = await open(context, server, chapter);
-    await cellOf(page, "more").focus();
+    const { page } = await open(context, server, "");
+    await startOwnNotebook(page);
+    await cellOf(page, "title").focus();
     for (const key of keys) await page.keyboard.press(key);
-    await poll(() => cellOf(page, "more").count()).toBe(0);
-    const banner = page.locator(".banner").filter({ hasText: "“## Your turn”" });
+    await poll(() => cellOf(page, "title").count()).toBe(0);
+    const banner = page.locator(".banner").filter({ hasText: "“# My notebook" });
     await banner.getByRole("button", { name: "Undo" }).click();
-    await cellOf(page, "more").getByText("Grant a vote.").waitFor();
+    await cellOf(page, "title").getByText("My notebook").waitFor();
     expect(await banner.count()).toBe(0);
   });
 
-  test("o, which clears an output", async () => {
+  test("and so can an output that was cleared", async () => {
     const { page } = await open(context, server, chapter);
     await run(page, "first");
-    await cellOf(page, "first").focus();
-    await page.keyboard.press("o");
+    await chooseForCell(page, "first", "Clear output");
     await poll(() => outputOf(page, "first").count()).toBe(0);
     await page.locator(".banner").getByRole("button", { name: "Undo" }).click();
     await poll(() => outputOf(page, "first").count()).toBe(1);

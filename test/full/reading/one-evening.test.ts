@@ -19,7 +19,7 @@ test("on a phone, from the first screen to the last step", async () => {
   });
   const context = await newContext(browser, server, { viewport: { width: 390, height: 844 } });
   const { page, faults } = await open(context, server, "", "held back");
-  const entrance = page.getByRole("link", { name: /^One evening/ });
+  const entrance = page.getByRole("link", { name: /^Start here\s*One evening/ });
   expect(await isInWindow(entrance)).toBe(true);
   await entrance.click();
   await page.getByRole("link", { name: "Start with step 1" }).click();

@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { makeCourse, type CourseFolder } from "../../browser/course";
 import {
   cellOf,
+  chooseForCell,
   launch,
   newContext,
   open,
@@ -118,7 +119,7 @@ test("a cell, a section and the chapter go back to the course's text, and forth 
   await poll(() => textOf(desk, "second")).toBe("const second = 'mine';");
   expect(await textOf(desk, "first")).toBe("const first = 'new';");
   await savedIs(desk, "saved");
-  await act(ofCell("second"), "Restore this section");
+  await chooseForCell(desk, "second", "Restore this section");
   await poll(() => textOf(desk, "second")).toBe("const second = 2;");
   expect(await textOf(desk, "first")).toBe("const first = 'new';");
 });

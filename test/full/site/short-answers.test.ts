@@ -120,8 +120,6 @@ describe("on the course's server", () => {
     await page.getByRole("main").getByRole("link", { name: "Questions and answers" }).click();
     const filter = page.getByRole("searchbox", { name: "Filter the questions" });
     await filter.waitFor();
-    expect(await page.getByRole("main").getByRole("link").count()).toBe(0);
-    await page.locator(".questions summary").first().click();
     await page.getByRole("link", { name: asked[0]! }).click();
     await page.getByRole("heading", { name: title }).waitFor();
     expect(await page.locator(".kicker").innerText()).toMatch(/^short answer · 5 minutes$/i);

@@ -10,6 +10,7 @@ import type { Command } from "../../keys";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../../lib/what-if/messages";
 import { controlsIn } from "../../model/control";
 import { runNamesIn, outputAnnouncement } from "../../../notebook/display";
+import { isPredictionCell } from "../../../notebook/prediction";
 import * as operations from "../../model/operations";
 import { suspendIdleWorkDuring } from "../../lazy-render";
 import { ChapterDocument } from "./document";
@@ -17,6 +18,8 @@ import { watchForTabCrash } from "../running/tab-crash";
 import { RedrawScheduler } from "../running/redraw";
 import { recoverRuns } from "../running/recover";
 import { Freshness } from "../running/freshness";
+import { Edits } from "./edits";
+import { isChapterOfCourse } from "../course/course";
 import { HiddenCells } from "./hidden-cells";
 import { isAutoRerunOn } from "../settings/auto-rerun";
 import { undoNoticeFor } from "./undo-notice";
@@ -66,6 +69,8 @@ export class OpenChapter {
   readonly freshness: Freshness;
   /** The cells that are hidden until the reader has made a prediction. */
   readonly hiddenCells: HiddenCells;
+  /** Tracks how the chapter differs from the course's text. */
+  readonly edits: Edits;
   readonly runTimes: RunTimes;
   /** The reader's what-if changes to the simulated runs that cells show. */
   readonly whatIfs = new WhatIfRegistry(
@@ -94,6 +99,7 @@ export class OpenChapter {
     this.kernel = pageEnvironment.openKernel(path);
     this.freshness = new Freshness(path, this.document, this.kernel);
     this.hiddenCells = new HiddenCells(this.document, isCourse);
+    this.edits = new Edits(id, this.document);
     this.runTimes = new RunTimes(path);
     this.runner = new Runner(
       this.document,
@@ -138,6 +144,7 @@ export class OpenChapter {
       this.hiddenCells.followSelection(),
       beforeLeaving(() => this.#saveBeforeLeaving()),
     );
+    if (isChapterOfCourse(this)) this.#cleanups.push(this.edits.watch());
     if (isSite) this.#cleanups.push(watchForTabCrash(this));
     this.#watchKernel();
     await kernelStart;
@@ -248,7 +255,8 @@ export class OpenChapter {
   run(id: string, skipsDependencies = false): void {
     const cell = this.document.cell(id);
     if (cell === undefined) return;
-    this.document.showSource(id, false);
+    // Code that the reader has unfolded stays open for the next edit.
+    if (cell.kind !== "code" || isPredictionCell(cell)) this.document.showSource(id, false);
     if (cell.kind === "code") void (skipsDependencies ? this.runner.run([id]) : this.#runWithDependencies([id]));
   }
 

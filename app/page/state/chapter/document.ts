@@ -199,6 +199,15 @@ export class ChapterDocument {
     return this.#stepHistory(redo);
   }
 
+  /** The id of the first cell that undo or redo would change, or of the cell in whose place it would put one. */
+  cellChangedBy(command: "undo" | "redo"): string | null {
+    const after = (command === "undo" ? undo : redo)(this.#history, this.notebook.peek())?.notebook.cells;
+    if (after === undefined) return null;
+    const isChanged = ({ id, kind, source }: Cell, index: number): boolean =>
+      id !== after[index]?.id || kind !== after[index].kind || source !== after[index].source;
+    return (this.cells.find(isChanged) ?? this.cells.at(-1))?.id ?? null;
+  }
+
   #stepHistory(step: typeof undo): boolean {
     const result = step(this.#history, this.notebook.peek());
     if (result === null) return false;

@@ -3,6 +3,7 @@ import * as course from "../../client/course";
 import { reasonOf } from "../../model/errors";
 import { merge } from "../../../notebook/merge";
 import { readNotebook, type Notebook } from "../../../notebook/notebook";
+import { remove } from "../../model/operations";
 import { withOriginalRestored, type RestoreExtent } from "../../model/restore";
 import type { ChapterContext } from "./chapter-context";
 
@@ -34,20 +35,34 @@ export function offerUndo(chapter: ChapterContext, text: string, before: Noteboo
 }
 
 /**
- * Restores a cell, a section or the whole chapter.
- * @param id the id of the cell, or of any cell in the section
+ * Restores cells, a section or the whole chapter, and the results that depended on the edits in them.
+ * @param ids the ids of the cells, or of any cell in the section
  */
-export async function restoreOriginal(chapter: ChapterContext, extent: RestoreExtent, id: string): Promise<void> {
+export async function restoreOriginal(
+  chapter: ChapterContext,
+  extent: RestoreExtent,
+  ...ids: readonly string[]
+): Promise<void> {
   const { document } = chapter;
-  const subject = `This ${extent}`;
+  const selectedId = document.selected.peek();
+  const subject = extent === "cell" && ids[0] !== selectedId ? "The code above" : `This ${extent}`;
   try {
     await chapter.saver.saveNow();
     const { notebook, kept: backupLocation } = await course.originalChapter(chapter.id);
+    const { withResultsRestored } = await import("../../model/edits");
     const before = document.notebook.peek();
     const original = readNotebook(notebook);
-    const after = withOriginalRestored(before, original, extent, id);
-    if (after === null) return chapter.notify(`${subject} is as in the course.`);
-    replaceNotebook(chapter, after, original);
+    let after = before;
+    for (const id of ids) {
+      // Code that the reader has added above is removed, since the course has no version of it.
+      const isAddedAbove = id !== selectedId && !original.cells.some((cell) => cell.id === id);
+      after =
+        extent === "cell" && isAddedAbove
+          ? remove(after, id)
+          : (withOriginalRestored(after, original, extent, id) ?? after);
+    }
+    if (after === before) return chapter.notify(`${subject} is as in the course.`);
+    replaceNotebook(chapter, withResultsRestored(before, after, original), original);
     const backupNote = backupLocation === null ? "" : ` Your version is also in ${backupLocation}.`;
     offerUndo(chapter, `${subject} is as in the course again.${backupNote}`, before);
   } catch (error) {

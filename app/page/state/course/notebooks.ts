@@ -12,6 +12,24 @@ import { loadCourse, currentCourse } from "./course";
 /** A cell's code, and the sliders and choices that the reader has changed. */
 type CellContent = Pick<SharedCell, "source" | "controls">;
 
+/** The first cell of a new notebook: a whole protocol that is small enough to change. */
+const example = `import { player, show, simulate, type Protocol } from "distlab";
+
+// Two nodes count to 5 together. Press Run, then change something: the latency, or the limit.
+const counter: Protocol<{ count: number }, { kind: "Count"; count: number }> = {
+  name: "counter",
+  start(self, _saved, out) {
+    if (self === "A") out.send("B", { kind: "Count", count: 1 });
+    return { count: 0 };
+  },
+  onMessage(state, { count }, from, out) {
+    state.count = count;
+    if (count < 5) out.send(from, { kind: "Count", count: count + 1 });
+  },
+};
+
+show(player(simulate({ protocol: { A: counter, B: counter }, network: { latencyMs: 10 } })));`;
+
 /** A new notebook with a title cell and these code cells. */
 function notebookWith(title: string, code: readonly CellContent[]): Notebook {
   const cell = { metadata: {}, outputs: [], executionCount: null };
@@ -39,7 +57,7 @@ async function assertPersistentStorage(): Promise<void> {
 /** Creates a notebook in notebooks/, under a file name that every system allows, and returns the notebook's id. */
 export async function createOwnNotebook(
   title: string,
-  code: readonly CellContent[] = [{ source: "", controls: [] }],
+  code: readonly CellContent[] = [{ source: example, controls: [] }],
 ): Promise<string> {
   await assertPersistentStorage();
   const usedIds = new Set(currentCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));

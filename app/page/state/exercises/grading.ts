@@ -42,6 +42,8 @@ export class ExerciseGrading {
   readonly progress = signal<course.CheckProgress | null>(null);
   /** The exercise's points, opened hints and stage. Null if the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
+  /** The number of hints opened in presentation mode, which hides those that the teacher opened earlier. */
+  readonly presentedHintCount = signal(0);
   /** The reference solution; null until the reader asks for it. */
   readonly solution = signal<course.ReferenceSolution | null>(null);
   /** The type errors, and the text that was checked. */

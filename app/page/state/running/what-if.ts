@@ -93,7 +93,8 @@ export interface ScaleChange {
 export type PlayerCommand =
   /** Scrolls to and focuses the result ("answer") or the choices ("offer"). `playsOn` resumes playback. */
   | { readonly kind: "answer" | "offer"; readonly playsOn?: boolean }
-  | { readonly kind: "go"; readonly to: SeekTarget }
+  /** Moves the player. `offersChoices` then opens the choices at the new moment. */
+  | { readonly kind: "go"; readonly to: SeekTarget; readonly offersChoices?: boolean }
   /** Resumes playback after a change of the load or latency. */
   | ({ readonly kind: "scaled" } & ScaleChange)
   /** A click on the static diagram, in the diagram's own pixels. */
@@ -132,6 +133,8 @@ export class WhatIf {
   readonly showsCode = signal(false);
   /** The player's current run, event and time. */
   #position = { player: "", event: 0, at: 0 };
+  /** Whether the error message says that there are no choices at the player's moment. */
+  #isMomentRefused = false;
   #lastRequestId = 0;
   /** The prefetched result of the last hovered change. */
   #prefetchedChange: PrefetchedRequest | undefined;
@@ -184,6 +187,7 @@ export class WhatIf {
 
   /** Records the player's position, and updates the open choices for it. */
   setPosition(event: number, at: number): void {
+    if (this.#isMomentRefused && event !== this.#position.event) this.#problem.value = null;
     this.#position = { ...this.#position, event, at };
     const [offeredMoment, moment] = [this.#offer.peek()?.moment, this.momentAt()];
     if (offeredMoment && (offeredMoment.event !== event || offeredMoment.changes.length !== moment.changes.length))
@@ -193,6 +197,11 @@ export class WhatIf {
   /** Moves the player. */
   goTo(to: SeekTarget): void {
     this.#sendCommand({ kind: "go", to });
+  }
+
+  /** Moves the player, and opens the choices once it is there. */
+  offerChoicesAt(to: SeekTarget): void {
+    this.#sendCommand({ kind: "go", to, offersChoices: true });
   }
 
   /**
@@ -249,6 +258,7 @@ export class WhatIf {
   /** Opens the choices at a moment. The latest request wins. */
   async #openChoices(moment: Moment, link?: OfferedChoices["link"]): Promise<boolean> {
     const possible = await this.fetchChoices(moment, false);
+    this.#isMomentRefused = possible === null;
     // The cell may have been run for this, and its player may have another name now.
     if (possible)
       this.#offer.value = { moment: { ...moment, player: this.#position.player }, possible, ...(link ? { link } : {}) };
@@ -311,6 +321,7 @@ export class WhatIf {
     this.#lastRequestId += 1;
     this.#offer.value = null;
     this.#problem.value = null;
+    this.#isMomentRefused = false;
   }
 
   /** Prefetches the result of a hovered change, so that it is ready for the click. */

@@ -25,12 +25,15 @@ export class Stage {
   readonly notice = signal<Omit<Notice, "id"> | null>(null);
   /** The famous failure being shown. Undefined if the code was changed, since its story would not apply. */
   readonly failure: FamousFailure | undefined;
+  /** The failure after it in the gallery; undefined for the last one. */
+  readonly nextFailure: FamousFailure | undefined;
 
   constructor(readonly code: LinkedCode) {
     const { chapter, course, link, changedCells, id } = code;
     // The gallery is the notebook of famous failures. `course` is the course's own version of the linked notebook.
     const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(course?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
+    this.nextFailure = this.failure && failures[failures.indexOf(this.failure) + 1];
     code.onShare = (run) =>
       void withClipboard((copy) => shareLink(this, copy, chapter, course, { ...code.payload, run }));
     if (link.appliesCleanly && changedCells.length === 0) void this.start();

@@ -5,14 +5,12 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { rejectedTextOf, reopenRejected } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { isChapterOfCourse } from "../../state/course/course";
-import { restoreOriginal } from "../../state/chapter/restore";
+import { CellMenu } from "./cell-menu";
+import { EditNote } from "./edit-note";
 import { useFocusRequest } from "./use-code-editor";
 import { Icon } from "../common/icons";
-import { Menu } from "../common/menu";
 
 /** Handles the notebook's focus requests for this cell: focuses the cell, and scrolls to it if it is out of view. */
 function useCellFocus(chapter: OpenChapter, id: string, element: { readonly current: HTMLElement | null }): void {
@@ -32,76 +30,22 @@ function useCellFocus(chapter: OpenChapter, id: string, element: { readonly curr
   }, [request]);
 }
 
-function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
-  const { document } = chapter;
-  const withCellSelected = (action: () => void) => () => {
-    document.selectFocused(cell.id, "command");
-    action();
-  };
-  const runAlone = withCellSelected(() => chapter.run(cell.id, true));
-  // Brings back the text that the reader rejected when resolving a merge conflict in this cell.
-  const openOtherVersion = withCellSelected(() =>
-    document.change((notebook) => reopenRejected(notebook, cell.id), true),
-  );
-  return (
-    <Menu
-      label="Cell actions"
-      icon="more"
-      items={[
-        // There is no plain "Run" item: the cell's own button runs it together with its dependencies.
-        ...(cell.kind === "code" ? [{ label: "Run only this cell", keys: "Ctrl ⇧ Enter", act: runAlone }] : []),
-        { label: "Run all above", keys: "⇧A", act: withCellSelected(() => void chapter.runAbove()) },
-        {
-          label: cell.kind === "code" ? "Edit code" : "Edit text",
-          keys: "Enter",
-          act: withCellSelected(() => document.edit(cell.id)),
-          hasSeparator: true,
-        },
-        ...(cell.outputs.length === 0
-          ? []
-          : [{ label: "Clear output", keys: "O", act: withCellSelected(() => void chapter.perform("clear-output")) }]),
-        ...(rejectedTextOf(cell) === null ? [] : [{ label: "Open the other version", act: openOtherVersion }]),
-        ...(isChapterOfCourse(chapter)
-          ? (["cell", "section"] as const).map((extent) => ({
-              label: `Restore this ${extent}`,
-              act: withCellSelected(() => void restoreOriginal(chapter, extent, cell.id)),
-            }))
-          : []),
-        {
-          label: "Add code below",
-          keys: "B",
-          act: withCellSelected(() => document.insert("below", "code", "edit")),
-          hasSeparator: true,
-        },
-        { label: "Add text below", act: withCellSelected(() => document.insert("below", "markdown", "edit")) },
-        { label: "Duplicate", act: withCellSelected(() => void (document.copy() && document.paste("below"))) },
-        { label: "Move up", keys: "Alt ↑", act: withCellSelected(() => document.move(-1)) },
-        { label: "Move down", keys: "Alt ↓", act: withCellSelected(() => document.move(1)) },
-        { label: "Delete", keys: "D D", act: withCellSelected(() => void chapter.perform("delete")) },
-        {
-          label: "Something wrong here?",
-          act: () => (chapter.reportSubject.value = { cell: cell.id }),
-          hasSeparator: true,
-        },
-        // Links need the course's API (`isCourse`), which a plain Jupyter server lacks.
-        ...(cell.kind === "code" && chapter.isCourse
-          ? [{ label: "Copy a link to this cell", act: withCellSelected(() => void chapter.copyLink(cell.id)) }]
-          : []),
-      ]}
-    />
-  );
-}
-
 export function CellFrame({
   chapter,
   cell,
   label,
+  isFolded = false,
+  isHelper = false,
   children,
 }: {
   chapter: OpenChapter;
   cell: Cell;
   /** The cell's accessible name. */
   label: string;
+  /** Whether the cell's code is folded. */
+  isFolded?: boolean;
+  /** Whether it is folded code that shows nothing. */
+  isHelper?: boolean;
   children: ComponentChildren;
 }): JSX.Element {
   const element = useRef<HTMLElement>(null);
@@ -113,7 +57,7 @@ export function CellFrame({
     <section
       ref={element}
       id={`cell-${cell.id}`}
-      class={`cell cell-${cell.kind}${isSelected ? " is-selected" : ""}${isEditing ? " is-editing" : ""}`}
+      class={`cell cell-${cell.kind}${isHelper ? " is-helper" : ""}${isSelected ? " is-selected" : ""}${isEditing ? " is-editing" : ""}`}
       data-cell={cell.id}
       aria-label={label}
       aria-current={isSelected ? "true" : undefined}
@@ -129,8 +73,9 @@ export function CellFrame({
       }}
     >
       {children}
+      <EditNote chapter={chapter} cell={cell} />
       <div class="cell-actions">
-        <CellMenu chapter={chapter} cell={cell} />
+        <CellMenu chapter={chapter} cell={cell} isFolded={isFolded} />
       </div>
     </section>
   );

@@ -19,9 +19,12 @@ import { CellFrame } from "./cell-frame";
 import { moveCaretToError, useCodeEditor } from "./use-code-editor";
 import { ExerciseEditor } from "../exercise/exercise";
 import { Icon } from "../common/icons";
+import { lazyComponent } from "../common/lazy-component";
 import { MergeConflict } from "./merge-conflict";
 import { OutdatedNote, useOutdatedReason } from "./outdated";
 import { guardDoubleClick } from "../common/double-click-guard";
+
+const ImportOffer = lazyComponent(async () => (await import("./import-offer")).ImportOffer);
 
 /** A running cell's stopwatch. `since` is its start time, from `performance.now()`. */
 function ElapsedTime({ since }: { since: number }): JSX.Element {
@@ -63,7 +66,7 @@ function FoldButton({
   onToggle: () => void;
 }): JSX.Element {
   return (
-    <button type="button" class="fold-line" aria-expanded={open} onClick={onToggle}>
+    <button type="button" class="fold-line" aria-expanded={open} title={open ? undefined : summary} onClick={onToggle}>
       {summary}
     </button>
   );
@@ -149,6 +152,14 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
     "is-spoiler": warning !== null,
   };
   return {
+    isFolded,
+    // A helper is folded code that shows nothing. It takes a small line, which it shares with the helpers next to it.
+    isHelper:
+      isFolded &&
+      foldLabelOf(cell) === summary &&
+      cell.outputs.length === 0 &&
+      !isFigure.current &&
+      otherVersionOf(cell) === null,
     classes: Object.entries(flags)
       .map(([name, isSet]) => (isSet ? ` ${name}` : ""))
       .join(""),
@@ -194,13 +205,14 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
   );
   // Exercises need the course's API (`isCourse`), which a plain Jupyter server lacks.
   const exercise = chapter.isCourse ? exerciseOf(cell) : null;
-  const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
+  const { heading, classes, hidesOutputs, isFolded, isHelper } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";
   const hasRunNumber = executionCount !== null && chapter.runner.hasCurrentExecutionCount(id);
   const runNumberSuffix = hasRunNumber ? `, run number ${executionCount}` : "";
+  const error = running ? undefined : cell.outputs.find((output) => output.kind === "error");
   const label = `Code cell ${position + 1}${runNumberSuffix}`;
   return (
-    <CellFrame chapter={chapter} cell={cell} label={label}>
+    <CellFrame chapter={chapter} cell={cell} label={label} isFolded={isFolded} isHelper={isHelper}>
       <div class={`code-cell${running ? " is-running" : ""}${classes}`}>
         <CellBar chapter={chapter} cell={cell} run={run}>
           {heading}
@@ -209,8 +221,11 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
         {otherVersionOf(cell) === null ? null : <MergeConflict chapter={chapter} cell={cell} />}
         <div class={running && cell.outputs.length > 0 ? "cell-outputs is-stale" : "cell-outputs"}>
           {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}
-          {cell.outputs.some(({ kind }) => kind === "error") && !running ? (
+          {error !== undefined ? (
             <p class="report-line">
+              {error.message.includes("Cannot find name") ? (
+                <ImportOffer chapter={chapter} id={id} messages={error.message} />
+              ) : null}
               <button
                 type="button"
                 class="link report-link"

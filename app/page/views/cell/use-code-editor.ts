@@ -1,4 +1,5 @@
 /** The hook for a code cell's editor, with Jupyter's shortcuts, focus handling and underlined errors. */
+import { unfoldAll } from "@codemirror/language";
 import { EditorSelection } from "@codemirror/state";
 import type { EditorView, KeyBinding } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
@@ -11,6 +12,8 @@ import type { Cell } from "../../../notebook/notebook";
 import { setSource } from "../../model/operations";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import type { FocusRequest } from "../../state/chapter/document";
+import { isChapterOfCourse } from "../../state/course/course";
+import { isAllCodeShown } from "../../state/settings/folding";
 import { useEditor, type LazyEditor } from "../common/use-editor";
 
 /** The notebook's current focus request, if it is for this cell. */
@@ -131,12 +134,15 @@ export function useCodeEditor(
     label: `Code of cell ${position + 1}`,
     placeholder: cell.source === "" ? "TypeScript" : "",
     help: chapter.kernel,
+    offersImports: true,
+    foldsImports: isChapterOfCourse(chapter) && !isAllCodeShown.peek(),
     keys,
     onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),
     onFocus: () => chapter.document.selectFocused(id, "edit"),
   });
   useEditorFocus(chapter, id, editor);
   useDiagnostics(chapter, cell, editor);
+  useEffect(() => void (isAllCodeShown.value && editor.current && unfoldAll(editor.current)), [isAllCodeShown.value]);
   const error = cell.outputs.find((output) => output.kind === "error");
   useEffect(() => {
     if (editor.current !== null)

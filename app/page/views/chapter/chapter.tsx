@@ -1,11 +1,9 @@
 /** The view of a chapter: its toolbar, banners and cells, and the links to the previous and next chapters. */
 import { Fragment, type JSX } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { cellAfterStop, eveningTour } from "../../../course/evening-tour";
 import { galleryId, isNumberedChapter, isShortAnswer } from "../../../course/notebook-ids";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
-import { formatKeyPress, resolveKeyPress } from "../../keys";
-import { latinKeyOf } from "../../keyboard-layout";
 import { nearestPrerequisites } from "../../model/prerequisites";
 import { OpenChapter, preloaded } from "../../state/chapter/chapter";
 import { chapterOf, chaptersOf, loadCourse, currentCourse } from "../../state/course/course";
@@ -19,7 +17,7 @@ import { InsertCellButtons } from "../cell/cell-frame";
 import { Deeper } from "./deeper-section";
 import { GalleryCellFooter } from "./gallery";
 import { HiddenCellsPlaceholder } from "../cell/hidden-cells";
-import { ShortcutsDialog } from "./shortcuts-dialog";
+import { useCommandKeys } from "./command-keys";
 import { lazyComponent } from "../common/lazy-component";
 import { LabWorkbench } from "../exercise/lab";
 import { RemainingTasks } from "./remaining-tasks";
@@ -31,6 +29,7 @@ import { RelatedAnswers } from "./related-answers";
 import { Toolbar } from "./toolbar";
 
 const ReportDialog = lazyComponent(async () => (await import("./report-dialog")).ReportDialog);
+const ShortcutsDialog = lazyComponent(async () => (await import("./shortcuts-dialog")).ShortcutsDialog);
 const EndOfStep = lazyComponent(async () => (await import("../pages/evening")).EndOfStep);
 
 /**
@@ -95,45 +94,6 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
       })}
     </div>
   );
-}
-
-/**
- * Moves the focus through the players in a cell's output: ↓ goes from the cell to each player, and then to the next
- * cell; ↑ goes back, and Esc returns to the cell. Returns whether the key was handled.
- */
-function handlePlayerFocusKey(event: KeyboardEvent, target: HTMLElement, chapter: OpenChapter): boolean {
-  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
-  const cell = target.closest<HTMLElement>(".cell");
-  if (cell === null || altKey || ctrlKey || metaKey || shiftKey) return false;
-  if (key !== "ArrowDown" && key !== "ArrowUp" && key !== "Escape") return false;
-  const players = [...cell.querySelectorAll<HTMLElement>(".player-host, .still-run > button")]
-    .flatMap((player) =>
-      player.matches("button") ? player : (player.shadowRoot?.querySelector<HTMLElement>(".dlp") ?? []),
-    )
-    .filter((player) => player.offsetParent !== null);
-  const index = players.indexOf(event.composedPath()[0] as HTMLElement);
-  if (index < 0 && (target !== cell || key !== "ArrowDown" || players.length === 0)) return false;
-  event.preventDefault();
-  const next = key === "ArrowDown" ? players[index + 1] : (key === "ArrowUp" && players[index - 1]) || cell;
-  (next ?? cell).focus({ preventScroll: next === undefined });
-  if (next === undefined) chapter.perform("next");
-  return true;
-}
-
-/** Returns the key handler for command mode, in which a cell has the focus rather than its editor. */
-function useCommandKeys(chapter: OpenChapter): (event: KeyboardEvent) => void {
-  const pendingKey = useRef<string | null>(null);
-  return (event) => {
-    const target = event.target;
-    if (!(target instanceof HTMLElement) || handlePlayerFocusKey(event, target, chapter)) return;
-    if (!target.classList.contains("cell")) return;
-    if (["Shift", "Control", "Alt", "Meta"].includes(event.key)) return;
-    const { shiftKey: shift, altKey: alt } = event;
-    const mod = event.ctrlKey || event.metaKey;
-    const keyResult = resolveKeyPress(pendingKey.current, formatKeyPress({ key: latinKeyOf(event), shift, alt, mod }));
-    pendingKey.current = keyResult.pending;
-    if (keyResult.command !== null && chapter.perform(keyResult.command)) event.preventDefault();
-  };
 }
 
 function kindLabelOf({ id, own: isOwnNotebook }: Chapter): string {
@@ -240,7 +200,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
         {ready ? <ChapterPager id={id} /> : null}
         {chapter.isShortcutHelpOpen.value ? (
-          <ShortcutsDialog onClose={() => (chapter.isShortcutHelpOpen.value = false)} />
+          <ShortcutsDialog chapter={chapter} onClose={() => (chapter.isShortcutHelpOpen.value = false)} />
         ) : null}
         {reportTarget === null ? null : <ReportDialog chapter={chapter} target={reportTarget} />}
       </main>

@@ -1,21 +1,28 @@
-/** Extras for the gallery, the notebook of famous failures: a list with thumbnails, and a share button for each. */
+/** Extras for the gallery, the notebook of famous failures: a list of them, and a share button for each. */
 import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { failuresIn, type FamousFailure } from "../../../course/failures";
 import { slug } from "../../../notebook/outline";
 import { failureAddress } from "../../state/navigation/address";
 import type { OpenChapter } from "../../state/chapter/chapter";
+import { preventedFailures } from "../../state/course/failures";
 import { withClipboard } from "../../state/sharing/clipboard";
 
-const svgDataUrl = (svg: string): string =>
-  `data:image/svg+xml,${svg.replaceAll(/[%#\n]/g, (character) => encodeURIComponent(character))}`;
+/** A story's first sentence, without Markdown's marks. */
+const openingOf = ({ story: [paragraph = ""] }: FamousFailure): string =>
+  paragraph.replaceAll(/ \(\[[^\]]*\]\(\S*\)\)|\]\(\S*?\)|[[*`]/g, "").split(/(?<=\.)\s/)[0]!;
 
 function FailureList({ failures }: { failures: readonly FamousFailure[] }): JSX.Element {
+  // The ticks are added after hydration, since the prerendered page has none.
+  const [prevented, setPrevented] = useState<readonly string[]>([]);
+  useEffect(() => setPrevented(preventedFailures()), []);
   return (
     <nav class="failure-list" aria-label="Failures">
       {failures.map((failure) => (
         <a key={failure.id} href={failureAddress(failure.id, slug(failure.title))}>
-          {failure.picture === "" ? null : <img src={svgDataUrl(failure.picture)} alt="" />}
-          {failure.title}
+          <strong>{failure.title}</strong>
+          {prevented.includes(failure.id) ? <b>✓ prevented</b> : null}
+          <span>{openingOf(failure)}</span>
         </a>
       ))}
     </nav>

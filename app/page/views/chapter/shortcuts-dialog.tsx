@@ -1,8 +1,10 @@
 /** The dialog that lists the keyboard shortcuts. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { keyBindings } from "../../keys";
+import { keyBindings, worksInChapter } from "../../keys";
 import { isMac } from "../../mac";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { isChapterOfCourse } from "../../state/course/course";
 
 /** Splits a shortcut such as "Mod-k" or "d d" into one label for each key. */
 function keyLabelsOf(keys: string): string[] {
@@ -17,8 +19,8 @@ function keyLabelsOf(keys: string): string[] {
 }
 
 const editorShortcuts: readonly { keys: string; description: string }[] = [
-  { keys: "Escape", description: "Leave the editor (then Tab moves on)" },
-  { keys: "Tab", description: "Complete or indent" },
+  { keys: "Escape", description: "Leave the editor" },
+  { keys: "Tab", description: "Complete or indent, once you have typed" },
   { keys: "Mod-/", description: "Toggle comment" },
   { keys: "Ctrl-Shift--", description: "Split the cell at the caret" },
 ];
@@ -39,7 +41,10 @@ function KeyCombination({ keys }: { keys: string }): JSX.Element {
   );
 }
 
-export function ShortcutsDialog({ onClose }: { onClose: () => void }): JSX.Element {
+export function ShortcutsDialog({ chapter, onClose }: { chapter: OpenChapter; onClose: () => void }): JSX.Element {
+  const bindings = keyBindings.filter(
+    ({ keys, command }) => !isChapterOfCourse(chapter) || worksInChapter(keys[0]!, command),
+  );
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const previousFocus = document.activeElement;
@@ -70,7 +75,7 @@ export function ShortcutsDialog({ onClose }: { onClose: () => void }): JSX.Eleme
         </p>
         <p class="soft">When a cell is selected (Esc leaves its editor):</p>
         <dl>
-          {keyBindings.map(({ keys, description }) => (
+          {bindings.map(({ keys, description }) => (
             <div key={description}>
               <dt>
                 <KeyCombination keys={keys[0]!} />

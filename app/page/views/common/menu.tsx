@@ -1,6 +1,6 @@
 /** A drop-down menu of actions. Arrow keys move through it, and Esc closes it and returns the focus to its button. */
 import type { JSX, RefObject } from "preact";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Icon, type IconName } from "./icons";
 
 export interface MenuItem {
@@ -78,14 +78,26 @@ interface Properties {
   readonly label: string;
   readonly icon: IconName;
   readonly items: readonly MenuItem[];
+  /** Rarely needed items, which the item "More" shows. */
+  readonly moreItems?: readonly MenuItem[];
 }
 
-export function Menu({ label, icon, items }: Properties): JSX.Element {
+export function Menu({ label, icon, items, moreItems = [] }: Properties): JSX.Element {
   const [open, setOpen] = useState(false);
+  const [showsMore, setShowsMore] = useState(false);
+  const more: MenuItem = { label: "More …", act: () => setShowsMore(true), hasSeparator: true };
+  const shownItems = [...items, ...(showsMore || moreItems.length === 0 ? moreItems : [more])];
   const id = useId();
   const root = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   useOpenMenu(open, root, () => setOpen(false));
+  useLayoutEffect(() => {
+    if (showsMore) root.current?.querySelectorAll<HTMLElement>('[role="menuitem"]')[items.length]?.focus();
+  }, [showsMore]);
+  const toggle = (): void => {
+    setShowsMore(false);
+    setOpen(!open);
+  };
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
@@ -98,7 +110,7 @@ export function Menu({ label, icon, items }: Properties): JSX.Element {
     else if (root.current !== null && moveMenuFocus(root.current, event.key)) event.preventDefault();
   };
   const choose = (item: MenuItem): void => {
-    close();
+    if (item !== more) close();
     item.act();
   };
   return (
@@ -112,11 +124,11 @@ export function Menu({ label, icon, items }: Properties): JSX.Element {
         aria-haspopup="menu"
         aria-expanded={open}
         aria-controls={open ? id : undefined}
-        onClick={() => setOpen(!open)}
+        onClick={toggle}
       >
         <Icon name={icon} />
       </button>
-      {open ? <MenuList id={id} label={label} items={items} onChoose={choose} /> : null}
+      {open ? <MenuList id={id} label={label} items={shownItems} onChoose={choose} /> : null}
     </div>
   );
 }

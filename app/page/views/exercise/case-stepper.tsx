@@ -39,7 +39,7 @@ interface StepProperties {
 }
 
 function StepItem({ step, isChosen, onChoose }: StepProperties): JSX.Element {
-  const { title, effects, wrong: failureMessage, hits } = step;
+  const { title, effects, wrong: failureMessage, hits, printed = [] } = step;
   return (
     <li class={hits.length === 0 && failureMessage === undefined ? "is-idle" : undefined}>
       <button
@@ -53,6 +53,12 @@ function StepItem({ step, isChosen, onChoose }: StepProperties): JSX.Element {
           <span key={position} class="step-effect">
             {" "}
             {effect}
+          </span>
+        ))}
+        {printed.map((line, position) => (
+          <span key={position} class="step-printed">
+            {" "}
+            printed {line}
           </span>
         ))}
         {failureMessage === undefined ? null : <span class="bad"> ✗ {failureMessage || "the check fails here"}</span>}

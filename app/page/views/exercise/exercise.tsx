@@ -18,14 +18,14 @@ import { LabBar } from "./lab";
 import { Prose } from "../common/prose";
 import { useAnswerEditor, type AnswerEditorContext } from "./use-answer-editor";
 
-function AnswerEditor({ onCheck, ...context }: AnswerEditorContext & { readonly onCheck: () => void }): JSX.Element {
+function AnswerEditor({
+  onCheck,
+  cellId,
+  ...context
+}: AnswerEditorContext & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
   const { document } = context.chapter;
   const container = useRef<HTMLDivElement>(null);
-  const onLeave = (): void => {
-    const id = document.selected.peek();
-    if (id !== null) document.select(id, { scroll: false });
-  };
-  useAnswerEditor(container, context, { onCheck, onLeave });
+  useAnswerEditor(container, context, { onCheck, onLeave: () => document.select(cellId, { scroll: false }) });
   return <div class="cell-editor exercise-editor" ref={container} />;
 }
 
@@ -82,7 +82,7 @@ function AnswerInput({
       {hasButtons ? (
         <PredictionForm exercise={exercise} choices={choices} values={prediction} onCheck={onCheck} />
       ) : (
-        <AnswerEditor {...context} />
+        <AnswerEditor {...context} cellId={cellId} />
       )}
     </>
   );

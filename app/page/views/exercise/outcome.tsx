@@ -1,167 +1,22 @@
 /** The panel below an exercise's editor: the check's result, the failing run, hints and the solution. */
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import {
-  callsTitle,
-  expectation,
-  predictionVerdict,
-  condenseRunLines,
-  failuresToExplain,
-} from "../../../../lib/grade/feedback/explain";
+import { predictionVerdict, failuresToExplain } from "../../../../lib/grade/feedback/explain";
 import { isStopped, scoreSummary } from "../../../../lib/grade/stages";
 import { splitOpeningComment } from "../../../course/task";
-import type { ExerciseResult, LastCheck } from "../../client/course";
+import type { ExerciseResult, ExerciseState, LastCheck } from "../../client/course";
 import { formatDateTime } from "../../model/dates";
-import type { MimeBundle } from "../../../notebook/notebook";
-import { MimeBundleOutput } from "../../output/output-area";
 import { InlineMarkdown } from "../../output/inline-markdown";
-import type { OpenChapter } from "../../state/chapter/chapter";
 import type { OpenExercise } from "../../state/exercises/exercise";
 import { describeVerdict, type ExerciseGrading } from "../../state/exercises/grading";
 import { presenting } from "../../state/navigation/presenting";
 import { DiffView } from "../common/diff-view";
 import { lazyComponent } from "../common/lazy-component";
 import { Prose } from "../common/prose";
+import type { CellContext, Check } from "./check-failure";
 
-const CaseWithCode = lazyComponent(async () => (await import("./case-stepper")).CaseWithCode);
-const RunWithCode = lazyComponent(async () => (await import("./case-stepper")).RunWithCode);
+const CheckFailure = lazyComponent(async () => (await import("./check-failure")).CheckFailure);
 const Measures = lazyComponent(async () => (await import("./measures")).Measures);
-
-/**
- * The result of one check. If it failed, `run` is the failing simulation, `calls` is the failing case as text, `replay`
- * is code that reproduces the run, and `stepped` records which of the answer's lines ran in each step.
- */
-export type Check = ExerciseResult["checks"][number];
-
-interface CellContext {
-  readonly chapter: OpenChapter;
-  readonly cellId: string;
-}
-
-/** Code that reproduces a failing run, with buttons to copy it or insert it as a cell. */
-export function ReplayCode({ code, chapter, cellId }: CellContext & { readonly code: string }): JSX.Element {
-  const [note, setNote] = useState("");
-  const codeElement = useRef<HTMLPreElement>(null);
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(code);
-      setNote("Copied.");
-    } catch {
-      if (codeElement.current !== null) getSelection()?.selectAllChildren(codeElement.current);
-      setNote("The browser did not allow copying. The code is selected: copy it yourself.");
-    }
-  };
-  return (
-    <details class="replay">
-      <summary>Code to replay this run</summary>
-      <pre tabIndex={0} ref={codeElement}>
-        {code}
-      </pre>
-      <div class="outcome-actions">
-        <button type="button" class="small" onClick={() => chapter.document.insertCode(cellId, code)}>
-          Insert below
-        </button>
-        <button type="button" class="small" onClick={() => void copy()}>
-          Copy
-        </button>
-        <span class="soft" aria-live="polite">
-          {note}
-        </span>
-      </div>
-    </details>
-  );
-}
-
-/**
- * The heading of a failing run. The grader shrinks the runs that it finds, but not a fixed example or a schedule (a
- * list of steps) that the learner wrote, so those are not called "smallest".
- */
-const runName = (kind: Check["kind"]): string =>
-  kind === "schedule"
-    ? "Your schedule, replayed"
-    : `The ${kind === "example" ? "" : "smallest "}run that shows the problem`;
-
-function runTitle(eventCount: number, kind: Check["kind"]): string {
-  if (eventCount === 0 && kind !== "schedule") return "Fails at start-up";
-  return `${runName(kind)} · ${eventCount} event${eventCount === 1 ? "" : "s"}`;
-}
-
-/** A failing case as text. */
-export function FailingCaseText({
-  title,
-  lines,
-}: {
-  readonly title: string;
-  readonly lines: readonly string[];
-}): JSX.Element {
-  return (
-    <div class="failing-calls" role="group" aria-label={title}>
-      <p class="kicker">{title}</p>
-      <pre>{lines.join("\n")}</pre>
-    </div>
-  );
-}
-
-/** The failing run as a drawing, as steps beside the learner's code, or as both. `run.bundle` is the drawing. */
-function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element | null {
-  const { kind, run, stepped } = check;
-  if (run === undefined) return null;
-  const title = runTitle(run.size, kind);
-  if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
-  // `settlement` is only for outputs with a prediction question: it is the correct answer.
-  const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGoToError: () => {} };
-  const drawing = <MimeBundleOutput data={run.bundle as MimeBundle} context={context} />;
-  return (
-    <div class="failing-run" role="group" aria-label={runName(kind)}>
-      <p class="kicker">{title}</p>
-      {stepped?.kind === "run" ? <RunWithCode stepped={stepped} bundle={run.bundle} drawing={drawing} /> : drawing}
-    </div>
-  );
-}
-
-/** Explains a failed check: its message, the expected and actual values, a hint, and the failing case or run. */
-export function CheckFailure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
-  const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
-  // Both kinds are lists of calls. With "retold", the check itself chose them, and they replace the text in `calls`.
-  const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
-  return (
-    <div class="failure">
-      <p>
-        <InlineMarkdown text={message} />
-      </p>
-      {expectation(check).length === 0 ? null : (
-        <dl>
-          {expected === undefined ? null : <dt>expected</dt>}
-          {expected === undefined ? null : <dd>{expected}</dd>}
-          {happened === undefined ? null : <dt>happened</dt>}
-          {happened === undefined ? null : <dd>{happened}</dd>}
-        </dl>
-      )}
-      {note === undefined ? null : <p>{note}</p>}
-      {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
-      {calls === undefined || stepped?.kind === "retold" ? null : (
-        <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
-      )}
-      {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
-        <FailingCaseText
-          title={runTitle(run.size, kind)}
-          // `isLaidOut`: the lines are already a formatted report.
-          lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)}
-        />
-      )}
-      {hint === undefined ? null : (
-        <p class="soft">
-          Hint: <InlineMarkdown text={hint} />
-        </p>
-      )}
-      <FailingRun check={check} chapter={chapter} cellId={cellId} />
-      {stepped?.kind === "sample" ? <CaseWithCode stepped={stepped} title="Some of this check's calls" /> : null}
-      {replay === undefined || run?.bundle === undefined ? null : (
-        <ReplayCode code={replay} chapter={chapter} cellId={cellId} />
-      )}
-    </div>
-  );
-}
 
 /** A collapsed failure. It is rendered only when opened, since its run is slow to draw. */
 function CollapsedFailure(cellContext: CellContext & { readonly check: Check }): JSX.Element {
@@ -174,19 +29,24 @@ function CollapsedFailure(cellContext: CellContext & { readonly check: Check }):
   );
 }
 
+/** The one failure that is shown open. In a lab there is none, since the workbench shows it above the list. */
+function openFailureOf({ stages, checks, problems }: ExerciseResult): Check | undefined {
+  const [first] = stages === undefined ? failuresToExplain(checks) : [];
+  return first === undefined || isStopped(first) || problems.includes(first.message) ? undefined : first;
+}
+
+/** What a result is shown with. `hints` stand in its open failure. */
+type ResultContext = CellContext & { readonly result: ExerciseResult; readonly hints?: ComponentChildren };
+
 /** One item in the list of checks: its name and points and, if it failed, the explanation. */
 export function CheckRow({
   check,
   result,
+  hints,
   ...cellContext
-}: CellContext & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
+}: ResultContext & { readonly check: Check }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
   if (isStopped(check)) return <li class="check soft">{name} · stopped</li>;
-  // In a lab, all rows start collapsed, since the workbench shows the first failure above them.
-  const isExpanded =
-    result.stages === undefined &&
-    failuresToExplain(result.checks).includes(check) &&
-    !result.problems.includes(check.message);
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
       <div class="check-line">
@@ -204,8 +64,10 @@ export function CheckRow({
         </span>
       </div>
       {passed && note !== undefined ? <p class="failure">{note}</p> : null}
-      {passed ? null : isExpanded ? (
-        <CheckFailure check={check} {...cellContext} />
+      {passed ? null : check === openFailureOf(result) ? (
+        <CheckFailure check={check} {...cellContext}>
+          {hints}
+        </CheckFailure>
       ) : (
         <CollapsedFailure check={check} {...cellContext} />
       )}
@@ -239,9 +101,10 @@ function PredictionResult({ result }: { result: ExerciseResult }): JSX.Element {
 }
 
 /** The score and all checks. The result's `difference` is a note on how the course's solution works. */
-function GradingResult({ result, ...cellContext }: CellContext & { readonly result: ExerciseResult }): JSX.Element {
+function GradingResult({ result, ...cellContext }: ResultContext): JSX.Element {
   const { passed, checks, problems, typeErrors, printed, difference } = result;
   const passedSummary = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
+  const isPrintedInCase = openFailureOf(result)?.stepped?.steps.some((step) => step.printed !== undefined) === true;
   if (result.prediction !== undefined) return <PredictionResult result={result} />;
   return (
     <div class="result">
@@ -262,7 +125,14 @@ function GradingResult({ result, ...cellContext }: CellContext & { readonly resu
       </ul>
       {checks.some(({ measures }) => measures !== undefined) ? <Measures result={result} /> : null}
       <TitledTextBlock title="TypeScript says" lines={typeErrors} />
-      <TitledTextBlock title="Your code printed" lines={printed} />
+      {isPrintedInCase ? (
+        <details class="why">
+          <summary>What your code printed in all checks</summary>
+          <TitledTextBlock title="Your code printed" lines={printed} />
+        </details>
+      ) : (
+        <TitledTextBlock title="Your code printed" lines={printed} />
+      )}
       {difference === undefined ? null : (
         <p class="difference">
           <span class="kicker">How the course's solution works</span> <InlineMarkdown text={difference} />
@@ -337,28 +207,18 @@ function ConfirmSolution({ onNo, onYes }: { onNo: () => void; onYes: () => void 
   );
 }
 
-export function HintsAndHelp({
-  grading,
-  onReport,
-}: {
-  grading: ExerciseGrading;
-  onReport: () => void;
-}): JSX.Element | null {
-  const [isConfirming, setConfirming] = useState(false);
-  // The number of hints opened in presentation mode, which hides those that the teacher opened earlier.
-  const [presentedHintCount, setPresentedHintCount] = useState(0);
+/** The hints that are open, and the button for the next one. */
+function Hints({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   const state = grading.state.value;
   if (state === null) return null;
-  const { hintCount, passed } = state;
-  const stageSuffix = state.stage === undefined || passed ? "" : ` for stage ${state.stage.number}`;
-  const hints = state.hints.slice(0, presenting.value ? presentedHintCount : undefined);
+  const { hintCount } = state;
+  const hints = state.hints.slice(0, presenting.value ? grading.presentedHintCount.value : undefined);
   const openHint = (): void => {
-    setPresentedHintCount(hints.length + 1);
+    grading.presentedHintCount.value = hints.length + 1;
     if (hints.length === state.hints.length) void grading.openHint();
   };
-  const showSolution = (): void => void grading.showSolution().then(() => setConfirming(false));
   return (
-    <div class="help">
+    <>
       {hints.length === 0 ? null : (
         <ol class="hints" aria-label="Hints">
           {hints.map((text, index) => (
@@ -373,13 +233,39 @@ export function HintsAndHelp({
           ))}
         </ol>
       )}
+      {hints.length < hintCount ? (
+        <button type="button" class="small next-hint" onClick={openHint}>
+          Hint {hints.length + 1} of {hintCount}
+          {stageSuffixOf(state)}
+        </button>
+      ) : null}
+    </>
+  );
+}
+
+const stageSuffixOf = ({ stage, passed }: ExerciseState): string =>
+  stage === undefined || passed ? "" : ` for stage ${stage.number}`;
+
+export function HintsAndHelp({
+  grading,
+  onReport,
+  hasHints = true,
+}: {
+  grading: ExerciseGrading;
+  onReport: () => void;
+  /** False if the hints are shown with a failure instead. */
+  hasHints?: boolean;
+}): JSX.Element | null {
+  const [isConfirming, setConfirming] = useState(false);
+  const state = grading.state.value;
+  if (state === null) return null;
+  const { passed } = state;
+  const stageSuffix = stageSuffixOf(state);
+  const showSolution = (): void => void grading.showSolution().then(() => setConfirming(false));
+  return (
+    <div class="help">
       <div class="outcome-actions">
-        {hints.length < hintCount ? (
-          <button type="button" class="small" onClick={openHint}>
-            Hint {hints.length + 1} of {hintCount}
-            {stageSuffix}
-          </button>
-        ) : null}
+        {hasHints ? <Hints grading={grading} /> : null}
         {grading.solution.value !== null || isConfirming || state.hasSolution === false ? null : (
           <button type="button" class="link" onClick={passed ? showSolution : () => setConfirming(true)}>
             {passed ? "Compare with the solution" : `Show the solution${stageSuffix}`}
@@ -445,6 +331,8 @@ export function ExerciseOutcome({
       answer: { id: exercise.id, text: exercise.text.peek() },
     };
   };
+  const hasOpenFailure =
+    phase.kind === "checked" && phase.result.prediction === undefined && openFailureOf(phase.result) !== undefined;
   // Presentation mode hides results from before the lesson.
   const lastCheck = phase.kind === "idle" && !presenting.value ? state?.last : null;
   return (
@@ -453,7 +341,7 @@ export function ExerciseOutcome({
       {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
       {phase.kind === "checked" ? (
         <section aria-label={describeVerdict(phase.result)}>
-          <GradingResult result={phase.result} {...cellContext} />
+          <GradingResult result={phase.result} hints={<Hints grading={grading} />} {...cellContext} />
         </section>
       ) : null}
       {lastCheck === null || lastCheck === undefined ? null : (
@@ -463,7 +351,7 @@ export function ExerciseOutcome({
           {...cellContext}
         />
       )}
-      <HintsAndHelp grading={grading} onReport={openReportDialog} />
+      <HintsAndHelp grading={grading} onReport={openReportDialog} hasHints={!hasOpenFailure} />
       <Solution exercise={exercise} grading={grading} {...cellContext} />
     </div>
   );

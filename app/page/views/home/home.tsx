@@ -1,5 +1,5 @@
-/** The home page: a demo run, and the course map with prerequisites, progress and a link to continue. */
-import type { JSX } from "preact";
+/** The home page: one place to begin or continue, a demo run, and the course map with prerequisites and progress. */
+import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
 import { isSite } from "../../client/site/site";
@@ -35,23 +35,40 @@ import { lazyComponent } from "../common/lazy-component";
 import { Notebooks } from "./notebooks";
 import { SaveReminder, YourWork } from "./your-work";
 
-function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
-  const lastPosition = currentCourse.value?.map.leftOff ?? null;
-  const lastChapter = lastPosition === null ? undefined : chapterOf(lastPosition.chapter);
-  const chapter = lastChapter ?? chapters[0];
-  if (chapter === undefined) return null;
+function ChapterCard({ chapter, caption }: { chapter: Chapter; caption: string }): JSX.Element {
   return (
     <a class="continue" href={addressOf(chapter.id)}>
       {!isNumberedChapter(chapter.id) ? null : (
         <ProgressRing fraction={fractionDone(chapter)} size={44} label={progressLabel(chapter)} />
       )}
       <span class="continue-words">
-        <small>{lastChapter === undefined ? "Start here" : "Continue where you left off"}</small>
+        <small>{caption}</small>
         <strong>
           {isNumberedChapter(chapter.id) ? `${chapterNumberOf(chapter.id)} · ` : ""}
           {chapter.title}
         </strong>
         {chapter.question === null ? null : <em>{chapter.question}</em>}
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+/** The chapter that the reader has opened last. */
+const lastChapter = (): Chapter | undefined => chapterOf(currentCourse.value?.map.leftOff?.chapter ?? "");
+
+/** The page's one beginning: where the reader left off, or else the guided route, or else the first chapter. */
+function Beginning({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
+  const last = lastChapter();
+  if (last !== undefined) return <ChapterCard chapter={last} caption="Continue where you left off" />;
+  if (!hasEveningTour(chapters))
+    return chapters[0] === undefined ? null : <ChapterCard chapter={chapters[0]} caption="Start here" />;
+  return (
+    <a class="continue" href={eveningAddress}>
+      <span class="continue-words">
+        <small>Start here</small>
+        <strong>{eveningTour.title}</strong>
+        <em>A guided route through the course, in {eveningTour.stops.length} short steps.</em>
       </span>
       <Icon name="arrow" />
     </a>
@@ -179,59 +196,59 @@ function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
   );
 }
 
-/** The link to the gallery of famous failures. */
-function GalleryLink(): JSX.Element | null {
-  const gallery = galleryOf(currentCourse.value);
-  if (gallery === undefined) return null;
+function SideLink({
+  href,
+  title,
+  children,
+}: {
+  href: string;
+  title: string;
+  children: ComponentChildren;
+}): JSX.Element {
   return (
-    <section aria-label="Gallery">
-      <a class="to-gallery" href={addressOf(gallery.id)}>
-        <span class="continue-words">
-          <strong>{gallery.title}</strong>
-          {gallery.question === null ? null : <em>{gallery.question}</em>}
-        </span>
-        <Icon name="arrow" />
-      </a>
-    </section>
-  );
-}
-
-/** The link to the questions and answers page. */
-function QuestionsLink(): JSX.Element | null {
-  if (shortAnswersOf(currentCourse.value).length === 0) return null;
-  return (
-    <a class="to-gallery to-questions" href={questionsAddress}>
-      <span class="continue-words">
-        <strong>Questions and answers</strong>
-        <em>Why did the deployment drop requests? Why is the disk full? Five minutes each.</em>
-      </span>
-      <Icon name="arrow" />
+    <a href={href}>
+      <strong>{title}</strong> <span>{children}</span>
     </a>
   );
 }
 
-/** Hidden on a plain Jupyter server (`isCourse` is false) and in a single-file export, which have no summaries. */
-function SummariesLink(): JSX.Element | null {
-  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
-  return (
-    <a class="to-gallery to-summaries" href={summariesAddress}>
-      <span class="continue-words">
-        <strong>Summaries</strong>
-        <em>All chapters on one page, to print or to read before an interview.</em>
-      </span>
-      <Icon name="arrow" />
-    </a>
-  );
+function goToNewNotebook(): void {
+  document.querySelector<HTMLElement>(".new-notebook input")?.focus();
 }
 
-/** The link to "One evening", a short guided tour of the course, with the reader's progress. */
-function EveningRouteLink(): JSX.Element {
-  const { length: done } = eveningProgress.value.done;
+/** Quiet links to what the course has besides its chapters. */
+function SideLinks({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
+  const course = currentCourse.value;
+  if (course === null) return null;
+  const gallery = galleryOf(course);
+  const { length: stepsDone } = eveningProgress.value.done;
   return (
-    <a href={eveningAddress}>
-      <strong>{eveningTour.title}:</strong>{" "}
-      {done === 0 ? "take the guided route" : `${done} of ${eveningTour.stops.length} steps done`} →
-    </a>
+    <nav class="side-links" aria-label="Also in the course">
+      {hasEveningTour(chapters) && lastChapter() !== undefined ? (
+        <SideLink href={eveningAddress} title={eveningTour.title}>
+          {stepsDone === 0 ? "A guided route" : `${stepsDone} of ${eveningTour.stops.length} steps done`}
+        </SideLink>
+      ) : null}
+      {gallery === undefined ? null : (
+        <SideLink href={addressOf(gallery.id)} title={gallery.title}>
+          Watch one, then prevent it
+        </SideLink>
+      )}
+      {shortAnswersOf(course).length === 0 ? null : (
+        <SideLink href={questionsAddress} title="Questions and answers">
+          Five minutes each
+        </SideLink>
+      )}
+      {/* A plain Jupyter server (`isCourse` is false) and a single-file export have no summaries. */}
+      {course.isCourse && standaloneChapterId === null ? (
+        <SideLink href={summariesAddress} title="Summaries">
+          All chapters on one page
+        </SideLink>
+      ) : null}
+      <button type="button" onClick={goToNewNotebook}>
+        <strong>Your own notebook</strong> <span>Begins with an example</span>
+      </button>
+    </nav>
   );
 }
 
@@ -268,18 +285,15 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
           distlab is a course in which you run the protocols yourself. Predict what happens, run it, break it, and see
           the smallest run that shows why.
         </p>
-        <p class="to-evening">{hasEveningTour(chapters) ? <EveningRouteLink /> : null}</p>
+        <div class="home-next">
+          <Beginning chapters={chapters} />
+        </div>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>
           <HomeDemo />
         </section>
       </header>
-      <div class="ways-in">
-        <ContinueLink chapters={chapters} />
-        <GalleryLink />
-        <QuestionsLink />
-        <SummariesLink />
-      </div>
+      <SideLinks chapters={chapters} />
       <CourseMap chapters={chapters} />
       {currentCourse.value === null ? null : <Notebooks />}
       {isSite ? <YourWork /> : null}

@@ -16,8 +16,8 @@ const QuestionLink = ({ entry }: { entry: SearchIndexEntry }): JSX.Element => (
 );
 
 /**
- * Lists each notebook's `main` question and its `others`, by subject. Until the reader filters, the subjects are
- * collapsed, like a table of contents.
+ * Lists each notebook's `main` question and its `others`, by subject. Until the reader filters, the chapters' subjects
+ * are collapsed, like a table of contents.
  */
 function SubjectList({
   heading,
@@ -80,7 +80,7 @@ function FilterableQuestions({ questions }: { questions: ReturnType<typeof quest
       <p class="soft" role="status">
         {count === 0 ? "No question has all of these words." : `${count} ${count === 1 ? "question" : "questions"}`}
       </p>
-      <SubjectList heading="Short answers" subjects={shortAnswers} isOpen={isFiltered} />
+      <SubjectList heading="Short answers" subjects={shortAnswers} isOpen />
       <SubjectList heading="Answered in the chapters" subjects={chapters} isOpen={isFiltered} />
     </>
   );

@@ -6,13 +6,15 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { FamousFailure } from "../../../course/failures";
 import { galleryId, isNumberedChapter, isShortAnswer } from "../../../course/notebook-ids";
+import { slug } from "../../../notebook/outline";
 import { chapterNumberOf } from "../../client/course";
 import { reasonOf } from "../../model/errors";
 import { parseLinkAddress } from "../../model/link-address";
 import { selfContainedCells } from "../../model/shared-cells";
-import { standaloneChapterId, currentHash } from "../../state/navigation/address";
+import { standaloneChapterId, currentHash, failureAddress } from "../../state/navigation/address";
 import { shareFailureLink } from "../../state/sharing/copy-link";
 import { chapterOf } from "../../state/course/course";
+import { recordPrevented } from "../../state/course/failures";
 import { createOwnNotebook } from "../../state/course/notebooks";
 import { addressOf, navigateTo, homeAddress, route } from "../../state/navigation/route";
 import { openStage, type Stage } from "../../state/sharing/stage";
@@ -65,10 +67,12 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
   const startReadersTurn = (): void => {
     setRevealedAnswers({});
     stage.whatIf.reset();
-    stage.whatIf.goTo(stage.startTime);
+    stage.whatIf.offerChoicesAt(stage.startTime);
     scrollToRun();
-    void stage.whatIf.offerChoices();
   };
+  const isPrevented = stage.whatIf.future.value?.verdict?.good === true;
+  useEffect(() => void (isPrevented && !isFromLink && recordPrevented(failure.id)), [isPrevented]);
+  const next = stage.nextFailure;
   return (
     <div class="stage-turn">
       <div class="stage-answers" aria-live="polite">
@@ -88,6 +92,15 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
           Your turn
         </button>
       </div>
+      {isPrevented ? (
+        <p class="next-failure">
+          {next === undefined ? (
+            <a href={addressOf(galleryId, { cell: "title" })}>Back to the gallery →</a>
+          ) : (
+            <a href={failureAddress(next.id, slug(next.title))}>Next failure: {next.title} →</a>
+          )}
+        </p>
+      ) : null}
     </div>
   );
 }

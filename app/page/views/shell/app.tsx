@@ -1,11 +1,11 @@
 /** The root component: the side bar, and the view for the current route. */
+import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { takeLinkFollowedFlag } from "../../state/navigation/internal-links";
 import { route } from "../../state/navigation/route";
 import { courseLoadError, currentCourse } from "../../state/course/course";
 import { ChapterView } from "../chapter/chapter";
-import { Home } from "../home/home";
 import { lazyComponent } from "../common/lazy-component";
 import { SearchDialogHost } from "./search-button";
 import { Sidebar } from "./sidebar";
@@ -20,12 +20,15 @@ const Summaries = lazyComponent(async () => (await import("../pages/summaries"))
 /** A standalone page that shows one run, such as that of a shared link. */
 const StagePage = lazyComponent(async () => (await import("../pages/stage")).StagePage);
 
+/** The home page, which a chapter does not need. Null until it is loaded. */
+const homePage = signal<typeof import("../home/home").Home | null>(null);
+const loadHomePage = (): void => void import("../home/home").then(({ Home }) => (homePage.value = Home));
+
 const pageByView = {
   predictions: Predictions,
   questions: Questions,
   evening: Evening,
   summaries: Summaries,
-  home: Home,
 };
 
 export function App(): JSX.Element {
@@ -33,7 +36,8 @@ export function App(): JSX.Element {
   const { view, chapter } = route.value;
   const hasCourseSettled = currentCourse.value !== null || courseLoadError.value !== null;
   // Until the course has loaded, a chapter's `#main` is a placeholder.
-  const isMainRendered = hasCourseSettled || chapter === null;
+  const isMainRendered = view === "home" ? homePage.value !== null : hasCourseSettled || chapter === null;
+  useLayoutEffect(() => (view === "home" ? loadHomePage() : undefined), [view]);
   const isFirstRender = useRef(true);
   useEffect(() => {
     if (!isMainRendered) return;
@@ -46,7 +50,7 @@ export function App(): JSX.Element {
   }, [view, chapter, isMainRendered]);
   if (view === "notes") return <Notes />;
   if (view === "stage") return <StagePage />;
-  const Page = pageByView[view === "chapter" ? "home" : view];
+  const Page = view === "chapter" || view === "home" ? homePage.value : pageByView[view];
   const openMenu = (): void => setMenuOpen(true);
   return (
     <div class={view === "home" ? "app app-home" : "app"}>
@@ -63,7 +67,7 @@ export function App(): JSX.Element {
       <SearchDialogHost />
       <Sidebar open={menuOpen} onClose={() => setMenuOpen(false)} />
       {chapter === null ? (
-        <Page onMenu={openMenu} />
+        Page && <Page onMenu={openMenu} />
       ) : hasCourseSettled ? (
         <ChapterView key={chapter} id={chapter} onMenu={openMenu} />
       ) : (

@@ -45,6 +45,7 @@ vi.mock("../../../../app/page/state/navigation/leave", () => ({ beforeLeaving: (
 vi.mock("../../../../app/page/state/settings/auto-rerun", () => ({ isAutoRerunOn: { peek: () => false } }));
 vi.mock("../../../../app/page/state/running/tab-crash", () => ({}));
 vi.mock("../../../../app/page/state/course/predictions", () => ({}));
+vi.mock("../../../../app/page/state/course/course", () => ({ isChapterOfCourse: () => false }));
 vi.mock("../../../../app/page/state/running/recover", () => ({}));
 vi.mock("../../../../app/page/state/chapter/restore", () => ({}));
 vi.mock("../../../../app/page/state/navigation/route", () => ({}));

@@ -1,0 +1,49 @@
+/** Compares a reader's chapter with the course's: which cells were edited, and which results depend on the edits. */
+import { snapshots, type CellCode } from "../../notebook/dependencies/analysis";
+import type { Notebook } from "../../notebook/notebook";
+import { codeCellsOf } from "./cell-code";
+
+/** Why a cell differs from the course's. */
+export interface EditMark {
+  /** The ids of the edited or added cells that cause the difference. For an edited cell, only its own. */
+  readonly cells: readonly string[];
+  /** For a result that depends on other cells, a variable of the first of them that it uses. */
+  readonly name?: string;
+}
+
+/** A moved slider is no edit: the text invites it, and the slider shows its value. */
+const withoutControls = (notebook: Notebook): readonly CellCode[] =>
+  codeCellsOf(notebook).map((cell) => ({ ...cell, given: "" }));
+
+/** The marks by cell id. Cells that the reader has added get none, but results of the course's that use them do. */
+export function findEdits(current: Notebook, original: Notebook): ReadonlyMap<string, EditMark> {
+  const originals = new Map(original.cells.map((cell) => [cell.id, cell]));
+  const [now, before] = [snapshots(withoutControls(current)), snapshots(withoutControls(original))];
+  /** The changes that reach each cell's variables, as marks of the cells that use them. */
+  const causes = new Map<string, readonly EditMark[]>();
+  const marks = new Map<string, EditMark>();
+  for (const { id, kind, source, outputs } of current.cells) {
+    const inherited = [...(now.get(id)?.inputs ?? [])]
+      .filter(([name, { fingerprint }]) => before.get(id)?.inputs.get(name)?.fingerprint !== fingerprint)
+      .flatMap(([name, { cell }]) =>
+        // A cell that is listed under `needs` is an input named "cell ID".
+        (causes.get(cell) ?? []).map((cause) => (name.includes(" ") ? cause : { name, ...cause })),
+      );
+    const cells = [...new Set(inherited.flatMap((cause) => cause.cells))];
+    const upstream = inherited[0] === undefined ? [] : [{ ...inherited[0], cells }];
+    const isChanged = originals.get(id)?.source !== source || originals.get(id)?.kind !== kind;
+    causes.set(id, isChanged ? [{ cells: [id] }, ...(originals.has(id) ? upstream : [])] : upstream);
+    if (!originals.has(id)) continue;
+    if (isChanged) marks.set(id, { cells: [id] });
+    else if (upstream[0] !== undefined && outputs.length > 0) marks.set(id, upstream[0]);
+  }
+  return marks;
+}
+
+/** Gives the course's results back to the cells that depended on an edit `before` it was restored, and no longer do. */
+export function withResultsRestored(before: Notebook, after: Notebook, original: Notebook): Notebook {
+  const [marksBefore, marksAfter] = [findEdits(before, original), findEdits(after, original)];
+  const originals = new Map(original.cells.map((cell) => [cell.id, cell]));
+  const isFreed = (id: string): boolean => marksBefore.has(id) && !marksAfter.has(id);
+  return { ...after, cells: after.cells.map((cell) => (isFreed(cell.id) ? originals.get(cell.id)! : cell)) };
+}

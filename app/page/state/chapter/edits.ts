@@ -1,0 +1,48 @@
+/**
+ * Tracks how a chapter differs from the course's text, so that an experiment cannot be mistaken for the lesson. The
+ * marks are computed, not stored, so undoing an edit removes them.
+ */
+import { effect, signal, type ReadonlySignal } from "@preact/signals";
+import { readNotebook, type Notebook } from "../../../notebook/notebook";
+import { courseText } from "../../client/course";
+import type { EditMark } from "../../model/edits";
+import type { ChapterDocument } from "./document";
+
+/** The delay before the marks are updated, after a keystroke or a result. */
+const debounceMs = 300;
+
+const haveSameText = ({ cells }: Notebook, { cells: others }: Notebook): boolean =>
+  cells.length === others.length &&
+  cells.every(({ kind, source }, index) => kind === others[index]!.kind && source === others[index]!.source);
+
+export class Edits {
+  readonly #marks = signal<ReadonlyMap<string, EditMark>>(new Map());
+  /** The marks of edited cells and of the results that depend on them, by cell id. */
+  readonly marks: ReadonlySignal<ReadonlyMap<string, EditMark>> = this.#marks;
+  #original: Notebook | null = null;
+
+  constructor(
+    /** The chapter's id. */
+    readonly id: string,
+    readonly document: ChapterDocument,
+  ) {}
+
+  /** Keeps the marks up to date. Returns a function that unsubscribes. */
+  watch(): () => void {
+    return effect(() => {
+      const notebook = this.document.notebook.value;
+      // Without a connection the marks stay as they are, until the next change.
+      const timer = setTimeout(() => void this.#update(notebook).catch(() => undefined), debounceMs);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  async #update(notebook: Notebook): Promise<void> {
+    const original = (this.#original ??= readNotebook(await courseText(this.id)));
+    // The analysis is loaded on demand, since reading alone does not need it.
+    const marks = haveSameText(notebook, original)
+      ? new Map<string, EditMark>()
+      : (await import("../../model/edits")).findEdits(notebook, original);
+    if (notebook === this.document.notebook.peek()) this.#marks.value = marks;
+  }
+}

@@ -1,0 +1,43 @@
+/** The line below a chapter's cell that the reader has edited, or whose result depends on such an edit. */
+import { useComputed } from "@preact/signals";
+import type { JSX } from "preact";
+import type { Cell } from "../../../notebook/notebook";
+import type { EditMark } from "../../model/edits";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { restoreOriginal } from "../../state/chapter/restore";
+import { pushAnchor } from "../../state/navigation/route";
+
+export function EditNote({ chapter, cell: { id } }: { chapter: OpenChapter; cell: Cell }): JSX.Element | null {
+  // As JSON, so that an equal mark does not render the note again.
+  const json = useComputed(() => JSON.stringify(chapter.edits.marks.value.get(id) ?? null)).value;
+  const mark = JSON.parse(json) as EditMark | null;
+  if (mark === null) return null;
+  const { cells, name } = mark;
+  const goToEdit = (): void => {
+    pushAnchor(chapter.id, { cell: cells[0]! });
+    chapter.document.select(cells[0]!);
+  };
+  const restore = (): void => {
+    chapter.document.select(id, { scroll: false });
+    void restoreOriginal(chapter, "cell", ...cells);
+  };
+  return (
+    <p class="edit-note">
+      {cells[0] === id ? (
+        "Edited"
+      ) : (
+        <>
+          Uses your change to{" "}
+          <button type="button" class="link" title="Go to the cell above" onClick={goToEdit}>
+            {name === undefined ? "a cell above" : <code>{name}</code>}
+          </button>
+          {cells.length === 1 ? "" : ` and ${cells.length - 1} more`}
+        </>
+      )}
+      {" · "}
+      <button type="button" class="link" title="Go back to the course's text and results" onClick={restore}>
+        Restore
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,159 @@
+/** The explanation of a failed check, with its failing case or run. It is loaded when a check first fails. */
+import type { ComponentChildren, JSX } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { callsTitle, expectation, condenseRunLines } from "../../../../lib/grade/feedback/explain";
+import type { MimeBundle } from "../../../notebook/notebook";
+import type { ExerciseResult } from "../../client/course";
+import { InlineMarkdown } from "../../output/inline-markdown";
+import { MimeBundleOutput } from "../../output/output-area";
+import type { OpenChapter } from "../../state/chapter/chapter";
+import { lazyComponent } from "../common/lazy-component";
+
+const CaseWithCode = lazyComponent(async () => (await import("./case-stepper")).CaseWithCode);
+const RunWithCode = lazyComponent(async () => (await import("./case-stepper")).RunWithCode);
+
+/**
+ * The result of one check. If it failed, `run` is the failing simulation, `calls` is the failing case as text, `replay`
+ * is code that reproduces the run, and `stepped` records which of the answer's lines ran in each step.
+ */
+export type Check = ExerciseResult["checks"][number];
+
+export interface CellContext {
+  readonly chapter: OpenChapter;
+  readonly cellId: string;
+}
+
+/** Code that reproduces a failing run, with buttons to copy it or insert it as a cell. */
+export function ReplayCode({ code, chapter, cellId }: CellContext & { readonly code: string }): JSX.Element {
+  const [note, setNote] = useState("");
+  const codeElement = useRef<HTMLPreElement>(null);
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(code);
+      setNote("Copied.");
+    } catch {
+      if (codeElement.current !== null) getSelection()?.selectAllChildren(codeElement.current);
+      setNote("The browser did not allow copying. The code is selected: copy it yourself.");
+    }
+  };
+  return (
+    <details class="replay">
+      <summary>Code to replay this run</summary>
+      <pre tabIndex={0} ref={codeElement}>
+        {code}
+      </pre>
+      <div class="outcome-actions">
+        <button type="button" class="small" onClick={() => chapter.document.insertCode(cellId, code)}>
+          Insert below
+        </button>
+        <button type="button" class="small" onClick={() => void copy()}>
+          Copy
+        </button>
+        <span class="soft" aria-live="polite">
+          {note}
+        </span>
+      </div>
+    </details>
+  );
+}
+
+/**
+ * The heading of a failing run. The grader shrinks the runs that it finds, but not a fixed example or a schedule (a
+ * list of steps) that the learner wrote, so those are not called "smallest".
+ */
+const runName = (kind: Check["kind"]): string =>
+  kind === "schedule"
+    ? "Your schedule, replayed"
+    : `The ${kind === "example" ? "" : "smallest "}run that shows the problem`;
+
+function runTitle(eventCount: number, kind: Check["kind"]): string {
+  if (eventCount === 0 && kind !== "schedule") return "Fails at start-up";
+  return `${runName(kind)} · ${eventCount} event${eventCount === 1 ? "" : "s"}`;
+}
+
+/** A failing case as text. */
+export function FailingCaseText({
+  title,
+  lines,
+}: {
+  readonly title: string;
+  readonly lines: readonly string[];
+}): JSX.Element {
+  return (
+    <div class="failing-calls" role="group" aria-label={title}>
+      <p class="kicker">{title}</p>
+      <pre>{lines.join("\n")}</pre>
+    </div>
+  );
+}
+
+/** The failing run as a drawing, as steps beside the learner's code, or as both. `run.bundle` is the drawing. */
+function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element | null {
+  const { kind, run, stepped } = check;
+  if (run === undefined) return null;
+  const title = runTitle(run.size, kind);
+  if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
+  // `settlement` is only for outputs with a prediction question: it is the correct answer.
+  const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGoToError: () => {} };
+  const printed = (stepped?.kind === "run" ? stepped.steps : []).flatMap(({ title: step, printed: lines = [] }) =>
+    lines.length === 0 ? [] : [step, ...lines.map((line) => `  > ${line}`)],
+  );
+  const drawing = <MimeBundleOutput data={run.bundle as MimeBundle} context={context} />;
+  return (
+    <div class="failing-run" role="group" aria-label={runName(kind)}>
+      <p class="kicker">{title}</p>
+      {stepped?.kind === "run" ? <RunWithCode stepped={stepped} bundle={run.bundle} drawing={drawing} /> : drawing}
+      {printed.length === 0 ? null : <FailingCaseText title="Your code printed in this run" lines={printed} />}
+    </div>
+  );
+}
+
+/** Explains a failed check: its message, the expected and actual values, hints (`children`), and the failing case or run. */
+export function CheckFailure({
+  check,
+  chapter,
+  cellId,
+  children,
+}: CellContext & { readonly check: Check; readonly children?: ComponentChildren }): JSX.Element {
+  const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
+  // Both kinds are lists of calls. With "retold", the check itself chose them, and they replace the text in `calls`.
+  const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
+  return (
+    <div class="failure">
+      <p>
+        <InlineMarkdown text={message} />
+      </p>
+      {expectation(check).length === 0 ? null : (
+        <dl>
+          {expected === undefined ? null : <dt>expected</dt>}
+          {expected === undefined ? null : <dd>{expected}</dd>}
+          {happened === undefined ? null : <dt>happened</dt>}
+          {happened === undefined ? null : <dd>{happened}</dd>}
+        </dl>
+      )}
+      {note === undefined ? null : <p>{note}</p>}
+      {hint === undefined ? null : (
+        <p class="soft">
+          Hint: <InlineMarkdown text={hint} />
+        </p>
+      )}
+      {children}
+      {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
+      {calls === undefined || stepped?.kind === "retold" ? null : (
+        <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
+      )}
+      {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
+        <FailingCaseText
+          title={runTitle(run.size, kind)}
+          // `isLaidOut`: the lines are already a formatted report.
+          lines={run.isLaidOut === true ? run.lines : condenseRunLines(run.lines)}
+        />
+      )}
+      <FailingRun check={check} chapter={chapter} cellId={cellId} />
+      {stepped?.kind === "sample" ? <CaseWithCode stepped={stepped} title="Some of this check's calls" /> : null}
+      {replay === undefined || run?.bundle === undefined ? null : (
+        <ReplayCode code={replay} chapter={chapter} cellId={cellId} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+/** Which lines the workbench marks for a step of a failing run, also after the answer was edited. */
+import { EditorState, type TransactionSpec } from "@codemirror/state";
+import { EditorView, type DecorationSet } from "@codemirror/view";
+import { expect, test, vi } from "vitest";
+import { highlightStep, workbenchExtensions } from "../../../../app/page/workbench/editor-extensions";
+import { highlightedStepOf } from "../../../../app/page/workbench/step";
+import type { CheckResult } from "../../../../lib/grade/result";
+
+vi.mock("../../../../app/page/mac", () => ({ isMac: false }));
+
+test("a step has the recording of its own event, and none if that was not recorded", () => {
+  const steps = [2, 3, 7].map((event) => ({ event, title: `event ${event}`, hits: [], changes: [], printed: [`at ${event}`] }));
+  const check = { stepped: { file: { text: "", sites: [], rules: [] }, steps } } as unknown as CheckResult;
+  expect([2, 3, 7].map((event) => highlightedStepOf(check, event).details)).toEqual([
+    ["printed at 2"],
+    ["printed at 3"],
+    ["printed at 7"],
+  ]);
+  expect(highlightedStepOf(check, 4)).toMatchObject({
+    title: "The lines of this step were not recorded.",
+    details: [],
+  });
+});
+
+const checked = "first();\n  second();\nthird();";
+
+/** An editor without a screen, in which the second line of the checked text is marked. */
+function editorWith(doc: string) {
+  const editor = {
+    state: EditorState.create({ doc, extensions: workbenchExtensions(() => {}) }),
+    dispatch: (change: TransactionSpec) => void (editor.state = editor.state.update(change).state),
+    markedLines(): string[] {
+      const lines: string[] = [];
+      for (const set of editor.state.facet(EditorView.decorations) as DecorationSet[])
+        set.between(0, editor.state.doc.length, (from) => void lines.push(editor.state.doc.lineAt(from).text));
+      return lines;
+    },
+  };
+  const step = { title: "", details: [], source: checked, executedLines: [2], marks: [] };
+  highlightStep(editor as unknown as EditorView, step);
+  return editor;
+}
+
+test("a mark follows its line, and goes when the line is deleted", () => {
+  const editor = editorWith(checked);
+  editor.dispatch({ changes: { from: 0, insert: "zero();\n" } });
+  expect(editor.markedLines()).toEqual(["  second();"]);
+  const { from, to } = editor.state.doc.line(3);
+  editor.dispatch({ changes: { from, to: to + 1 } });
+  expect(editor.markedLines()).toEqual([]);
+});
+
+test("a line whose code was deleted has no mark, even if its indentation is left", () => {
+  const editor = editorWith(checked);
+  const { from, to } = editor.state.doc.line(2);
+  editor.dispatch({ changes: { from: from + 2, to } });
+  expect(editor.markedLines()).toEqual([]);
+});

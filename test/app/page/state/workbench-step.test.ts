@@ -9,7 +9,13 @@ import type { CheckResult } from "../../../../lib/grade/result";
 vi.mock("../../../../app/page/mac", () => ({ isMac: false }));
 
 test("a step has the recording of its own event, and none if that was not recorded", () => {
-  const steps = [2, 3, 7].map((event) => ({ event, title: `event ${event}`, hits: [], changes: [], printed: [`at ${event}`] }));
+  const steps = [2, 3, 7].map((event) => ({
+    event,
+    title: `event ${event}`,
+    hits: [],
+    changes: [],
+    printed: [`at ${event}`],
+  }));
   const check = { stepped: { file: { text: "", sites: [], rules: [] }, steps } } as unknown as CheckResult;
   expect([2, 3, 7].map((event) => highlightedStepOf(check, event).details)).toEqual([
     ["printed at 2"],

@@ -179,6 +179,31 @@ c.MappingKernelManager.transport_encryption = "auto"
     await expect.poll(() => page.locator(".noUi-target:not([disabled])").count()).toBe(0);
   });
 
+  test("a chapter that is not trusted shows its figures and labels, and an exercise runs as its first cell", async () => {
+    const path = "chapters/11.ipynb";
+    const notebook = parseNotebook(readFileSync(join(repository, "notebooks/11-quorums.ipynb"), "utf8"));
+    const aside = fromText(
+      '---\n---\n%% md aside {"distlab":{"deeper":"Is this folded?"}}\n## An aside\n\nIts text.',
+    ).cells;
+    writeFileSync(join(folder, path), formatNotebook({ ...notebook, cells: notebook.cells.toSpliced(1, 0, ...aside) }));
+    cpSync(join(repository, "test/exercises/11-quorums"), join(folder, "exercises/11-quorums"), { recursive: true });
+    await command("docmanager:open", { path });
+    await shown("Is this folded?").waitFor();
+    const figure = page.locator('.jp-OutputArea img[src^="data:image/svg"]').filter({ visible: true }).first();
+    await expect.poll(() => figure.evaluate((image) => image.naturalWidth), patience).toBeGreaterThan(300);
+    await shown(/^\/\/ Draw /).waitFor();
+    expect(await shown("Its text.").count()).toBe(0);
+    await idle();
+    const check = await page.evaluate(`(async () => {
+      const { content } = jupyterapp.shell.currentWidget;
+      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.id === "check-read-repair");
+      await jupyterapp.commands.execute("notebook:run-cell");
+      return JSON.stringify(content.activeCell.model.toJSON());
+    })()`);
+    expect(check).toMatch(/"execution_count":1\b/);
+    expect(check).toContain("0 of 9 points");
+  });
+
   test("running all of chapter 01 after a restart makes every widget, and opens no result", async () => {
     const path = "chapters/01.ipynb";
     const committed = readFileSync(join(repository, "notebooks/01-why-distribute.ipynb"), "utf8");

@@ -11,6 +11,9 @@ export function exercisesAnsweredBy({ metadata: { distlab } }: { readonly metada
 export function spoilerWarning(cell: { readonly metadata: JsonObject }): string | null {
   const names = exercisesAnsweredBy(cell).map((id) => `“${id.replace(/^.*\//, "")}”`);
   if (names.length === 0) return null;
+  // The check of an answer is left out with the answer, and its own label says what it does.
+  const { distlab } = cell.metadata;
+  if (isObject(distlab) && typeof distlab["fold"] === "string") return distlab["fold"];
   return `Spoiler: this code answers the ${names.length === 1 ? "exercise" : "exercises"} ${names.join(", ")}`;
 }
 

@@ -53,6 +53,10 @@ interface FormattedTable {
   readonly verdicts: readonly { readonly row: number; readonly column: number; readonly verdict: TableVerdict }[];
 }
 
+interface PlayableTable extends Omit<FormattedTable, "verdicts"> {
+  readonly runs: readonly { readonly row: number; readonly column: number; readonly name: string }[];
+}
+
 /**
  * A table of rows. A cell that is a `verdict`, or a text that begins with ✓ or ✗, is green or red.
  * @throws RangeError where `columns` names a field that no row has
@@ -69,6 +73,37 @@ export function table(rows: readonly object[], options: TableOptions = {}): Draw
       "text/markdown": renderMarkdown(formatted),
     }),
     () => renderText(formatted),
+  );
+}
+
+/** What stands around a table of verdicts. */
+interface Annotations {
+  /** Small print below the table. */
+  readonly notes: readonly string[];
+  /** If given, the table is folded under this label. */
+  readonly fold: string | undefined;
+  /** The failing runs in words, for readers who have no player. */
+  readonly steps: readonly { readonly subject: string; readonly text: string }[];
+}
+
+/** A table with small print. Its text form ends with the steps of a run only if it has just one. */
+export function annotatedTable(rows: readonly object[], options: TableOptions, annotations: Annotations): Drawing {
+  const { notes, fold, steps } = annotations;
+  const formatted = formatTable(rows as readonly TableRow[], options);
+  const folded = (label: string, html: string): string =>
+    `<details><summary>${escaped(label)}</summary>${html}</details>`;
+  const html = [
+    renderHtml(formatted),
+    ...notes.map((note) => `<p><small>${escaped(note)}</small></p>`),
+    ...steps.map(({ subject, text }) => folded(`The run: ${subject}`, `<pre>${escaped(text)}</pre>`)),
+  ].join("");
+  const onlyRun = steps.length === 1 && fold === undefined ? [steps[0]!.text] : [];
+  return textual(
+    () => ({
+      [tableMimeType]: { ...playableTable(formatted), notes, ...(fold === undefined ? {} : { fold }) },
+      "text/html": fold === undefined ? html : folded(fold, html),
+    }),
+    () => [...(fold === undefined ? [] : [fold, ""]), renderText(formatted), ...notes, ...onlyRun].join("\n"),
   );
 }
 
@@ -108,7 +143,7 @@ function formatTable(rows: readonly TableRow[], options: TableOptions): Formatte
  * The output with which the course's page can play the runs of `verdict` cells. Each run is cached in the kernel under
  * a name, by which the page asks for it.
  */
-function playableOutput({ heads, numeric, cells, caption = "", verdicts }: FormattedTable): MimeBundle {
+function playableTable({ heads, numeric, cells, caption = "", verdicts }: FormattedTable): PlayableTable {
   const runs = verdicts.flatMap(({ row, column, verdict }) => {
     const { run, drawn: diagramOptions = {} } = verdict.options;
     if (run === undefined) return [];
@@ -116,7 +151,12 @@ function playableOutput({ heads, numeric, cells, caption = "", verdicts }: Forma
     rememberRun(name, { run, options: diagramOptions });
     return [{ row, column, name }];
   });
-  return runs.length === 0 ? {} : { [tableMimeType]: { heads, numeric, cells, caption, runs } };
+  return { heads, numeric, cells, caption, runs };
+}
+
+function playableOutput(formatted: FormattedTable): MimeBundle {
+  const playable = playableTable(formatted);
+  return playable.runs.length === 0 ? {} : { [tableMimeType]: playable };
 }
 
 /** Numbers of four digits have a comma where others in their column have one: 7,193 above 16,635. */

@@ -50,6 +50,8 @@ export interface Crashes<Value extends Data = Data, System = Nodes> extends Draw
   readonly runs: readonly CrashRun<Value, System>[];
   /** Whether every run ended with the right result. */
   readonly holds: boolean;
+  /** Which runs were tried, in plain words. */
+  readonly bounds: string;
   /** Warnings, with advice, that the results may prove little: for example, a run had not ended. */
   readonly remarks: readonly string[];
   /** A run that crashes after this call, for `spaceTime`: the first with a wrong result, or else the first of all. */
@@ -125,7 +127,10 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
       ...(allRuns.some((run) => changesLater(run, resultOf)) ? { cutShortBy: "untilMs" } : {}),
     }),
   ];
-  return tabulateCrashes(runs, remarks) as Crashes<Value, System>;
+  const bounds =
+    `Bounds: one crash of ${node} per run, with a restart after ${restartAfterMs} ms, and one order of messages. ` +
+    `The result is read at ${untilMs} ms.`;
+  return tabulateCrashes(runs, remarks, bounds) as Crashes<Value, System>;
 }
 
 /** Whether a run's result was read too early. Reaching the time limit does not show that: a node may poll for ever. */
@@ -146,6 +151,7 @@ function isAccepted(result: unknown): boolean {
 function tabulateCrashes<Value extends Data>(
   runs: readonly CrashRun<Value>[],
   remarks: readonly string[],
+  bounds: string,
 ): Crashes<Value> {
   const calls = [...new Set(runs.map(({ after }) => after))];
   const runsAfter = (call: string): readonly CrashRun<Value>[] => runs.filter(({ after }) => after === call);
@@ -172,7 +178,7 @@ function tabulateCrashes<Value extends Data>(
     }),
     remarks.length === 0 ? {} : { caption: remarks.map(remarkLine).join("\n") },
   );
-  return withFields(resultTable, { runs, remarks, holds: runs.every(({ isRight }) => isRight), after });
+  return withFields(resultTable, { runs, remarks, bounds, holds: runs.every(({ isRight }) => isRight), after });
 }
 
 /** A moment at which to crash the node. `after` names the node's last action before the crash. */

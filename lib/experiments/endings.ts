@@ -39,6 +39,8 @@ export interface EndingsOptions extends OptionsOf<typeof endingsOptions> {}
 export interface Endings<Value extends Data = Data> extends Drawing {
   /** Every final result, sorted. Null stands for a result that cannot be read, because its node is down for good. */
   readonly values: readonly Value[];
+  /** The bounds in plain words, including those that come from defaults. */
+  readonly bounds: string;
   /** Warnings, with advice, that the results may prove little: for example, no fault happened. */
   readonly remarks: readonly string[];
   /** A shortest run after which this is the final result: draw it with `spaceTime`. */
@@ -99,7 +101,9 @@ export function endings<System extends Nodes, Value extends Data>(
     if (!valuesByText.has(text)) valuesByText.set(text, frozenCopy(value));
     return text;
   };
-  const { remarks } = search([always("each result is noted", (world) => recordResult(world) !== "")]);
+  const { remarks, bounds: allBounds } = search([
+    always("each result is noted", (world) => recordResult(world) !== ""),
+  ]);
   if (valuesByText.size > maxValues)
     throw new RangeError(`measure takes ${valuesByText.size} values; the limit is ${maxValues}`);
   // A result is final in a state from which no other result can be reached.
@@ -114,7 +118,7 @@ export function endings<System extends Nodes, Value extends Data>(
   }
   const values = [...runs.keys()].map((text) => valuesByText.get(text)!).toSorted(compareValues);
   const allRemarks = [...remarks, ...remarksOnPass({ judges: { "The function measure": measure } })];
-  return createEndings(values, runs, formatBounds(bounds, network, firings), allRemarks);
+  return createEndings(values, runs, formatBounds(bounds, network, firings), allRemarks, allBounds!);
 }
 
 /** Builds the result. `runs` has a run for each final value, by its canonical text; `remarks` are warnings to print. */
@@ -123,6 +127,7 @@ function createEndings<Value extends Data>(
   runs: ReadonlyMap<string, Traced>,
   boundsText: string,
   remarks: readonly string[],
+  bounds: string,
 ): Endings<Value> {
   const runTo = (value: Value): Traced => {
     const run = runs.get(canonical(value));
@@ -135,7 +140,7 @@ function createEndings<Value extends Data>(
       () => ({}),
       () => text,
     ),
-    { values, remarks, runTo },
+    { values, remarks, bounds, runTo },
   );
 }
 

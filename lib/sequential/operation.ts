@@ -6,6 +6,9 @@ import type { Data, Millis, NodeId, Out } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import type { CallRequest } from "./messages";
 
+/** What the running code reports to, and asks whether a guard is switched off. */
+type Host = Diagnostics & { guard?(name: string, condition: boolean): boolean };
+
 /** The `out` of `node.local`: a handler's `out` without timers. */
 export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">;
 
@@ -28,7 +31,7 @@ export const isSteps = (value: unknown): value is Steps<unknown> =>
   typeof (value as Partial<Steps> | null | undefined)?.next === "function";
 
 /** While user code runs: the receiver of its warnings (`host`), and the operations that the code has created. */
-let currentContext: { readonly host: Diagnostics; readonly created: Operation[] } | undefined;
+let currentContext: { readonly host: Host; readonly created: Operation[] } | undefined;
 
 /** The call stack that `stackOf` is collecting. */
 let collectedFrames: Steps<unknown>[] | undefined;
@@ -110,7 +113,7 @@ export function operation<Result>(name: string, body: Steps<Result>): Steps<Resu
  * Runs the user's code, and warns about each operation that it creates and does not start. A later start withdraws the
  * warning.
  */
-export function watchingOperations<Result>(host: Diagnostics, run: () => Result): Result {
+export function watchingOperations<Result>(host: Host, run: () => Result): Result {
   const outerContext = currentContext;
   const { created } = (currentContext = { host, created: [] as Operation[] });
   try {
@@ -124,6 +127,21 @@ export function watchingOperations<Result>(host: Diagnostics, run: () => Result)
   } finally {
     currentContext = outerContext;
   }
+}
+
+/**
+ * Names a safety condition in a service or in sequential code, as `out.guard` does in a handler. Returns `condition`,
+ * or true if an experiment has switched this guard off.
+ * @example
+ * const stock = service({
+ *   state: { left: 0 },
+ *   requests: { take: (state) => (guard("sells only what it has", state.left > 0) ? (state.left -= 1) : null) },
+ * });
+ * const ann = sequential(() => stock.at("shop").take());
+ * simulate({ protocol: { ann, shop: withoutGuards(stock, ["sells only what it has"]) } }).states.shop?.left; // → -1
+ */
+export function guard(name: string, condition: boolean): boolean {
+  return currentContext?.host.guard?.(name, condition) ?? condition;
 }
 
 /** Reports a warning about the user code that is running now. */

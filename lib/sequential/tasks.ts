@@ -125,8 +125,10 @@ export class Tasks {
   private resume(slot: number, result: Data): void {
     const { task: taskIndex, ticket } = this.running.waits[slot]!;
     const task = this.running.tasks[taskIndex]!;
+    // A replay repeats no warnings, but its guards must answer as they did the first time.
+    const silentHost = { guard: (name: string, condition: boolean) => this.out.guard(name, condition) };
     const generator =
-      this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayTask(taskIndex));
+      this.program.waiting.get(task.journal) ?? watchingOperations(silentHost, () => this.replayTask(taskIndex));
     this.program.waiting.delete(task.journal);
     releaseSlot(this.running.waits, slot);
     task.journal = appended(task.journal, [ticket, result]);

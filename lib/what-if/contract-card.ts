@@ -2,10 +2,9 @@
 import { choice } from "../draw/control";
 import { player } from "../draw/player";
 import { show } from "../draw/show";
-import { table } from "../draw/table";
-import type { ContractOptions, Exploration, ExploreOptions } from "../verify/explore";
+import { verdictTable } from "../experiments/verdict-table";
+import type { ContractOptions, ExploreOptions } from "../verify/explore";
 import { readContract, withoutAssumptionText } from "../verify/explore/contract";
-import { describeCoverage } from "../verify/explore/exploration";
 
 /** How to check the card, as for `checkContract`. Default of `limits`: 50,000 states. */
 export type ContractCardOptions = Omit<ContractOptions, "switchOff">;
@@ -36,7 +35,7 @@ export function contractCard(protocol: ExploreOptions["protocol"], options: Cont
   const exploration = isUnchanged
     ? baseline
     : run(assumed[assumptionIndex ?? -1], ruleIndex === undefined ? [] : [baseline.guards[ruleIndex]!]);
-  show(verdictTableOf(exploration));
+  show(verdictTable(exploration));
   if (exploration.counterexample) show(player(exploration.counterexample));
 }
 
@@ -45,19 +44,4 @@ function chooseOption(label: string, noneLabel: string, options: readonly string
   if (options.length === 0) return undefined;
   const index = options.indexOf(choice(noneLabel, [noneLabel, ...options], { label }));
   return index < 0 ? undefined : index;
-}
-
-/** A table with the model checker's result for each property. Its caption names the system (`subject`). */
-function verdictTableOf(exploration: Exploration): ReturnType<typeof table> {
-  const { verdicts, counterexample, failure, subject, stoppedBy } = exploration;
-  // The search stops at a counterexample, so leave out the properties that it had not decided by then.
-  const visibleVerdicts = counterexample ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
-  const isCutShort = stoppedBy !== undefined && !counterexample && !failure;
-  // Report the extent of an incomplete search once, in the caption, not for every property.
-  const formatResult = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
-  const rows = visibleVerdicts.map(({ property, text }) => ({ property, result: formatResult(text) }));
-  const failureRows = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];
-  return table([...failureRows, ...rows], {
-    caption: isCutShort ? `${subject}; ${describeCoverage(exploration)}` : subject,
-  });
 }

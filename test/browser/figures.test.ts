@@ -85,7 +85,7 @@ test("another crash changes chapter 15's logs, in a strip and in a player", asyn
   await poll(() => descriptionOf(cell)).not.toMatch(cDown);
 });
 
-test("a summary's answer stays folded until it is asked for, in its chapter and on the page of all summaries", async () => {
+test("a summary's answer stays folded in its chapter until it is asked for, and is not on the page of all summaries", async () => {
   await context.addInitScript("localStorage.setItem('distlab:code', 'shown')");
   const cell = await openCell("15-raft-log", "summary-code");
   await buttonOf(cell, /Spoiler: this code answers/).waitFor();
@@ -98,8 +98,7 @@ test("a summary's answer stays folded until it is asked for, in its chapter and 
   const sections = page.locator(".summaries > section");
   await poll(() => sections.count()).toBe(chapters.length);
   expect(await sections.last().textContent()).not.toContain(firstLine);
-  await page.getByRole("combobox", { name: "Code" }).selectOption("all");
-  await poll(() => sections.last().textContent()).toContain(firstLine);
+  expect(await sections.last().getByRole("link", { name: "The running code and its checks" }).count()).toBe(1);
   await page.emulateMedia({ media: "print" });
   for (const section of await sections.all()) expect(await pictureIn(section).isVisible()).toBe(true);
   expect(await page.getByRole("navigation").count()).toBe(0);

@@ -36,7 +36,7 @@ export function figureFaults({ cells }: Notebook): readonly string[] {
 export function summaryFaults({ cells }: Notebook): readonly string[] {
   const summary = summaryCellsOf(cells);
   if (summary.length === 0) return ['no cell begins with "## Summary"'];
-  const code = summary.filter(({ id }) => id.startsWith("summary-code"));
+  const code = summary.filter(({ id }) => /^summary-(?:code|check)/.test(id));
   const inLessons = cells.filter((cell) => !summary.includes(cell)).filter(shows(figureMime)).length;
   return [
     ...unless(inLessons >= 2, "fewer than two cells outside the summary show a figure"),

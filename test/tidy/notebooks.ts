@@ -156,7 +156,7 @@ function isFolded({ metadata }: Cell): boolean {
 }
 
 /** A summary has a whole mechanism in one cell. */
-const isSummary = (cell: Cell): boolean => multilineText(cell["id"]).startsWith("summary-code");
+const isSummary = (cell: Cell): boolean => /^summary-(?:code|check)/.test(multilineText(cell["id"]));
 
 function codeFaults(notebook: Notebook, isShort: boolean): string[] {
   const widthMax = isShort ? shortAnswerWidthMax : codeWidthMax;

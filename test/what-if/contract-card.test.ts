@@ -28,7 +28,7 @@ test("as it is, the card holds, and the switches are its assumptions and the pro
   const [assumptions, rules, verdicts, ...more] = shown;
   expect(assumptions).toContain("one of: nothing, a crashed node may stay down, a crash may lose saved data");
   expect(rules).toContain("waits for the coordinator after voting yes");
-  expect(verdicts).toMatch(/no two nodes decide differently +holds in all/);
+  expect(verdicts).toMatch(/no two nodes decide differently +✓ holds in all/);
   expect(more).toEqual([]);
 });
 
@@ -45,13 +45,13 @@ test("without an assumption, it shows the shortest run that goes wrong", () => {
 test("an assumption and a rule can be switched off together", () => {
   const switches = { "What else may happen": "a crashed node may stay down", "Rule switched off": "saves its state" };
   lastWith(switches);
-  expect(shown.join("\n")).toMatch(/; at most 1 crash; without "save"\n/);
+  expect(shown.join("\n")).toMatch(/at most 1 crash; no restarts.* Switched off: "save"\./);
 });
 
 test("where the runs have no end, the search has, and the card says how far it got", () => {
   contractCard(raftElection({ members: 3 }), { limits: { states: 1000 } });
-  expect(shown.at(-1)).toMatch(/; checked 1,\d+ states up to depth \d, then stopped at the limit on states\n/);
-  expect(shown.at(-1)).toMatch(/at most one leader per term +no violation so far\n/);
+  expect(shown.at(-1)).toMatch(/The search checked 1,\d+ states up to depth \d, then stopped at the limit on states\./);
+  expect(shown.at(-1)).toMatch(/at most one leader per term +\? no violation so far\n/);
 });
 
 test("a protocol without a card is refused", () => {

@@ -21,6 +21,10 @@ interface VerdictTableData {
   readonly cells: readonly (readonly string[])[];
   readonly caption: string;
   readonly runs: readonly PlayableRun[];
+  /** Small print below the table, such as the bounds of a search. */
+  readonly notes?: readonly string[];
+  /** If given, the table is folded under this label. */
+  readonly fold?: string;
 }
 
 const isListOf = (list: unknown, isItem: (item: unknown) => boolean): boolean =>
@@ -29,12 +33,14 @@ const isString = (value: unknown): boolean => typeof value === "string";
 
 /** Validates the table's data, since notebooks are untrusted. */
 function isVerdictTableData(value: unknown): value is VerdictTableData {
-  const { heads: headers, numeric, cells, caption, runs } = isObject(value) ? value : {};
+  const { heads: headers, numeric, cells, caption, runs, notes = [], fold = "" } = isObject(value) ? value : {};
   return (
     isListOf(headers, isString) &&
     Array.isArray(numeric) &&
     isListOf(cells, (row) => isListOf(row, isString)) &&
     isString(caption) &&
+    isListOf(notes, isString) &&
+    isString(fold) &&
     isListOf(runs, (run) => isObject(run) && isString(run["name"]))
   );
 }
@@ -52,7 +58,18 @@ interface Properties {
 
 export function VerdictTable({ value, whatIf, fallback }: Properties): JSX.Element {
   if (whatIf === undefined || !isVerdictTableData(value)) return fallback;
-  const { heads: headers, numeric, cells, caption, runs } = value;
+  const table = <PlayableTable value={value} whatIf={whatIf} />;
+  if (value.fold === undefined) return table;
+  return (
+    <details class="verdicts-fold">
+      <summary>{value.fold}</summary>
+      {table}
+    </details>
+  );
+}
+
+function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: WhatIf }): JSX.Element {
+  const { heads: headers, numeric, cells, caption, runs, notes = [] } = value;
   // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.activatedPlayer.value ?? {};
   const activeRun = runs.find(({ name }) => name === player);
@@ -95,11 +112,16 @@ export function VerdictTable({ value, whatIf, fallback }: Properties): JSX.Eleme
           </tbody>
         </table>
       </div>
+      {notes.map((note) => (
+        <p key={note} class="verdicts-note">
+          {note}
+        </p>
+      ))}
       {activeRun && model ? (
         <EagerRenderContext.Provider value>
           <PlayerOutput key={activeRun.name} value={model} run={{ player: activeRun.name, whatIf }} />
         </EagerRenderContext.Provider>
-      ) : (
+      ) : runs.length === 0 ? null : (
         <p class="verdicts-invitation">Click an underlined verdict to play its run.</p>
       )}
     </div>

@@ -2,11 +2,16 @@
  * Checks a contract card: a protocol's properties under its own assumptions, and again with each assumption switched
  * off, to see which property fails first, and how.
  */
+import type { ProtocolOrProtocols } from "../../model/node-states";
 import { refuseUnknown } from "../../options/errors";
 import { readOptions, unchecked } from "../../options/table";
 import type { TableFor } from "../../options/table";
 import { remarkLine } from "../../options/remarks";
 import type { AnyProtocol, Contract, NodeId } from "../../protocol";
+import { withoutAssumptionText } from "./assumptions";
+import type { Assumption } from "./assumptions";
+import { checkDeclared } from "./declared";
+import type { DeclaredCheck, DeclaredOptions } from "./declared";
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
 import { describeCoverage, Printed } from "./exploration";
@@ -14,25 +19,8 @@ import type { FaultBounds } from "../../options/fault-bounds";
 import type { ExploreOptions, Network, Time } from "./options";
 import { protocolOptions, settingOf } from "./options";
 
-/**
- * An assumption of a contract card. The less obvious ones:
- * - `time`: time is synchronous.
- * - `spared nodes`: certain nodes never crash.
- * - `crashed for good`: crashed nodes never restart.
- * - `restarts`: crashed nodes restart.
- * - `saves`: saved data survives a crash.
- * - `order`: links preserve the order of messages.
- */
-export type Assumption =
-  | "time"
-  | "no crashes"
-  | "spared nodes"
-  | "crashed for good"
-  | "restarts"
-  | "saves"
-  | "no loss"
-  | "no duplication"
-  | "order";
+export { withoutAssumptionText };
+export type { Assumption };
 
 /** The options of `checkContract`. The inherited ones are as for `explore`. */
 export interface ContractOptions extends Omit<
@@ -94,9 +82,21 @@ const defaultLimits = { milliseconds: 20_000 };
  *
  * A card's failures and links become bounded faults: a crash, its restart, a lost message, a duplicate. Where links may
  * do everything and time is asynchronous, the network is the persistent one, which contains all of that without bound.
+ *
+ * With `assumes`, the check declares its assumptions itself and needs no card. It runs once, with the options of
+ * `explore`. The result can then remove each of its `parts`, and `widen` its bounds.
  * @throws RangeError where the protocol has no card, or `switchOff` names what the card does not assume
  */
-export function checkContract(protocol: ExploreOptions["protocol"], options: ContractOptions = {}): ContractReport {
+export function checkContract<Protocols extends ProtocolOrProtocols>(
+  protocol: Protocols,
+  options: DeclaredOptions<Protocols>,
+): DeclaredCheck;
+export function checkContract(protocol: ExploreOptions["protocol"], options?: ContractOptions): ContractReport;
+export function checkContract(
+  protocol: ExploreOptions["protocol"],
+  options: ContractOptions | DeclaredOptions = {},
+): ContractReport | DeclaredCheck {
+  if (isDeclared(options)) return checkDeclared(protocol, options);
   const { assumed: assumptions, run } = readContract(protocol, options);
   const baseline = run();
   const switchedOff = (options.switchOff ?? assumptions).map((assumption) => ({
@@ -106,6 +106,8 @@ export function checkContract(protocol: ExploreOptions["protocol"], options: Con
   }));
   return new PrintedContract(baseline, switchedOff);
 }
+
+const isDeclared = (options: object | null): options is DeclaredOptions => Object.hasOwn(options ?? {}, "assumes");
 
 /** A validated contract card with its assumptions, ready to be explored. */
 export interface ReadContract {
@@ -166,19 +168,6 @@ function assumptionsOf({ time, failures, spared = [], links }: Contract): readon
   if (!links.reordering) assumptions.push("order");
   return assumptions;
 }
-
-/** For each assumption, a clause that describes its absence. */
-export const withoutAssumptionText: { readonly [assumption in Assumption]: string } = {
-  time: "if time is asynchronous",
-  "no crashes": "if a node may crash",
-  "spared nodes": "if any node may crash",
-  "crashed for good": "if a crashed node may restart",
-  restarts: "if a crashed node may stay down",
-  saves: "if a crash may lose saved data",
-  "no loss": "if a message may be lost",
-  "no duplication": "if a message may arrive twice",
-  order: "if messages may overtake each other",
-};
 
 /** The exploration options for the card's assumptions, with `off` switched off. */
 function conditionsOf(card: Contract, nodes: readonly NodeId[], faultLimits: Bounds, off?: Assumption): Conditions {

@@ -99,6 +99,8 @@ export interface Exploration {
   readonly guards: readonly string[];
   /** A one-line summary of what was explored: protocols, nodes, timing model and faults. */
   readonly subject: string;
+  /** The bounds in plain words, including those that come from defaults. A plain model has none. */
+  readonly bounds?: string;
   /** Advice on raising a default limit that ended the search, and on disabled guards that were never reached. */
   readonly advice?: string;
   /** Warnings, with advice, that a verdict may prove little: for example, no property was checked. */

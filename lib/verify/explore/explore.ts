@@ -8,6 +8,7 @@
 import type { ProtocolOrProtocols } from "../../model/node-states";
 import { remarksOnPass } from "../../options/empty-pass";
 import { HandlerError } from "../../step";
+import { boundsText } from "./bounds-text";
 import { explorationOf, stopText } from "./exploration";
 import type { Conclusion, Exploration, ExplorationFailure, Verdict, CheckedProperty } from "./exploration";
 import { adviceOn, counted } from "./limits";
@@ -139,6 +140,7 @@ function buildExploration(
     milliseconds: search.gauge.milliseconds,
     guards: subject.guards,
     subject: subject.text,
+    ...(subject instanceof ProtocolSubject ? { bounds: boundsText(subject.setting) } : {}),
   };
   const verdicts = subject.properties.map((property, index): Verdict => {
     const finding = search.findings[index];

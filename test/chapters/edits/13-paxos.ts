@@ -22,13 +22,8 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["at(-1)", "at(0)"]],
-    shows: /one value is chosen: violated/,
-  },
-  {
-    invited: "summary-text",
-    cell: "summary-code",
-    replace: [["out.save(state);", ""]],
-    shows: /one value is chosen: violated/,
+    replace: [["vote === votes.at(-1)", "vote === votes.at(0)"]],
+    run: "summary-check",
+    shows: /^later ballots carry the chosen value +✗/m,
   },
 ];

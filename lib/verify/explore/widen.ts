@@ -1,0 +1,172 @@
+/** Repeats a check with one thing more at a time, and says which stated assumption explains each break. */
+import type { Bound, FaultBounds } from "../../options/fault-bounds";
+import type { NodeId } from "../../protocol";
+import type { Assumption } from "./assumptions";
+import { boundAt } from "./bounds-text";
+import type { Exploration } from "./exploration";
+import { explore } from "./explore";
+import { formatThousands } from "./limits";
+import type { ExploreOptions, Setting } from "./options";
+import { settingOf } from "./options";
+
+/** The assumptions that can be made of single nodes, as in `no crashes of A, B`. */
+export const nodeAssumptions = ["no crashes", "crashed for good", "restarts"] as const;
+
+/** A sentence for each of some assumptions. */
+export type Assumptions = {
+  readonly [name in Exclude<Assumption, "spared nodes"> | `${(typeof nodeAssumptions)[number]} of ${string}`]?: string;
+};
+
+/** Splits `no crashes of A, B` into the assumption and its nodes. Without nodes, it is made of all. */
+export function parseAssumption(name: string): { readonly kind: string; readonly nodes: readonly NodeId[] } {
+  const [, kind = name, nodes] = /^(.*?) of (.*)$/.exec(name) ?? [];
+  return { kind, nodes: nodes?.split(/, */) ?? [] };
+}
+
+/** The result of a check with one thing more. */
+export interface Widened {
+  /** What was added, such as `a lost message`. */
+  readonly change: string;
+  /** `unexplained` is a break that no stated assumption covers. */
+  readonly outcome: "holds" | "breaks a named assumption" | "does not apply" | "undecided" | "unexplained";
+  /** The assumption and the property that broke, or why there is no result. */
+  readonly detail?: string;
+  /** The steps of a run that breaks. */
+  readonly run?: string;
+}
+
+interface Widening {
+  readonly change: string;
+  /** The assumptions that rule this change out. */
+  readonly excludedBy: readonly Assumption[];
+  readonly node?: NodeId | undefined;
+  /** The changed options, or the reason why the check has this already. */
+  readonly options: Partial<ExploreOptions> | string;
+}
+
+/** The default limit on states. There is none on time, so that every machine gets the same results. */
+const maxStates = 200_000;
+/** Early timers need a bound, or retries never end. */
+const maxEarlyFirings = 2;
+
+function oneMore(bound: Bound | undefined, node: NodeId | undefined): Bound {
+  if (node === undefined || (typeof bound === "number" && bound > 0)) return (bound as number) + 1;
+  return { ...(typeof bound === "object" ? bound : {}), [node]: boundAt(bound, node) + 1 };
+}
+
+/** Crashes go node by node, so that a break names its node, unless one number bounds the crashes of all. */
+function* crashWidenings({ faults, members, properties }: Setting, assumes: Assumptions): Iterable<Widening> {
+  const { crashes = 0, restarts = 0 } = faults;
+  const withFaults = (changed: FaultBounds): Partial<ExploreOptions> => ({ faults: { ...faults, ...changed } });
+  if (members.some((node) => boundAt(restarts, node) < boundAt(crashes, node)))
+    yield { change: "restarts", excludedBy: ["crashed for good"], options: withFaults({ restarts: crashes }) };
+  // Lost disks are no ordinary fault, so they are tried only to show that this assumption is needed.
+  if (assumes.saves !== undefined) {
+    const bound = members.some((node) => boundAt(crashes, node) > 0) ? crashes : 1;
+    const options = withFaults({ crashes: bound, restarts: bound, lostSaves: bound });
+    yield { change: "a lost disk", excludedBy: ["saves"], options };
+  }
+  // A run in which a node stays down is the beginning of one in which it restarts. Only a goal tells them apart.
+  const triesStayingDown =
+    properties.some(({ kind }) => kind === "canAlwaysReach") ||
+    Object.keys(assumes).some((name) => parseAssumption(name).kind === "crashed for good");
+  for (const node of typeof crashes === "number" && crashes > 0 ? [undefined] : members) {
+    const more = { crashes: oneMore(crashes, node) };
+    const name = node ?? "any node";
+    yield {
+      change: `a crash and restart of ${name}`,
+      excludedBy: ["no crashes", "crashed for good"],
+      node,
+      options: withFaults({ ...more, restarts: node === undefined ? more.crashes : oneMore(restarts, node) }),
+    };
+    if (!triesStayingDown) continue;
+    const options = withFaults(more);
+    yield { change: `a crash for good of ${name}`, excludedBy: ["no crashes", "restarts"], node, options };
+  }
+}
+
+function* otherWidenings({ faults, network, time, firings }: Setting): Iterable<Widening> {
+  const oneMoreOf = (kind: "drops" | "duplicates"): Widening["options"] =>
+    network === "persistent"
+      ? "the network already allows any number"
+      : { faults: { ...faults, [kind]: (faults[kind] ?? 0) + 1 } };
+  yield { change: "a lost message", excludedBy: ["no loss"], options: oneMoreOf("drops") };
+  yield { change: "a duplicate", excludedBy: ["no duplication"], options: oneMoreOf("duplicates") };
+  yield {
+    change: "unordered links",
+    excludedBy: ["order"],
+    options: network === "ordered" ? { network: "unordered" } : "the links are already unordered",
+  };
+  yield {
+    change: "early timers",
+    excludedBy: ["time"],
+    options:
+      time === "synchronous"
+        ? { time: "asynchronous", firings: Math.min(firings, maxEarlyFirings) }
+        : "timers already fire at any moment",
+  };
+}
+
+/** The first of these assumptions that rules the change out, with its sentence. */
+function excluding(assumptions: Assumptions, { excludedBy, node }: Widening): readonly [string, string] | undefined {
+  return (Object.entries(assumptions) as [string, string][]).find(([name]) => {
+    const { kind, nodes } = parseAssumption(name);
+    return excludedBy.includes(kind as Assumption) && (nodes.length === 0 || nodes.includes(node ?? ""));
+  });
+}
+
+/**
+ * Searches for a failure. `sometimes` properties are left out: they show that the check itself is not vacuous, and
+ * say nothing about a changed system.
+ */
+export function searchForFailure(options: ExploreOptions): Exploration {
+  const properties = settingOf(options).properties.filter(({ kind }) => kind !== "sometimes");
+  return explore({ ...options, properties, until: "first violation", onFailure: "report" });
+}
+
+/**
+ * Runs one search, and names its outcome.
+ * @throws Error if memory ends the search, which would make the outcome depend on the machine
+ */
+export function judge(change: string, options: ExploreOptions, assumption?: string): Widened {
+  const limits = { states: options.limits?.states ?? maxStates };
+  const { violation, failure, replay, complete, verdicts, stoppedBy } = searchForFailure({ ...options, limits });
+  const broken = failure ? "no handler fails" : violation?.property;
+  if (broken !== undefined && assumption === undefined)
+    return {
+      change,
+      outcome: "unexplained",
+      detail: broken,
+      run: failure?.run ? replay : String(failure?.error ?? replay),
+    };
+  if (broken !== undefined)
+    return { change, outcome: "breaks a named assumption", detail: `${assumption} (${broken})`, run: replay };
+  if (stoppedBy === "memory") throw new Error(`the search with ${change} ran out of memory; lower limits.states`);
+  if (!complete) {
+    const limit = stoppedBy === "states" ? `${formatThousands(limits.states)} states` : "the limit on depth";
+    return { change, outcome: "undecided", detail: `nothing breaks within ${limit}` };
+  }
+  const open = verdicts.filter(({ outcome }) => outcome !== "held").map(({ property }) => property);
+  if (open.length === 0) return { change, outcome: "holds" };
+  return {
+    change,
+    outcome: "undecided",
+    detail: `nothing breaks, but some runs end at the bounds (${open.join("; ")})`,
+  };
+}
+
+/** Judges the check as it is, and then with each change. Changes that `untested` names are not tried. */
+export function widen(options: ExploreOptions, assumes: Assumptions, untested: Assumptions): readonly Widened[] {
+  const setting = settingOf(options);
+  const widenings = [...crashWidenings(setting, assumes), ...otherWidenings(setting)];
+  return [
+    judge("nothing more", options),
+    ...widenings.map((widening): Widened => {
+      const { change, options: changed } = widening;
+      if (typeof changed === "string") return { change, outcome: "does not apply", detail: changed };
+      const [, reason] = excluding(untested, widening) ?? [];
+      if (reason !== undefined) return { change, outcome: "does not apply", detail: reason };
+      return judge(change, { ...options, ...changed }, excluding(assumes, widening)?.[0]);
+    }),
+  ];
+}

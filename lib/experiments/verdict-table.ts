@@ -171,10 +171,17 @@ const ofExploration = (exploration: Exploration): Findings => ({
   notes: notesOn(exploration),
 });
 
+/** A failure with the name of its property. A brief one has only the property's own sentence, if it gave one. */
+function failureText({ subject, text }: Finding, isBrief: boolean): string {
+  const [, steps, detail] = /^breaks after (.*?): (.*)/.exec(text) ?? [];
+  if (isBrief && detail !== undefined) return `${detail} (${steps!})`;
+  return text.startsWith("breaks ") ? `breaks “${subject}”${text.slice("breaks".length)}` : `“${subject}”: ${text}`;
+}
+
 /** A whole search in one row: its first failure, or how far it got without one. */
-function summarise(subject: string, exploration: Exploration): Finding {
+function summarise(subject: string, exploration: Exploration, isBrief = false): Finding {
   const failed = rowsOf(exploration).find(({ holds }) => holds === false);
-  if (failed) return { ...failed, subject, text: `“${failed.subject}”: ${failed.text.replace(/: /, ", when ")}` };
+  if (failed) return { ...failed, subject, text: failureText(failed, isBrief) };
   const states = counted(exploration.distinct, "state");
   if (exploration.holds) return { subject, holds: true, text: `nothing breaks in all ${states}` };
   return { subject, holds: undefined, text: `undecided after ${states}` };
@@ -185,7 +192,7 @@ function ofParts(parts: readonly RemovedPart[]): Findings {
   const markOf = (part: RemovedPart): string => (part.hasOwnBounds ? ` (${withBounds.indexOf(part) + 1})` : "");
   return {
     head: "without",
-    rows: parts.map((part) => summarise(`${part.name}${markOf(part)}`, part.exploration)),
+    rows: parts.map((part) => summarise(`${part.name}${markOf(part)}`, part.exploration, true)),
     notes: withBounds.map(
       (part) => `${markOf(part).trim()} ${part.exploration.bounds!.replace(/ Switched off: .*/, "")}`,
     ),

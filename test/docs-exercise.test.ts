@@ -37,8 +37,8 @@ type Range = { readonly from: string; readonly server: string };
 
 const guides = [{ release: "today", files: ofToday }, ...ofEarlier.filter(({ files }) => files.length > 0)];
 
-test("today's guide has three exercises, and three earlier ones had two", () => {
-  expect(guides.map(({ files }) => files.length)).toEqual([3, 2, 2, 2]);
+test("today's guide has three exercises, and those of formats 2 to 5 had two or three", () => {
+  expect(guides.slice(0, 5).map(({ files }) => files.length)).toEqual([3, 2, 2, 2, 3]);
 });
 
 test.each(guides)("a function, as $release", ({ files: [file = ""] }) => {

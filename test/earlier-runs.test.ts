@@ -1,12 +1,11 @@
 /**
- * Schedules and links to runs that formats 3 and 4 have stored still play, and go as they went. They count messages and effects,
+ * Schedules and links to runs that format 3 and later ones have stored still play, and go as they went. They count messages and effects,
  * so a rule that sends one message more or fewer can break them. The samples were made by those releases' code.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as distlab from "distlab";
-import type { AnyProtocol, Data, PlayerOptions, Run, Schedule } from "distlab";
-import { transformSync } from "esbuild";
+import type { AnyProtocol, Data, Schedule } from "distlab";
 import { expect, test } from "vitest";
 import { readNotebook } from "../app/notebook/notebook";
 import { checksumOf } from "../app/page/model/link";
@@ -15,6 +14,8 @@ import { resolveSharedLink } from "../app/page/model/resolve-link";
 import { selfContainedCells, rebuildNotebook } from "../app/page/model/shared-cells";
 import { snapshots } from "../lib/trace/replay";
 import { answerRequest } from "../lib/what-if";
+import { evaluate, playerOf } from "./evaluate";
+import { formatsFrom } from "./formats/versions";
 
 const read = (path: string): unknown => JSON.parse(readFileSync(join(import.meta.dirname, path), "utf8"));
 
@@ -28,16 +29,6 @@ interface StoredSchedule {
   /** What each client was told, in order, and how each node was shown in the end. */
   readonly returned: Data;
   readonly views: Data;
-}
-
-/** Runs code that sees all of the library, with these names replaced. */
-function evaluate(code: string, replaced: object = {}): unknown {
-  const scope = { ...distlab, ...replaced };
-  return new Function("require", "module", ...Object.keys(scope), `{${code}}`)(
-    () => scope,
-    {},
-    ...Object.values(scope),
-  );
 }
 
 function weakened(nodes: object, guards: readonly string[]): { readonly [node: string]: AnyProtocol } {
@@ -55,18 +46,8 @@ test.each(read("formats/3/schedules.json") as StoredSchedule[])("the schedule of
   expect([returned, Object.fromEntries(views)]).toEqual([stored.returned, stored.views]);
 });
 
-/** The name of the player that these cells show. */
-function playerOf(sources: readonly string[]): string {
-  let html = "";
-  const player = (run: Run, options?: PlayerOptions): void => {
-    html = distlab.player(run, options).toMimeBundle()["text/html"] as string;
-  };
-  evaluate(transformSync(sources.join("\n"), { loader: "ts", format: "cjs" }).code, { player, show() {} });
-  return /data-distlab-player="(\w+)"/.exec(html)![1]!;
-}
-
 /** `chapter` is null where the link brings code of the sender's own. */
-const links = [3, 4].flatMap((format) => read(`formats/${format}/links.json`)) as {
+const links = formatsFrom(3).flatMap((format) => read(`formats/${format}/links.json`)) as {
   name: string;
   chapter: string | null;
   link: string;
@@ -75,7 +56,7 @@ const links = [3, 4].flatMap((format) => read(`formats/${format}/links.json`)) a
 /** Its copy was written as a second write, which was a fault. It opens, and the page says that the run differs. */
 const repaired = /^multi-leader: Request from Ben to B is duplicated/;
 
-test.each(links)("the link to $name", async ({ name, chapter, link }) => {
+test.each(links.filter(({ link }) => link.startsWith("run-")))("the link to $name", async ({ name, chapter, link }) => {
   const course = chapter === null ? null : readNotebook(read(`../notebooks/${chapter}.ipynb`));
   const sent = await resolveSharedLink(chapter, course, parseLinkAddress(link)!);
   const { run, appliesCleanly: isWhole } = sent.link;

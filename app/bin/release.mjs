@@ -17,4 +17,4 @@ await build({
   logLevel: "warning",
 });
 const { main } = await import(pathToFileURL(outfile).href);
-await main(root, process.argv.slice(2));
+main(root, process.argv.slice(2));

@@ -86,7 +86,12 @@ function matchesLockFile(marker) {
   const installedPackages = JSON.parse(readFileSync(marker, "utf8")).packages;
   const lockedPackages = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8")).packages;
   return Object.entries(lockedPackages).every(
-    ([path, entry]) => path === "" || entry.optional || entry.dev || installedPackages[path]?.version === entry.version,
+    // The course's own packages get a new version with each release, which needs no installation.
+    ([path, entry]) =>
+      !path.includes("node_modules/") ||
+      entry.optional ||
+      entry.dev ||
+      installedPackages[path]?.version === entry.version,
   );
 }
 

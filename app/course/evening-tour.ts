@@ -16,6 +16,8 @@ export interface TourLink {
 
 /** One step of the tour: a passage to read or an exercise to solve. */
 export interface TourStop extends TourLink {
+  /** Readers' progress is stored under this id, so it never changes. */
+  readonly id: string;
   /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
   /** The heading at which the reader stops. An exercise has none. */
@@ -24,6 +26,7 @@ export interface TourStop extends TourLink {
 
 const stops: readonly TourStop[] = [
   {
+    id: "lost-message",
     chapter: "05-two-generals",
     target: { section: "one-row" },
     title: "A message is lost",
@@ -32,6 +35,7 @@ const stops: readonly TourStop[] = [
     endHeading: "The same id, while the first request is still running",
   },
   {
+    id: "safe-retry",
     chapter: "05-two-generals",
     target: { cell: "task-idempotent-receiver" },
     title: "Exercise: make a retry safe",
@@ -40,6 +44,7 @@ const stops: readonly TourStop[] = [
     endHeading: null,
   },
   {
+    id: "silent-server",
     chapter: "06-failure-detection",
     target: { section: "heartbeats-and-a-timeout" },
     title: "A server is silent",
@@ -48,6 +53,7 @@ const stops: readonly TourStop[] = [
     endHeading: "What a timeout costs",
   },
   {
+    id: "backup",
     chapter: "08-replication",
     target: { section: "one-leader" },
     title: "A backup takes over",
@@ -56,6 +62,7 @@ const stops: readonly TourStop[] = [
     endHeading: "Reading from a backup",
   },
   {
+    id: "vote",
     chapter: "14-raft-election",
     target: { section: "the-leader-crashes" },
     title: "The servers vote",
@@ -65,6 +72,7 @@ const stops: readonly TourStop[] = [
     endHeading: "How many servers?",
   },
   {
+    id: "break-election",
     chapter: "14-raft-election",
     target: { cell: "task-two-leaders" },
     title: "Exercise: break an election",
@@ -73,6 +81,7 @@ const stops: readonly TourStop[] = [
     endHeading: null,
   },
   {
+    id: "last-seat",
     chapter: "15-raft-log",
     target: { section: "one-seat" },
     title: "The last seat on the train",

@@ -8,7 +8,7 @@ import { outline } from "../notebook/outline";
 export interface ReleasedChapter {
   /** Each cell's anchor, followed by those of its headings: "cell-title section-two-generals …". */
   readonly anchors: string;
-  /** Each code cell's id and hash: "two-bobs:1k3x9a0b …". */
+  /** Each code cell's id and hash: "two-bobs:1k3x9a0b …". Empty in the first release, which had no links. */
   readonly code: string;
 }
 

@@ -41,11 +41,8 @@ export function recordChapters(root: string, tree: string, release: Omit<Release
       const { distlab } = cell.metadata;
       const released = { source: cell.source, ...(isObject(distlab) ? { distlab } : {}) };
       const hash = fingerprintOf(JSON.stringify(released));
-      // The first release could not make links, which are all that needs the code.
-      if (release.format > 1) {
-        cells[hash] = released;
-        code.push(`${cell.id}:${hash}`);
-      }
+      cells[hash] = released;
+      code.push(`${cell.id}:${hash}`);
       const asked = questionOf(cell);
       const right = predictionSolutionOf(cell)?.right ?? null;
       if (asked !== null) predictions[asked.id] = { chapter, question: asked.question, choices: asked.choices, right };

@@ -8,6 +8,7 @@ import { recordChapters } from "./chapters";
 import { readNotebooks, readRecords } from "./files";
 import { recordPrograms, recordPublicNames } from "./programs";
 import { brokenPromises, readPromises, releasedChapterIds } from "./promises";
+import { recordSamples } from "./samples";
 import { checkVersion, setVersion, versionOf } from "./version";
 
 const git = (root: string, args: readonly string[], env = process.env): string =>
@@ -31,10 +32,11 @@ function check(root: string, names: readonly string[]): void {
 }
 
 /** Records a commit as the next format version. Its files come from git, whatever the working tree has. */
-async function record(root: string, revision: string, version?: string): Promise<void> {
+function record(root: string, revision: string, version?: string): void {
   const commit = git(root, ["rev-parse", "--verify", `${revision}^{commit}`]).slice(0, 8);
   const { releases } = readRecords(root);
   const format = releases.find((release) => release.commit === commit)?.format ?? releases.length + 1;
+  if (format < releases.length) throw new Error(`${commit} is already recorded, as format version ${format}.`);
   const folder = mkdtempSync(join(tmpdir(), "distlab-release-"));
   try {
     const tree = join(folder, "course");
@@ -43,6 +45,7 @@ async function record(root: string, revision: string, version?: string): Promise
     git(root, ["checkout-index", "--all", `--prefix=${tree}/`], env);
     const files = git(root, ["ls-files"], env).split("\n");
     const date = git(root, ["log", "-1", "--format=%cs", commit]);
+    recordSamples(root, tree, format);
     recordPrograms(root, tree, files, `${date}-format-${format}`);
     recordPublicNames(root, tree, format);
     recordChapters(root, tree, { format, version: version ?? versionOf(tree), commit });
@@ -52,19 +55,19 @@ async function record(root: string, revision: string, version?: string): Promise
   console.log(`Recorded ${commit} as format version ${format}.`);
 }
 
-async function makeRelease(root: string, version: string): Promise<void> {
+function makeRelease(root: string, version: string): void {
   checkVersion(version, versionOf(root));
   const changes = git(root, ["status", "--porcelain", "--untracked-files=no"]);
   if (changes !== "") throw new Error(`A release records the last commit. Commit these changes first:\n${changes}`);
   check(root, []);
-  await record(root, "HEAD", version);
+  record(root, "HEAD", version);
   setVersion(root, version);
   console.log(`The version is ${version}. To finish:`);
   console.log(`  git add test/formats && git commit -am "Release ${version}" && git tag v${version}`);
 }
 
 /** Runs the tool. Exit codes: 0 done, 1 refused, 2 wrong usage. */
-export async function main(root: string, args: readonly string[]): Promise<void> {
+export function main(root: string, args: readonly string[]): void {
   const program = new Command("release")
     .description("Sets the version, and records what the release promises")
     .exitOverride()
@@ -79,7 +82,7 @@ export async function main(root: string, args: readonly string[]): Promise<void>
     .description("record a commit that is already published, and leave the version as it is")
     .action((commit: string) => record(root, commit));
   try {
-    await program.parseAsync([...args], { from: "user" });
+    program.parse([...args], { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) console.error(error instanceof Error ? error.message : error);
     process.exitCode = error instanceof CommanderError ? error.exitCode && 2 : 1;

@@ -7,6 +7,7 @@ import { writeNotebook } from "../notebook/notebook";
 import type { Cell, Notebook } from "../notebook/notebook";
 import { changedCellsSince, digestsOfCell } from "./chapter-digests";
 import type { ChapterDigests } from "./chapter-digests";
+import { withMovedControls } from "./moved-controls";
 import { checkNotebook, formatNotebook } from "../notebook/nbformat";
 
 export interface MergedChapter {
@@ -31,7 +32,10 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
     reconstructBase(base, mine, theirs, new Set(ran)),
     mine.notebook,
     theirs.notebook,
-    (other, chosen) => withMarksOf(theirs.notebook.cells.includes(other) ? other : chosen, chosen),
+    (other, chosen) => {
+      const cell = withMarksOf(theirs.notebook.cells.includes(other) ? other : chosen, chosen);
+      return ran.includes(cell.id) && cell.source !== other.source ? withMovedControls(cell, other) : cell;
+    },
   );
   // A merge is repeated after a crash between writing the copy and its base. Do not add the same conflict twice.
   const existingConflicts = new Set(

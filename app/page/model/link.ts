@@ -9,10 +9,8 @@ import { fingerprintOf } from "../../notebook/fingerprint";
 import { formatLinkAddress, type LinkAddress } from "./link-address";
 import { isObject, type JsonObject } from "../../notebook/json";
 
-/** The link format version. 2 to 4 share an encoding; older links refer to the chapters in ./earlier-chapters.ts. */
-export const linkFormatVersion = "4";
-/** The link format versions of earlier releases. Version 1 refers to the same chapters as version 2. */
-export type LegacyLinkVersion = "2" | "3";
+/** The link format version. 2 to 4 share an encoding. A release needs no new one, since a link has a `codeVersion`. */
+const linkFormatVersion = "4";
 
 /** Long enough for any notebook's code; a damaged or hostile link must not fill the memory. */
 const maxPayloadLength = 200_000;
@@ -56,8 +54,8 @@ export interface LinkPayload {
   /** The title, for a notebook that is not part of the course. */
   readonly title?: string | undefined;
   readonly run?: SharedRun | undefined;
-  /** Set if the cells refer to an earlier version of the chapter. */
-  readonly legacyVersion?: LegacyLinkVersion | undefined;
+  /** Identifies the course's code that the cells refer to. Missing in the links of format version 5 and earlier. */
+  readonly codeVersion?: string | undefined;
 }
 
 /** A diff hunk: `lines` replaces the original's lines from `from` up to, but not including, `to`. */
@@ -127,8 +125,8 @@ function encodeCell({ cell, original, source, controls }: SharedCell): EncodedCe
  * @returns the URL fragment, without "#"
  * @throws Error if the payload exceeds the receiver's limit
  */
-export async function encodeLink({ cells, legacyVersion, ...others }: LinkPayload): Promise<string> {
-  const text = JSON.stringify({ cells: cells.map((cell) => encodeCell(cell)), ...others });
+export async function encodeLink({ cells, codeVersion, ...others }: LinkPayload): Promise<string> {
+  const text = JSON.stringify({ cells: cells.map((cell) => encodeCell(cell)), v: codeVersion, ...others });
   if (text.length > maxPayloadLength) {
     const [actual, limit] = [text.length, maxPayloadLength].map((count) => count.toLocaleString("en"));
     throw new Error(`the code has ${actual} characters, and a link can hold ${limit}`);
@@ -136,7 +134,7 @@ export async function encodeLink({ cells, legacyVersion, ...others }: LinkPayloa
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
   // Cell ids may contain characters that the fragment's syntax does not allow.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
-  return formatLinkAddress({ kind, version: legacyVersion ?? linkFormatVersion, cell, payload: await compress(text) });
+  return formatLinkAddress({ kind, version: linkFormatVersion, cell, payload: await compress(text) });
 }
 
 /** A decoded link. */
@@ -146,6 +144,8 @@ export interface DecodedLink extends LinkPayload {
    * only the sender's changed lines.
    */
   readonly appliesCleanly: boolean;
+  /** Set if the cells refer to the code of an earlier release, which has changed since. */
+  readonly hasEarlierCode?: true;
 }
 
 const isDiffHunk = (value: unknown): value is DiffHunk =>
@@ -182,11 +182,23 @@ async function decodePayload(
     .catch(() => Promise.reject(damagedError));
   // Format 1 holds a single cell, whose id is in the fragment.
   const content = address.version === "1" && Array.isArray(json) ? { cells: [[address.cell, ...json]] } : json;
-  const { cells, isAlone, title, run } = (isObject(content) ? content : {}) as { readonly [field: string]: unknown };
+  const {
+    cells,
+    isAlone,
+    title,
+    run,
+    v: codeVersion,
+  } = (isObject(content) ? content : {}) as { readonly [field: string]: unknown };
   if (!Array.isArray(cells) || cells.length === 0 || !cells.every(isEncodedCell)) throw damagedError;
   if ((run !== undefined && !isSharedRun(run)) || (title !== undefined && typeof title !== "string"))
     throw damagedError;
-  return { cells, isAlone: isAlone === true || undefined, title, run };
+  return {
+    cells,
+    isAlone: isAlone === true || undefined,
+    title,
+    run,
+    ...(typeof codeVersion === "string" ? { codeVersion } : {}),
+  };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reads a link against the version of its chapter that the sender had. */
+import { codeVersionOf } from "../../course/released-chapters";
 import type { Notebook } from "../../notebook/notebook";
-import { linkFormatVersion, decodeLink, type DecodedLink, type SharedCell } from "./link";
+import { decodeLink, type DecodedLink, type SharedCell } from "./link";
 import type { LinkAddress } from "./link-address";
 import { linkFingerprintIn, sourceVersionsOf } from "./shared-cells";
 
@@ -9,6 +10,16 @@ export interface ResolvedLink {
   readonly link: DecodedLink;
   readonly course: Notebook | null;
 }
+
+/** The released code that a link refers to. Undefined if the sender had a chapter that was not released. */
+async function sendersChapter(chapter: string, address: LinkAddress, link: DecodedLink): Promise<Notebook | undefined> {
+  const versions = (await import("./releases")).releasedVersionsOf(chapter);
+  // Format versions 2 to 5 made links that do not name their code, in the link formats 1 to 4.
+  if (link.codeVersion === undefined) return versions.get(Number(address.version) + 1);
+  return [...versions.values()].findLast((version) => codeVersionOf(version) === link.codeVersion);
+}
+
+const hasCode = ({ original, source }: SharedCell): boolean => original !== "" || source !== "";
 
 /**
  * @param currentChapter the course's current version of the chapter; null if `chapter` is null
@@ -20,19 +31,15 @@ export async function resolveSharedLink(
   address: LinkAddress,
 ): Promise<ResolvedLink> {
   const link = await decodeLink(address, (id) => sourceVersionsOf(currentChapter, id));
-  if (chapter === null || address.version === linkFormatVersion) return { link, course: currentChapter };
-  const legacyVersion = address.version === "3" ? "3" : "2";
-  const legacyChapter = (await import("./earlier-chapters")).legacyCodeOf(chapter, legacyVersion);
-  const legacyLink = await decodeLink(address, (id) => sourceVersionsOf(legacyChapter, id));
-  const hasCode = ({ original, source }: SharedCell): boolean => original !== "" || source !== "";
-  // If none of the code has changed, prefer the current chapter, which has saved outputs.
-  if (
-    legacyVersion === "3" &&
-    link.appliesCleanly &&
-    linkFingerprintIn(currentChapter, link) === linkFingerprintIn(legacyChapter, legacyLink)
-  )
-    return { link, course: currentChapter };
-  return legacyChapter !== null && legacyLink.appliesCleanly && legacyLink.cells.every(hasCode)
-    ? { link: { ...legacyLink, legacyVersion }, course: legacyChapter }
-    : { link, course: currentChapter };
+  if (chapter === null || currentChapter === null) return { link, course: currentChapter };
+  const codeVersion = codeVersionOf(currentChapter);
+  const current = { link: { ...link, codeVersion }, course: currentChapter };
+  const released = link.codeVersion === codeVersion ? undefined : await sendersChapter(chapter, address, link);
+  if (released === undefined) return current;
+  const oldLink = await decodeLink(address, (id) => sourceVersionsOf(released, id));
+  if (!oldLink.appliesCleanly || !oldLink.cells.every(hasCode)) return current;
+  // If none of the code that the link needs has changed, prefer the current chapter, which has saved outputs.
+  if (link.appliesCleanly && linkFingerprintIn(currentChapter, link) === linkFingerprintIn(released, oldLink))
+    return current;
+  return { link: { ...oldLink, codeVersion: codeVersionOf(released), hasEarlierCode: true }, course: released };
 }

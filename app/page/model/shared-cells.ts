@@ -1,4 +1,5 @@
 /** Selects the cells that a link needs to reproduce the sender's result, and rebuilds the notebook from them. */
+import { codeVersionOf } from "../../course/released-chapters";
 import { emptyKernelValues, planOf, snapshots, type CellCode } from "../../notebook/dependencies/analysis";
 import { controlsAsOutputs, changedControls } from "./control";
 import type { LinkPayload, SharedCell } from "./link";
@@ -9,7 +10,7 @@ import { isObject } from "../../notebook/json";
 
 const emptyNotebook: Notebook = { cells: [], metadata: {}, formatMinor: 5 };
 
-/** A course cell's current source, followed by the earlier sources in its metadata, which old links refer to. */
+/** A course cell's current source, followed by those under `earlier` in its metadata, for links to unreleased code. */
 export function sourceVersionsOf(course: Notebook | null, id: string): readonly string[] {
   const cell = course?.cells.find((candidate) => candidate.id === id && candidate.kind === "code");
   if (cell === undefined) return [];
@@ -90,11 +91,16 @@ export function linkFingerprintIn(course: Notebook | null, payload: LinkPayload)
  * @param course null for a notebook that is not part of the course
  */
 export function buildLinkPayload(course: Notebook | null, notebook: Notebook, id: string): LinkPayload {
-  const diffPayload = course === null ? null : { cells: cellsDifferingFrom(course, notebook, id) };
+  const diffPayload =
+    course === null ? null : { cells: cellsDifferingFrom(course, notebook, id), codeVersion: codeVersionOf(course) };
   if (diffPayload !== null && linkFingerprintIn(course, diffPayload) === inputFingerprintOf(codeCellsOf(notebook), id))
     return diffPayload;
   const cell = diffPayload?.cells.at(-1)?.cell ?? "";
-  return { cells: selfContainedCells(notebook, id).map((entry) => ({ ...entry, cell })), isAlone: true };
+  return {
+    ...diffPayload,
+    cells: selfContainedCells(notebook, id).map((entry) => ({ ...entry, cell })),
+    isAlone: true,
+  };
 }
 
 /** Patterns of code that depends on something a link cannot include, each with a description. */

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
+import { formatsFrom } from "../../formats/versions";
 import { id, path, workIn } from "./stores";
 
 const formats = join(import.meta.dirname, "../../formats");
@@ -19,9 +20,7 @@ function copyOf(sample: string): string {
 
 test.each([
   ["a checkout of format 1", "1/checkout"],
-  ["a learner's folder of format 2", "2/learner"],
-  ["a learner's folder of format 3", "3/learner"],
-  ["a learner's folder of format 4", "4/learner"],
+  ...formatsFrom(2).map((format) => [`a learner's folder of format ${format}`, `${format}/learner`]),
 ])("%s: answers, earlier versions, points, hints, progress and predictions", async (_what, sample) => {
   const learner = copyOf(sample);
   const { answers, attempts, records } = workIn(new DiskStore({ course: learner, learner }));
@@ -36,7 +35,7 @@ test.each([
   expect(await records.predictions()).toMatchObject([{ id: "05-two-generals/x", answer: "never", confidence: 0.8 }]);
 });
 
-test.each([2, 3, 4])(
+test.each(formatsFrom(2))(
   "an edited chapter of format %i is brought to a newer one, with what was edited",
   async (format) => {
     const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];

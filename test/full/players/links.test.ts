@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { codeVersionOf } from "../../../app/course/released-chapters";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { encodeLink } from "../../../app/page/model/link";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
@@ -31,7 +32,10 @@ const chapter = "05-two-generals";
 const notebook = readNotebook(JSON.parse(readFileSync(join(repository, `notebooks/${chapter}.ipynb`), "utf8")));
 const original = notebook.cells.find(({ id }) => id === "two-bobs")!.source;
 const linkWith = (source: string): Promise<string> =>
-  encodeLink({ cells: [{ cell: "two-bobs", original, source, controls: [] }] });
+  encodeLink({
+    cells: [{ cell: "two-bobs", original, source, controls: [] }],
+    codeVersion: codeVersionOf(notebook),
+  });
 
 const folder = mkdtempSync(join(tmpdir(), "distlab-links-"));
 let browser: Browser;

@@ -4,7 +4,7 @@ import { backUpText, originalPathOf, backupPathOf } from "../../../work/backups"
 import { migrateLegacyBackups } from "../../../work/legacy-backups";
 import { mergeRecords } from "../../../work/merge-records";
 import { parseJsonFields } from "../../../work/record";
-import { progressPath } from "../../../work/progress-records";
+import { progressPath, ProgressRecords } from "../../../work/progress-records";
 import type { Store } from "../../../work/store";
 import { MemoryStore, type TextFile } from "../../../work/text-store";
 import { parseWorkFile, type WorkFile } from "../../../work/work-file";
@@ -12,6 +12,7 @@ import { allDrafts } from "../../state/saving/drafts";
 import { readDraft } from "../../model/answer-draft";
 import { isPersistentStore } from "./browser-store";
 import { writeCopies } from "./chapters";
+import { exportLocalState, importLocalState, importReadingPositions, localStatePath } from "./local-state";
 import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
 import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
 
@@ -34,13 +35,20 @@ export function unsavedAnswers(): readonly (readonly [path: string, file: TextFi
 
 export async function createWorkFile(): Promise<Blob> {
   const store = await readersStore();
-  const files = (await store.list("")).map(async (path) => {
+  const paths = await store.list("");
+  const state = exportLocalState(paths);
+  const stateFile = { text: JSON.stringify(state), at: new Date().toISOString() };
+  const files = paths.map(async (path) => {
     const { text, at } = (await store.read(path))!;
     return [path, { text, at }] as const;
   });
   const work: WorkFile = {
     distlabWork: 1,
-    files: Object.fromEntries([...(await Promise.all(files)), ...unsavedAnswers()]),
+    files: Object.fromEntries([
+      ...(await Promise.all(files)),
+      ...unsavedAnswers(),
+      ...(state === null ? [] : [[localStatePath, stateFile]]),
+    ]),
   };
   return new Blob([JSON.stringify(work)], { type: "application/json" });
 }
@@ -79,7 +87,11 @@ export async function importWorkText(text: string): Promise<WorkImportResult> {
   const [store, wasExported] = [await readersStore(), !(await hasUnexportedWork())];
   const bases = parseJsonFields((await source.read(mergeBasesPath))?.text) ?? {};
   const importedPaths = await store.withLock(() => importFiles(source, store, bases));
+  const records = new ProgressRecords(store);
+  const progressBefore = await records.progress();
   const { damagedPaths: damaged } = await mergeRecords(source, store, importedPaths);
+  importReadingPositions(progressBefore, await records.progress());
+  importLocalState(parseJsonFields((await source.read(localStatePath))?.text) ?? {}, importedPaths);
   if (wasExported) await recordExport();
   return { count: [...importedPaths].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
 }

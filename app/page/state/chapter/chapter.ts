@@ -8,7 +8,7 @@ import { pageEnvironment } from "../../environment";
 import { isSite } from "../../client/site/site";
 import type { Command } from "../../keys";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../../lib/what-if/messages";
-import { controlsIn } from "../../model/control";
+import { changedControls, controlsIn } from "../../model/control";
 import { runNamesIn, outputAnnouncement } from "../../../notebook/display";
 import { isPredictionCell } from "../../../notebook/prediction";
 import * as operations from "../../model/operations";
@@ -139,7 +139,7 @@ export class OpenChapter {
     if (this.loading.peek() !== "ready") return;
     // An address that names a cell has selected it by now.
     this.document.selected.value ??= this.progress.readingPosition()?.cell ?? this.document.cells[0]?.id ?? null;
-    this.freshness.open();
+    if (!this.freshness.open()) void this.#recordCourseResults().catch(() => undefined);
     this.#cleanups.push(
       this.hiddenCells.followSelection(),
       beforeLeaving(() => this.#saveBeforeLeaving()),
@@ -149,6 +149,17 @@ export class OpenChapter {
     this.#watchKernel();
     await kernelStart;
     if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.lastModifiedAtOpen, this.document);
+  }
+
+  /** Marks the course's results as out of date, in a copy whose changes come from a saved file or through an update. */
+  async #recordCourseResults(): Promise<void> {
+    // On a site, only the reader's copy of a chapter has a date.
+    const isCopyOnSite = isSite && Date.parse(this.saver.lastModifiedAtOpen) > 0;
+    if (
+      this.isCourse &&
+      (isCopyOnSite || this.document.cells.some(({ outputs }) => changedControls(outputs).length > 0))
+    )
+      await (await import("../running/course-results")).recordCourseResults(this.id, this.freshness);
   }
 
   /** Saves the notebook and progress before the reader leaves. */

@@ -4,39 +4,59 @@ import { eveningTour } from "../../../course/evening-tour";
 import { StoredValue } from "../storage/stored-value";
 import { namespacedKey } from "../storage/namespaced-key";
 
-interface EveningProgress {
-  /** The index of the step that the reader is at; null while the reader is not following the route. */
-  readonly current: number | null;
-  /** The indexes of the finished steps. */
-  readonly done: readonly number[];
+interface EveningProgress<Step> {
+  /** The step that the reader is at; null while the reader is not following the route. */
+  readonly current: Step | null;
+  /** The finished steps. */
+  readonly done: readonly Step[];
 }
 
-const storedProgress = new StoredValue<Partial<EveningProgress>>(namespacedKey("evening"));
+/** Steps are stored by their ids, so that the route can change. */
+const storedProgress = new StoredValue<Partial<EveningProgress<unknown>>>(namespacedKey("evening"));
 
-function readProgress(): EveningProgress {
+/** Format version 5 stored a step as its index in this list. */
+const numberedSteps = ["lost-message", "safe-retry", "silent-server", "backup", "vote", "break-election", "last-seat"];
+
+function idsOf(steps: unknown): string[] {
+  const ids: unknown[] = [steps].flat().map((step) => (typeof step === "number" ? numberedSteps[step] : step));
+  return ids.filter((id) => typeof id === "string");
+}
+
+/** The progress, with each step as its index in today's route. */
+function readProgress(): EveningProgress<number> {
+  const indexesOf = (steps: unknown): number[] =>
+    eveningTour.stops.flatMap(({ id }, index) => (idsOf(steps).includes(id) ? [index] : []));
   const { current, done } = storedProgress.value ?? {};
-  const steps = [...eveningTour.stops.keys()];
-  return {
-    current: steps.find((step) => step === current) ?? null,
-    done: steps.filter((step) => Array.isArray(done) && done.includes(step)),
-  };
+  return { current: indexesOf(current)[0] ?? null, done: indexesOf(done) };
 }
 
 const progress = signal(readProgress());
 storedProgress.onOtherTabWrite(() => (progress.value = readProgress()));
 
-export const eveningProgress: ReadonlySignal<EveningProgress> = progress;
+export const eveningProgress: ReadonlySignal<EveningProgress<number>> = progress;
+
+function writeProgress(current: string | undefined, finished: readonly string[]): void {
+  const done = new Set([...idsOf(storedProgress.value?.done), ...finished]);
+  storedProgress.write({ current: current ?? null, done: [...done] });
+  progress.value = readProgress();
+}
 
 /**
  * @param step the index of the new current step; null, or an index beyond the last, leaves the route
  * @param finishedStep the index of a step to mark as done
  */
 export function goToStep(step: number | null, finishedStep?: number): void {
-  storedProgress.write({
-    current: step,
-    done: [...readProgress().done, ...(finishedStep === undefined ? [] : [finishedStep])],
-  });
-  progress.value = readProgress();
+  const { stops } = eveningTour;
+  writeProgress(stops[step ?? -1]?.id, idsOf(stops[finishedStep ?? -1]?.id));
+}
+
+/** The progress as it is stored; null if the reader has not begun the route. */
+export const exportEveningProgress = (): object | null => storedProgress.value;
+
+/** Adds another browser's finished steps. Its current step is taken unless the reader is at an unfinished one here. */
+export function importEveningProgress({ current, done }: { readonly [field: string]: unknown }): void {
+  const ownStep = idsOf(storedProgress.value?.current).find((id) => !idsOf(done).includes(id));
+  writeProgress(ownStep ?? idsOf(current)[0], idsOf(done));
 }
 
 /** Whether the reader follows the route, and it leads through this chapter. */

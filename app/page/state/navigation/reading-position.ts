@@ -49,7 +49,8 @@ export const unfoldAround = (element: Element | null): void => closedSectionArou
 export function currentReadingPosition(): Required<ReadingPosition> | null {
   const toolbarEdge = toolbarBottom();
   for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
-    if (closedSectionAround(element) !== null) continue;
+    // A hidden cell still has a box, and returning to it would reveal it.
+    if (element.closest("details:not([open])") !== null) continue;
     const { top, bottom } = element.getBoundingClientRect();
     if (bottom >= toolbarEdge + minVisiblePixels)
       return { cell: element.dataset["cell"]!, below: Math.round(top - toolbarEdge) };

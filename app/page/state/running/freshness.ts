@@ -90,13 +90,17 @@ export class Freshness {
     this.#storedRecord.write(this.#ownRecord);
   }
 
-  /** Starts watching the freshly loaded notebook. Outputs without a provenance record are assumed to be current. */
-  open(): void {
+  /**
+   * Starts watching the freshly loaded notebook. Outputs without a provenance record are assumed to be current.
+   * @returns whether this browser has records of the notebook's outputs
+   */
+  open(): boolean {
     const loaded = this.document.notebook.peek();
     this.#loadedNotebook = loaded;
     this.#codeKey = codeKeyOf(this.#cells);
     // Defer the analysis until the page is shown.
-    if (this.#provenance.open(this.#codeKey)) this.#updateSoon();
+    const hasRecords = this.#provenance.open(this.#codeKey);
+    if (hasRecords) this.#updateSoon();
     const updateProvenance = (): void => this.#updateProvenance();
     addEventListener("pagehide", updateProvenance);
     this.#cleanups.push(
@@ -110,6 +114,7 @@ export class Freshness {
       this.#provenance.onOtherTabWrite(() => this.#updateSoon()),
       () => removeEventListener("pagehide", updateProvenance),
     );
+    return hasRecords;
   }
 
   close(): void {

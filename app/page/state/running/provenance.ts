@@ -33,6 +33,12 @@ function outputKeyOf({ id, outputs }: Cell): string {
 /** A provenance record. `isAssumed` marks a guess for an output that had none. */
 type ProvenanceRecord = RunFingerprints & { readonly isAssumed?: boolean };
 
+/** The localStorage keys of a notebook's records. */
+export const provenanceKeysOf = (path: string): readonly [string, string] => [
+  namespacedKey(`seen:${path}`),
+  namespacedKey(`texts:${path}`),
+];
+
 export class ProvenanceStore {
   /**
    * `seen` holds the records by output key, or by cell id in the legacy format. `text` is the code's fingerprint at the
@@ -46,8 +52,9 @@ export class ProvenanceStore {
   #codeFingerprint = "";
 
   constructor(path: string) {
-    this.#storedRecords = new StoredValue(namespacedKey(`seen:${path}`));
-    this.#recentFingerprints = new StoredValue(namespacedKey(`texts:${path}`));
+    const [recordsKey, fingerprintsKey] = provenanceKeysOf(path);
+    this.#storedRecords = new StoredValue(recordsKey);
+    this.#recentFingerprints = new StoredValue(fingerprintsKey);
   }
 
   /**

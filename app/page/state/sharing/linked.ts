@@ -4,6 +4,7 @@
  */
 import { signal } from "@preact/signals";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../../lib/what-if/messages";
+import { codeVersionOf } from "../../../course/released-chapters";
 import { courseText } from "../../client/course";
 import type { ChapterKernel } from "../../client/kernel";
 import { openSandboxedKernel } from "../../client/open-kernel";
@@ -13,7 +14,7 @@ import type { DecodedLink, LinkPayload, SharedRun } from "../../model/link";
 import { resolveSharedLink } from "../../model/resolve-link";
 import type { LinkAddress } from "../../model/link-address";
 import { readNotebook, type Notebook, type Output } from "../../../notebook/notebook";
-import { updateCell } from "../../model/operations";
+import { indexOf, updateCell } from "../../model/operations";
 import { selfContainedCells, rebuildNotebook, sourceVersionsOf } from "../../model/shared-cells";
 import { emptyKernelValues, planOf } from "../../../notebook/dependencies/analysis";
 import { sharedRunOf } from "./copy-link";
@@ -67,19 +68,19 @@ export class LinkedCode {
 
   /** The payload for a new link to the same cells. */
   get payload(): LinkPayload {
-    const { cells, isAlone: isSelfContained, legacyVersion, title } = this.link;
+    const { cells, isAlone: isSelfContained, codeVersion, title } = this.link;
     return {
       cells: [...cells.slice(0, -1), { ...cells.at(-1)!, controls: changedControls(this.outputs) }],
       isAlone: isSelfContained,
-      legacyVersion,
+      codeVersion,
       title,
     };
   }
 
   /** The cells to copy into the reader's notebook, with the dependencies needed to reproduce the result. */
   get cellsToCopy(): DecodedLink["cells"] {
-    const { cells, appliesCleanly, legacyVersion } = this.link;
-    return (cells.length === 1 && !legacyVersion) || !appliesCleanly
+    const { cells, appliesCleanly, hasEarlierCode } = this.link;
+    return (cells.length === 1 && !hasEarlierCode) || !appliesCleanly
       ? cells
       : selfContainedCells(this.document.notebook.peek(), this.id);
   }
@@ -152,13 +153,10 @@ export async function openLinkedCode(chapter: string | null, address: LinkAddres
   const currentChapter = chapter === null ? null : readNotebook(await courseText(chapter));
   const { link, course } = await resolveSharedLink(chapter, currentChapter, address);
   const code = link.title === undefined ? new LinkedCode(chapter, course, link) : new LinkedCode(null, null, link);
-  if (link.legacyVersion && chapter !== null && currentChapter !== null)
-    code.anchorCellId =
-      (await import("../../model/earlier-chapters")).resolveLegacyAnchor(
-        chapter,
-        `cell-${code.anchorCellId}`,
-        currentChapter,
-      ) ?? "";
+  if (chapter !== null && currentChapter !== null && indexOf(currentChapter, code.anchorCellId) < 0) {
+    const { cellAtAnchor } = await import("../../model/releases");
+    code.anchorCellId = cellAtAnchor(chapter, `cell-${code.anchorCellId}`, currentChapter) ?? code.anchorCellId;
+  }
   return code;
 }
 
@@ -167,6 +165,7 @@ export function linkedCourseCell(chapter: string, course: Notebook, cell: string
   const [source = ""] = sourceVersionsOf(course, cell);
   return new LinkedCode(chapter, course, {
     cells: [{ cell, original: source, source, controls: [] }],
+    codeVersion: codeVersionOf(course),
     appliesCleanly: true,
   });
 }

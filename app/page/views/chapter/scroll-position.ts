@@ -129,12 +129,20 @@ export function goToSection(slug: string): boolean {
   return true;
 }
 
-/** Jumps to the replacement of a cell or section that the chapter no longer has. */
+/** The cell that has taken the place of a cell or section that the chapter no longer has. */
+const successorOf = async (chapter: OpenChapter, anchor: string): Promise<string | null> =>
+  (await import("../../model/releases")).cellAtAnchor(chapter.id, anchor, chapter.document.notebook.peek());
+
+/** Jumps to where an address of an earlier release leads today. */
 async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
-  const { resolveLegacyAnchor } = await import("../../model/earlier-chapters");
-  const anchor = section === null ? `cell-${cell}` : `section-${section}`;
-  const id = resolveLegacyAnchor(chapter.id, anchor, chapter.document.notebook.peek());
+  const id = await successorOf(chapter, section === null ? `cell-${cell}` : `section-${section}`);
   if (id !== null) goToCell(chapter, id, null);
+}
+
+/** Resumes reading at the successor of a cell that is gone, or at the unanswered question that hides the successor. */
+async function resumeAtSuccessor(chapter: OpenChapter, cell: string): Promise<void> {
+  const id = await successorOf(chapter, `cell-${cell}`);
+  if (id !== null) goToCell(chapter, chapter.hiddenCells.hiddenBy.peek().get(id) ?? id, null);
 }
 
 /**
@@ -167,6 +175,8 @@ export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean)
     const shouldResume = section === null && cell === null && !presenting.peek();
     const position = shouldResume ? chapter.progress.readingPosition() : null;
     const element = position === null ? null : findCellElement(position.cell);
+    if (position !== null && chapter.document.cell(position.cell) === undefined)
+      void resumeAtSuccessor(chapter, position.cell);
     if (position === null || element === null) return void (hasScrolled || scrollTo(0, 0));
     holdInView(() => findCellElement(position.cell), position.below);
   }, [chapter, isChapterLoaded, currentRoute]);

@@ -252,6 +252,9 @@ function SideLinks({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
   );
 }
 
+/** The `version` of package.json, substituted by the build. */
+declare const courseVersion: string;
+
 const HomeDemo = lazyComponent(async () => (await import("./demo")).HomeDemo);
 
 /** `onMenu` opens the side bar on a narrow screen. */
@@ -297,6 +300,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
       <CourseMap chapters={chapters} />
       {currentCourse.value === null ? null : <Notebooks />}
       {isSite ? <YourWork /> : null}
+      <p class="course-version">distlab {courseVersion}</p>
     </main>
   );
 }

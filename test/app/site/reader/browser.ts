@@ -1,6 +1,16 @@
 /** Browsers that read a site, without a browser: each has a folder of its own, which lasts as long as the test. */
 import { vi } from "vitest";
 
+/** As in a browser, the entries are the object's own properties. */
+export function emptyLocalStorage(): Storage {
+  const entries = Object.create({
+    getItem: (key: string) => entries[key] ?? null,
+    setItem: (key: string, value: string) => (entries[key] = value),
+    removeItem: (key: string) => delete entries[key],
+  });
+  return entries;
+}
+
 /** @param files by their names, as `distlab site` lists them  @param version is part of their addresses */
 export function publish(files: { readonly [name: string]: unknown }, version = ""): void {
   const addresses = Object.fromEntries(Object.keys(files).map((name) => [name, `parts/${version}${name}`]));
@@ -10,7 +20,8 @@ export function publish(files: { readonly [name: string]: unknown }, version = "
     documentElement: { dataset: {} },
     querySelector: () => ({ content: "list.json", dataset: {} }),
   });
-  vi.stubGlobal("localStorage", {});
+  vi.stubGlobal("localStorage", emptyLocalStorage());
+  vi.stubGlobal("addEventListener", () => undefined);
   vi.stubGlobal("fetch", async (url: URL) => {
     const name = url.pathname.replace(/^\/(?:parts\/)?/, "").replace(version, "");
     const content = name === "list.json" ? list : files[name];

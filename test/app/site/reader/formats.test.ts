@@ -1,9 +1,7 @@
 /** What earlier releases have stored in a browser, and the file that they saved, opens whole. */
-import { beforeEach, expect, test } from "vitest";
-import second from "../../../formats/2/distlab-work.json";
-import third from "../../../formats/3/distlab-work.json";
-import fourth from "../../../formats/4/distlab-work.json";
-import { newReader, publish } from "./browser";
+import { beforeEach, expect, test, vi } from "vitest";
+import { formatsFrom } from "../../../formats/versions";
+import { emptyLocalStorage, newReader, publish } from "./browser";
 import { keepFiles } from "./databases";
 
 const id = "05-two-generals/find-disagreement";
@@ -23,19 +21,16 @@ beforeEach(() => {
   });
 });
 
-test.each([
-  ["a browser of format 2", () => keepFiles({ files: second.files }), null],
-  ["a file of format 2", () => keepFiles(), second],
-  ["a browser of format 3", () => keepFiles({ files: third.files }), null],
-  ["a file of format 3", () => keepFiles(), third],
-  ["a browser of format 4", () => keepFiles({ files: fourth.files }), null],
-  ["a file of format 4", () => keepFiles(), fourth],
-])(
-  "%s: answers, earlier versions, points, chapters, notebooks, progress and predictions",
-  async (_what, open, work) => {
-    open();
+const sample = async (format: number, name: string) =>
+  (await import(`../../../formats/${format}/${name}.json`)).default;
+
+test.each(formatsFrom(2).flatMap((format) => ["browser", "file"].map((place) => ({ format, place }))))(
+  "a $place of format $format: answers, earlier versions, points, chapters, notebooks, progress and predictions",
+  async ({ format, place }) => {
+    const work = await sample(format, "distlab-work");
+    keepFiles(place === "browser" ? { files: work.files } : {});
     const reader = await newReader();
-    if (work) expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
+    if (place === "file") expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
     const file = await reader.loadExercise(id);
     expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
     expect((await reader.answerBackups(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
@@ -52,5 +47,34 @@ test.each([
     };
     const sources = content.cells.map(({ source }) => [source].flat().join(""));
     expect(sources).toEqual(["# Two generals", "1 + 1 // mine", "2 + 3"]);
+  },
+);
+
+/** The ids of the current and the finished steps of "One evening", and the reading position in the chapter. */
+async function places() {
+  const { eveningTour } = await import("../../../../app/course/evening-tour");
+  const { current, done } = (await import("../../../../app/page/state/course/evening")).eveningProgress.value;
+  const { loadReadingPosition } = await import("../../../../app/page/state/navigation/reading-position");
+  const steps = [current ?? -1, ...done].map((step) => eveningTour.stops[step]?.id);
+  return [steps, loadReadingPosition("05-two-generals", null)?.cell];
+}
+
+test.each(formatsFrom(5))(
+  "the route and the position of format %i stay, and travel in a saved file",
+  async (format) => {
+    keepFiles({ files: (await sample(format, "distlab-work")).files });
+    const results = { [`distlab:seen:${path}`]: "which code produced each result" };
+    Object.assign(localStorage, await sample(format, "places"), results);
+    const first = await newReader();
+    const expected = [["safe-retry", "lost-message"], "second"];
+    expect(await places()).toEqual(expected);
+    const file = await (await first.createWorkFile()).text();
+
+    keepFiles();
+    vi.stubGlobal("localStorage", Object.assign(emptyLocalStorage(), { "distlab:place:05-two-generals": "title@0" }));
+    await (await newReader()).importWorkText(file);
+    expect(await places()).toEqual(expected);
+    expect({ ...localStorage }).toMatchObject(results);
+    expect(localStorage.getItem("distlab:evening")).not.toMatch(/\d/);
   },
 );

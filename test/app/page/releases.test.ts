@@ -1,0 +1,96 @@
+/** Links and addresses of earlier releases lead somewhere, however their chapter has changed since. */
+import { readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { readNotebook, type Notebook } from "../../../app/notebook/notebook";
+import { encodeLink } from "../../../app/page/model/link";
+import { parseLinkAddress } from "../../../app/page/model/link-address";
+import { updateCell } from "../../../app/page/model/operations";
+import { cellAtAnchor, releasedVersionsOf } from "../../../app/page/model/releases";
+import { resolveSharedLink } from "../../../app/page/model/resolve-link";
+import { buildLinkPayload } from "../../../app/page/model/shared-cells";
+import { keptPrograms } from "../../formats/programs/read";
+import { formatsFrom } from "../../formats/versions";
+
+const read = (path: string) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8"));
+const today = (chapter: string) => readNotebook(read(`notebooks/${chapter}.ipynb`));
+const linkOf = (form: number, cell: string) =>
+  `code-${form}-${cell}_${deflateRawSync(JSON.stringify({ cells: [[cell, null, []]] })).toString("base64url")}`;
+const opened = (link: string, now: Notebook, chapter = "05-two-generals") =>
+  resolveSharedLink(chapter, now, parseLinkAddress(link)!);
+/** The chapter after an author has changed these cells' code. */
+const edited = (notebook: Notebook, isEdited: (id: string) => boolean = () => true): Notebook => ({
+  ...notebook,
+  cells: notebook.cells.map((cell) => (isEdited(cell.id) ? { ...cell, source: "1;" } : cell)),
+});
+const fifth = releasedVersionsOf("05-two-generals").get(5)!;
+
+test.each(formatsFrom(2))(
+  "the record of format %i has each cell's code, and its address leads somewhere",
+  { tags: "long" },
+  (format) => {
+    for (const [file, cells] of Object.entries(keptPrograms[format - 1]!.notebooks)) {
+      const chapter = file.replace(".ipynb", "");
+      const [then, now] = [releasedVersionsOf(chapter).get(format)!, today(chapter)];
+      expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
+      const ids = now.cells.map(({ id }) => id);
+      for (const { id } of cells) expect(ids).toContain(cellAtAnchor(chapter, `cell-${id}`, now));
+    }
+  },
+);
+
+test.each([1, 2, 3, 4])("a link of form %i brings the code of its time, also when it is sent on", async (form) => {
+  const then = releasedVersionsOf("05-two-generals").get(form + 1)!;
+  expect((await opened(linkOf(form, "two-bobs"), then)).course).toBe(then);
+  const changes = [
+    edited(then, (id) => id === "two-bobs"),
+    edited(then, (id) => id !== "two-bobs"),
+    { ...then, cells: [] },
+  ];
+  for (const now of changes) {
+    const { link, course } = await opened(linkOf(form, "two-bobs"), now);
+    expect(course).toEqual(then);
+    const { cells, codeVersion } = link;
+    expect((await opened(await encodeLink({ cells, codeVersion }), now)).link.cells).toEqual(cells);
+  }
+});
+
+const samples: { name: string; chapter: string; link: string; source: string }[] = formatsFrom(5).flatMap((format) =>
+  read(`test/formats/${format}/links.json`),
+);
+
+test.each(samples)("$name opens whole, even if every cell has other code and a new id", async (sample) => {
+  const now = today(sample.chapter);
+  const rewritten = { ...now, cells: edited(now).cells.map((cell) => ({ ...cell, id: `new-${cell.id}` })) };
+  for (const course of [now, edited(now), rewritten]) {
+    const { link } = await opened(sample.link, course, sample.chapter);
+    expect([link.appliesCleanly, link.cells.at(-1)!.source]).toEqual([true, sample.source]);
+  }
+});
+
+test("a new link finds its release by its code, and a teacher's own chapter is not taken for a release", async () => {
+  const linkIn = (course: Notebook) => encodeLink(buildLinkPayload(course, course, "two-bobs"));
+  const teachers = updateCell(fifth, "two-bobs", { source: "// The teacher's." });
+  expect((await opened(await linkIn(fifth), teachers)).course).toEqual(fifth);
+  expect((await opened(await linkIn(teachers), teachers)).course).toBe(teachers);
+  expect((await opened(await linkIn(teachers), edited(fifth))).course).toEqual(edited(fifth));
+});
+
+test("a place that is gone leads to its successor, or near to where it was", () => {
+  const at = (anchor: string, ...cells: object[]) => {
+    const now = readNotebook({ nbformat: 4, cells: [{ id: "title" }, ...cells] });
+    return cellAtAnchor("05-two-generals", anchor, now);
+  };
+  const [first, second] = fifth.cells.map(({ id, source }) => ({ id, source }));
+  expect(at(`cell-${second!.id}`, first!)).toBe(first!.id);
+  expect(at(`cell-${second!.id}`, first!, { id: "in-its-place" })).toBe("in-its-place");
+  expect(at(`cell-${second!.id}`, { id: "new" }, { ...second, id: "moved" }, first!)).toBe("moved");
+  expect(at("section-summary", { id: "summary", source: "## In short" }, first!)).toBe("summary");
+  expect(at("cell-summary", { id: "new" }, { id: "in-short", source: "## Summary" })).toBe("in-short");
+  const replaces = ["cell-two-bobs", "section-one-row"];
+  for (const anchor of replaces)
+    expect(at(anchor, first!, { id: "new" }, { id: "successor", metadata: { distlab: { replaces } } })).toBe(
+      "successor",
+    );
+  expect(at("cell-never-was", first!)).toBeNull();
+});

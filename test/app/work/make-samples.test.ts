@@ -52,8 +52,8 @@ async function work(store: Store): Promise<void> {
   await answers.reset(id);
   await save("export const second = 2;\n");
   await attempts.hint(id);
-  await attempts.check(id, {});
   await attempts.solution(id, true);
+  await attempts.check(id, undefined);
   await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"] });
   await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
   await store.write("notebooks/my-notes.ipynb", JSON.stringify(notebookWith("1", {})));
@@ -128,17 +128,12 @@ async function linksTo(name: string): Promise<object[]> {
   ]);
 }
 
-test(
-  "links to the first runs of the first chapters",
-  { tags: "long" },
-  async () => {
-    const links: object[] = [];
-    for (const name of readdirSync(join(import.meta.dirname, "../../../notebooks")).filter((file) =>
-      /^\d.*\.ipynb$/.test(file),
-    ))
-      if (links.length < (kept === undefined ? 3 : 18)) links.push(...(await linksTo(name)));
-    write("links.json", `[\n${links.map((link) => JSON.stringify(link)).join(",\n")}\n]\n`);
-    expect(links).not.toEqual([]);
-  },
-  120_000,
-);
+test("links to the first runs of the first chapters", { tags: "long", timeout: 120_000 }, async () => {
+  const links: object[] = [];
+  for (const name of readdirSync(join(import.meta.dirname, "../../../notebooks")).filter((file) =>
+    /^\d.*\.ipynb$/.test(file),
+  ))
+    if (links.length < (kept === undefined ? 3 : 18)) links.push(...(await linksTo(name)));
+  write("links.json", `[\n${links.map((link) => JSON.stringify(link)).join(",\n")}\n]\n`);
+  expect(links).not.toEqual([]);
+});

@@ -3,14 +3,12 @@
  * update has no record of which code produced its results, and these may be out of date.
  */
 import { readNotebook, type Cell } from "../../../notebook/notebook";
-import { plainTextOf } from "../../../notebook/output-text";
 import { courseText } from "../../client/course";
-import { controlsIn } from "../../model/control";
 import type { Freshness } from "./freshness";
+import { resultTextOf } from "./provenance";
 
 /** A cell's execution count and the text of its outputs, without its controls. */
-const resultOf = ({ executionCount, outputs }: Cell): string =>
-  JSON.stringify([executionCount, outputs.filter((output) => controlsIn([output]).length === 0).map(plainTextOf)]);
+const resultOf = ({ executionCount, outputs }: Cell): string => JSON.stringify([executionCount, resultTextOf(outputs)]);
 
 /** Records that the course's code produced these results, so that the reader's changes mark them as out of date. */
 export async function recordCourseResults(chapter: string, freshness: Freshness): Promise<void> {

@@ -26,9 +26,12 @@ function plainTextOf(output: Output): string {
  * another tab. If two outputs share a key, the later record wins.
  */
 function outputKeyOf({ id, outputs }: Cell): string {
-  const text = outputs.map((output) => (controlsIn([output]).length > 0 ? "" : plainTextOf(output))).join("");
-  return `${id}\n${fingerprintOf(`${controlValuesOf(outputs)}\n${text}`)}`;
+  return `${id}\n${fingerprintOf(`${controlValuesOf(outputs)}\n${resultTextOf(outputs)}`)}`;
 }
+
+/** The text of a cell's outputs, without its controls. */
+export const resultTextOf = (outputs: readonly Output[]): string =>
+  outputs.map((output) => (controlsIn([output]).length > 0 ? "" : plainTextOf(output))).join("");
 
 /** A provenance record. `isAssumed` marks a guess for an output that had none. */
 type ProvenanceRecord = RunFingerprints & { readonly isAssumed?: boolean };

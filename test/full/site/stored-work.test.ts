@@ -24,6 +24,7 @@ const question = { id: `${chapter}/x`, question: "How many?", choices: ["one", "
 /** Format version 5 had the cell "where" with the same heading, and the heading "Summary" in the cell "summary". */
 const cells: CellSource[] = [
   text("title", "# Two generals"),
+  { id: "imports", source: 'import { slider } from "distlab";' },
   { id: "nap", source: "// new\nslider(940);", outputs: [shown({ [controlMime]: nap }), ...printed("at 940")] },
   { id: "edited", source: "console.log(1);", outputs: printed("1") },
   { id: "untouched", source: "console.log(2);", outputs: printed("2") },
@@ -54,10 +55,10 @@ const heading = (page: Page, name: string) => page.locator("main").getByRole("he
 /** A saved file from the older chapter: the slider is moved, a cell is edited but not run, and "where" was read last. */
 function savedFile(): string {
   const notebook = JSON.parse(readFileSync(course.notebook(chapter), "utf8"));
-  notebook.cells[1].source = "slider(940);";
+  notebook.cells[2].source = "slider(940);";
   const base = parseMergeSide({ text: JSON.stringify(notebook), version: "older" }, fingerprintOf).marks;
-  notebook.cells[1].outputs = [shown({ [controlMime]: { ...nap, value: 620 } }), ...printed("at 620")];
-  notebook.cells[2].source = "console.log(100);";
+  notebook.cells[2].outputs = [shown({ [controlMime]: { ...nap, value: 620 } }), ...printed("at 620")];
+  notebook.cells[3].source = "console.log(100);";
   const at = new Date().toISOString();
   const files = {
     [`.distlab/${path}`]: notebook,

@@ -175,7 +175,7 @@ test("an option without a value is none: it may have any name", () => {
 const listedElsewhere =
   "CheckedOptions PlannedOptions ScaleOptions HandlersOptions SearchOptions LinkOptions NetworkOptions " +
   "PlayerOptions ContractOptions KnockOutOptions CausalOptions ConvergenceOptions SessionOptions ModelOptions " +
-  "ExploreOptions ExploreModelOptions";
+  "ExploreOptions ExploreModelOptions DeclaredOptions";
 
 test("no options are forgotten: each type of them is made from a table, or listed by its names, which the compiler compares", () => {
   const lib = join(import.meta.dirname, "../lib");

@@ -6,8 +6,6 @@ export const renamedExports: { readonly [path: string]: string } = {
   "draw/canvas": "fontStyles as letters, groupLabels as onLines, groupArrows as asMessages",
   "draw/chart/options": "type ResolvedAxis as AxisChoice, resolveAxis as axisChoice",
   "draw/element": "formatCoordinate as written",
-  "draw/figure/geometry": "lerp as mix",
-  "draw/figure/sheet": "type FigureKind as Kind",
   "draw/machines/moment":
     "describeMachine as machineWords, describeMessageDot as pointWords, describeCutLinks as cutWords",
   "draw/machines/places":

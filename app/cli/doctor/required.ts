@@ -47,8 +47,9 @@ export function checkPackages(root: string, machine: Machine): Finding {
   if (installedPackages === undefined && otherManager !== undefined)
     return okFinding("packages", `installed with ${otherManager}`);
   if (installedPackages === undefined) return missingFinding("packages", "nothing is installed", "npm ci");
+  // The course's own packages get a new version with each release, which needs no installation.
   const requiredPackages = Object.entries(lockedPackages).filter(
-    ([path, { optional, dev }]) => path !== "" && !optional && !dev,
+    ([path, { optional, dev }]) => path.includes("node_modules/") && !optional && !dev,
   );
   const missingPackages = requiredPackages.filter(
     ([path, { version }]) => installedPackages[path]?.version !== version,

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { codeVersionOf } from "../../../app/course/released-chapters";
 import { readNotebook, type Notebook } from "../../../app/notebook/notebook";
 import { encodeLink } from "../../../app/page/model/link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
@@ -71,7 +72,8 @@ test.each(samples)("$name opens whole, even if every cell has other code and a n
 test("a new link finds its release by its code, and a teacher's own chapter is not taken for a release", async () => {
   const linkIn = (course: Notebook) => encodeLink(buildLinkPayload(course, course, "two-bobs"));
   const teachers = updateCell(fifth, "two-bobs", { source: "// The teacher's." });
-  expect((await opened(await linkIn(fifth), teachers)).course).toEqual(fifth);
+  // A later release may have the same code.
+  expect(codeVersionOf((await opened(await linkIn(fifth), teachers)).course!)).toBe(codeVersionOf(fifth));
   expect((await opened(await linkIn(teachers), teachers)).course).toBe(teachers);
   expect((await opened(await linkIn(teachers), edited(fifth))).course).toEqual(edited(fifth));
 });

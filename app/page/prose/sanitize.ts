@@ -48,12 +48,13 @@ purifier.addHook("uponSanitizeElement", (node, { tagName }) => {
 
 /** Sanitizes HTML that was rendered from Markdown. */
 export function sanitizeProse(html: string): DocumentFragment {
-  return purifier.sanitize(html, {
+  const fragment = purifier.sanitize(html, {
     ...baseConfig,
     USE_PROFILES: { html: true },
     ALLOWED_URI_REGEXP: allowedUrlPattern,
     RETURN_DOM_FRAGMENT: true,
   });
+  return fragment ?? document.createDocumentFragment();
 }
 
 /**
@@ -88,6 +89,6 @@ export function sanitizeSvg(svg: string): SVGSVGElement | null {
     FORBID_ATTR: ["tabindex", "autofocus"],
     RETURN_DOM_FRAGMENT: true,
   });
-  const element = fragment.querySelector("svg");
+  const element = fragment?.querySelector("svg");
   return element instanceof SVGSVGElement ? element : null;
 }

@@ -20,6 +20,7 @@ export * from "./protocols";
 export * from "./sequential";
 export * from "./experiments";
 export * from "./grade/predict";
+export * as problems from "./problems";
 export { practise } from "./problems/practise";
 export type { PractiseOptions } from "./problems/practise";
 export type * from "./exercise-types";

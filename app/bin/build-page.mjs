@@ -84,6 +84,7 @@ const importStartPlugin = {
       "model/releases",
       "state/running/course-results",
       "player/(?:page-player|save-image)",
+      "practice/(?:page|review-link|round)",
       "state/sharing/(?:copy-link|linked)",
       "views/(?:chapter/report-dialog|home/demo|presentation/notes|shell/search-dialog)",
       "views/exercise/(?:case-stepper|measures)",

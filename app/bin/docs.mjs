@@ -30,7 +30,7 @@ const subjects = {
   "Protocols with a mistake": ["protocols/broken/"],
   "Real processes": ["real/"],
   Labs: ["labs/"],
-  "Exercises and grading": ["grade/", "exercise-types/"],
+  "Exercises and grading": ["grade/", "exercise-types/", "problems/"],
   "Only for earlier releases": [
     "aliases/",
     "protocols/services/look-aside-cache.ts",

@@ -12,6 +12,8 @@
 //   GET   /course/predictions                      Prediction[]
 //   GET   /course/predictions/settled              SettledPrediction[]: answered predictions, in the course's order
 //   PUT   /course/predictions/:id                  NewPrediction → Prediction (id percent-encoded: "05-two-generals/x")
+//   GET   /course/practice                         PracticeAttempt[], the oldest first
+//   POST  /course/practice                         PracticeAttempt → the same
 //   GET   /course/exercises/:chapter/:name         ExerciseFile
 //   PUT   /course/exercises/:chapter/:name         ExerciseEdit → ExerciseFile, or 409 ExerciseConflict
 //   POST  /course/exercises/:chapter/:name/reset   → ExerciseReset
@@ -300,6 +302,21 @@ export interface Prediction extends NewPrediction {
   readonly at: string;
 }
 
+/** An answer to a generated problem, or to a prediction that was asked again; stored in .distlab/practice.json. */
+export interface PracticeAttempt {
+  /** The id of the kind of problem, or of the prediction. */
+  readonly id: string;
+  /** The problem's own data, not yet validated. Missing for a prediction. */
+  readonly given?: unknown;
+  /** The chosen choices. Empty if the reader asked to be shown the answer. */
+  readonly answer: readonly string[];
+  readonly isRight: boolean;
+  /** Whether the problem was one of a round in its chapter, and not from a review, a link or "Another like this". */
+  readonly isInRound: boolean;
+  /** ISO 8601. */
+  readonly at: string;
+}
+
 export interface OriginalChapter {
   /** The course's version of the chapter, in nbformat 4, as /api/contents returns it. */
   readonly notebook: unknown;
@@ -341,6 +358,8 @@ export interface SettledPrediction {
   readonly chapter: string;
   readonly cell: string;
   readonly question: string;
+  /** Missing if the cell's outputs were cleared. */
+  readonly choices?: readonly string[] | undefined;
   /** The chosen answer, in its current wording. */
   readonly answer: string;
   /** The reader's confidence, from 0 to 1; null if none was given. */

@@ -9,6 +9,8 @@ export interface ChapterQuestion {
   /** The chapter's id and the question's name, such as "05-two-generals/one-more-messenger". */
   readonly id: string;
   readonly question: string;
+  /** Missing if the cell's outputs were cleared. */
+  readonly choices?: readonly string[] | undefined;
   /** The id of the cell that asks the question. */
   readonly cell: string;
   /** The correct answer and its explanation. */
@@ -27,6 +29,7 @@ export function questionsIn(notebook: Notebook): ChapterQuestion[] {
       {
         id,
         question,
+        choices: parsed.choices,
         cell: cell.id,
         settlement,
         mine: answerInCode === null ? null : { answer: answerInCode, confidence },
@@ -38,6 +41,7 @@ export function questionsIn(notebook: Notebook): ChapterQuestion[] {
 interface ParsedQuestion {
   readonly id: string;
   readonly question: string;
+  readonly choices?: readonly string[];
   /** The answer that the reader has written into the cell's code. */
   readonly mine?: string | null;
   readonly confidence?: number | null;
@@ -102,7 +106,7 @@ export function settledPredictions(
 ): SettledPrediction[] {
   const byId = new Map(predictions.map((prediction) => [prediction.id, prediction]));
   return chapters.flatMap(({ id: chapter, questions }) =>
-    questions.flatMap(({ id, question, cell, settlement, mine: answerInCode }) => {
+    questions.flatMap(({ id, question, choices, cell, settlement, mine: answerInCode }) => {
       const stored = byId.get(id);
       const response =
         stored === undefined ? answerInCode : { answer: String(stored.answer), confidence: stored.confidence };
@@ -110,7 +114,7 @@ export function settledPredictions(
       const answer = currentChoiceText(response.answer, settlement);
       const { right, why } = settlement;
       return [
-        { id, chapter, cell, question, answer, confidence: response.confidence, right, why, isRight: answer === right },
+        { id, chapter, cell, question, choices, answer, confidence: response.confidence, right, why, isRight: answer === right },
       ];
     }),
   );

@@ -11,6 +11,8 @@ export const figureMime = "application/vnd.distlab.figure+json";
 export const tableMime = "application/vnd.distlab.table+json";
 /** A multiple-choice question that the reader answers before a run. */
 export const predictMime = "application/vnd.distlab.predict+json";
+/** A round of generated problems. */
+export const problemMime = "application/vnd.distlab.problem+json";
 /** A slider or a choice. */
 export const controlMime = "application/vnd.distlab.control+json";
 export const vegaLiteMime = "application/vnd.vegalite.v5+json";
@@ -22,6 +24,7 @@ export const displayOrder = [
   figureMime,
   tableMime,
   predictMime,
+  problemMime,
   controlMime,
   vegaLiteMime,
   vegaMime,

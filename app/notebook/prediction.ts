@@ -1,6 +1,6 @@
 /** Reads predictions, the multiple-choice questions that a chapter asks before a run, from outputs and metadata. */
 import { normalisePercentSpacing, isSameChoice } from "../../lib/draw/units";
-import { predictMime } from "./display";
+import { predictMime, problemMime } from "./display";
 import { type Cell } from "./notebook";
 import { isObject } from "./json";
 
@@ -101,7 +101,8 @@ export function foldLabelOf(cell: Cell): string | null {
   return typeof label === "string" && label !== "" ? label : null;
 }
 
-/** Whether a cell's only output is a prediction. Its code is then folded by default. */
+/** Whether a cell's only output is a prediction or a round of problems. Its code is then folded by default. */
 export function isPredictionCell(cell: Cell): boolean {
-  return cell.kind === "code" && cell.outputs.length === 1 && questionOf(cell) !== null;
+  const isRound = cell.outputs.some((output) => "data" in output && problemMime in output.data);
+  return cell.kind === "code" && cell.outputs.length === 1 && (isRound || questionOf(cell) !== null);
 }

@@ -12,6 +12,7 @@ import type { CourseFolders } from "../course/folders";
 import { settledPredictions } from "../course/questions";
 import type { Answers } from "../work/answers";
 import { courseMapWithProgress } from "../work/course-map";
+import { isPracticeAttempt } from "../work/practice";
 import type { ProgressRecords } from "../work/progress-records";
 import type { CourseMap, Grader, NewPrediction, OriginalChapter, ProgressChange } from "../course/contract";
 import { badRequest, notFound } from "./errors";
@@ -130,6 +131,12 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
     const id = routeParameter(request, "id");
     if (!/^[\w./-]{1,200}$/.test(id)) throw badRequest(`${JSON.stringify(id)} cannot be a prediction's id.`);
     return records.predict(id, parsePrediction(request));
+  });
+  app.get("/course/practice", () => records.practiceAttempts());
+  app.post("/course/practice", async (request) => {
+    const attempt = requestBody(request);
+    if (isPracticeAttempt(attempt)) return records.addPracticeAttempt(attempt);
+    throw badRequest("An attempt must have id, answer, isRight, isInRound and at, in at most 10,000 characters.");
   });
   app.get("/course/kernels/:id/executions", async (request) => kernels.get(routeParameter(request, "id")).executions());
   // The document of the iframe for cell outputs.

@@ -7,6 +7,7 @@ import { exercisePath } from "./answers";
 import { attemptsPath, type AttemptRecord } from "./attempts";
 import { isJsonFields, type JsonFields } from "./json-fields";
 import { backUpText } from "./backups";
+import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isPrediction, parseProgress } from "./progress";
 import { parseJsonFields, WorkRecord } from "./record";
 import { predictionsPath, progressPath } from "./progress-records";
@@ -118,6 +119,9 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   const text = `${JSON.stringify(superseded, null, 2)}\n`;
   const backupPath =
     superseded.length === 0 ? null : await to.withLock(() => backUpText(to, "predictions/older.json", text));
+  const practice = attemptsIn(await readTheirs(practicePath));
+  if (practice.length > 0)
+    await myRecord(practicePath).change((mine) => ({ next: withAttempts(mine, practice), result: null }));
   const attempts = await convertVersions(to, from, await readTheirs(attemptsPath));
   const isImported = (id: string): boolean => importedPaths.has(`exercises/${id}.ts`);
   await myRecord(attemptsPath).change((mine) => ({ next: mergeAttempts(mine, attempts, isImported), result: null }));

@@ -1,5 +1,6 @@
-/** Stores the reader's chapter progress and predictions (answers to the questions asked before a cell runs). */
-import type { ChapterProgress, NewPrediction, Prediction, Progress, ProgressChange } from "../course/contract";
+/** Stores the reader's chapter progress, predictions (answers to the questions asked before a cell runs) and practice. */
+import type { ChapterProgress, NewPrediction, PracticeAttempt, Prediction, Progress, ProgressChange } from "../course/contract";
+import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isPrediction, applyProgressChange, parseProgress } from "./progress";
 import { WorkRecord, type SaveErrorHandler } from "./record";
 import type { Store } from "./store";
@@ -10,10 +11,12 @@ export const predictionsPath = ".distlab/predictions.json";
 export class ProgressRecords {
   private readonly progressRecord: WorkRecord;
   private readonly predictionRecord: WorkRecord;
+  private readonly practiceRecord: WorkRecord;
 
   constructor(store: Store, onSaveError: SaveErrorHandler = () => {}) {
     this.progressRecord = new WorkRecord(store, progressPath, onSaveError);
     this.predictionRecord = new WorkRecord(store, predictionsPath, onSaveError);
+    this.practiceRecord = new WorkRecord(store, practicePath, onSaveError);
   }
 
   async progress(): Promise<Progress> {
@@ -42,6 +45,15 @@ export class ProgressRecords {
       const result: Prediction = { id, ...prediction, at };
       return { next: { ...old, [id]: result }, result };
     });
+  }
+
+  /** The answers to generated problems and to repeated predictions, the oldest first. */
+  async practiceAttempts(): Promise<PracticeAttempt[]> {
+    return attemptsIn(await this.practiceRecord.read());
+  }
+
+  addPracticeAttempt(attempt: PracticeAttempt): Promise<PracticeAttempt> {
+    return this.practiceRecord.change((old) => ({ next: withAttempts(old, [attempt]), result: attempt }));
   }
 
   /**

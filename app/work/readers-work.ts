@@ -15,6 +15,7 @@ import type {
   AnswerBackup,
   NewPrediction,
   OriginalChapter,
+  PracticeAttempt,
   Prediction,
   ProgressChange,
   SettledPrediction,
@@ -47,6 +48,9 @@ export interface ReadersWork {
   settledPredictions(): Promise<readonly SettledPrediction[]>;
   /** Records a prediction. Only the first answer to a question counts. */
   predict(id: string, prediction: NewPrediction): Promise<Prediction>;
+  /** The answers to generated problems and to repeated predictions, the oldest first. */
+  practiceAttempts(): Promise<readonly PracticeAttempt[]>;
+  addPracticeAttempt(attempt: PracticeAttempt): Promise<PracticeAttempt>;
 
   loadExercise(id: string): Promise<ExerciseFile>;
   /** @param baseVersion the version that the edit is based on */

@@ -9,10 +9,11 @@ import type { MachinesSnapshot } from "./machines/still";
 import { renderMachinesSnapshot } from "./machines/still";
 import { modelOf } from "./player/build";
 import { playerHtml, viewScript } from "./player/html";
-import { checkMeaning, withFigures, withFiguresIfPossible } from "./player/meaning";
+import { checkMeaning, withFiguresIfPossible } from "./player/meaning";
 import type { PlayerModel } from "./player/model";
 import { playerMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
+import { defaultMaxEvents, playerModel, playerPlan, windowUntil } from "./player/whole-model";
 import { paint } from "./space/paint";
 import type { Plan } from "./space/plan";
 import { layoutOf } from "./space/plan";
@@ -22,12 +23,7 @@ import { planOf } from "./space-time";
 import type { PlayerOptions } from "./player/options";
 
 export type { PlayerOptions } from "./player/options";
-
-/** The default `maxEvents`. It is lower than a diagram's, because a notebook stores a player's run in several forms. */
-const defaultMaxEvents = 200;
-
-/** Narrower than a standalone diagram, to leave room for the state panel. */
-const diagramWidth = 600;
+export { playerModel, playerPlan };
 
 /**
  * A run that can be played. It is interactive in the course's page, and where a notebook runs scripts; elsewhere it is
@@ -94,14 +90,6 @@ function interactiveOutputs(
   return { [playerMimeType]: model, "text/html": html };
 }
 
-/** The plan of a run's diagram, with the player's defaults: the resolved options, and the items to draw (`story`). */
-export function playerPlan(run: Traced, options: PlayerOptions): Plan {
-  const nodeCount = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
-  const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodeCount * 46));
-  const { begin: _, verdict: __, picture: ___, maxEvents = defaultMaxEvents, ...diagramOptions } = options;
-  return planOf(run, { ...diagramOptions, width, maxEvents });
-}
-
 /**
  * Builds the models of two runs with a common prefix, for comparison: both have the same time window and scale, and
  * open with the `whole` run in view. `options.highlight` is an event of the first run.
@@ -156,34 +144,3 @@ export function playerModels(
   ];
 }
 
-/** The player's model without HTML, for a page that renders the player itself. */
-export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerModel {
-  const { begin } = options;
-  const plan = playerPlan(run, options);
-  const first = options.highlight ?? firstEvent(run, begin);
-  const model = {
-    ...withFigures(modelOf(run, plan, first), run, options),
-    ...(options.picture === "machines" ? { picture: options.picture } : {}),
-  };
-  if (options.highlight !== undefined || begin === "start" || begin === "end") return model;
-  if (begin === undefined) return { ...model, whole: true };
-  // A player that opens at a time lets the reader predict the outcome, so hide the notes about failures.
-  const notes = model.layout.notes.filter(({ bad }) => !bad);
-  const { description } = layoutOf(playerPlan(run, { ...options, ...windowUntil(begin, options) }));
-  return { ...model, layout: { ...model.layout, notes, description } };
-}
-
-/** Ends the window at `begin`, if that is a time. */
-function windowUntil(begin: PlayerOptions["begin"], { window }: PlayerOptions): Pick<PlayerOptions, "window"> {
-  return typeof begin === "number" ? { window: { ...window, toMs: Math.min(begin, window?.toMs ?? begin) } } : {};
-}
-
-/** The index of the event at which a player opens. If `begin` is a time, this is the last event up to that time. */
-function firstEvent({ trace: { events } }: Traced, begin: PlayerOptions["begin"]): number {
-  if (typeof begin === "number")
-    return Math.max(
-      0,
-      events.findLastIndex(({ at }) => at <= begin),
-    );
-  return begin === "end" ? events.length - 1 : 0;
-}

@@ -54,9 +54,10 @@ export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   ];
   // A reader who answers in the code sees the marking in the page too.
   const card = options.mine === undefined && options.round === undefined;
+  const { title, setting } = kind.ask(problems[0]!.given);
   return textual(
     () => ({
-      ...(card && { "application/vnd.distlab.problem+json": { id } }),
+      ...(card && { "application/vnd.distlab.problem+json": { id, title, setting } }),
       "text/html": parts.map(htmlOf).join(""),
     }),
     () => parts.join("\n"),

@@ -79,6 +79,24 @@ export function roundOf(kind: ProblemKind, seed: number | string): readonly Prob
   return round;
 }
 
+export const roundLengthOf = (kind: ProblemKind): number => aimsOf(kind).length;
+
+/** The problem for a reader who has answered `count` problems in the kind's rounds. */
+export function problemAfter(kind: ProblemKind, count: number): Problem {
+  const length = roundLengthOf(kind);
+  return roundOf(kind, Math.floor(count / length) + 1)[count % length]!;
+}
+
+/** A new problem on the misconception behind the answer, or else on one that the old problem exposes. */
+export function problemLike(problem: Problem, answer: readonly string[], seed: string): Problem {
+  const [kind, { given }] = [kindOf(problem.kind), problem];
+  const right = answerBy(kind, kind, given);
+  const exposed = Object.keys(kind.mistakes).filter((name) => !isSame(answerBy(kind.mistakes[name]!, kind, given), right));
+  const [named, ownSeed] = [mistakeBehind(kind, given, answer), `${seed} ${JSON.stringify(given)}`];
+  const aims = named !== undefined && exposed.includes(named) ? [named] : exposed;
+  return drawProblem(kind, createRandom(ownSeed).pick(aims.length > 0 ? aims : aimsOf(kind)), ownSeed, [problem]);
+}
+
 export function mark({ kind: id, given }: Problem, answer: readonly string[]): Marking {
   const kind = kindOf(id);
   const right = answerBy(kind, kind, given);

@@ -1,8 +1,9 @@
 /** Marking an answer, and a round as text. */
 import { expect, test } from "vitest";
 import { figure } from "../../lib/draw/figure";
+import { fragmentOf, problemIn } from "../../lib/problems/link";
 import { roundDrawing } from "../../lib/problems/practise";
-import { kindOf, mark, readProblem, roundOf } from "../../lib/problems/problem";
+import { kindOf, mark, problemLike, readProblem, roundOf } from "../../lib/problems/problem";
 
 const id = "15-raft-log/next-leader";
 const logs = { A: [1, 1, 2, 2, 2, 4], B: [1, 1, 2, 2, 2], C: [1, 1, 2], D: [1, 1, 3], E: [1] };
@@ -42,4 +43,19 @@ test("an unknown kind, option or choice is refused with what is allowed", () => 
   expect(() => roundDrawing(id, { mine: [["Z"]] })).toThrow('mine[0][0] is "Z"; it must be one of');
   expect(() => roundDrawing(id, { mine: ["A"] as never })).toThrow("mine[0]");
   expect(() => readProblem({ kind: id })).toThrow(RangeError);
+});
+
+test("a link holds the problem itself, and one that is cut, changed or too long is refused without quoting it", () => {
+  expect(problemIn(fragmentOf(problem))).toEqual(problem);
+  expect(() => problemIn(fragmentOf(problem).slice(0, -5))).toThrow("incomplete or damaged");
+  expect(() => problemIn(fragmentOf({ ...problem, kind: "call me" }))).toThrow(/^it holds no problem[a-z ]+ask$/);
+  expect(() => problemIn(fragmentOf(problem).replace("-1-", "-2-"))).toThrow("does not know its format");
+  expect(() => problemIn(`problem-1-${"A".repeat(9000)}`)).toThrow("more than 8000");
+});
+
+test("a problem like a missed one is new, and exposes the same misconception", () => {
+  const [kind, next] = [kindOf(id), problemLike(problem, ["A", "B"], "today")];
+  const byLength = kind.choices(next.given).filter((name) => kind.mistakes["the longer log wins"]!.holds(next.given, name));
+  expect(next).not.toEqual(problem);
+  expect(mark(next, byLength).hint).toContain("Did you compare lengths?");
 });

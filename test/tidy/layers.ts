@@ -158,6 +158,8 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
   const isShared = /^app\/(?:course\/contract|work\/attempts|site\/formats)\.ts$/.test(file.path);
   if ((page || isShared) && /^lib\/grade\/(?:result|stages|processes\/messages)$/.test(to)) return undefined;
   if (page && to === "lib/labs/evidence") return undefined;
+  // Generated problems need no kernel.
+  if (file.path.startsWith("app/page/practice/") && to.startsWith("lib/problems/")) return undefined;
   // The run on the first page needs no kernel.
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (

@@ -126,6 +126,12 @@ export const commands: readonly CommandEntry[] = [
     load: () => import("./handout"),
   },
   {
+    name: "sheets",
+    usage: "[options] <id...>",
+    summary: "write printable problems for each learner, and a key",
+    load: () => import("./sheets"),
+  },
+  {
     name: "cluster",
     usage: "[options] <protocol>",
     summary: "run a protocol as real processes and inject faults",

@@ -2,7 +2,7 @@
  * Turns a cell's sliders, choices and prediction questions into Jupyter widgets, for clients with a widget manager. The
  * saved notebook still gets the ordinary outputs for the controls' initial values; see docs/decisions/jupyter.md.
  */
-import { controlMime, predictMime } from "../../notebook/display";
+import { controlMime, predictMime, problemMime } from "../../notebook/display";
 import { isObject, type JsonObject } from "../../notebook/json";
 import { predictionSolutionOf, readPrediction } from "../../notebook/prediction";
 import { createMessage, type Header, type Message } from "../protocol/messages";
@@ -10,6 +10,7 @@ import { setImmediate } from "../runtime/native-timers";
 import { ControlPanel, type Control } from "./control-panel";
 import { WidgetModels, viewOf, widgetTarget, type Fields } from "./models";
 import { predictionWidget } from "./prediction";
+import { problemWidget } from "./problem";
 import { savedWidgets } from "./saved-widgets";
 
 /** A widget manager opens this comm when it connects, to ask for all models. */
@@ -121,8 +122,13 @@ export class Widgets {
     return { intercept };
   }
 
-  /** Shows an unanswered prediction as a widget. @returns false for any other output */
+  /** Shows an unanswered prediction or a round of problems as a widget. @returns false for any other output */
   #showPrediction({ header, metadata }: Message, cellId: string, data: Fields): boolean {
+    const round = data[problemMime];
+    if (isObject(round)) {
+      this.#publishWithView(header, "display_data", { data }, problemWidget(this.#models, cellId, String(round["id"])));
+      return true;
+    }
     const question = readPrediction(data[predictMime]);
     // `mine` is an answer that the reader has written into the cell's code.
     if (question?.mine !== null) return false;

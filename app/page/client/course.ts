@@ -47,6 +47,8 @@ export const predictions = delegate("predictions");
 export const settledPredictions = delegate("settledPredictions");
 /** Saves a prediction. */
 export const predict = delegate("predict");
+export const practiceAttempts = delegate("practiceAttempts");
+export const addPracticeAttempt = delegate("addPracticeAttempt");
 export const loadExercise = delegate("loadExercise");
 export const saveExercise = delegate("saveExercise");
 export const resetExercise = delegate("resetExercise");

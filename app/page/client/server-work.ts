@@ -97,6 +97,8 @@ export const serverWork: ReadersWork = {
   // The reader's predictions, with the correct answers.
   settledPredictions: () => requestJson("course/predictions/settled"),
   predict: (id, body) => requestJson(`course/predictions/${encodeURIComponent(id)}`, "PUT", { body }),
+  practiceAttempts: () => requestJson("course/practice"),
+  addPracticeAttempt: (body) => requestJson("course/practice", "POST", { body, keepalive: true }),
 
   loadExercise: (id) => requestJson(exerciseUrl(id)),
   async saveExercise(id, content, base) {

@@ -6,6 +6,7 @@ import {
   playerMime,
   predictMime,
   preferredMime,
+  problemMime,
   runMime,
   runNamesIn,
   tableMime,
@@ -28,6 +29,7 @@ import { PlayerOutput } from "../player/output";
 import { StaticRun } from "../player/static-run";
 import { VerdictTable } from "../player/verdicts";
 import { PredictOutput } from "./predict";
+import { ProblemOutput } from "./problem";
 import { ShadowContent, svgSizeOf } from "./shadow";
 import { TextOutput } from "./text";
 import { isObject, type Json } from "../../notebook/json";
@@ -113,6 +115,8 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
           {renderWithout(predictMime)}
         </PredictOutput>
       );
+    case problemMime:
+      return <ProblemOutput value={value}>{renderWithout(problemMime)}</ProblemOutput>;
     case controlMime:
       if (onMove === undefined) return renderWithout(controlMime);
       return (

@@ -13,7 +13,7 @@ import { InlineMarkdown } from "./inline-markdown";
 function useVoteCounts({
   id,
   choices,
-}: Question): readonly [readonly number[], (index: number, votes: number) => void] {
+}: Pick<Question, "id" | "choices">): readonly [readonly number[], (index: number, votes: number) => void] {
   const storageKey = namespacedKey(`hands:${id}`);
   const loadVotes = (): readonly number[] => {
     const storedCounts = (sessionStorage.getItem(storageKey) ?? "").split(",");
@@ -33,25 +33,14 @@ function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarge
   if (key === "Enter") currentTarget.closest("li")?.nextElementSibling?.querySelector("input")?.focus();
 }
 
-/** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */
-export function ShowOfHands({
-  question,
-  settlement,
-}: {
-  question: Question;
-  settlement: PredictionSolution | null;
-}): JSX.Element {
+/** The choices with their vote counts. Those in `right` are marked. */
+export function HandCounts({ right, ...question }: Pick<Question, "id" | "choices"> & { right: readonly string[] }): JSX.Element {
   const [votes, setVoteCount] = useVoteCounts(question);
-  const isResultHidden = awaitsPrediction(question);
   const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);
-  return (
-    <section class="predict" aria-label="Prediction">
-      <p class="predict-question">
-        <InlineMarkdown text={question.question} />
-      </p>
+return (
       <ul class="hands">
         {question.choices.map((choice, index) => (
-          <li key={choice} class={!isResultHidden && choice === settlement?.right ? "is-right" : ""}>
+          <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
             <button
               type="button"
               onClick={() => setVoteCount(index, votes[index]! + 1)}
@@ -74,6 +63,24 @@ export function ShowOfHands({
           </li>
         ))}
       </ul>
+);
+}
+
+/** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */
+export function ShowOfHands({
+  question,
+  settlement,
+}: {
+  question: Question;
+  settlement: PredictionSolution | null;
+}): JSX.Element {
+  const isResultHidden = awaitsPrediction(question);
+  return (
+    <section class="predict" aria-label="Prediction">
+      <p class="predict-question">
+        <InlineMarkdown text={question.question} />
+      </p>
+      <HandCounts {...question} right={isResultHidden || settlement === null ? [] : [settlement.right]} />
       {isResultHidden ? (
         <button type="button" class="primary" onClick={() => skipQuestion(question.id)}>
           Show the result

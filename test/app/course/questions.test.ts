@@ -37,6 +37,7 @@ test("an answer is settled in today's words, also one to an earlier text", () =>
     chapter: "05-two-generals",
     cell: "ask",
     question: 'Is "one" enough?',
+    choices: ["no", "yes"],
     answer: "yes",
     confidence: 0.8,
     right: "yes",

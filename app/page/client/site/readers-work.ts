@@ -187,6 +187,8 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     // The reader's predictions whose correct answers are known.
     settledPredictions: async () => settledPredictions(await loadQuestions(), await records.predictions()),
     predict: (id, prediction) => withPersistence(records.predict(id, prediction)),
+    practiceAttempts: () => records.practiceAttempts(),
+    addPracticeAttempt: (attempt) => withPersistence(records.addPracticeAttempt(attempt)),
 
     loadExercise: (id) => answers.read(id),
     saveExercise: (id, content, base) => withPersistence(answers.save(id, content, base)),

@@ -6,7 +6,8 @@
  * `24-build-a-store.html#workbench-store`.
  *
  * index.html shows everything else: `#/` the list of chapters, `#evening` the one-evening route, `#summaries` all
- * summaries, `#questions` all questions, `#predictions` the reader's predictions, `#notes` the presenter's notes, and
+ * summaries, `#questions` all questions, `#predictions` the reader's predictions, `#notes` the presenter's notes,
+ * `#review` the questions that are due, `#problem-1-…` a problem (see lib/problems/link.ts), and
  * `#/my-notes` one of the reader's own notebooks. `#/14-raft-election`, `#/14-raft-election/split-votes` and
  * `#/14-raft-election/cell:first-vote/term` redirect to the chapter's page, or show the chapter in index.html if the
  * server has no chapter pages.
@@ -17,7 +18,7 @@ import { parseLinkAddress } from "../../model/link-address";
 
 export interface Route {
   /** The `stage` view shows a single run: a famous failure, or a run from a link. */
-  readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "notes" | "chapter" | "stage";
+  readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "practice" | "notes" | "chapter" | "stage";
   /** The chapter's id; null where the view belongs to none. */
   readonly chapter: string | null;
   /** The slug of the section to scroll to. */
@@ -64,6 +65,7 @@ export const eveningAddress = `${indexPage}#evening`;
 export const summariesAddress = `${indexPage}#summaries`;
 export const questionsAddress = `${indexPage}#questions`;
 export const predictionsAddress = `${indexPage}#predictions`;
+export const reviewAddress = `${indexPage}#review`;
 export const notesAddress = `${indexPage}#notes`;
 
 /** The ids of the reader's own notebooks, filled when the course map loads. These have no HTML page of their own. */
@@ -120,7 +122,7 @@ export function decodeUrlPart(part: string): string | null {
 const emptyRouteFields = { chapter: null, section: null, cell: null, text: null };
 
 const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
-const namedViewOf = (hash: string): Route["view"] | undefined => namedViews.find((view) => hash === `#${view}`);
+const namedViewOf = (hash: string): Route["view"] | undefined => hash === "#review" || hash.startsWith("#problem-") ? "practice" : namedViews.find((view) => hash === `#${view}`);
 
 /** Parses a fragment of index.html. */
 function parseIndexRoute(hash: string): Route {

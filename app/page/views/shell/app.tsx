@@ -13,6 +13,7 @@ import { Sidebar } from "./sidebar";
 /** The presenter's notes window. */
 const Notes = lazyComponent(async () => (await import("../presentation/notes")).Notes);
 const Predictions = lazyComponent(async () => (await import("../pages/predictions")).Predictions);
+const Practice = lazyComponent(async () => (await import("../../practice/page")).PracticePage);
 const Questions = lazyComponent(async () => (await import("../pages/questions")).Questions);
 /** "One evening", a short guided route through the course. */
 const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);
@@ -26,6 +27,7 @@ const loadHomePage = (): void => void import("../home/home").then(({ Home }) => 
 
 const pageByView = {
   predictions: Predictions,
+  practice: Practice,
   questions: Questions,
   evening: Evening,
   summaries: Summaries,

@@ -1,0 +1,29 @@
+/** The output of `practise`. It shows the question's words until the reader nears it, and the card has loaded. */
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { isObject } from "../../notebook/json";
+import { useNearViewport } from "./use-near-viewport";
+
+/** @param children the fallback, if `value` names no kind of problem that this page has */
+export function ProblemOutput({ value, children }: { value: unknown; children: ComponentChildren }): JSX.Element {
+  const { id, title, setting } = isObject(value) ? value : {};
+  const frame = useRef<HTMLDivElement>(null);
+  const isNear = useNearViewport(frame);
+  const [loaded, setLoaded] = useState<typeof import("../practice/round") | null>(null);
+  useEffect(() => {
+    if (isNear) void import("../practice/round").then(async (round) => setLoaded(await round.ready().then(() => round)));
+  }, [isNear]);
+  return (
+    <div ref={frame}>
+      {loaded === null ? (
+        <section class="predict" style="min-height:440px" aria-label="Problem" aria-busy="true">
+          <p class="predict-question">
+            <b>Work it out.</b> {String(title)} {String(setting)}
+          </p>
+        </section>
+      ) : (
+        <loaded.Round id={String(id)}>{children}</loaded.Round>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+/** The reader's answers to problems and to repeated predictions, and which questions are due. */
+import { signal } from "@preact/signals";
+import type { PracticeAttempt } from "../../course/contract";
+import { dueQuestions, type DueQuestion } from "../../course/review";
+import * as course from "../client/course";
+
+/** The oldest first. */
+export const attempts = signal<readonly PracticeAttempt[]>([]);
+
+/** If loading fails, as on a plain Jupyter server, a round begins at its first problem. */
+export async function loadAttempts(): Promise<void> {
+  const stored = await course.practiceAttempts().catch(() => []);
+  // The reader may have answered meanwhile.
+  const newer = attempts.peek().filter(({ at, id }) => !stored.some((other) => other.at === at && other.id === id));
+  attempts.value = [...stored, ...newer];
+}
+
+/** Counts the attempt at once, and saves it. Its time is the page's, which also decides when it is due. */
+export async function recordAttempt(answer: Omit<PracticeAttempt, "at">): Promise<void> {
+  const attempt = { ...answer, at: new Date().toISOString() };
+  attempts.value = [...attempts.peek(), attempt];
+  await course.addPracticeAttempt(attempt);
+}
+
+export async function loadDueQuestions(): Promise<readonly DueQuestion[]> {
+  const [settled, predictions, stored] = await Promise.all([
+    course.settledPredictions(),
+    course.predictions(),
+    course.practiceAttempts(),
+  ]);
+  return dueQuestions({ settled, predictions, attempts: stored }, new Date());
+}

@@ -1,0 +1,171 @@
+/** The page of "Five minutes on return" (`#review`), and that of a problem from a link (`#problem-…`). */
+import type { JSX } from "preact";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { problemIn } from "../../../lib/problems/link";
+import { problemLike, readProblem, type Problem } from "../../../lib/problems/problem";
+import type { SettledPrediction } from "../../course/contract";
+import type { DueQuestion } from "../../course/review";
+import { announce } from "../announcer";
+import { titleFromId } from "../client/course";
+import { reasonOf } from "../model/errors";
+import { InlineMarkdown } from "../output/inline-markdown";
+import { chapterOf } from "../state/course/course";
+import { addressOf, currentHash, homeAddress } from "../state/navigation/address";
+import { route } from "../state/navigation/route";
+import { LoadErrorBanner } from "../views/chapter/banners";
+import { Icon } from "../views/common/icons";
+import { loadDueQuestions, recordAttempt } from "./attempts";
+import { ProblemCard } from "./card";
+import { Frame, type Progress } from "./frame";
+
+type ReviewQuestion = { readonly prediction: SettledPrediction } | { readonly problem: Problem };
+
+interface Step {
+  readonly progress: Progress;
+  readonly takesFocus: boolean;
+  readonly onAnswer: (isRight: boolean) => void;
+  readonly next: { readonly label: string; readonly act: () => void };
+}
+
+const chapterTitle = (id: string): string => chapterOf(id)?.title ?? titleFromId(id);
+
+/** A saved attempt may come from a file or from a later release. One whose problem cannot be read is passed over. */
+function questionsFor(due: DueQuestion): readonly ReviewQuestion[] {
+  if ("prediction" in due) return [due];
+  const { id, given, answer } = due.missed;
+  try {
+    return [{ problem: problemLike(readProblem({ kind: id, given }), answer, new Date().toDateString()) }];
+  } catch (error) {
+    if (error instanceof RangeError) return [];
+    throw error;
+  }
+}
+
+/** A prediction that is asked again. The first answer, and with it the calibration, stays as it was. */
+function PredictionCard({ prediction, next, onAnswer, ...step }: Step & { prediction: SettledPrediction }): JSX.Element {
+  const { id, chapter, cell, question, choices = [], right, why } = prediction;
+  const [answer, setAnswer] = useState<string | null>(null);
+  const [status, setStatus] = useState("");
+  const submit = (choice: string): void => {
+    const isRight = choice === right;
+    setAnswer(choice);
+    onAnswer(isRight);
+    announce(`${isRight ? "Right." : `The answer is: ${right}.`} ${why}`);
+    recordAttempt({ id, answer: [choice], isRight, isInRound: false }).catch((error) =>
+      setStatus(`Your answer could not be kept: ${reasonOf(error)}`),
+    );
+  };
+  const isRight = answer === null ? undefined : answer === right;
+  return (
+    <Frame
+      name="Prediction"
+      label={isRight === undefined ? "Predict again" : isRight ? "Right" : "Not quite"}
+      remark={<a href={addressOf(chapter, { cell })}>{chapterTitle(chapter)}</a>}
+      title={<small><InlineMarkdown text={question} /></small>}
+      {...{ isRight, progress: step.progress, takesFocus: step.takesFocus || answer !== null }}
+    >
+      {answer === null ? (
+        <div class="choices" role="group" aria-label="Your answer">
+          {choices.map((choice) => (
+            <button type="button" key={choice} onClick={() => submit(choice)}>
+              <InlineMarkdown text={choice} />
+            </button>
+          ))}
+        </div>
+      ) : (
+        <>
+          <p class="problem-setting">
+            {isRight ? null : <InlineMarkdown text={`You said: ${answer}. The answer is: `} />}
+            <strong>
+              <InlineMarkdown text={right} />.
+            </strong>{" "}
+            <InlineMarkdown text={why} />
+          </p>
+          <footer>
+            <button type="button" class="primary" onClick={next.act}>
+              {next.label}
+            </button>
+            <p role="status">{status}</p>
+          </footer>
+        </>
+      )}
+    </Frame>
+  );
+}
+
+function Review(): JSX.Element | null {
+  const [questions, setQuestions] = useState<readonly ReviewQuestion[] | { readonly failed: string } | null>(null);
+  const [results, setResults] = useState<readonly boolean[]>([]);
+  const [place, setPlace] = useState(0);
+  const load = (): void =>
+    void loadDueQuestions()
+      .then((due) => setQuestions(due.flatMap(questionsFor)))
+      .catch((error: unknown) => setQuestions({ failed: reasonOf(error) }));
+  useEffect(load, []);
+  if (questions === null) return null;
+  if ("failed" in questions) return <LoadErrorBanner subject="Your answers" reason={questions.failed} load={load} />;
+  const [question, { length }] = [questions[place], questions];
+  const step: Step = {
+    progress: { length, results },
+    takesFocus: place > 0,
+    onAnswer: (isRight) => setResults([...results, isRight]),
+    next: { label: place + 1 < length ? "Next question" : "Finish", act: () => setPlace(place + 1) },
+  };
+  if (question === undefined) {
+    const title = length === 0 ? "No question is due." : `You got ${results.filter(Boolean).length} of ${length} right.`;
+    return (
+      <Frame name="Result" label="Done" title={title} progress={step.progress} takesFocus={step.takesFocus}>
+        <p class="problem-setting">
+          A missed question comes back the next day. After each right answer it waits longer: 3, 7 and then 21 days.
+        </p>
+        <footer>
+          <a href={homeAddress}>Back to the course</a>
+        </footer>
+      </Frame>
+    );
+  }
+  if ("prediction" in question) return <PredictionCard key={place} {...question} {...step} />;
+  return <ProblemCard key={place} {...question} {...step} remark={chapterTitle(question.problem.kind.split("/")[0]!)} />;
+}
+
+function LinkedProblem({ fragment }: { fragment: string }): JSX.Element {
+  const linked = useMemo(() => {
+    try {
+      return problemIn(fragment);
+    } catch (error) {
+      return reasonOf(error);
+    }
+  }, [fragment]);
+  const [another, setAnother] = useState<Problem | null>(null);
+  if (typeof linked === "string") return <p role="alert">This link cannot be opened: {linked}.</p>;
+  const problem = another ?? linked;
+  return (
+    <ProblemCard
+      key={JSON.stringify(problem)}
+      problem={problem}
+      remark={chapterTitle(problem.kind.split("/")[0]!)}
+      takesFocus={another !== null}
+      onAnother={(answer) => setAnother(problemLike(problem, answer, "link"))}
+    />
+  );
+}
+
+/** `onMenu` opens the side bar on a narrow screen. */
+export function PracticePage({ onMenu }: { onMenu: () => void }): JSX.Element {
+  const fragment = useMemo(() => currentHash().slice(1), [route.value]);
+  const title = fragment === "review" ? "Five minutes on return" : "A problem for you";
+  useEffect(() => {
+    document.title = `${title} · distlab`;
+    scrollTo(0, 0);
+    document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
+  }, [fragment]);
+  return (
+    <main class="home plain-page" id="main" tabIndex={-1}>
+      <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
+        <Icon name="menu" />
+      </button>
+      <h1>{title}</h1>
+      {fragment === "review" ? <Review /> : <LinkedProblem key={fragment} fragment={fragment} />}
+    </main>
+  );
+}

@@ -1,0 +1,77 @@
+/**
+ * A round of problems in a chapter. The reader's place follows from the saved answers, so a return finds the same
+ * problem. A round ends after one problem for each misconception.
+ */
+import type { ComponentChildren, JSX } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { ProblemKind } from "../../../lib/problems/kind";
+import { kinds } from "../../../lib/problems/kinds";
+import { problemAfter, problemLike, roundLengthOf, type Problem } from "../../../lib/problems/problem";
+import { presenting } from "../state/navigation/presenting";
+import { attempts } from "./attempts";
+import { ProblemCard } from "./card";
+import { Frame, type Progress } from "./frame";
+
+export { loadAttempts as ready } from "./attempts";
+
+/** @param children the fallback for a kind that this page does not have */
+export function Round({ id, children }: { id: string; children: ComponentChildren }): JSX.Element {
+  const kind = kinds.find((known) => known.id === id);
+  return kind === undefined ? <>{children}</> : <KnownRound key={`${id} ${presenting.value}`} kind={kind} />;
+}
+
+function RoundEnd({ progress, takesFocus, onRestart }: { progress: Progress; takesFocus: boolean; onRestart: () => void }): JSX.Element {
+  const solved = progress.results.filter(Boolean).length;
+  const isPerfect = solved === progress.length;
+  const title = presenting.value ? "That was the round." : `You solved ${solved} of ${progress.length}.`;
+  return (
+    <Frame name="Problem" label="Work it out" remark="The round is over." isRight={isPerfect || undefined} progress={presenting.value ? undefined : progress} {...{ title, takesFocus }}>
+      {presenting.value ? null : (
+        <p class="problem-setting">
+          {isPerfect
+            ? "The round had a problem for each of the usual mistakes, so you can go on."
+            : "A day after a miss, the course’s first page offers you a new problem like it."}
+        </p>
+      )}
+      <footer>
+        <button type="button" onClick={onRestart}>
+          Another round
+        </button>
+      </footer>
+    </Frame>
+  );
+}
+
+function KnownRound({ kind }: { kind: ProblemKind }): JSX.Element {
+  const length = roundLengthOf(kind);
+  const own = presenting.value ? [] : attempts.peek().filter(({ id, isInRound }) => id === kind.id && isInRound);
+  const [results, setResults] = useState(own.map(({ isRight }) => isRight));
+  /** How many problems came before the one that is shown; null at the end of a round. */
+  const placeAfter = (count: number): number | null => (count > 0 && count % length === 0 ? null : count);
+  const [place, setPlace] = useState(placeAfter(results.length));
+  /** A problem that the reader asked for after a miss. It does not count towards the round. */
+  const [extra, setExtra] = useState<Problem | null>(null);
+  const [takesFocus, setTakesFocus] = useState(false);
+  const problem = useMemo(() => (place === null ? null : problemAfter(kind, place)), [place]);
+  const goTo = (next: number | null): void => {
+    setPlace(next);
+    setExtra(null);
+    setTakesFocus(true);
+  };
+  if (problem === null || place === null)
+    return <RoundEnd progress={{ length, results: results.slice(-length) }} takesFocus={takesFocus} onRestart={() => goTo(results.length)} />;
+  const shown = extra ?? problem;
+  return (
+    <ProblemCard
+      key={JSON.stringify(shown)}
+      problem={shown}
+      remark={extra ? "One more like it" : `Problem ${(place % length) + 1} of ${length}`}
+      {...(!presenting.value && { progress: { length, results: results.slice(place - (place % length)) } })}
+      isInRound={extra === null}
+      takesFocus={takesFocus || extra !== null}
+      onAnswer={(isRight) => extra ?? setResults([...results, isRight])}
+      next={{ label: placeAfter(place + 1) === null ? "End the round" : "Next problem", act: () => goTo(placeAfter(place + 1)) }}
+      onAnother={(answer) => setExtra(problemLike(shown, answer, String(attempts.peek().length)))}
+    />
+  );
+}

@@ -1,0 +1,36 @@
+/** The reader's answers to generated problems, and to predictions that were asked again: plain data, as it is stored. */
+import type { PracticeAttempt } from "../course/contract";
+import { isJsonFields } from "./json-fields";
+import type { JsonFields } from "./json-fields";
+
+export const practicePath = ".distlab/practice.json";
+
+const maxAttemptLength = 10_000;
+
+/** The problem in `given` is checked only where it is used, so that one of a later release is kept. */
+export function isPracticeAttempt(value: unknown): value is PracticeAttempt {
+  if (!isJsonFields(value)) return false;
+  const { id, answer, isRight, isInRound, at } = value;
+  return (
+    typeof id === "string" &&
+    Array.isArray(answer) &&
+    answer.every((choice) => typeof choice === "string") &&
+    typeof isRight === "boolean" &&
+    typeof isInRound === "boolean" &&
+    typeof at === "string" &&
+    !Number.isNaN(Date.parse(at)) &&
+    JSON.stringify(value).length <= maxAttemptLength
+  );
+}
+
+/** The valid attempts in a record, the oldest first. */
+export const attemptsIn = (fields: JsonFields): PracticeAttempt[] =>
+  Object.values(fields)
+    .filter(isPracticeAttempt)
+    .toSorted((left, right) => Date.parse(left.at) - Date.parse(right.at));
+
+/** The record with these attempts too. An attempt's key is its time and id, so adding it twice changes nothing. */
+export const withAttempts = (fields: JsonFields, attempts: readonly PracticeAttempt[]): JsonFields => ({
+  ...Object.fromEntries(attempts.map((attempt) => [`${attempt.at} ${attempt.id}`, attempt])),
+  ...fields,
+});

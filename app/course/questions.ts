@@ -114,7 +114,18 @@ export function settledPredictions(
       const answer = currentChoiceText(response.answer, settlement);
       const { right, why } = settlement;
       return [
-        { id, chapter, cell, question, choices, answer, confidence: response.confidence, right, why, isRight: answer === right },
+        {
+          id,
+          chapter,
+          cell,
+          question,
+          choices,
+          answer,
+          confidence: response.confidence,
+          right,
+          why,
+          isRight: answer === right,
+        },
       ];
     }),
   );

@@ -93,9 +93,13 @@ function keyHtml({ number, learner, problems: all }: Sheet, homepage: string | n
 /** The text of each file, by its name. */
 export function sheetFiles(options: SheetsOptions): { readonly [name: string]: string } {
   const sheets = sheetsOf(options);
-  const heading = "<h1>Key</h1><p>Mark each problem all or nothing. Credit for each box pays for ticking everything.</p>";
+  const heading =
+    "<h1>Key</h1><p>Mark each problem all or nothing. Credit for each box pays for ticking everything.</p>";
   return {
     "sheets.html": pageOf("Problem sheets", sheets.map(sheetHtml)),
-    "key.html": pageOf("Key to the problem sheets", [heading, ...sheets.map((sheet) => keyHtml(sheet, options.homepage))]),
+    "key.html": pageOf("Key to the problem sheets", [
+      heading,
+      ...sheets.map((sheet) => keyHtml(sheet, options.homepage)),
+    ]),
   };
 }

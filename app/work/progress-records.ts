@@ -1,5 +1,12 @@
 /** Stores the reader's chapter progress, predictions (answers to the questions asked before a cell runs) and practice. */
-import type { ChapterProgress, NewPrediction, PracticeAttempt, Prediction, Progress, ProgressChange } from "../course/contract";
+import type {
+  ChapterProgress,
+  NewPrediction,
+  PracticeAttempt,
+  Prediction,
+  Progress,
+  ProgressChange,
+} from "../course/contract";
 import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isPrediction, applyProgressChange, parseProgress } from "./progress";
 import { WorkRecord, type SaveErrorHandler } from "./record";

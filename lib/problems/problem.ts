@@ -91,7 +91,9 @@ export function problemAfter(kind: ProblemKind, count: number): Problem {
 export function problemLike(problem: Problem, answer: readonly string[], seed: string): Problem {
   const [kind, { given }] = [kindOf(problem.kind), problem];
   const right = answerBy(kind, kind, given);
-  const exposed = Object.keys(kind.mistakes).filter((name) => !isSame(answerBy(kind.mistakes[name]!, kind, given), right));
+  const exposed = Object.keys(kind.mistakes).filter(
+    (name) => !isSame(answerBy(kind.mistakes[name]!, kind, given), right),
+  );
   const [named, ownSeed] = [mistakeBehind(kind, given, answer), `${seed} ${JSON.stringify(given)}`];
   const aims = named !== undefined && exposed.includes(named) ? [named] : exposed;
   return drawProblem(kind, createRandom(ownSeed).pick(aims.length > 0 ? aims : aimsOf(kind)), ownSeed, [problem]);

@@ -1,5 +1,8 @@
 /** A progress line for long computations. It is written to standard error, and only if that is a terminal. */
 
+/** Declared here, because the page reaches this file through types, and is compiled without those of Node. */
+declare const process: { readonly stderr: { readonly isTTY?: boolean; write(text: string): unknown } };
+
 const eraseLineSequence = "\r\u001b[K";
 
 export class StatusLine {

@@ -130,7 +130,10 @@ test("a miss comes back the next day, also after an export and an import, and th
   expect(await dueOn(page, 1)).toMatch(/^0 of 0 /);
   expect(await dueOn(page, 2)).toMatch(/^0 of 2 /);
   await page.goto(`${site.origin}/index.html#/`);
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as a file" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Save as a file" }).click(),
+  ]);
 
   const { page: other, card: problem, faults } = await visit("");
   await other.clock.setSystemTime(new Date(2031, 0, 2, 9));
@@ -145,6 +148,9 @@ test("a miss comes back the next day, also after an export and an import, and th
   const [missed, asked] = Object.values((await site.ask("course/practice")) as object).filter(({ given }) => given);
   expect(asked.given).not.toEqual(missed.given);
   expect(await site.ask("course/predictions")).toMatchObject([{ answer: "yes" }]);
-  expect([await dueOn(other, 4), await dueOn(other, 5)]).toEqual(["0 of 1 answered, 0 right", "0 of 2 answered, 0 right"]);
+  expect([await dueOn(other, 4), await dueOn(other, 5)]).toEqual([
+    "0 of 1 answered, 0 right",
+    "0 of 2 answered, 0 right",
+  ]);
   expect(faults).toEqual([]);
 });

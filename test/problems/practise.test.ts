@@ -55,7 +55,9 @@ test("a link holds the problem itself, and one that is cut, changed or too long 
 
 test("a problem like a missed one is new, and exposes the same misconception", () => {
   const [kind, next] = [kindOf(id), problemLike(problem, ["A", "B"], "today")];
-  const byLength = kind.choices(next.given).filter((name) => kind.mistakes["the longer log wins"]!.holds(next.given, name));
+  const byLength = kind
+    .choices(next.given)
+    .filter((name) => kind.mistakes["the longer log wins"]!.holds(next.given, name));
   expect(next).not.toEqual(problem);
   expect(mark(next, byLength).hint).toContain("Did you compare lengths?");
 });

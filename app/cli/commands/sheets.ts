@@ -41,7 +41,10 @@ export function define(command: Command, context: Context): void {
 function kindsNamedBy(arg: string): readonly string[] {
   const named = kindIds.filter((id) => [id, ...id.split("/"), id.slice(0, 2)].includes(arg.padStart(2, "0")));
   if (named.length > 0) return named;
-  throw new UsageError(`${arg} is no kind of problem, nor a chapter that has one`, `The kinds are ${kindIds.join(", ")}.`);
+  throw new UsageError(
+    `${arg} is no kind of problem, nor a chapter that has one`,
+    `The kinds are ${kindIds.join(", ")}.`,
+  );
 }
 
 async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, out }: Context): Promise<void> {
@@ -50,15 +53,24 @@ async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, ou
   const perSheet = kinds.reduce((sum, id) => sum + problems.roundLengthOf(problems.kindOf(id)), 0);
   const contents = `${formatCount(people.length, "sheet")} of ${perSheet} problems`;
   if (people.length * perSheet > maxProblems)
-    throw new UsageError(`${contents} are more than ${maxProblems} problems`, "Name fewer kinds, or split the class list.");
+    throw new UsageError(
+      `${contents} are more than ${maxProblems} problems`,
+      "Name fewer kinds, or split the class list.",
+    );
   const folder = resolve(cwd, flags.out);
-  const files = Object.entries(sheetFiles({ kinds, people, seedFrom: flags.seedFrom ?? "", homepage: homepageOf(root) }));
+  const files = Object.entries(
+    sheetFiles({ kinds, people, seedFrom: flags.seedFrom ?? "", homepage: homepageOf(root) }),
+  );
   // An earlier key may belong to sheets that are already printed, so not even this command's own files are replaced.
   const existing = await Promise.all(files.map(([name]) => readIfPresent(join(folder, name))));
   const taken = files.find(([, text], index) => existing[index] !== null && String(existing[index]) !== text);
   if (taken !== undefined)
-    throw new CommandError(`${join(flags.out, taken[0])} exists, with other contents. Nothing was written; name another folder.`);
+    throw new CommandError(
+      `${join(flags.out, taken[0])} exists, with other contents. Nothing was written; name another folder.`,
+    );
   await mkdir(folder, { recursive: true });
   await Promise.all(files.map(([name, text]) => writeFile(join(folder, name), text)));
-  out.line(`Wrote ${contents} to ${join(flags.out, "sheets.html")}, and the answers to ${join(flags.out, "key.html")}.`);
+  out.line(
+    `Wrote ${contents} to ${join(flags.out, "sheets.html")}, and the answers to ${join(flags.out, "key.html")}.`,
+  );
 }

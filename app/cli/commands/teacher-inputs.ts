@@ -57,7 +57,10 @@ export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Con
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Reads the roster. Groups come from `--groups` if given, otherwise from the roster. */
-export async function loadRoster({ roster, groups }: Pick<TeachersFlags, "roster" | "groups">, cwd: string): Promise<Roster | undefined> {
+export async function loadRoster(
+  { roster, groups }: Pick<TeachersFlags, "roster" | "groups">,
+  cwd: string,
+): Promise<Roster | undefined> {
   const { readRoster, withGroups } = await import("../../grade/roster/people");
   const read = async (flag: string, file: string): Promise<Roster> => {
     try {

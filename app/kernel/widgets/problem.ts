@@ -82,7 +82,11 @@ class RoundWidget {
     this.#show(
       this.#output(heading, figure, `Choose ${pick}.`),
       this.models.open(this.cellId, "HBox", { children: boxes.map(modelReference), layout: wrapping }),
-      this.#button("Check", () => this.#check(problems, problem, answer()), () => ticked.size > 0),
+      this.#button(
+        "Check",
+        () => this.#check(problems, problem, answer()),
+        () => ticked.size > 0,
+      ),
     );
   }
 
@@ -90,7 +94,14 @@ class RoundWidget {
     const { kind: id, given } = problem;
     const { isRight, right, errors, claim, hint = "" } = problems.mark(problem, answer);
     this.#warning = "";
-    await this.#records.addPracticeAttempt({ id, given, answer, isRight, isInRound: true, at: new Date().toISOString() });
+    await this.#records.addPracticeAttempt({
+      id,
+      given,
+      answer,
+      isRight,
+      isInRound: true,
+      at: new Date().toISOString(),
+    });
     const kind = problems.kindOf(id);
     const choices = kind.choices(given);
     const explanations = choices.map((choice) => kind.explain(given, choice));

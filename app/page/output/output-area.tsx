@@ -74,8 +74,12 @@ function Svg({ source, label }: { source: string; label: string }): JSX.Element 
   return <ShadowContent content={source} render={pageEnvironment.sanitizeSvg} label={label} size={svgSizeOf(source)} />;
 }
 
-function Picture({ mime, data, label }: { mime: string; data: Json; label: string }): JSX.Element {
-  return <img class="picture" src={`data:${mime};base64,${joinMultiline(data).replace(/\s/g, "")}`} alt={label} />;
+/** JSON, plain text or a bitmap. */
+function PlainOutput({ mime, value, label }: { mime: string; value: Json; label: string }): JSX.Element {
+  if (mime === "application/json") return <TextOutput text={JSON.stringify(value, null, 2)} />;
+  if (mime === "text/plain") return <TextOutput text={joinMultiline(value)} />;
+  const source = `data:${mime};base64,${joinMultiline(value).replace(/\s/g, "")}`;
+  return <img class="picture" src={source} alt={label || "Picture"} />;
 }
 
 function UnsupportedOutput({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
@@ -143,12 +147,8 @@ export function MimeBundleOutput({ data, context, outputIndex = 0 }: BundlePrope
       const run = editableRunOf(data, context, outputIndex);
       return <StaticRun source={source} label={name} size={svgSizeOf(source)} run={run} />;
     }
-    case "application/json":
-      return <TextOutput text={JSON.stringify(value, null, 2)} />;
-    case "text/plain":
-      return <TextOutput text={joinMultiline(value)} />;
     default:
-      return <Picture mime={mime} data={value} label={label === "" ? "Picture" : label} />;
+      return <PlainOutput mime={mime} value={value} label={label} />;
   }
 }
 

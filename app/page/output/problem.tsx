@@ -11,7 +11,8 @@ export function ProblemOutput({ value, children }: { value: unknown; children: C
   const isNear = useNearViewport(frame);
   const [loaded, setLoaded] = useState<typeof import("../practice/round") | null>(null);
   useEffect(() => {
-    if (isNear) void import("../practice/round").then(async (round) => setLoaded(await round.ready().then(() => round)));
+    if (isNear)
+      void import("../practice/round").then(async (round) => setLoaded(await round.ready().then(() => round)));
   }, [isNear]);
   return (
     <div ref={frame}>

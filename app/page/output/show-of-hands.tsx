@@ -34,36 +34,39 @@ function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarge
 }
 
 /** The choices with their vote counts. Those in `right` are marked. */
-export function HandCounts({ right, ...question }: Pick<Question, "id" | "choices"> & { right: readonly string[] }): JSX.Element {
+export function HandCounts({
+  right,
+  ...question
+}: Pick<Question, "id" | "choices"> & { right: readonly string[] }): JSX.Element {
   const [votes, setVoteCount] = useVoteCounts(question);
   const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);
-return (
-      <ul class="hands">
-        {question.choices.map((choice, index) => (
-          <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
-            <button
-              type="button"
-              onClick={() => setVoteCount(index, votes[index]! + 1)}
-              aria-label={`Add a hand to: ${choice}`}
-            >
-              <b>{index + 1}.</b> <InlineMarkdown text={choice} />
-            </button>
-            <input
-              type="text"
-              inputmode="numeric"
-              maxLength={4}
-              placeholder="0"
-              aria-label={`Hands for: ${choice}`}
-              value={votes[index] || ""}
-              onFocus={({ currentTarget }) => currentTarget.select()}
-              onInput={({ currentTarget }) => setVoteCount(index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
-              onKeyDown={onEnter}
-            />
-            <meter min={0} max={Math.max(1, totalVotes)} value={votes[index] ?? 0} aria-hidden="true" />
-          </li>
-        ))}
-      </ul>
-);
+  return (
+    <ul class="hands">
+      {question.choices.map((choice, index) => (
+        <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
+          <button
+            type="button"
+            onClick={() => setVoteCount(index, votes[index]! + 1)}
+            aria-label={`Add a hand to: ${choice}`}
+          >
+            <b>{index + 1}.</b> <InlineMarkdown text={choice} />
+          </button>
+          <input
+            type="text"
+            inputmode="numeric"
+            maxLength={4}
+            placeholder="0"
+            aria-label={`Hands for: ${choice}`}
+            value={votes[index] || ""}
+            onFocus={({ currentTarget }) => currentTarget.select()}
+            onInput={({ currentTarget }) => setVoteCount(index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
+            onKeyDown={onEnter}
+          />
+          <meter min={0} max={Math.max(1, totalVotes)} value={votes[index] ?? 0} aria-hidden="true" />
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 /** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */

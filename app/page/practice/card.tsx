@@ -100,12 +100,21 @@ export function ProblemCard(properties: Properties): JSX.Element {
   const [answer, submit] = useAnswer(properties, setStatus);
   const keys = choices.every(({ length }) => length === 1) ? choices : [];
   const toggle = (choice: string): void =>
-    setTicked((old) => (kind.hasOneAnswer ? [choice] : choices.filter((one) => old.includes(one) !== (one === choice))));
-  const check = (): void => (ticked.length > 0 || presenting.value ? submit(ticked) : setStatus(`Choose ${pick} first.`));
+    setTicked((old) =>
+      kind.hasOneAnswer ? [choice] : choices.filter((one) => old.includes(one) !== (one === choice)),
+    );
+  const check = (): void =>
+    ticked.length > 0 || presenting.value ? submit(ticked) : setStatus(`Choose ${pick} first.`);
   const shared = { problem, status, onStatus: setStatus };
   if (answer !== null) return <CheckedCard {...properties} {...shared} {...{ answer, title, setting }} />;
   return (
-    <Frame name="Problem" label="Work it out" {...properties} {...{ title, progress }} onKeyDown={(event) => onKey(event, keys, toggle)}>
+    <Frame
+      name="Problem"
+      label="Work it out"
+      {...properties}
+      {...{ title, progress }}
+      onKeyDown={(event) => onKey(event, keys, toggle)}
+    >
       <p class="problem-setting">{setting}</p>
       <p class="problem-pick">Choose {pick}.</p>
       <Choices
@@ -178,7 +187,9 @@ function CheckedCard(
       {isRight ? null : <Advice problem={problem} hint={hint} />}
       <Explanation {...{ problem, answer, marking }} />
       <p class="problem-given">{setting}</p>
-      {presenting.value && <HandCounts id={fragmentOf(problem)} choices={kindOf(problem.kind).choices(problem.given)} right={right} />}
+      {presenting.value && (
+        <HandCounts id={fragmentOf(problem)} choices={kindOf(problem.kind).choices(problem.given)} right={right} />
+      )}
       <Footer {...properties}>
         {next && (
           <Button kind="primary" act={next.act}>

@@ -73,7 +73,12 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
         </span>
       );
     return control === "button" ? (
-      <button {...shared} type="button" aria-label={`Explain ${choice}${state === "empty" ? "" : `, ${state}`}`} onClick={choose}>
+      <button
+        {...shared}
+        type="button"
+        aria-label={`Explain ${choice}${state === "empty" ? "" : `, ${state}`}`}
+        onClick={choose}
+      >
         {face}
       </button>
     ) : (

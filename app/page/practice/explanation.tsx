@@ -20,10 +20,14 @@ interface Properties {
 export function Explanation({ problem, answer, marking: { right, errors } }: Properties): JSX.Element {
   const [kind, { given }] = [kindOf(problem.kind), problem];
   const choices = kind.choices(given);
-  const explanations = useMemo(() => new Map(choices.map((choice) => [choice, kind.explain(given, choice)])), [problem]);
+  const explanations = useMemo(
+    () => new Map(choices.map((choice) => [choice, kind.explain(given, choice)])),
+    [problem],
+  );
   // Without an error to explain, offer a choice that holds and one that does not.
   const others = choices.filter((choice) => !right.includes(choice));
-  const offered = answer.length > 0 && errors.length > 0 ? errors.slice(0, maxTabs) : [right[0]!, ...others.slice(0, 1)];
+  const offered =
+    answer.length > 0 && errors.length > 0 ? errors.slice(0, maxTabs) : [right[0]!, ...others.slice(0, 1)];
   const [current, setCurrent] = useState(offered[0]!);
   const [isPlaying, setPlaying] = useState(false);
   const { why, figure, run } = explanations.get(current)!;
@@ -42,10 +46,17 @@ export function Explanation({ problem, answer, marking: { right, errors } }: Pro
           </button>
         ))}
         <span class="problem-legend" aria-hidden="true">
-          {legend.filter((state) => states.size > 2 && states.has(state)).flatMap((state) => [<Tick key={state} state={state} />, state])}
+          {legend
+            .filter((state) => states.size > 2 && states.has(state))
+            .flatMap((state) => [<Tick key={state} state={state} />, state])}
         </span>
       </div>
-      <Choices {...{ figure, choices, stateOf, current }} label="Explain a choice" control="button" onChoose={setCurrent} />
+      <Choices
+        {...{ figure, choices, stateOf, current }}
+        label="Explain a choice"
+        control="button"
+        onChoose={setCurrent}
+      />
       <div class="problem-why">
         <p aria-live="polite">{why}</p>
         {run && (

@@ -42,7 +42,12 @@ function questionsFor(due: DueQuestion): readonly ReviewQuestion[] {
 }
 
 /** A prediction that is asked again. The first answer, and with it the calibration, stays as it was. */
-function PredictionCard({ prediction, next, onAnswer, ...step }: Step & { prediction: SettledPrediction }): JSX.Element {
+function PredictionCard({
+  prediction,
+  next,
+  onAnswer,
+  ...step
+}: Step & { prediction: SettledPrediction }): JSX.Element {
   const { id, chapter, cell, question, choices = [], right, why } = prediction;
   const [answer, setAnswer] = useState<string | null>(null);
   const [status, setStatus] = useState("");
@@ -61,7 +66,11 @@ function PredictionCard({ prediction, next, onAnswer, ...step }: Step & { predic
       name="Prediction"
       label={isRight === undefined ? "Predict again" : isRight ? "Right" : "Not quite"}
       remark={<a href={addressOf(chapter, { cell })}>{chapterTitle(chapter)}</a>}
-      title={<small><InlineMarkdown text={question} /></small>}
+      title={
+        <small>
+          <InlineMarkdown text={question} />
+        </small>
+      }
       {...{ isRight, progress: step.progress, takesFocus: step.takesFocus || answer !== null }}
     >
       {answer === null ? (
@@ -112,7 +121,8 @@ function Review(): JSX.Element | null {
     next: { label: place + 1 < length ? "Next question" : "Finish", act: () => setPlace(place + 1) },
   };
   if (question === undefined) {
-    const title = length === 0 ? "No question is due." : `You got ${results.filter(Boolean).length} of ${length} right.`;
+    const title =
+      length === 0 ? "No question is due." : `You got ${results.filter(Boolean).length} of ${length} right.`;
     return (
       <Frame name="Result" label="Done" title={title} progress={step.progress} takesFocus={step.takesFocus}>
         <p class="problem-setting">
@@ -125,7 +135,9 @@ function Review(): JSX.Element | null {
     );
   }
   if ("prediction" in question) return <PredictionCard key={place} {...question} {...step} />;
-  return <ProblemCard key={place} {...question} {...step} remark={chapterTitle(question.problem.kind.split("/")[0]!)} />;
+  return (
+    <ProblemCard key={place} {...question} {...step} remark={chapterTitle(question.problem.kind.split("/")[0]!)} />
+  );
 }
 
 function LinkedProblem({ fragment }: { fragment: string }): JSX.Element {

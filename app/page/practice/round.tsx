@@ -20,12 +20,27 @@ export function Round({ id, children }: { id: string; children: ComponentChildre
   return kind === undefined ? <>{children}</> : <KnownRound key={`${id} ${presenting.value}`} kind={kind} />;
 }
 
-function RoundEnd({ progress, takesFocus, onRestart }: { progress: Progress; takesFocus: boolean; onRestart: () => void }): JSX.Element {
+function RoundEnd({
+  progress,
+  takesFocus,
+  onRestart,
+}: {
+  progress: Progress;
+  takesFocus: boolean;
+  onRestart: () => void;
+}): JSX.Element {
   const solved = progress.results.filter(Boolean).length;
   const isPerfect = solved === progress.length;
   const title = presenting.value ? "That was the round." : `You solved ${solved} of ${progress.length}.`;
   return (
-    <Frame name="Problem" label="Work it out" remark="The round is over." isRight={isPerfect || undefined} progress={presenting.value ? undefined : progress} {...{ title, takesFocus }}>
+    <Frame
+      name="Problem"
+      label="Work it out"
+      remark="The round is over."
+      isRight={isPerfect || undefined}
+      progress={presenting.value ? undefined : progress}
+      {...{ title, takesFocus }}
+    >
       {presenting.value ? null : (
         <p class="problem-setting">
           {isPerfect
@@ -59,7 +74,13 @@ function KnownRound({ kind }: { kind: ProblemKind }): JSX.Element {
     setTakesFocus(true);
   };
   if (problem === null || place === null)
-    return <RoundEnd progress={{ length, results: results.slice(-length) }} takesFocus={takesFocus} onRestart={() => goTo(results.length)} />;
+    return (
+      <RoundEnd
+        progress={{ length, results: results.slice(-length) }}
+        takesFocus={takesFocus}
+        onRestart={() => goTo(results.length)}
+      />
+    );
   const shown = extra ?? problem;
   return (
     <ProblemCard
@@ -70,7 +91,10 @@ function KnownRound({ kind }: { kind: ProblemKind }): JSX.Element {
       isInRound={extra === null}
       takesFocus={takesFocus || extra !== null}
       onAnswer={(isRight) => extra ?? setResults([...results, isRight])}
-      next={{ label: placeAfter(place + 1) === null ? "End the round" : "Next problem", act: () => goTo(placeAfter(place + 1)) }}
+      next={{
+        label: placeAfter(place + 1) === null ? "End the round" : "Next problem",
+        act: () => goTo(placeAfter(place + 1)),
+      }}
       onAnother={(answer) => setExtra(problemLike(shown, answer, String(attempts.peek().length)))}
     />
   );

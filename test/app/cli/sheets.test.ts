@@ -27,24 +27,31 @@ async function sheets(names: string[], ...args: string[]) {
 
 const sectionsOf = (path: string) => readFileSync(join(cwd, path), "utf8").split("<section").slice(1);
 const keyOf = (section: string) => [...section.matchAll(/data-problem="(.+?)">(?:<a .+?>)?(.+?)</g)];
-const problemsOf = (section: string) => keyOf(section).map(([, fragment]) => fragment).join();
+const problemsOf = (section: string) =>
+  keyOf(section)
+    .map(([, fragment]) => fragment)
+    .join();
 
-test("each learner gets other problems, whose figures are on the sheet and answers in the key", { tags: "long" }, async () => {
-  const { code, said } = await sheets(["Ada", "<b>Bo</b>", "Ada"], "next-leader", "--out", "a");
-  expect([code, said]).toEqual([0, expect.stringContaining("3 sheets of 4 problems")]);
-  const [pages, keys] = [sectionsOf("a/sheets.html"), sectionsOf("a/key.html")];
-  expect(new Set(keys.map(problemsOf)).size).toBe(3);
-  expect(pages[1]! + keys[1]!).not.toContain("<b>Bo");
-  for (const [index, key] of keys.entries()) {
-    expect(keyOf(key)).toHaveLength(4);
-    for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
-      const { kind, given } = problemIn(fragment!);
-      const { wide, narrow = wide } = kindOf(kind).ask(given).figure.toAnimation([])[0]!;
-      expect(pages[index]!.split("<article>")[position + 1]).toContain(narrow);
-      expect(answer).toBe(oracle(given as never).join(" · "));
+test(
+  "each learner gets other problems, whose figures are on the sheet and answers in the key",
+  { tags: "long" },
+  async () => {
+    const { code, said } = await sheets(["Ada", "<b>Bo</b>", "Ada"], "next-leader", "--out", "a");
+    expect([code, said]).toEqual([0, expect.stringContaining("3 sheets of 4 problems")]);
+    const [pages, keys] = [sectionsOf("a/sheets.html"), sectionsOf("a/key.html")];
+    expect(new Set(keys.map(problemsOf)).size).toBe(3);
+    expect(pages[1]! + keys[1]!).not.toContain("<b>Bo");
+    for (const [index, key] of keys.entries()) {
+      expect(keyOf(key)).toHaveLength(4);
+      for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
+        const { kind, given } = problemIn(fragment!);
+        const { wide, narrow = wide } = kindOf(kind).ask(given).figure.toAnimation([])[0]!;
+        expect(pages[index]!.split("<article>")[position + 1]).toContain(narrow);
+        expect(answer).toBe(oracle(given as never).join(" · "));
+      }
     }
-  }
-});
+  },
+);
 
 test("a sheet follows its learner and the seed, and an earlier key is never replaced", async () => {
   await sheets(["Ada"], "next-leader", "--out", "a");
@@ -54,7 +61,9 @@ test("a sheet follows its learner and the seed, and an earlier key is never repl
   expect(problemsOf(sectionsOf("b/key.html")[1]!)).toBe(first);
   expect(problemsOf(sectionsOf("c/key.html")[0]!)).not.toBe(first);
   expect((await sheets(["Ada"], "next-leader", "--out", "a")).code).toBe(0);
-  expect((await sheets(["Ada"], "next-leader", "--out", "a", "--seed-from", "exam")).said).toContain("Nothing was written");
+  expect((await sheets(["Ada"], "next-leader", "--out", "a", "--seed-from", "exam")).said).toContain(
+    "Nothing was written",
+  );
   expect(problemsOf(sectionsOf("a/key.html")[0]!)).toBe(first);
 });
 

@@ -181,7 +181,6 @@ describe("predictions that are settled", () => {
         chapter: id,
         cell: "first",
         question: "What of first?",
-        choices: ["a", "b", "c"],
         answer: "a",
         confidence: 0.7,
         right: "b",

@@ -18,7 +18,16 @@ import { parseLinkAddress } from "../../model/link-address";
 
 export interface Route {
   /** The `stage` view shows a single run: a famous failure, or a run from a link. */
-  readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "practice" | "notes" | "chapter" | "stage";
+  readonly view:
+    | "home"
+    | "evening"
+    | "summaries"
+    | "questions"
+    | "predictions"
+    | "practice"
+    | "notes"
+    | "chapter"
+    | "stage";
   /** The chapter's id; null where the view belongs to none. */
   readonly chapter: string | null;
   /** The slug of the section to scroll to. */
@@ -122,7 +131,8 @@ export function decodeUrlPart(part: string): string | null {
 const emptyRouteFields = { chapter: null, section: null, cell: null, text: null };
 
 const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
-const namedViewOf = (hash: string): Route["view"] | undefined => hash === "#review" || hash.startsWith("#problem-") ? "practice" : namedViews.find((view) => hash === `#${view}`);
+const namedViewOf = (hash: string): Route["view"] | undefined =>
+  hash === "#review" || hash.startsWith("#problem-") ? "practice" : namedViews.find((view) => hash === `#${view}`);
 
 /** Parses a fragment of index.html. */
 function parseIndexRoute(hash: string): Route {

@@ -255,6 +255,7 @@ function SideLinks({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
 /** The `version` of package.json, substituted by the build. */
 declare const courseVersion: string;
 
+const ReviewLink = lazyComponent(async () => (await import("../../practice/review-link")).ReviewLink);
 const HomeDemo = lazyComponent(async () => (await import("./demo")).HomeDemo);
 
 /** `onMenu` opens the side bar on a narrow screen. */
@@ -274,6 +275,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         <LoadErrorBanner subject="The course" reason={courseLoadError.value} load={loadCourse} />
       )}
       <PreviousPortBanner />
+      {currentCourse.value?.isCourse === true ? <ReviewLink /> : null}
       {isSite ? <SaveReminder /> : null}
       <header class="home-head">
         <p class="kicker">

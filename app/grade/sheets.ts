@@ -21,8 +21,8 @@ interface Sheet {
 const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);
 
 const style = `
-:root { color-scheme: light dark; --bg: Canvas; font: 10pt/1.35 Inter, "Segoe UI", system-ui, sans-serif }
-@page { margin: 14mm }
+:root { color-scheme: light dark; --bg: Canvas; font: 9.5pt/1.3 Inter, "Segoe UI", system-ui, sans-serif }
+@page { margin: 12mm 14mm }
 body { max-width: 182mm; margin: 0 auto }
 @media screen { body > section { margin: 14mm 0 } }
 h1, h2 { margin: 0; font-size: 1em }
@@ -32,7 +32,7 @@ p { margin: 3pt 0 }
 .problems { display: grid; grid-template-columns: 1fr 1fr; gap: 0 8mm }
 article, .key { padding-top: 12pt; break-inside: avoid }
 h2 small { float: right; font-weight: 400; opacity: 0.6 }
-svg { display: block; max-width: 100%; height: auto; zoom: 0.9 }
+svg { display: block; max-width: 100%; height: auto; zoom: 0.85 }
 .choices { display: flex; flex-wrap: wrap; gap: 5pt 14pt; margin-top: 6pt }
 .choices span::before { content: ""; display: inline-block; width: 10pt; height: 10pt; margin-right: 4pt; border: 1px solid; border-radius: 3px; vertical-align: -2pt }
 ol { margin: 4pt 0 0; columns: 2 }

@@ -35,6 +35,9 @@ export function Tick({ state, style }: { state: TickState; style?: string | unde
   );
 }
 
+/** The boxes that the figure draws for paper would show at the edges of the real ones. */
+const withoutTicks = (svg: string): string => svg.replaceAll(/<rect class="tick"[^>]*>/g, "");
+
 const percent = (part: number, whole: number): string => `${(100 * part) / whole}%`;
 
 /** Places a box within another one, in percentages, so that it scales with the figure. */
@@ -92,7 +95,7 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
   return (
     <div ref={container} role="group" aria-label={label} class={`problem-choices of-${control}`}>
       <div class="problem-figure" style={`max-width:${maxScale * whole.width}px`}>
-        <ShadowContent content={svg} render={pageEnvironment.sanitizeSvg} label="Figure" />
+        <ShadowContent content={withoutTicks(svg)} render={pageEnvironment.sanitizeSvg} label="Figure" />
         {choices.flatMap((choice) => placesOf(choice).map((target, index) => renderChoice(choice, target, index)))}
       </div>
       <div class="problem-list">

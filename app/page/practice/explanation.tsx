@@ -7,7 +7,6 @@ import { PlayerOutput } from "../player/output";
 import { Icon } from "../views/common/icons";
 import { Choices, Tick, type TickState } from "./choices";
 
-const maxTabs = 3;
 const legend = ["right", "wrong", "missed"] as const;
 
 interface Properties {
@@ -24,14 +23,14 @@ export function Explanation({ problem, answer, marking: { right, errors } }: Pro
     () => new Map(choices.map((choice) => [choice, kind.explain(given, choice)])),
     [problem],
   );
-  // Without an error to explain, offer a choice that holds and one that does not.
+  // The last error is a wrong tick, if there is one. Without an error to explain, offer a choice that holds and one that does not.
   const others = choices.filter((choice) => !right.includes(choice));
   const offered =
-    answer.length > 0 && errors.length > 0 ? errors.slice(0, maxTabs) : [right[0]!, ...others.slice(0, 1)];
+    answer.length > 0 && errors.length > 0 ? [...errors.slice(0, 2), errors.at(-1)!] : [right[0]!, ...others.slice(0, 1)];
   const [current, setCurrent] = useState(offered[0]!);
   const [isPlaying, setPlaying] = useState(false);
   const { why, figure, run } = explanations.get(current)!;
-  const model = useMemo(() => isPlaying && run && playerModel(run(), { begin: "start" }), [isPlaying, run]);
+  const model = useMemo(() => isPlaying && run && playerModel(run()), [isPlaying, run]);
   const stateOf = (choice: string): TickState => {
     if (right.includes(choice)) return answer.length === 0 || answer.includes(choice) ? "right" : "missed";
     return answer.includes(choice) ? "wrong" : "empty";

@@ -13,7 +13,7 @@ import { chapterOf } from "../state/course/course";
 import { addressOf, currentHash, homeAddress } from "../state/navigation/address";
 import { route } from "../state/navigation/route";
 import { LoadErrorBanner } from "../views/chapter/banners";
-import { Icon } from "../views/common/icons";
+import { PlainPage } from "../views/pages/plain-page";
 import { loadDueQuestions, recordAttempt } from "./attempts";
 import { ProblemCard } from "./card";
 import { Frame, type Progress } from "./frame";
@@ -165,19 +165,10 @@ function LinkedProblem({ fragment }: { fragment: string }): JSX.Element {
 /** `onMenu` opens the side bar on a narrow screen. */
 export function PracticePage({ onMenu }: { onMenu: () => void }): JSX.Element {
   const fragment = useMemo(() => currentHash().slice(1), [route.value]);
-  const title = fragment === "review" ? "Five minutes on return" : "A problem for you";
-  useEffect(() => {
-    document.title = `${title} · distlab`;
-    scrollTo(0, 0);
-    document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
-  }, [fragment]);
+  const title = fragment === "review" ? "Five minutes on return" : "A problem from a link";
   return (
-    <main class="home plain-page" id="main" tabIndex={-1}>
-      <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
-        <Icon name="menu" />
-      </button>
-      <h1>{title}</h1>
-      {fragment === "review" ? <Review /> : <LinkedProblem key={fragment} fragment={fragment} />}
-    </main>
+    <PlainPage key={fragment} name="practice" title={title} onMenu={onMenu}>
+      {fragment === "review" ? <Review /> : <LinkedProblem fragment={fragment} />}
+    </PlainPage>
   );
 }

@@ -102,11 +102,12 @@ export class Sheet {
     this.reserve(square(centre, 2 * radius));
   }
 
-  /** Draws an empty box to tick. The page lays a real checkbox over it. */
+  /** Draws an empty box to tick. The page finds it by its class, and puts a real checkbox in its place. */
   tickBox(target: ChoiceTarget): void {
     this.targets.push(target);
     this.reserve(target.tick);
-    this.texts.push(this.rectangle(target.tick, 4, { fill: "bg", stroke: "soft" }));
+    const { attributes } = this.rectangle(target.tick, 4, { fill: "bg", stroke: "soft" });
+    this.texts.push(element("rect", { class: "tick", ...attributes }));
   }
 
   /** Moves the shape that was drawn last behind all others. */

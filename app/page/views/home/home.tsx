@@ -275,7 +275,6 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         <LoadErrorBanner subject="The course" reason={courseLoadError.value} load={loadCourse} />
       )}
       <PreviousPortBanner />
-      {currentCourse.value?.isCourse === true ? <ReviewLink /> : null}
       {isSite ? <SaveReminder /> : null}
       <header class="home-head">
         <p class="kicker">
@@ -292,6 +291,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         </p>
         <div class="home-next">
           <Beginning chapters={chapters} />
+          {currentCourse.value?.isCourse === true ? <ReviewLink /> : null}
         </div>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>

@@ -26,7 +26,9 @@ export function Explanation({ problem, answer, marking: { right, errors } }: Pro
   // The last error is a wrong tick, if there is one. Without an error to explain, offer a choice that holds and one that does not.
   const others = choices.filter((choice) => !right.includes(choice));
   const offered =
-    answer.length > 0 && errors.length > 0 ? [...errors.slice(0, 2), errors.at(-1)!] : [right[0]!, ...others.slice(0, 1)];
+    answer.length > 0 && errors.length > 0
+      ? [...errors.slice(0, 2), errors.at(-1)!]
+      : [right[0]!, ...others.slice(0, 1)];
   const [current, setCurrent] = useState(offered[0]!);
   const [isPlaying, setPlaying] = useState(false);
   const { why, figure, run } = explanations.get(current)!;

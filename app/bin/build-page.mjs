@@ -79,15 +79,16 @@ const importStartPlugin = {
     const startImport = `import ${JSON.stringify(join(sourceFolder, "start.ts"))};\n`;
     const lazyModules = [
       "client/(?:server|site/(?:chapters|offline|readers-work|work))",
-      "editor/(?:diff|find)",
+      "editor/(?:diff|find|library-names)",
       "lines/(?:player-code-panel|panel|protocol-dialog)",
-      "model/releases",
+      "model/(?:edits|releases)",
       "state/running/course-results",
       "player/(?:page-player|save-image)",
       "practice/(?:page|review-link|round)",
       "state/sharing/(?:copy-link|linked)",
-      "views/(?:chapter/report-dialog|home/demo|presentation/notes|shell/search-dialog)",
-      "views/exercise/(?:case-stepper|measures)",
+      "views/chapter/(?:report|shortcuts)-dialog",
+      "views/(?:cell/import-offer|home/demo|home/home|presentation/notes|shell/search-dialog)",
+      "views/exercise/(?:case-stepper|check-failure|measures)",
       "views/pages/(?:evening|predictions|questions|stage|summaries)",
       "workbench/workbench",
     ];

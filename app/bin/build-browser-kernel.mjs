@@ -116,6 +116,17 @@ function libraryTypes() {
   return libraryFiles.map(({ fileName, text }) => [relative(library, fileName).replaceAll("\\", "/"), text]);
 }
 
+/** The entry code of editor-compiler.js: the `typescript` package, with its declarations of JavaScript up to ES2023. */
+function editorCompilerEntry() {
+  const folder = dirname(require.resolve("typescript"));
+  const names = readdirSync(folder).filter((name) => /^lib\.(?:es5|es201\d|es202[0-3]|decorators)\./.test(name));
+  const declarations = names
+    .filter((name) => !name.includes("full"))
+    .map((name) => [name, withoutComments(join(folder, name))]);
+  return `export const typescript = require("typescript");
+export const declarations = ${JSON.stringify(Object.fromEntries(declarations))};`;
+}
+
 /** The type declarations of JavaScript, Node and tslab, by their paths in the browser's virtual file system. */
 function vendorTypes() {
   const files = {};
@@ -256,6 +267,7 @@ export async function buildPackages() {
   const postgres = dirname(require.resolve("@electric-sql/pglite"));
   const results = await Promise.all([
     bundlePackage("vega", vegaEntry),
+    bundlePackage("editor-compiler", editorCompilerEntry()),
     bundlePackage("pglite", `export { PGlite } from ${JSON.stringify(join(postgres, "index.js"))};`),
   ]);
   return writeStepOutputs(results, [

@@ -2,31 +2,24 @@
 import { answerText } from "../../lib/grade/compiler/answer-text";
 import type { BundleOptions } from "../../lib/grade/check-answer";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
-import type { AnswerCompileResult } from "../../lib/grade/compiler/compile";
-import { findTypeErrors } from "../../lib/grade/compiler/type-service";
+import type { AnswerCompileResult, Compiler as AnswerCompiler } from "../../lib/grade/compiler/compile";
+import { findAnswerFaults } from "../../lib/grade/compiler/type-service";
 import { Compiler } from "../kernel/compiler/compiler";
 import { completeReply, inspectReply } from "../kernel/compiler/editor-requests";
 import { setCompilerFiles } from "./compiler-system";
+import { startEditorCompiler } from "./editor-compiler";
 import { installNodeGlobals } from "./globals";
-import type { FromCompiler, CompilerRequest, ToCompiler } from "./messages";
+import type { FromCompiler, CompilerRequest, ToCompiler, TypesReply, TypesRequest } from "./messages";
 import { courseRoot, onPageMessage, postToPage } from "./worker-scope";
 import { browserCompilerDependencies } from "./tslab";
 
 let compilerInstance: Compiler | undefined;
 let hasReceivedRequest = false;
-
-/**
- * Matches type errors about unions, null or unknown. Such errors may be false and are dropped, because tslab's old
- * TypeScript narrows types less well than the version in editors.
- */
-const narrowingErrorPattern = /\||\b(?:null|undefined|unknown)\b/;
+let editorCompiler: AnswerCompiler | undefined;
 
 function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   if (request.kind === "answer") return compileExerciseAnswer(compiler, request.answer, request.library);
-  if (request.kind === "types") {
-    const errors = findTypeErrors(compiler.tslab.typescript, courseRoot, request.path, request.content);
-    return errors.filter(({ message }) => !narrowingErrorPattern.test(message));
-  }
+  if (request.kind === "types") return typeCheck(compiler, request);
   // "objections" asks for the compile errors of a cell that is being edited.
   if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
   if (request.kind === "forget") return compiler.removeDeclarations(request.names, request.declarations);
@@ -36,6 +29,17 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   const content = { code, cursor_pos: request.position };
   const reply = request.kind === "complete" ? completeReply : inspectReply;
   return reply(compiler, declarations, content);
+}
+
+function typeCheck(compiler: Compiler, { path, content, editorScript }: TypesRequest): TypesReply {
+  if (editorScript !== undefined) editorCompiler ??= startEditorCompiler(editorScript);
+  let needsEditorCompiler = false;
+  const loadEditorCompiler = (): AnswerCompiler | undefined => {
+    needsEditorCompiler = editorCompiler === undefined;
+    return editorCompiler;
+  };
+  const faults = findAnswerFaults(compiler.tslab.typescript, loadEditorCompiler, { root: courseRoot, path, content });
+  return { faults, needsEditorCompiler };
 }
 
 /**

@@ -103,12 +103,24 @@ export type FromCellsWorker =
   /** The reply to a `LibraryRequest`; `answer` is null if no handler replied. */
   | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
 
+/** Asks the compiler to type-check an answer. */
+export interface TypesRequest extends Omit<TypedFile, "root"> {
+  readonly kind: "types";
+  /** The text of editor-compiler.js, after a reply has asked for it. */
+  readonly editorScript?: string;
+}
+
+export interface TypesReply {
+  readonly faults: readonly TypeFault[];
+  /** Whether `faults` has errors of tslab's compiler that the editors' compiler has not confirmed. */
+  readonly needsEditorCompiler: boolean;
+}
+
 /** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
 export type CompilerRequest =
   /** Compiles an exercise's answer. `library` is the exercise's `values`: the code of what the answer may import. */
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
-  /** Type-checks an answer. */
-  | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
+  | TypesRequest
   /** Compiles a cell. `declarations` is the .d.ts text of earlier cells; `repeats` marks a rerun of the same code. */
   | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
   /** Lists the compiler's errors in a cell that is being edited. */

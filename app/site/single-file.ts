@@ -89,6 +89,7 @@ export async function assembleSingleFile({
     "cells.js",
     "library.js",
     "compile.js",
+    "editor-compiler.js",
     "types.json",
     "vega.js",
     exercisesFile(chapter),

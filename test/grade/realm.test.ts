@@ -274,6 +274,7 @@ describe("what may be imported", () => {
     ['export const f = () => import("fs");', /loads "fs" while it runs/],
     ['declare const require: any; export const f = require("fs");', /loads "fs" while it runs/],
     ["export const = 3;", /line 1 is not TypeScript/],
+    ["export const kind = “Reply”;", /:1: the typographic quote “ .*; write " instead$/],
     ["", /is empty/],
     ["// long\n".repeat(20_000), /160000 bytes; the limit is 131072/],
     [new Uint8Array([0xff, 0xfe, 65, 0]), /not UTF-8/],

@@ -12,6 +12,13 @@ export interface EmitInfo {
   readonly exported: readonly string[];
 }
 
+/** A likely mistake in a cell. Lines and columns count from 1. */
+export interface CellRemark {
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
 /** A cell that has compiled without errors. */
 export interface CompiledCell {
   readonly kind: "code";
@@ -31,6 +38,8 @@ export interface CompiledCell {
   readonly declared: readonly string[];
   /** The compiled code of the local TypeScript and JavaScript files that the cell imports. */
   readonly sideOutputs: readonly SideOutput[];
+  /** Likely mistakes that do not keep the cell from running. They are printed at each run. Absent if there are none. */
+  readonly remarks?: readonly CellRemark[];
 }
 
 /** A cell that has compile errors. */

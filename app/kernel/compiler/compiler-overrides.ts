@@ -77,12 +77,21 @@ export class CompilerOverrides implements Overrides {
   readonly #files = new PolledFiles();
   readonly #queuedTimers = new Set<Timer>();
   #rebuildError: Error | undefined;
+  /** The program that tslab has compiled last. */
+  #program: ts.Program | undefined;
 
   constructor(private readonly dependencies: CompilerDependencies) {}
 
   /** The source maps and exported names of emitted JavaScript. */
   emitInfoOf(output: string): EmitInfo | undefined {
     return this.#emitInfos.get(output);
+  }
+
+  /** The last cell that was compiled, with the lines that tslab adds around it, and its type checker. */
+  get checkedCell(): { readonly file: ts.SourceFile; readonly checker: ts.TypeChecker } {
+    const program = this.#program!;
+    const path = program.getRootFileNames().find((name) => name.endsWith("__tslab__.ts"))!;
+    return { file: program.getSourceFile(path)!, checker: program.getTypeChecker() };
   }
 
   /** Clears the recorded source maps and exports. Call it before each cell. */
@@ -142,6 +151,12 @@ export class CompilerOverrides implements Overrides {
       ...rest,
     );
     expandShorthands(typescript, host);
+    const { createProgram } = host;
+    host.createProgram = (...programArgs) => {
+      const builder = createProgram(...programArgs);
+      this.#program = builder.getProgram();
+      return builder;
+    };
     return host;
   }
 

@@ -2,10 +2,12 @@
  * Compiles cells to JavaScript with tslab's converter, adding strict checks and source maps. The converter, which also
  * serves completion and inspection, is recreated after a crash.
  */
+import { findLookalikes, invalidCharacterCode } from "../../../lib/grade/compiler/lookalikes";
+import { findUnrunGenerators } from "../../../lib/grade/compiler/unrun-generators";
 import type { CellDraft, CellDiagnostic } from "../protocol/comm-requests";
 import { parseShellCommands } from "../runtime/shell-commands";
 import { CompilerOverrides } from "./compiler-overrides";
-import type { CompiledCell, PreparedCell, RejectedCell } from "./compiled-cell";
+import type { CellRemark, CompiledCell, PreparedCell, RejectedCell } from "./compiled-cell";
 import { withLineCounters } from "./line-counters";
 import { withoutExports } from "./strip-exports";
 import { MissingImports } from "./polled-files";
@@ -33,6 +35,12 @@ export class CompilerCrash extends Error {
 const maxRerunCacheSize = 100;
 /** TypeScript's diagnostic codes below this number are syntax errors. */
 const firstTypeErrorCode = 2000;
+
+/** A position in a cell, as tslab reports it: everything counts from 0. */
+function positionAt(code: string, offset: number): Diagnostic["start"] {
+  const lines = code.slice(0, offset).split("\n");
+  return { offset, line: lines.length - 1, character: lines.at(-1)!.length };
+}
 
 export class Compiler {
   readonly tslab: Tslab;
@@ -88,8 +96,9 @@ export class Compiler {
     const { module, mode } = this.tslab.getCodeMetadata(code);
     if (module !== undefined || mode === "browser" || parseShellCommands(code) !== undefined) return [];
     // The deliberate error in the first line prevents the emit.
-    const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
-    return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
+    const draft = `${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`;
+    const compiled = this.compile(draft, declarations);
+    const errors = (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
       .filter(({ fileName, start }) => fileName === undefined && start.line > 0)
       .map(({ start, messageText, code: errorCode }) => ({
         line: start.line,
@@ -97,6 +106,18 @@ export class Compiler {
         message: messageText,
         isSyntax: errorCode < firstTypeErrorCode,
       }));
+    const remarks = errors.some(({ isSyntax }) => isSyntax) ? [] : this.#remarksOnLastCell();
+    return [...errors, ...remarks.map((remark) => ({ ...remark, line: remark.line - 1, isSyntax: false }))];
+  }
+
+  /** The forgotten `yield*`s of the cell that was compiled last. */
+  #remarksOnLastCell(): readonly CellRemark[] {
+    const { file, checker } = this.#overrides.checkedCell;
+    return findUnrunGenerators(this.tslab.typescript, checker, file).map(({ from, message }) => {
+      // tslab puts one line before the cell, so lines that count from 0 in the file count from 1 in the cell.
+      const { line, character } = file.getLineAndCharacterOfPosition(from);
+      return { line, column: character + 1, message };
+    });
   }
 
   /** Compiles with a cache, since dragging a slider reruns the same few cells after the same declarations. */
@@ -144,10 +165,18 @@ export class Compiler {
     if (this.#missingImports.hasAppeared(this.#modules.keys())) this.#recreateConverter();
     const cell = withoutExports(this.tslab.typescript, code);
     const converted = this.#withConverter((converter) => converter.convert(declarations, cell));
-    if (converted.diagnostics.length === 0)
-      return withLineCounters(this.tslab.typescript, code, this.#toCompiledCell(converted));
+    if (converted.diagnostics.length === 0) {
+      const remarks = this.#remarksOnLastCell();
+      const compiled = { ...this.#toCompiledCell(converted), ...(remarks.length === 0 ? {} : { remarks }) };
+      return withLineCounters(this.tslab.typescript, code, compiled);
+    }
     this.#missingImports.record(converted.diagnostics);
-    return { kind: "diagnostics", diagnostics: converted.diagnostics };
+    const lookalikes = findLookalikes(this.tslab.typescript, code).map(({ from, to, message }): Diagnostic => {
+      const { Error: category } = this.tslab.typescript.DiagnosticCategory;
+      const [start, end] = [positionAt(code, from), positionAt(code, to)];
+      return { start, end, messageText: message, category, code: invalidCharacterCode };
+    });
+    return { kind: "diagnostics", diagnostics: lookalikes.length > 0 ? lookalikes : converted.diagnostics };
   }
 
   #toCompiledCell(converted: ConvertResult): CompiledCell {

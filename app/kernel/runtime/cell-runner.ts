@@ -4,6 +4,7 @@
  */
 import { inspect } from "node:util";
 import { allowCounters } from "../../../lib/lines/marks";
+import { remarkLine } from "../../../lib/options/remarks";
 import { CommandFailed } from "./shell-commands";
 import { ErrorReporter } from "../errors/error-reporter";
 import type { ErrorReport } from "../errors/error-reporter";
@@ -120,6 +121,7 @@ export class CellRunner {
   #start(name: string, compiled: CompiledCell): ExecutionState {
     const { modules, guard } = this.#options;
     modules.update(compiled.sideOutputs);
+    for (const { line, message } of compiled.remarks ?? []) console.warn(remarkLine(`line ${line}: ${message}`));
     if (compiled.output === undefined) {
       this.declarations = compiled.declarations;
       return { kind: "done", value: undefined };

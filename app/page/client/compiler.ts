@@ -3,7 +3,7 @@
  * the worker that runs the cells.
  */
 import type { TypedFile, TypeFault } from "../../../lib/grade/check-answer";
-import type { FromCompiler, CompilerRequest } from "../../browser-kernel/messages";
+import type { FromCompiler, CompilerRequest, TypesReply } from "../../browser-kernel/messages";
 import type { Completions } from "./kernel";
 import { startWorker } from "./worker";
 import type { KernelFiles, RunningWorker } from "./worker";
@@ -86,7 +86,11 @@ export class TabCompiler {
 
   /** The type errors in an answer. They cost no points. */
   async findTypeErrors(file: Omit<TypedFile, "root">): Promise<readonly TypeFault[]> {
-    return (await this.ask({ kind: "types", ...file })) as readonly TypeFault[];
+    const { faults, needsEditorCompiler } = (await this.ask({ kind: "types", ...file })) as TypesReply;
+    const editorScript =
+      needsEditorCompiler && (await this.#files.text("editor-compiler.js").catch(() => false as const));
+    if (editorScript === false) return faults;
+    return ((await this.ask({ kind: "types", ...file, editorScript })) as TypesReply).faults;
   }
 
   /**

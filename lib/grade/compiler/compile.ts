@@ -6,6 +6,7 @@ import type ts from "@tslab/typescript-for-tslab";
 import type { CodeFile } from "../../lines/model";
 import { reasons } from "../realm/clocks";
 import { errorLinesName, lineName, makeErrorLines, trackingLines } from "./error-lines";
+import { findLookalikes } from "./lookalikes";
 import { instrumentAnswer, observerName, observerSource } from "./observer";
 import type { ObjectObservation, StepObservation } from "./observer";
 import { oneFileRemedy } from "./remedies";
@@ -133,6 +134,10 @@ function compileScript(typescript: Compiler, options: CompileOptions, isInstrume
     transformers: { after: [countingSteps(typescript), trackingLines(typescript)] },
   });
   if (diagnostics.length > 0) {
+    const lookalikes = findLookalikes(typescript, options.source).map(
+      ({ from, message }) => `${name}:${file.getLineAndCharacterOfPosition(from).line + 1}: ${message}`,
+    );
+    if (lookalikes.length > 0) return refused(...lookalikes);
     const messages = diagnostics.slice(0, 5).map(({ start = 0, messageText }) => {
       const line = file.getLineAndCharacterOfPosition(Math.min(start, file.end)).line + 1;
       return `${name}, line ${line} is not TypeScript: ${typescript.flattenDiagnosticMessageText(messageText, " ")}`;

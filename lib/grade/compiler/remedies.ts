@@ -4,17 +4,10 @@
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { reasons, timerFunctions } from "../realm/clocks";
-import type { Compiler } from "./types";
+import type { Compiler, SourceFinding } from "./types";
 
 /** The advice for an answer that imports another file. */
 export const oneFileRemedy = "an answer is one file, so copy that code into this one and remove the import";
-
-/** A range of the answer's text, and what is wrong there. */
-interface Finding {
-  readonly from: number;
-  readonly to: number;
-  readonly message: string;
-}
 
 const notDataPattern = /(?:constraint|to type|of type) 'Data'/;
 
@@ -22,9 +15,9 @@ const notDataPattern = /(?:constraint|to type|of type) 'Data'/;
 export function withRemedies(
   typescript: Compiler,
   file: ts.SourceFile,
-  errors: readonly Finding[],
-): readonly Finding[] {
-  const findings = errors.flatMap((error): readonly Finding[] => {
+  errors: readonly SourceFinding[],
+): readonly SourceFinding[] {
+  const findings = errors.flatMap((error): readonly SourceFinding[] => {
     const name = /^Cannot find name '(\w+)'/.exec(error.message)?.[1] ?? "";
     if (timerFunctions.includes(name))
       return [{ ...error, message: `${name} is not available in an answer: ${reasons.timer}` }];
@@ -41,11 +34,15 @@ const collectionRemedies: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Finds the interfaces, Sets and Maps that the type in an error's range refers to, directly or indirectly. */
-function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, { from, to }: Finding): readonly Finding[] {
+function typesThatAreNotData(
+  typescript: Compiler,
+  file: ts.SourceFile,
+  { from, to }: SourceFinding,
+): readonly SourceFinding[] {
   const declarations = file.statements.flatMap((statement) =>
     typescript.isTypeAliasDeclaration(statement) || typescript.isInterfaceDeclaration(statement) ? [statement] : [],
   );
-  const findings: Finding[] = [];
+  const findings: SourceFinding[] = [];
   const add = (node: ts.Node, message: string): void =>
     void findings.push({ from: node.getStart(file), to: node.end, message });
   const reachableNodes = new Set<ts.Node>();

@@ -6,8 +6,11 @@ import { dirname, join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./compile";
 import { importedNames, importedTypes, wholeLibrary } from "./imported-types";
+import { findLookalikes } from "./lookalikes";
 import { withRemedies } from "./remedies";
-import type { TypeFault } from "../check-answer";
+import type { SourceFinding } from "./types";
+import { findUnrunGenerators } from "./unrun-generators";
+import type { TypedFile, TypeFault } from "../check-answer";
 
 /** Cached language services, by the compiler's version and the course's folder. */
 const services = new Map<string, Service>();
@@ -142,7 +145,34 @@ export function findTypeErrors(compiler: Compiler, root: string, path: string, c
     return { from: start, to: start + length, message: typescript.flattenDiagnosticMessageText(messageText, " ") };
   });
   // Replace the messages of well-known errors with advice.
-  return withRemedies(typescript, file, errors).map(({ from, to, message }) => {
+  return withLines(file, withRemedies(typescript, file, errors));
+}
+
+function withLines(file: ts.SourceFile, findings: readonly SourceFinding[]): readonly TypeFault[] {
+  return findings.map(({ from, to, message }) => {
     return { from, to, line: file.getLineAndCharacterOfPosition(from).line + 1, message };
   });
+}
+
+/**
+ * What is underlined in an answer, installed and on a site: each forgotten `yield*`, then the type errors. tslab's
+ * compiler looks first, since it is loaded already and most answers have no errors. If it finds any, the newer compiler
+ * that editors use decides, because it accepts more programs. Without that compiler, tslab's errors stand.
+ */
+export function findAnswerFaults(
+  compiler: Compiler,
+  loadEditorCompiler: () => Compiler | undefined,
+  { root, path, content }: TypedFile,
+): readonly TypeFault[] {
+  const errors = findTypeErrors(compiler, root, path, content);
+  const program = serviceOf(root, compiler).service.getProgram()!;
+  const file = program.getSourceFile(path);
+  if (file === undefined) return errors;
+  const lookalikes = errors.length === 0 ? [] : findLookalikes(compiler, file.text);
+  if (lookalikes.length > 0) return withLines(file, lookalikes);
+  const editorCompiler = errors.length === 0 ? undefined : loadEditorCompiler();
+  return [
+    ...withLines(file, findUnrunGenerators(compiler, program.getTypeChecker(), file)),
+    ...(editorCompiler ? findTypeErrors(editorCompiler, root, path, content) : errors),
+  ];
 }

@@ -3,33 +3,22 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { bundleAnswer, compilerOf } from "./bundle";
-import type { TypeFault } from "../check-answer";
 import type { Compiler } from "./compile";
 import type { CompilerQuestion } from "./thread";
-import { findTypeErrors } from "./type-service";
+import { findAnswerFaults } from "./type-service";
 
-/** Loads the `typescript` package, which editors use, or tslab's compiler if that package is not installed. */
-function loadEditorCompiler(root: string): Compiler {
+/** Loads the `typescript` package, which editors use. The portable grader does not have it. */
+function loadEditorCompiler(root: string): Compiler | undefined {
   try {
     return createRequire(join(root, "package.json"))("typescript") as Compiler;
   } catch {
-    return compilerOf(root);
+    return undefined;
   }
-}
-
-/**
- * Type-checks with tslab's compiler first, since it is already loaded and most answers have no errors. If it finds any,
- * the newer compiler that editors use decides, because it accepts more programs.
- * @param content overrides the file's contents
- */
-function typeCheck(root: string, path: string, content?: string): readonly TypeFault[] {
-  const hasNoErrors = findTypeErrors(compilerOf(root), root, path, content).length === 0;
-  return hasNoErrors ? [] : findTypeErrors(loadEditorCompiler(root), root, path, content);
 }
 
 async function handleRequest(question: CompilerQuestion): Promise<unknown> {
   if (question.kind === "bundle") return bundleAnswer(question.options);
-  return typeCheck(question.root, question.path, question.content);
+  return findAnswerFaults(compilerOf(question.root), () => loadEditorCompiler(question.root), question);
 }
 
 if (parentPort !== null) {

@@ -226,3 +226,39 @@ test("a module that throws does so at every import", () => {
   expect(() => modules.require("./broken")).toThrow("halfway");
   expect(() => modules.require("./broken")).toThrow("halfway");
 });
+
+test(
+  "typos in unions and a value that may be undefined are told, as in the installed course",
+  { timeout: 60_000 },
+  async () => {
+    const content = `type Role = "follower" | "candidate" | "leader";
+type Message = { kind: "Append"; term: number } | { kind: "Vote" };
+declare const [state, log]: [{ role: Role }, { term: number }[]];
+export const leads = state.role === "Leader";
+state.role = "canditate";
+export const message: Message = { kind: "Apend", term: 1 };
+export const term = log.at(-1).term;
+export const numbers: number[] = [1, undefined].filter((item) => item !== undefined);
+function* pay() { yield 1; }
+export function* main() { pay(); }`;
+    const faults = await compiler.findTypeErrors({ path: "/course/exercises/05-two-generals/typos.ts", content });
+    expect(faults.map(({ line }) => line)).toEqual([10, 4, 5, 6, 7]);
+  },
+);
+
+test("a cell with a forgotten yield* runs, and says so at each run; a typographic quote is named", async () => {
+  await run("function* pay() { yield 1; }");
+  const code = "function* buy() {\n  pay();\n}\n[...buy()].length";
+  for (const { contents } of [await run(code), await run(code)]) {
+    expect(contents).toMatchObject([
+      { name: "stderr", text: "! line 2: pay(…) is created but never run. Write yield* before it.\n" },
+      { data: { "text/plain": "0" } },
+    ]);
+  }
+  expect(await kernel.ask("distlab.objections", { code, imports: "" })).toMatchObject({
+    found: [{ line: 2, column: 3 }],
+  });
+  expect((await run("console.log(“hi”);")).contents).toMatchObject([
+    { evalue: '1:13 - the typographic quote “ (U+201C) is not allowed in code; write " instead' },
+  ]);
+});

@@ -1,0 +1,118 @@
+/**
+ * Finds a forgotten `yield*` by its type: a call or a generator whose value is discarded, or used as a condition. Such
+ * code compiles and runs, but the generator's body never does. Cells and answers share this check. Keeping a generator
+ * for later is no mistake, and `void` discards one on purpose.
+ */
+import type ts from "@tslab/typescript-for-tslab";
+import type { Compiler, SourceFinding } from "./types";
+
+/** What the code around an expression does with its value. */
+type Use = "discarded" | "condition";
+
+/** What the methods of arrays do with the results of their callbacks. */
+const callbackUses: ReadonlyMap<string, Use> = new Map([
+  ["forEach", "discarded"],
+  ...["filter", "some", "every", "find", "findIndex", "findLast"].map((name) => [name, "condition"] as const),
+]);
+
+/** These methods take a stored generator out of a list, and do not create one. */
+const removingMethods: readonly string[] = ["pop", "shift"];
+
+const isGenerator = (type: ts.Type | undefined): boolean =>
+  type?.isUnion() ? type.types.every(isGenerator) : type?.getSymbol()?.name === "Generator";
+
+/** The forgotten `yield*`s of a file, in order. Its last expression is not discarded, since a cell shows that value. */
+export function findUnrunGenerators(
+  typescript: Compiler,
+  checker: ts.TypeChecker,
+  file: ts.SourceFile,
+): readonly SourceFinding[] {
+  const lastStatement = file.statements.findLast((statement) => !typescript.isExportDeclaration(statement));
+  const uses = new Map<ts.Node, Use>();
+  const findings: SourceFinding[] = [];
+  // The traversal is iterative, because a deeply nested expression would overflow the stack.
+  const nodes: ts.Node[] = [file];
+  for (const node of nodes) {
+    const use = uses.get(node);
+    const message = use && mistakeIn(typescript, checker, node, use);
+    if (message !== undefined) findings.push({ from: node.getStart(file), to: node.end, message });
+    if (node !== lastStatement || !typescript.isExpressionStatement(node))
+      for (const [part, partUse] of usesOfParts(typescript, node, use)) if (part && partUse) uses.set(part, partUse);
+    typescript.forEachChild(node, (child) => void nodes.push(child));
+  }
+  return findings.toSorted((left, right) => left.from - right.from);
+}
+
+/** How a node uses the expressions directly inside it. `use` is what happens to the node's own value. */
+function usesOfParts(
+  typescript: Compiler,
+  node: ts.Node,
+  use: Use | undefined,
+): readonly (readonly [ts.Node | undefined, Use | undefined])[] {
+  const { SyntaxKind } = typescript;
+  if (typescript.isExpressionStatement(node)) return [[node.expression, "discarded"]];
+  if (typescript.isIfStatement(node) || typescript.isWhileStatement(node) || typescript.isDoStatement(node))
+    return [[node.expression, "condition"]];
+  if (typescript.isForStatement(node))
+    return [
+      [node.condition, "condition"],
+      [node.incrementor, "discarded"],
+    ];
+  if (typescript.isParenthesizedExpression(node) || typescript.isAwaitExpression(node)) return [[node.expression, use]];
+  if (typescript.isPrefixUnaryExpression(node) && node.operator === SyntaxKind.ExclamationToken)
+    return [[node.operand, "condition"]];
+  if (typescript.isConditionalExpression(node))
+    return [
+      [node.condition, "condition"],
+      [node.whenTrue, use],
+      [node.whenFalse, use],
+    ];
+  if (typescript.isBinaryExpression(node)) {
+    const { kind } = node.operatorToken;
+    if (kind === SyntaxKind.CommaToken)
+      return [
+        [node.left, "discarded"],
+        [node.right, use],
+      ];
+    const isLogical = kind === SyntaxKind.AmpersandAmpersandToken || kind === SyntaxKind.BarBarToken;
+    return isLogical
+      ? [
+          [node.left, "condition"],
+          [node.right, use],
+        ]
+      : [];
+  }
+  if (!typescript.isCallExpression(node)) return [];
+  const [callback] = node.arguments;
+  const method = methodOf(typescript, node);
+  const callbackUse = method === "map" && use === "discarded" ? use : callbackUses.get(method);
+  return callback && typescript.isArrowFunction(callback) ? [[callback.body, callbackUse]] : [];
+}
+
+const methodOf = (typescript: Compiler, { expression }: ts.CallExpression): string =>
+  typescript.isPropertyAccessExpression(expression) ? expression.name.text : "";
+
+/** What is wrong with using the expression in this way, if anything. */
+function mistakeIn(typescript: Compiler, checker: ts.TypeChecker, node: ts.Node, use: Use): string | undefined {
+  if (typescript.isIdentifier(node) && use === "condition") {
+    // The declared type counts: a variable that may be undefined is rightly tested, even where it is known to be set.
+    const symbol = checker.getSymbolAtLocation(node);
+    if (!symbol?.valueDeclaration || !isGenerator(checker.getTypeAtLocation(symbol.valueDeclaration))) return undefined;
+    return `${node.text} is a call that has not run, so as a condition it is always true. Write yield* to get its result.`;
+  }
+  if (!typescript.isCallExpression(node)) return undefined;
+  const type = checker.getTypeAtLocation(node);
+  if (!isGenerator(use === "discarded" ? type.getNonNullableType() : type)) return undefined;
+  if (removingMethods.includes(methodOf(typescript, node)) && isBuiltIn(checker, node)) return undefined;
+  const callee = node.expression.getText().replaceAll(/\s+/g, "");
+  const name = `${callee.length > 40 ? `…${callee.slice(-39)}` : callee}(…)`;
+  return use === "discarded"
+    ? `${name} is created but never run. Write yield* before it.`
+    : `${name} is not run, so as a condition it is always true. Write yield* before it.`;
+}
+
+/** Whether JavaScript itself has the function that is called. */
+function isBuiltIn(checker: ts.TypeChecker, call: ts.CallExpression): boolean {
+  const path = checker.getResolvedSignature(call)?.declaration?.getSourceFile().fileName ?? "";
+  return /\blib\.es[\w.]+\.d\.ts$/.test(path);
+}

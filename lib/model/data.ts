@@ -5,14 +5,12 @@
  * The simulator, the model checker and the drawings need to clone, compare, hash, print and send these values. Other
  * values, such as a Map or a function, do not allow all of that, and are rejected.
  */
+import { isDeeplyFrozen, maxDepth } from "./deeply-frozen";
 
 /** Null, booleans, finite numbers, strings, and arrays and objects of these. */
 export type Data = null | boolean | number | string | readonly Data[] | { readonly [field: string]: Data };
 
 type Container = Record<string, unknown> | unknown[];
-
-/** The maximum depth. A value that is nested deeper is assumed to be cyclic. */
-const maxDepth = 200;
 
 /** Thrown where something that is not plain data is sent, saved or put into a state. */
 export class PlainDataError extends TypeError {
@@ -54,21 +52,6 @@ function isPlainLeaf(value: unknown): boolean {
     default:
       return false;
   }
-}
-
-/** The objects that `isDeeplyFrozen` has accepted, so that each is examined only once. */
-const deeplyFrozen = new WeakSet<object>();
-
-/** Whether nothing in the value can change. `Object.freeze` alone leaves the objects inside it writable. */
-export function isDeeplyFrozen(value: object, depth = 0): boolean {
-  if (!Object.isFrozen(value)) return false;
-  if (deeplyFrozen.has(value)) return true;
-  if (depth > maxDepth) return false;
-  for (const item of Array.isArray(value) ? (value as unknown[]) : Object.values(value)) {
-    if (typeof item === "object" && item !== null && !isDeeplyFrozen(item, depth + 1)) return false;
-  }
-  deeplyFrozen.add(value);
-  return true;
 }
 
 function copyFrozen(source: Container, depth: number): Container | typeof notPlain {

@@ -48,7 +48,7 @@ const shrinkOptions = {
   time: option.any<CheckSeedsOptions["time"]>().by(checkOneOf, ["asynchronous", "as simulated"]).optional(),
   /** The budget: how many moves all attempts together may play. Default 300,000; with 0, the run is only explained. */
   movesMax: option.that<number>((moves) => Number.isInteger(moves) && moves >= 0, "a whole number from 0").optional(),
-  /** The `schedule` of an earlier failure: it is played in place of the run, with the run's timers and latencies. */
+  /** The `schedule` of an earlier failure: it is played in place of the run. */
   schedule: option.any<KeptSchedule>().optional(),
 };
 
@@ -71,7 +71,9 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
   const failing = reproduceFailure(run ? participants : untimed(participants), transcript.start, transcript.lines);
   const isReproduced = (replayed: FailingSchedule): boolean =>
     replayed.lines.every((line, index) => line.origin === transcript.lines[index]) &&
-    (typeof simulation?.faults === "function" || isPossibleInTime(participants, replayed));
+    (!storedSchedule?.omitsDueSteps ||
+      typeof simulation?.faults === "function" ||
+      isPossibleInTime(participants, replayed));
   if (failing && (!storedSchedule || isReproduced(failing))) {
     const reduction = new Reduction(participants, failing, budget, mayOmit);
     // Remove the moves that the failure does not need, then try random mutations for an even smaller run.
@@ -88,7 +90,14 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
       tries: budget.tries,
       isMinimal,
     };
-    return new ShrunkFailure({ wrong: best.wrong, run: shrunkRun, schedule, shrinking, suspects });
+    // A schedule has no times if its moves cannot meet the constraints.
+    const omitsDueSteps =
+      mayOmit &&
+      participants.timing !== undefined &&
+      !readsClocks(failing) &&
+      schedule.moves.some(({ atMs }) => atMs === undefined);
+    const keptSchedule = omitsDueSteps && run ? { ...schedule, omitsDueSteps } : schedule;
+    return new ShrunkFailure({ wrong: best.wrong, run: shrunkRun, schedule: keptSchedule, shrinking, suspects });
   }
   if (!stall || !simulation) return undefined;
   const setting = { participants, stall, network: simulation.network ?? {} };
@@ -100,14 +109,16 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
   );
 }
 
+/** Steps cannot be added to such a run without its original times, which a schedule does not store. */
+const readsClocks = ({ lines }: FailingSchedule): boolean => lines.some(({ move }) => "clockMs" in move);
+
 /**
  * Whether a stored schedule also fails with the steps that shrinking omitted, such as timers that are due earlier.
  * Those steps may be the ones that a repair has changed. The caller must know the faults: an adversary's may delay anything.
  */
 function isPossibleInTime(participants: Participants, failing: FailingSchedule): boolean {
   const { timing } = participants;
-  // Handlers that read their clocks need the original run's times, which a schedule does not store.
-  if (!timing || failing.lines.some(({ move }) => "clockMs" in move)) return true;
+  if (!timing || readsClocks(failing)) return true;
   if (reproduceFailure(participants, failing.start, failing.lines)) return true;
   const referee = new Referee(untimed(participants), failing, new ShrinkBudget(Infinity));
   return [false, true].some((isLossy) => failsInTime(referee, failing, { timing, isLossy, isPinned: false }));

@@ -19,6 +19,8 @@ import { numberedLines, wrapReportText } from "./described-replay";
  */
 export interface KeptSchedule extends Schedule {
   readonly calm?: Calm;
+  /** Set if shrinking left out timers or messages that would be due earlier. A replay also tries the run with them. */
+  readonly omitsDueSteps?: true;
 }
 
 /** The inputs of a `ShrunkFailure`. */

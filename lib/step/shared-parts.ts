@@ -2,8 +2,8 @@
  * Detects when a protocol's `start` gives the same object to several nodes (`start: () => initial`) and handlers then
  * change it. The simulator mutates states in place, so one node would write into another's state.
  */
-import { isDeeplyFrozen } from "../model/data";
 import type { Data } from "../model/data";
+import { isDeeplyFrozen } from "../model/deeply-frozen";
 
 export class SharedParts {
   /** Every state that `start` has returned, and the objects in its top-level fields. */

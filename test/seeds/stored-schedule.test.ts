@@ -31,6 +31,11 @@ test("a schedule without its overdue timers fails the faulty code, and not the r
   expect(shrinkRun(job(true), { schedule })).toBeUndefined();
 });
 
+test("a schedule that was shrunk without times is replayed without them", () => {
+  const { schedule } = shrinkRun(job(false), { time: "asynchronous" })!;
+  expect(shrinkRun(job(true), { schedule })?.property).toBe("no alarm");
+});
+
 test("a node that is down from the start has crashed in the trace, which is no step of the run", () => {
   const moves = [{ kind: "timer", node: "A", timer: "election" }] as const;
   const run = playSchedule({ protocol: raft({ members: 3 }) }, { down: ["C"], moves });

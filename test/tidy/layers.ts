@@ -160,6 +160,12 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
   if (page && to === "lib/labs/evidence") return undefined;
   // Generated problems need no kernel.
   if (file.path.startsWith("app/page/practice/") && to.startsWith("lib/problems/")) return undefined;
+  // Cells and answers are examined for the same slips.
+  if (
+    file.path === "app/kernel/compiler/compiler.ts" &&
+    /^lib\/grade\/compiler\/(?:lookalikes|unrun-generators)$/.test(to)
+  )
+    return undefined;
   // The run on the first page needs no kernel.
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (

@@ -4,7 +4,6 @@
  */
 import { inspect } from "node:util";
 import { allowCounters } from "../../../lib/lines/marks";
-import { remarkLine } from "../../../lib/options/remarks";
 import { CommandFailed } from "./shell-commands";
 import { ErrorReporter } from "../errors/error-reporter";
 import type { ErrorReport } from "../errors/error-reporter";
@@ -121,7 +120,7 @@ export class CellRunner {
   #start(name: string, compiled: CompiledCell): ExecutionState {
     const { modules, guard } = this.#options;
     modules.update(compiled.sideOutputs);
-    for (const { line, message } of compiled.remarks ?? []) console.warn(remarkLine(`line ${line}: ${message}`));
+    for (const { line, message } of compiled.remarks ?? []) console.warn(`! line ${line}: ${message}`);
     if (compiled.output === undefined) {
       this.declarations = compiled.declarations;
       return { kind: "done", value: undefined };

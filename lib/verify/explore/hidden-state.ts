@@ -4,8 +4,9 @@
  * generators. After a search, steps are repeated as the simulator would run them, and a different result causes a
  * warning (a remark).
  */
-import { cloneDraft, isDeeplyFrozen } from "../../model/data";
+import { cloneDraft } from "../../model/data";
 import type { Data } from "../../model/data";
+import { isDeeplyFrozen } from "../../model/deeply-frozen";
 import { ownFields } from "../../model/own-fields";
 import { handlerName } from "../../step";
 import type { Input } from "../../step";

@@ -143,7 +143,7 @@ describe("distlab run", () => {
     NODE_OPTIONS: `--require ${JSON.stringify(join(import.meta.dirname, "failing-compiler.cjs"))}`,
   };
 
-  function run(course: string, sources: readonly string[], cwd = newFolder(), more = {}): string {
+  function run(course: string, sources: readonly string[], cwd = newFolder(), more = {}, flags: string[] = []): string {
     const cells = sources.map((source, at) => ({
       cell_type: "code",
       id: `c${at}`,
@@ -154,7 +154,7 @@ describe("distlab run", () => {
     }));
     writeFileSync(join(cwd, "a.ipynb"), JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells }));
     const env = { ...process.env, DISTLAB_CACHE: cache, NO_COLOR: "1", FORCE_COLOR: undefined, ...more };
-    const args = [join(course, "app/dist/cli/main.js"), "run", "a.ipynb"];
+    const args = [join(course, "app/dist/cli/main.js"), "run", "a.ipynb", ...flags];
     const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
     return stdout + stderr;
   }
@@ -171,6 +171,15 @@ describe("distlab run", () => {
 
   test("compiles nothing again in another folder, with another copy of the course", () => {
     expect(run(copy, [first, second], newFolder(), failingCompiler)).toMatch(/^✓ .* 2 cells/);
+  });
+
+  test("prints the remark on a forgotten yield*, also from the cache", () => {
+    const cells = ["function* pay() { yield 1; }\nfunction* buy() { pay(); }"];
+    for (const environment of [{}, failingCompiler]) {
+      const folder = newFolder();
+      run(root, cells, folder, environment, ["--write"]);
+      expect(readFileSync(join(folder, "a.ipynb"), "utf8")).toContain("! line 2: pay(…) is created but never run");
+    }
   });
 
   test("reports that the compiler's thread has died, instead of waiting for it", () => {

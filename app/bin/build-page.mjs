@@ -1,10 +1,10 @@
 // Builds the page into app/dist/page, as ES modules that load on demand. File names have content hashes, so that
 // browsers can cache them for ever. Each text file also gets a gzipped copy for the server to send.
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import { protocolModules } from "./count-protocols.mjs";
@@ -70,6 +70,26 @@ const sharedVegaPlugin = {
 };
 
 /**
+ * The files of app/ that the page imports on demand. Those of main.ts are left out, since they are loaded before
+ * start.ts, and so are the library's, which they may import.
+ */
+function lazyModules() {
+  const sources = readdirSync(sourceFolder, { recursive: true }).filter(
+    (file) => /(?<!\.d)\.tsx?$/.test(file) && file !== "main.ts",
+  );
+  const targets = sources.flatMap((file) =>
+    [...readFileSync(join(sourceFolder, file), "utf8").matchAll(/\bimport\("(\.[^"]+)"\)/g)].map(([, target]) =>
+      join(sourceFolder, dirname(file), target),
+    ),
+  );
+  return new Set(
+    targets
+      .filter((target) => target.startsWith(join(root, "app")))
+      .flatMap((target) => [`${target}.ts`, `${target}.tsx`]),
+  );
+}
+
+/**
  * Makes lazy modules import start.ts, so that esbuild knows that it is already loaded. Otherwise each set of lazy
  * modules with a shared file gets its own chunk: thirty small files, loaded one after another.
  */
@@ -77,32 +97,13 @@ const importStartPlugin = {
   name: "after-start",
   setup({ onLoad }) {
     const startImport = `import ${JSON.stringify(join(sourceFolder, "start.ts"))};\n`;
-    const lazyModules = [
-      "client/(?:server|site/(?:chapters|offline|readers-work|work))",
-      "editor/(?:diff|find|library-names)",
-      "lines/(?:player-code-panel|panel|protocol-dialog)",
-      "model/(?:edits|releases)",
-      "state/running/course-results",
-      "player/(?:page-player|save-image)",
-      "practice/(?:page|review-link|round)",
-      "state/sharing/(?:copy-link|linked)",
-      "views/chapter/(?:report|shortcuts)-dialog",
-      "views/(?:cell/import-offer|home/demo|home/home|presentation/notes|shell/search-dialog)",
-      "views/exercise/(?:case-stepper|check-failure|measures)",
-      "views/pages/(?:evening|predictions|questions|stage|summaries)",
-      "workbench/workbench",
-    ];
-    onLoad(
-      {
-        filter: new RegExp(
-          `[\\\\/]app[\\\\/]page[\\\\/](?:${lazyModules.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`,
-        ),
-      },
-      async ({ path }) => ({
-        contents: startImport + (await readFile(path, "utf8")),
-        loader: path.endsWith("x") ? "tsx" : "ts",
-      }),
-    );
+    const modules = lazyModules();
+    const withStart = async ({ path }) => ({
+      contents: startImport + (await readFile(path, "utf8")),
+      loader: extname(path).slice(1),
+    });
+    onLoad({ filter: /\.tsx?$/ }, (file) => (modules.has(file.path) ? withStart(file) : undefined));
+    onLoad({ filter: /@codemirror[\\/]lint[\\/]dist[\\/]index\.js$/ }, withStart);
   },
 };
 

@@ -21,6 +21,7 @@ import { setPageEnvironment } from "./environment";
 import { route } from "./state/navigation/route";
 import { applyTheme } from "./theme";
 import { watchBrowserTranslation } from "./browser-translation";
+import { loadPresenter } from "./views/presentation/load-presenter";
 import { App } from "./views/shell/app";
 import { setSidebarSections, sectionsOf } from "./views/chapter/sections";
 import { staticCellIds } from "./views/cell/static-cell";
@@ -86,6 +87,8 @@ export async function startPage(): Promise<void> {
   interceptLinks();
   // Imports the client for the server's API, except on a static site.
   await loadServer();
+  // A presentation's keys must work as soon as the page does.
+  if (presenting.peek()) await loadPresenter();
   // A page restored from the back/forward cache may show outdated progress.
   addEventListener("pageshow", ({ persisted }) => persisted && void loadCourse());
   const hydrationData = readHydrationData();

@@ -94,7 +94,7 @@ async function expectRun(page: Page): Promise<void> {
   // Only the first failure is open.
   const exercise = page.locator(`[data-exercise="${id}"]`);
   expect(await exercise.locator(".failing-run").count()).toBe(0);
-  await exercise.getByText("Why?").last().click();
+  for (const why of await exercise.getByText("Why?", { exact: true }).all()) await why.click();
   const check = exercise.locator(".check").filter({ has: page.locator(".failing-run") });
   const expected = inRun((await check.locator(".check-name").textContent())!);
   const panel = check.locator(".code-panel");

@@ -111,8 +111,8 @@ describe("an exercise in the page", () => {
     await page.keyboard.press("ControlOrMeta+Enter");
     await verdictIs(page, /^[1-9]\d* of 11 points/);
     const run = exerciseOf(page).getByRole("group", { name: "The smallest run that shows the problem" });
-    // Only the first failure is open, and it is an example.
-    await exerciseOf(page).getByText("Why?").last().click();
+    // Only the first failure is open, and it is an example. One of the others has the run that is drawn.
+    for (const why of await exerciseOf(page).getByText("Why?", { exact: true }).all()) await why.click();
     const player = run.locator(".player-host");
     await touchPlayer(player);
     // It begins at its end, where the row is wrong.

@@ -24,7 +24,7 @@ import { RemainingTasks } from "./remaining-tasks";
 import { LinkedCell, useLinkedCode } from "../cell/linked-code";
 import { CellView } from "../cell/cell-view";
 import { Outline } from "./outline";
-import { Presenter } from "../presentation/presenter";
+import { loadPresenter, presenterView } from "../presentation/load-presenter";
 import { RelatedAnswers } from "./related-answers";
 import { Toolbar } from "./toolbar";
 
@@ -177,6 +177,8 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
   useEffect(() => {
     document.title = `${title} · distlab`;
   }, [title]);
+  const Presenter = presenting.value ? presenterView.value : null;
+  useEffect(() => void (presenting.value && loadPresenter()), [presenting.value]);
   useSaveScrollPosition(chapter, ready);
   useScrollToRoute(chapter, ready);
   return (
@@ -206,7 +208,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
       </main>
       {ready ? <LabWorkbench chapter={chapter} /> : null}
       <Outline chapter={chapter} />
-      {ready && presenting.value ? <Presenter chapter={chapter} /> : null}
+      {ready && Presenter !== null ? <Presenter chapter={chapter} /> : null}
     </div>
   );
 }

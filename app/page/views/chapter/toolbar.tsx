@@ -19,6 +19,7 @@ import { formatEstimate } from "../../state/running/run-times";
 import { Icon } from "../common/icons";
 import { isOnEveningRoute } from "../../state/course/evening";
 import { lazyComponent } from "../common/lazy-component";
+import { loadPresenter } from "../presentation/load-presenter";
 import { Menu } from "../common/menu";
 import { RunOutdatedButton } from "../cell/outdated";
 import { guardDoubleClick } from "../common/double-click-guard";
@@ -119,7 +120,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
       icon="more"
       items={[
         // "Run all", "Interrupt" and "Run … out of date" are not listed, since they have buttons in the toolbar.
-        { label: "Present", act: () => setPresenting(true) },
+        { label: "Present", act: () => setPresenting(true), prepare: () => void loadPresenter() },
         { label: "Read the protocol", act: () => void openProtocolReader(chapter) },
         { label: "Keys", keys: "H", act: () => (chapter.isShortcutHelpOpen.value = true) },
         { label: "Restart and clear variables", keys: "0 0", act: () => void chapter.restart(), hasSeparator: true },

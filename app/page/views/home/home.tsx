@@ -34,6 +34,7 @@ import { Icon, ProgressRing } from "../common/icons";
 import { lazyComponent } from "../common/lazy-component";
 import { Notebooks } from "./notebooks";
 import { SaveReminder, YourWork } from "./your-work";
+import style from "./home.css" with { type: "text" };
 
 function ChapterCard({ chapter, caption }: { chapter: Chapter; caption: string }): JSX.Element {
   return (
@@ -268,6 +269,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
   const chapters = chaptersOf(currentCourse.value);
   return (
     <main class="home" id="main" tabIndex={-1}>
+      <style>{style}</style>
       <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
         <Icon name="menu" />
       </button>

@@ -23,6 +23,7 @@ import { LinkedCodeDiff, LinkedOutputs } from "../cell/linked-code";
 import { Prose } from "../common/prose";
 import { Brand } from "../shell/sidebar";
 import { withClipboard } from "../../state/sharing/clipboard";
+import style from "./stage.css" with { type: "text" };
 
 const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element => (
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
@@ -212,6 +213,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
   useEffect(() => void (document.title = `${title} · distlab`), [title]);
   return (
     <>
+      <style>{style}</style>
       <header class="stage-bar">
         <Brand />
         <SourceLink stage={stage} />
@@ -270,6 +272,7 @@ export function StagePage(): JSX.Element | null {
   if (typeof stage !== "string") return stage === null ? null : <StageContent stage={stage} />;
   return (
     <main id="main" class="stage">
+      <style>{style}</style>
       <h1>This run cannot be shown</h1>
       <p role="alert">The link does not open, because {stage}.</p>
       <a href={homeAddress}>Go to the course</a>

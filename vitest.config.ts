@@ -73,6 +73,7 @@ const onSources: TestSet[] = [
     include: [
       ...files("protocols/under-attack", "protocols/raft-hour"),
       ...files("app/page/state/exercise", "app/page/state/runs", "app/page/state/tabs"),
+      ...files("app/work/term"),
     ],
     env: { DISTLAB_SOAK: "1" },
     testTimeout: 600_000,

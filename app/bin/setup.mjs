@@ -184,6 +184,9 @@ function requireBuiltPackage() {
   process.exit(1);
 }
 
+/** Whether a checkout's sources have changed since one of these targets was built. */
+export const isStale = (targets) => new BuildGraph(root, plan).stale(targets).length > 0;
+
 /** Installs packages if needed. If a target is stale, calls `build` with the path of the build script. */
 function setUpWith(targets, build) {
   endQuietly();
@@ -191,7 +194,7 @@ function setUpWith(targets, build) {
   if (!isCheckout) return requireBuiltPackage();
   if (!isWritable(root)) return requireBuild(targets);
   if (!arePackagesInstalled()) install();
-  if (new BuildGraph(root, plan).stale(targets).length === 0) return undefined;
+  if (!isStale(targets)) return undefined;
   if (!canBuild()) install();
   console.error("distlab: building …");
   return build(fromRoot("app/bin/build.mjs"));

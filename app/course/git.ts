@@ -11,8 +11,23 @@ export class GitError extends Error {
 const repositoryVariablePattern = /^GIT_(?:DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
 const execFileAsync = promisify(execFile);
 
+interface GitOptions {
+  /** The text for git's standard input. */
+  readonly input?: string;
+  /** The path of an index to use instead of the checkout's. */
+  readonly index?: string;
+}
+
 export class Checkout {
-  constructor(readonly folder: string) {}
+  constructor(
+    readonly folder: string,
+    private readonly options: GitOptions = {},
+  ) {}
+
+  /** The same checkout, whose commands get these options. */
+  with(options: GitOptions): Checkout {
+    return new Checkout(this.folder, options);
+  }
 
   /**
    * Runs git and returns its standard output.
@@ -22,13 +37,16 @@ export class Checkout {
     const variables = Object.entries(process.env).filter(([name]) => !repositoryVariablePattern.test(name));
     const options = ["-c", "core.hooksPath=/dev/null", "-c", "core.fsmonitor=false", "-c", "core.quotePath=false"];
     try {
-      const { stdout } = await execFileAsync("git", [...options, ...args], {
+      const { input, index } = this.options;
+      const running = execFileAsync("git", [...options, ...args], {
         cwd: this.folder,
         encoding: "buffer",
         maxBuffer: 256 * 1024 * 1024,
-        env: { ...Object.fromEntries(variables), LC_ALL: "C" },
+        env: { ...Object.fromEntries(variables), LC_ALL: "C", ...(index && { GIT_INDEX_FILE: index }) },
       });
-      return stdout;
+      // If git ends without reading, its exit code tells why.
+      if (input !== undefined) running.child.stdin?.on("error", () => {}).end(input);
+      return (await running).stdout;
     } catch (error) {
       const { code, stderr } = error as { readonly code?: unknown; readonly stderr?: Buffer };
       if (code === "ENOENT") throw new GitError("git is not installed");
@@ -50,6 +68,20 @@ export class Checkout {
   /** Like `run`, but returns null if git fails. */
   async tryRun(...args: readonly string[]): Promise<string | null> {
     return this.run(...args).catch(() => null);
+  }
+
+  /** The paths of the files that differ between two commits. */
+  async changedPaths(from: string, to: string): Promise<readonly string[]> {
+    return (await this.run("diff-tree", "-r", "--name-only", "--no-renames", "-z", from, to))
+      .split("\0")
+      .filter(Boolean);
+  }
+
+  /** The paths of the files that are new or changed since the last commit. Deleted files are left out. */
+  async uncommittedPaths(): Promise<readonly string[]> {
+    const options = ["--porcelain", "--no-renames", "--untracked-files=all", "-z"];
+    const entries = (await this.run("--no-optional-locks", "status", ...options)).split("\0");
+    return entries.flatMap((entry) => (/^[^D]{2} /.test(entry) ? entry.slice(3) : []));
   }
 
   /** A file's content at a commit; null if the commit has no such file. */

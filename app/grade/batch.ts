@@ -126,6 +126,8 @@ interface BatchContext {
   readonly fileOf: (learner: string) => string;
   /** Lets an answer that hit a limit be retried with nothing else running. */
   readonly lock: SharedLock;
+  /** By learner, the remarks about scores that judging again has changed. */
+  readonly scoreChanges: Map<string, readonly string[]>;
 }
 
 /**
@@ -148,6 +150,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
       verdictCache: new Map(),
       fileOf,
       lock: new SharedLock(),
+      scoreChanges: new Map(),
     };
     await mkdir(join(options.out, "results"), { recursive: true });
     const results = await gradeAll(submissions, context);
@@ -157,7 +160,11 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
       sandbox,
       results,
       knownMistakes: new Map(),
-      remarks: ungraded.length === 0 ? remarks : [interruptionRemark(ungraded), ...remarks],
+      remarks: [
+        ...(ungraded.length === 0 ? [] : [interruptionRemark(ungraded)]),
+        ...results.flatMap(({ learner }) => context.scoreChanges.get(learner) ?? []),
+        ...remarks,
+      ],
       missing: ungraded.length,
       ungraded,
       unclear: submissions.flatMap(({ learner, unclear }) => unclear.map((file) => ({ learner, ...file }))),
@@ -243,15 +250,27 @@ async function gradeAll(submissions: readonly Submission[], context: BatchContex
 async function gradeOrResume(submission: Submission, context: BatchContext): Promise<SubmissionResult> {
   const path = join(context.options.out, "results", `${context.fileOf(submission.learner)}.json`);
   const version = inputHashOf(submission, context);
-  const stored = context.options.resume === true ? await readStored<StoredResult>(path, version) : null;
-  if (stored !== null && !stored.result.exercises.some(({ unjudged }) => unjudged)) {
+  const stored = context.options.resume === true ? await readStored<StoredResult>(path) : null;
+  if (stored?.version === version && !stored.result.exercises.some(({ unjudged }) => unjudged)) {
     const remarks = [...submission.remarks, ...(stored.judging ?? [])];
     return withSubmissionDetails({ ...stored.result, remarks }, submission);
   }
   const result = withSubmissionDetails(await gradeSubmission(submission, context), submission);
   const judgingRemarks = result.remarks?.slice(submission.remarks.length) ?? [];
+  if (stored !== null) context.scoreChanges.set(submission.learner, changedScores(stored.result, result));
   await writeAtomically(path, `${JSON.stringify({ version, result, judging: judgingRemarks }, null, 2)}\n`);
   return result;
+}
+
+/** A remark for each exercise whose score differs from the stored one. Answers without a score are left out. */
+function changedScores(before: SubmissionResult, after: SubmissionResult): readonly string[] {
+  return after.exercises.flatMap(({ id, score, maxScore, unjudged }) => {
+    const old = before.exercises.find((exercise) => exercise.id === id);
+    if (old === undefined || old.unjudged || unjudged || (old.score === score && old.maxScore === maxScore)) return [];
+    return [
+      `${after.learner}: the score of ${id} has changed from ${old.score} of ${old.maxScore} to ${score} of ${maxScore}`,
+    ];
+  });
 }
 
 /** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */
@@ -276,13 +295,9 @@ interface StoredResult {
   readonly judging?: readonly string[];
 }
 
-async function readStored<Stored extends { readonly version: string }>(
-  path: string,
-  version: string,
-): Promise<Stored | null> {
+async function readStored<Stored>(path: string): Promise<Stored | null> {
   try {
-    const stored = JSON.parse(await readFile(path, "utf8")) as Stored;
-    return stored.version === version ? stored : null;
+    return JSON.parse(await readFile(path, "utf8")) as Stored;
   } catch {
     // The file is missing or truncated.
     return null;
@@ -451,8 +466,8 @@ async function judgeKnownMistakes(id: string, judge: Judge, context: BatchContex
   const { mutants } = readMutants(root, id, mutantsOf?.(id));
   const path = join(context.options.out, ".known-mistakes", `${fileName(id)}.json`);
   const version = digest(JSON.stringify([judge.version, mutants.map(({ mistake, source }) => [mistake, source])]));
-  const stored = context.options.resume === true ? await readStored<StoredMistakes>(path, version) : null;
-  if (stored !== null) return stored.known;
+  const stored = context.options.resume === true ? await readStored<StoredMistakes>(path) : null;
+  if (stored?.version === version) return stored.known;
   for (const { name, mistake, source } of mutants) {
     if (context.options.signal?.aborted === true) return knownMistakes;
     const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, settings);

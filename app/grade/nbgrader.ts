@@ -24,7 +24,8 @@ export function assignmentNotebook(chapter: string, exercises: readonly Assignme
   const intro = createCell(
     "markdown",
     "introduction",
-    `# ${chapter}\n\nWrite your answers into the cells below, and run all cells.`,
+    `# ${chapter}\n\nWrite your answers into the cells below, and run all cells. ` +
+      `This notebook must keep its name, \`${chapter}.ipynb\`: the checks read your answers from the file of that name.`,
     lockedMetadata("introduction"),
   );
   const notebook: Notebook = {

@@ -43,6 +43,7 @@ export interface SystemSettings {
 interface KernelJson {
   readonly argv?: readonly string[];
   readonly display_name?: string;
+  readonly env?: object;
   readonly metadata?: { readonly distlab?: { readonly root?: string } };
 }
 
@@ -125,9 +126,11 @@ export function kernelJson(): object {
  */
 export function installKernelspec(options: KernelspecOptions = {}): KernelspecResult {
   const { name, folder, backupFolder } = pathsOf(options);
-  const json = `${JSON.stringify(kernelJson(), undefined, 2)}\n`;
   const messages: string[] = [];
   const existingSpec = readSpec(folder);
+  // The user may have added environment variables to the course's kernelspec.
+  const env = (isCourseSpec(existingSpec) ? existingSpec?.env : undefined) ?? {};
+  const json = `${JSON.stringify({ ...kernelJson(), env }, undefined, 2)}\n`;
   try {
     if (existingSpec !== undefined && !isCourseSpec(existingSpec))
       messages.push(backUpSpec(existingSpec, folder, backupFolder));
@@ -151,8 +154,8 @@ export function installKernelspec(options: KernelspecOptions = {}): KernelspecRe
 
 /** Moves another program's kernelspec to the backup folder. @returns a message for the user */
 function backUpSpec(spec: KernelJson, folder: string, backupFolder: string): string {
-  // An older backup is overwritten, so that removal restores the kernelspec that the user had last.
-  rmSync(backupFolder, { recursive: true, force: true, maxRetries: 5 });
+  // An older backup gets another name, so that removal restores the kernelspec that the user had last.
+  if (existsSync(backupFolder)) renameSync(backupFolder, `${backupFolder}-${Date.now()}`);
   mkdirSync(dirname(backupFolder), { recursive: true });
   renameSync(folder, backupFolder);
   const subject = spec.display_name === undefined ? "A kernelspec" : `The kernel "${spec.display_name}"`;

@@ -13,6 +13,8 @@ import { MessageChannel, Worker, isMainThread, workerData } from "node:worker_th
 import type { Transferable } from "node:worker_threads";
 import { CompilerClient } from "./compiler/compiler-client";
 import { compilerThreadPath } from "./compiler/compiler-inputs";
+import { renewBuild, staleBuildWarning } from "./fresh-build";
+import { courseRoot } from "../course/paths";
 import { watchParent } from "./watch-parent";
 import { notebookWorkingFolder, findCourseFolders, homeVariable, workingFolder } from "../course/folders";
 import { phase, sharedBytes, slot } from "./threads/thread-messages";
@@ -84,7 +86,10 @@ function startCompilerThread(options: CompilerThreadOptions): void {
   });
 }
 
-async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
+async function runKernel(
+  { connectionFile, root, parentPipe, warmUp }: LauncherOptions,
+  warning?: string,
+): Promise<void> {
   // Validates the output limit before the socket thread starts to answer.
   const { readOutputLimit } = await import("./runtime/print-buffer");
   const maxPrintedBytes = readOutputLimit(process.env);
@@ -103,8 +108,17 @@ async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherO
     compilerChannel.port2,
   ]);
   const { Host } = await import("./threads/host");
-  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes });
+  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes, warning });
   host.start();
+}
+
+/** The course's own programs have built before they start a kernel, and they pass a pipe. Jupyter does neither. */
+async function runFreshKernel(options: LauncherOptions): Promise<void> {
+  const isChecked = options.parentPipe !== undefined || import.meta.url.endsWith("?built");
+  const build = isChecked ? "fresh" : await renewBuild(courseRoot());
+  // The build may have replaced this program, too.
+  if (build === "built") await import(`${import.meta.url}?built`);
+  else await runKernel(options, build === "stale" ? staleBuildWarning(courseRoot()) : undefined);
 }
 
 async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptions): Promise<void> {
@@ -118,7 +132,7 @@ async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptio
 if (isMainThread) {
   const options = readArguments();
   if (options.stock) await runStockTslab(options);
-  else await runKernel(options);
+  else await runFreshKernel(options);
 } else {
   const options = workerData as SocketThreadOptions | WatchOptions;
   if (options.kind === "watch") watchParent(options.parentPipe);

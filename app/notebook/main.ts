@@ -16,6 +16,10 @@ interface ToTextFlags {
   readonly out?: string;
 }
 
+/** Bytes that are not UTF-8 are refused, since they would be written back damaged. */
+const readText = (path: string): string =>
+  new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path));
+
 function createProgram(): Command {
   const command = new Command("notebook")
     .description("Notebooks as text, for writing and reviewing chapters")
@@ -27,7 +31,7 @@ function createProgram(): Command {
     .option("--main-path", "without the deeper sections (to read; not read back)")
     .option("-o, --out <file>", "write to a file instead")
     .action((path: string, flags: ToTextFlags) => {
-      const notebook = parseNotebook(readFileSync(path, "utf8"));
+      const notebook = parseNotebook(readText(path));
       const cells = flags.mainPath === true ? mainPathOf(notebook.cells) : notebook.cells;
       const text = toText({ ...notebook, cells }, { outputs: flags.outputs === true });
       if (flags.out === undefined) process.stdout.write(text);
@@ -37,8 +41,8 @@ function createProgram(): Command {
     .command("from-text <text> <notebook>")
     .description("write a notebook; outputs stay up to the first cell whose code has changed")
     .action((from: string, to: string) => {
-      const previous = existsSync(to) ? parseNotebook(readFileSync(to, "utf8")) : undefined;
-      writeFileSync(to, formatNotebook(withComputedFields(fromText(readFileSync(from, "utf8"), previous))));
+      const previous = existsSync(to) ? parseNotebook(readText(to)) : undefined;
+      writeFileSync(to, formatNotebook(withComputedFields(fromText(readText(from), previous))));
     });
   command
     .command("format <notebook...>")
@@ -54,7 +58,7 @@ function createProgram(): Command {
 
 function listSections(paths: readonly string[]): void {
   for (const path of paths) {
-    const notebook = parseNotebook(readFileSync(path, "utf8"));
+    const notebook = parseNotebook(readText(path));
     const problems = mainPathProblems(notebook);
     console.log([path, describeSections(notebook), ...problems.map((problem) => `problem: ${problem}`)].join("\n"));
     if (problems.length > 0) process.exitCode = 1;
@@ -63,7 +67,7 @@ function listSections(paths: readonly string[]): void {
 
 function formatFiles(paths: readonly string[], onlyCheck: boolean): void {
   for (const path of paths) {
-    const before = readFileSync(path, "utf8");
+    const before = readText(path);
     const after = formatNotebook(withComputedFields(canonicalNotebook(parseNotebook(before))));
     if (before === after) continue;
     console.log(onlyCheck ? `${path} is not canonical` : `${path} formatted`);

@@ -53,6 +53,8 @@ export function fileErrorToHttp(error: unknown, path: string): HttpError | null 
     case "ENOTEMPTY":
     case "EEXIST":
       return conflict(`"${path}" exists already or is not empty.`);
+    case "EILSEQ":
+      return badRequest(`"${path}" was not saved: the file on the disk is not text. Save it as UTF-8 in an editor.`);
     case "EISDIR":
       return badRequest(`"${path}" is a folder.`);
     default:

@@ -83,6 +83,7 @@ export class Answers {
     return this.store.withLock(async () => {
       try {
         await verifyVersion();
+        await this.protectEncoding(exercisePath(id));
         await this.store.write(exercisePath(id), content, undefined, verifyVersion);
         return { kind: "saved", file: await this.read(id) };
       } catch (error) {
@@ -90,6 +91,13 @@ export class Answers {
         return { kind: "newer", file: await this.read(id) };
       }
     });
+  }
+
+  /** A save writes UTF-8, so a file in another encoding is backed up first. An unreadable file is never written. */
+  private async protectEncoding(path: string): Promise<void> {
+    const encoding = (await this.store.read(path))?.encoding;
+    if (encoding === "unreadable") throw Object.assign(new Error(`${path} is not text`), { code: "EILSEQ" });
+    if (encoding === "converted") await backUpFile(this.store, path);
   }
 
   /** Restores the stub, after backing up the answer. The result's `kept` is the backup's path. */
@@ -103,11 +111,14 @@ export class Answers {
    */
   replace(id: string, text?: string): Promise<ExerciseReset> {
     return this.store.withLock(async () => {
-      const { path, pristine } = await this.read(id);
+      const { path, pristine, version } = await this.read(id);
       const newText = text ?? (await this.readStub(id));
       if (newText === null) throw new NotFoundError(`There is no stub of "${id}" to go back to.`);
-      const backupPath = pristine ? null : await backUpFile(this.store, path);
-      await this.store.write(path, newText);
+      let backupPath = pristine ? null : await backUpFile(this.store, path);
+      await this.store.write(path, newText, undefined, async () => {
+        // An editor may have saved the answer in the meantime.
+        if ((await this.read(id)).version !== version) backupPath = await backUpFile(this.store, path);
+      });
       return { ...(await this.read(id)), kept: backupPath };
     });
   }

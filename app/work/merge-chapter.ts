@@ -28,9 +28,15 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   // Both list cell ids. The cells in `ran` differ only in their outputs.
   const { edited, ran } = changedCellsSince(base, mine.marks);
   if (edited.length === 0 && ran.length === 0) return null;
+  /** Whether a cell is the course's side of an open conflict, which the course has changed or removed since. */
+  const isOutdatedConflict = (cell: Cell): boolean => {
+    const [id, { text }] = [otherVersionOf(cell), digestsOfCell(mine.marks, cell.id)];
+    return id !== null && text === digestsOfCell(base, id).text && text !== digestsOfCell(theirs.marks, id).text;
+  };
+  const myNotebook = { ...mine.notebook, cells: mine.notebook.cells.filter((cell) => !isOutdatedConflict(cell)) };
   const merged = merge(
     reconstructBase(base, mine, theirs, new Set(ran)),
-    mine.notebook,
+    myNotebook,
     theirs.notebook,
     (other, chosen) => {
       const cell = withMarksOf(theirs.notebook.cells.includes(other) ? other : chosen, chosen);

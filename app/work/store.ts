@@ -8,6 +8,8 @@ export interface StoredFile {
   readonly at: string;
   /** A hash of the content. */
   readonly version: string;
+  /** Set if the file is not UTF-8: its text was converted, or could not be read without loss. */
+  readonly encoding?: "converted" | "unreadable";
 }
 
 export interface Store {

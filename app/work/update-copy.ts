@@ -7,7 +7,7 @@ import { readNotebook } from "../notebook/notebook";
 
 /** A copy's merge base: the digests of the chapter version that the copy was last updated to. */
 export interface CopyBase extends ChapterDigests {
-  /** The ids of the chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
+  /** The ids of the chapter's earlier versions, so that an outdated tab cannot downgrade the copy. */
   readonly earlier?: readonly string[];
 }
 
@@ -21,6 +21,8 @@ export interface ChapterText {
 export interface ChapterCopyStorage {
   /** The course's chapter; null if it does not exist. */
   readChapter(name: string): Promise<ChapterText | null>;
+  /** Whether `readChapter` gives what is published now. A tab that has been open since before an update does not. */
+  isCurrent(): Promise<boolean>;
   readCopy(name: string): Promise<string | null>;
   /** The copy's merge base; null if unknown. */
   readBase(name: string): Promise<CopyBase | null>;
@@ -56,7 +58,9 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
   ]);
   // A base's `file` is its chapter's version id.
   const { earlier: previousVersions = [], ...base } = storedBase ?? { file: "", cells: {} };
-  if (chapter === null || copy === null || [base.file, ...previousVersions].includes(chapter.version)) return;
+  if (chapter === null || copy === null || base.file === chapter.version) return;
+  // An earlier version is also what a teacher publishes by reverting a change.
+  if (previousVersions.includes(chapter.version) && !(await storage.isCurrent())) return;
   const mine = parseMergeSide({ text: copy, version: "" }, storage.digest);
   const theirs = parseMergeSide(chapter, storage.digest);
   const merged = mergeChapterUpdate(base, mine, theirs);
@@ -66,5 +70,5 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
     const notice = formatUpdateNotice(merged.conflicts, isEdited ? await storage.backUp(name) : null);
     text = serialiseNotebook(withNotebookNotice(merged.notebook, notice));
   }
-  await storage.write(name, text, { ...theirs.marks, earlier: [...previousVersions, base.file] });
+  await storage.write(name, text, { ...theirs.marks, earlier: [...new Set([...previousVersions, base.file])] });
 }

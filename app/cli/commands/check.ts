@@ -229,6 +229,12 @@ async function watchAnswers(ids: readonly string[], flags: Flags, context: Conte
   const idsByPath = new Map(
     ids.map((id) => [overrideFileOf(id, flags, context) ?? answerPath(courseFoldersOf(context), id), id]),
   );
+  const pathsById = new Map([...idsByPath].map(([path, id]) => [id, path]));
+  const stampOf = (id: string): string => {
+    const { mtimeMs, size } = statSync(pathsById.get(id)!, { throwIfNoEntry: false }) ?? {};
+    return `${mtimeMs} ${size}`;
+  };
+  const stamps = new Map([...pathsById.keys()].map((id) => [id, stampOf(id)]));
   const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>();
   let checkQueue: Promise<void> = Promise.resolve();
   const controllers = new Map<string, AbortController>();
@@ -242,6 +248,7 @@ async function watchAnswers(ids: readonly string[], flags: Flags, context: Conte
   };
   /** Debounce: some editors write a file in several steps. */
   const scheduleCheck = (id: string): void => {
+    stamps.set(id, stampOf(id));
     clearTimeout(debounceTimers.get(id));
     debounceTimers.set(id, setTimeout(enqueueCheck, 60, id));
   };
@@ -254,8 +261,13 @@ async function watchAnswers(ids: readonly string[], flags: Flags, context: Conte
       }
     }).on("error", (error) => context.error.line(`watching failed: ${error.message}`)),
   );
+  // Some disks send no events, such as a Windows drive under WSL.
+  const polling = setInterval(() => {
+    for (const [id, stamp] of stamps) if (stampOf(id) !== stamp) scheduleCheck(id);
+  }, 1000);
   for (const id of ids) enqueueCheck(id);
   await new Promise<void>((resolve) => context.onInterrupt(resolve));
+  clearInterval(polling);
   for (const watcher of watchers) watcher.close();
   for (const timer of debounceTimers.values()) clearTimeout(timer);
   if (flags.thorough === true) for (const controller of controllers.values()) controller.abort();

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { writeAtomically } from "../../work/disk/files";
+import { writeGeneratedFiles } from "../../work/disk/generated-files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { formatCount } from "../terminal";
@@ -30,6 +31,9 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .action(async (args: readonly string[], flags: Flags) => finish(await writeAutograder(args, flags, context)));
 }
 
+/** The grader's archive is the course's own, whereas a teacher may edit the scripts. */
+const isArchive = ({ name }: { readonly name: string }): boolean => name.endsWith(".zip");
+
 async function writeAutograder(args: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
   const { classroom50Files } = await import("../../grade/portable/classroom50");
   const ids = await resolveExerciseIds(context, args, true);
@@ -37,7 +41,10 @@ async function writeAutograder(args: readonly string[], { out, stage }: Flags, c
   try {
     const files = classroom50Files(context.root, ids, stage);
     await mkdir(folder, { recursive: true });
-    for (const { name, bytes } of files) await writeAtomically(join(folder, name), bytes);
+    const [archives, scripts] = [files.filter(isArchive), files.filter((file) => !isArchive(file))];
+    for (const { name, bytes } of archives) await writeAtomically(join(folder, name), bytes);
+    const notices = await writeGeneratedFiles(folder, new Map(scripts.map(({ name, bytes }) => [name, bytes])));
+    for (const notice of notices) context.out.line(notice);
   } catch (error) {
     throw new CommandError(error instanceof Error ? error.message : String(error));
   }

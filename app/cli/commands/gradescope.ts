@@ -1,9 +1,9 @@
 /** `distlab gradescope`: writes an autograder archive to upload to Gradescope. */
 import { Option } from "commander";
 import type { Command } from "commander";
-import { resolve } from "node:path";
+import { basename, dirname, resolve } from "node:path";
 import { grading } from "distlab";
-import { writeAtomically } from "../../work/disk/files";
+import { replaceFile } from "../../work/disk/replace";
 import type { GradescopeOptions } from "../../grade/portable/gradescope";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
@@ -39,6 +39,10 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .action(async (args: readonly string[], flags: Flags) => finish(await writeAutograder(args, flags, context)));
 }
 
+/** A zip archive has the names of its files as plain text. An empty file has nothing to lose. */
+const isAutograder = (file: Buffer): boolean =>
+  file.length === 0 || (file.includes("run_autograder") && file.includes("test/exercises/"));
+
 async function writeAutograder(
   args: readonly string[],
   { out, stage, ...options }: Flags,
@@ -49,7 +53,9 @@ async function writeAutograder(
   const ids = await resolveExerciseIds(context, args, true);
   try {
     const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage, options));
-    await writeAtomically(resolve(context.cwd, out), archive);
+    const path = resolve(context.cwd, out);
+    if ((await replaceFile(dirname(path), basename(path), { content: archive, isCourses: isAutograder })) === "kept")
+      throw new Error(`${out} exists and is not an autograder that distlab wrote; name a new file`);
     const size = `${Math.round(archive.length / 1024 / 1024)} MB`;
     const points = ids.reduce(
       (sum, id) => sum + grading.pointsOf(grading.upToStage(grading.loadExercise(context.root, id), stage)),

@@ -38,6 +38,11 @@ async function createHandout({ out, release = [], updatesFrom }: Flags, context:
   const releases = await parseReleases(release, context);
   await warnOfLeftoverEdits(context);
   try {
+    const { changedExercises } = await import("../../grade/portable/changed-exercises");
+    const changes = await changedExercises(root, resolve(cwd, out));
+    if (changes.length > 0)
+      terminal.line(`These exercises differ from those in ${out}, which the class may have begun:`);
+    for (const change of changes) terminal.line(`  ${change}`);
     const { changed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom });
     const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
     terminal.line(

@@ -1,9 +1,9 @@
 /** `distlab nbgrader`: writes assignments for nbgrader. */
 import type { Command } from "commander";
-import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { writeAtomically } from "../../work/disk/files";
+import { writeGeneratedFiles } from "../../work/disk/generated-files";
 import type { AssignmentExercise } from "../../grade/nbgrader";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
@@ -21,7 +21,8 @@ const helpFooter = `
 Writes source/<chapter>/<chapter>.ipynb and nbgrader_config.py, as nbgrader wants
 them: nbgrader generate_assignment <chapter> makes what is handed out. The kernel
 is the course's (distlab jupyter install). nbgrader runs answers unguarded: grade
-strangers' notebooks with distlab grade, which reads the same cells in a sandbox.`;
+strangers' notebooks with distlab grade, which reads the same cells in a sandbox.
+Files that you have edited in the folder stay as they are.`;
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command
@@ -37,16 +38,16 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
   const ids = await resolveExerciseIds(context, args, true);
   const out = resolve(context.cwd, flags.out);
   const byChapter = groupByChapter(await inChapterOrder(ids, context.root));
+  const files = new Map([["nbgrader_config.py", nbgraderConfiguration]]);
   for (const [chapter, exerciseIds] of byChapter) {
-    const folder = join(out, "source", chapter);
-    await mkdir(folder, { recursive: true });
     const exercises = await loadExercises(exerciseIds, flags.solutions === true, context.root);
-    await writeAtomically(join(folder, `${chapter}.ipynb`), assignmentNotebook(chapter, exercises));
+    files.set(`source/${chapter}/${chapter}.ipynb`, assignmentNotebook(chapter, exercises));
   }
-  await writeAtomically(join(out, "nbgrader_config.py"), nbgraderConfiguration);
+  const notices = await writeGeneratedFiles(out, files);
   context.out.line(
     `${formatCount(ids.length, "exercise")} in ${formatCount(byChapter.size, "assignment")}: ${flags.out}`,
   );
+  for (const notice of notices) context.out.line(`  ${notice}`);
   return exitCodes.done;
 }
 

@@ -1,6 +1,6 @@
 /** `distlab new`: creates a starter project with a protocol, its properties, a test and a notebook. */
 import { readdirSync, statSync } from "node:fs";
-import { copyFile, mkdir, realpath, symlink, writeFile } from "node:fs/promises";
+import { mkdir, readFile, realpath, symlink, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Command } from "commander";
@@ -8,6 +8,7 @@ import { linkLibrary } from "../../course/library-link";
 import { installedCourse } from "../../course/folders";
 import { isSamePath } from "../../course/same-path";
 import { nodeTypesFolder } from "../../course/paths";
+import { replaceFile, type Fate } from "../../work/disk/replace";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { alignColumns } from "../terminal";
@@ -43,11 +44,13 @@ async function createProject(folderArg: string, context: Context): Promise<void>
   await mkdir(targetPath, { recursive: true });
   const folder = await realpath(targetPath);
   const isPnpm = context.environment["npm_config_user_agent"]?.startsWith("pnpm") === true;
+  const create = (name: string, content: Buffer): Promise<Fate> =>
+    replaceFile(folder, name, { content, isCourses: () => false });
   for (const name of ["protocol.ts", "protocol.test.ts"]) {
-    await copyFile(join(context.root, "app/cli/template", name), join(folder, name));
+    await create(name, await readFile(join(context.root, "app/cli/template", name)));
   }
   const files = { ...configFiles(folder, isPnpm, context), ".gitignore": "node_modules/\n" };
-  for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) await create(name, Buffer.from(text));
   const { writeNotebook } = await import("../user-file/notebook");
   await writeNotebook(join(folder, "protocol.ts"), { canExplore: true, canSimulate: true, runExport: undefined });
   // On a disk without symlinks, such as a USB stick, the user has to run the package manager.

@@ -51,7 +51,7 @@ async function reset(args: readonly string[], all: boolean, context: Context): P
 
 /** Restores a chapter's original notebook. @returns the message to print */
 async function resetNotebook(context: Context, chapter: string): Promise<string> {
-  const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, new Date());
+  const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`);
   if (original === null) return `${chapter}: there is no original chapter to restore`;
   if (original.backupPath === null) return `${chapter}: the chapter is unchanged`;
   return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.backupPath)}`;

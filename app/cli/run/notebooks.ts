@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { decodeUtf8 } from "../../work/disk/encoding";
 import { digest, writeAtomically } from "../../work/disk/files";
 import { formatNotebook, parseNotebook } from "../../notebook/nbformat";
 import type { Notebook } from "../../notebook/nbformat";
@@ -58,7 +59,7 @@ export async function readNotebook(path: string, root: string, copy: string | nu
   const isOutsideCourse = relativePath.startsWith("..") || isAbsolute(relativePath);
   const name = isOutsideCourse ? path : relativePath.split(sep).join("/");
   try {
-    const text = await readFile(copy ?? path, "utf8");
+    const text = decodeUtf8(await readFile(copy ?? path));
     return { path: copy ?? path, name, notebook: parseNotebook(text), digest: digest(text) };
   } catch (error) {
     const readError = error instanceof Error ? error.message : String(error);

@@ -1,7 +1,7 @@
 /** Appends rows to the CSV files that the teacher edits (by-hand.csv, corrections.csv), preserving those edits. */
-import { readIfPresent, writeAtomically } from "../../work/disk/files";
+import { digest, readIfPresent, writeAtomically } from "../../work/disk/files";
 import { byteOrderMark, spreadsheetFile, spreadsheetRows } from "../reports/csv";
-import { toUtf8 } from "../submissions/gather";
+import { decodeUtf8, toUtf8 } from "../../work/disk/encoding";
 import { stripLeadingZeros } from "./people";
 import { readTable } from "./table";
 import type { Columns } from "./table";
@@ -38,7 +38,10 @@ export async function addRows<Column extends string>(
       return name === undefined ? "" : row[name];
     }),
   );
-  const text = toUtf8(bytes).text.toString("utf8").replace(byteOrderMark, "");
+  const { text: converted, isGuessed } = toUtf8(bytes);
+  // If the guess is wrong, only the original has the teacher's letters.
+  if (isGuessed) await writeAtomically(`${path}.${digest(bytes).slice(0, 8)}.original`, bytes);
+  const text = decodeUtf8(converted).replace(byteOrderMark, "");
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? "\r\n";
   const missingLineEnd = /[\r\n]$/.test(text) ? "" : lineEnd;
   // Always UTF-8, which can encode every name, with a byte order mark for Excel.

@@ -4,7 +4,7 @@
  */
 import { dsvFormat } from "d3-dsv";
 import { unescapeCell } from "../reports/csv";
-import { toUtf8 } from "../submissions/gather";
+import { toUtf8 } from "../../work/disk/encoding";
 
 /** A pattern for each column's name, matched in lower case without accents, spaces or punctuation. */
 export type Columns<Column extends string> = { readonly [column in Column]: RegExp };

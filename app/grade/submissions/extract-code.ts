@@ -3,11 +3,20 @@ import { decodeHTMLStrict } from "entities";
 
 /**
  * Extracts the text that a learner typed into a platform, which saves it as HTML. The input is untrusted, so each step
- * takes linear time.
+ * takes linear time. If the text has a code block that exports something, the prose around the blocks is left out.
  */
 export function textFromHtml(html: string): string {
-  const text = ["head", "style", "script"]
-    .reduce(removeElements, html)
+  const body = ["head", "style", "script"].reduce(removeElements, html);
+  const text = plainText(body);
+  // Splitting at the tags, or at Markdown's fences, puts the blocks at the odd positions.
+  const blocks = [body.split(/<\/?pre\b[^<>]*>/i).map(plainText), text.split(/^[ \t]*```[a-z]*[ \t\r]*$/m)]
+    .map((parts) => parts.filter((_, index) => index % 2 === 1).join("\n"))
+    .find((code) => /^export /m.test(code));
+  return blocks ?? text;
+}
+
+function plainText(html: string): string {
+  const text = html
     .replaceAll(/\r?\n(?=[ \t]*<(?:p|div|br)\b)/gi, "")
     .replaceAll(/<br[ \t]*\/?>|<\/(?:p|div|li|pre|h\d)>/gi, "\n")
     .replaceAll(/<\/?[a-z!][^<>]*>/gi, "");

@@ -66,6 +66,8 @@ export interface HostOptions {
   /** The memory through which the threads coordinate interrupts. */
   readonly shared: SharedArrayBuffer;
   readonly maxPrintedBytes: number;
+  /** A warning to print below the first cell that runs. */
+  readonly warning?: string | undefined;
 }
 
 export class Host {
@@ -88,6 +90,7 @@ export class Host {
   /** The last run of each cell of a notebook, by the cell's id. */
   readonly #lastRuns = new Map<unknown, CellExecution>();
   #executionCount = 0;
+  #warning: string | undefined;
   /** Callbacks that wait until the socket thread has forwarded all received requests. */
   readonly #drainCallbacks: (() => void)[] = [];
   /** Tasks for the next turn of the event loop. */
@@ -98,7 +101,8 @@ export class Host {
    */
   #completePendingReply: (() => void) | undefined;
 
-  constructor({ root, port, compiler, shared, maxPrintedBytes }: HostOptions) {
+  constructor({ root, port, compiler, shared, maxPrintedBytes, warning }: HostOptions) {
+    this.#warning = warning;
     this.#port = port;
     this.#maxPrintedBytes = maxPrintedBytes;
     this.#guard = new InterruptGuard(shared, () => this.#cleanUpAfterTermination());
@@ -324,6 +328,10 @@ export class Host {
       print,
     });
     this.#newestCell = cell;
+    if (this.#warning !== undefined && incrementsCount) {
+      cell.print("stderr", this.#warning);
+      this.#warning = undefined;
+    }
     this.#recordRun(metadata["cellId"], cell, rerunOf !== undefined);
     const running = this.#start(request, cell);
     runInCell(cell, () => this.#settleWhenDone(running, this.#run(code, count, rerunOf !== undefined)));

@@ -2,8 +2,9 @@
 // stub. In a git checkout, git provides and updates these files. Elsewhere they are copied from the course, and
 // unedited ones are updated when their stubs change.
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { digest, errorCode, withPathLock, makeFolder, readIfPresent, writeAtomically } from "./files";
+import { basename, dirname, join } from "node:path";
+import { digest, errorCode, withPathLock, readIfPresent } from "./files";
+import { replaceFile } from "./replace";
 import type { CourseFolders } from "../../course/folders";
 import { DiskStore } from "./disk-store";
 import { WorkRecord, type SaveErrorHandler } from "../record";
@@ -66,15 +67,13 @@ export async function prepareAnswers(
 /** Writes the stub to an answer file. Returns false, without writing, if the learner has edited the file. */
 async function writeStubUnlessEdited(path: string, stub: Buffer, previousStubDigest: unknown): Promise<boolean> {
   return withPathLock(path, async () => {
-    const answer = await readIfPresent(path);
-    if (answer !== null && digest(answer) !== previousStubDigest) return answer.equals(stub);
+    const isCourses = (answer: Buffer): boolean => digest(answer) === previousStubDigest;
     try {
-      await makeFolder(dirname(path));
-      await writeAtomically(path, stub);
+      return (await replaceFile(dirname(path), basename(path), { content: stub, isCourses })) !== "kept";
     } catch (error) {
       // Ignore a full or read-only disk: without an answer file, the grader reads the course's stub.
       if (errorCode(error) === null) throw error;
+      return true;
     }
-    return true;
   });
 }

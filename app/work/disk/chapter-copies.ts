@@ -5,6 +5,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-file";
 import type { ChapterDigests } from "../chapter-digests";
+import { decodeUtf8 } from "./encoding";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
 import { copiesFolder, type CourseFolders } from "../../course/folders";
 import { updateChapterCopy, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../update-copy";
@@ -45,7 +46,10 @@ export class ChapterCopies implements ChapterCopyStorage {
     return chapter === null ? null : { text: chapter.toString("utf8"), version: digest(chapter) };
   }
 
-  readCopy = async (name: string): Promise<string> => readFile(this.pathOf(name), "utf8");
+  isCurrent = async (): Promise<boolean> => true;
+
+  /** @throws TypeError if the copy is not UTF-8, since a merge would then write damaged text back */
+  readCopy = async (name: string): Promise<string> => decodeUtf8(await readFile(this.pathOf(name)));
 
   /** Updates an existing copy. Its merge base goes last, so that an interrupted update is repeated. */
   async write(name: string, copy: string | Uint8Array, base: CopyBase): Promise<void> {
@@ -93,8 +97,7 @@ export class ChapterCopies implements ChapterCopyStorage {
     });
   }
 
-  async remove(name: string): Promise<void> {
-    await rm(this.pathOf(name), { force: true });
+  async removeBase(name: string): Promise<void> {
     await rm(this.basePath(name), { force: true });
   }
 }

@@ -1,4 +1,5 @@
 // Parses, recognises and hashes chapter files on disk, for merging a learner's copy with the course's version.
+import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { readNotebook } from "../../notebook/notebook";
 import type { Notebook } from "../../notebook/notebook";
@@ -30,6 +31,10 @@ export function isChapter(name: string, file: Uint8Array): boolean {
     return false;
   }
 }
+
+/** Whether the file at this path of the course is a chapter that can be read without loss. */
+export const isChapterAt = (path: string, file: Uint8Array): boolean =>
+  path.startsWith("notebooks/") && isUtf8(file) && isChapter(path.slice("notebooks/".length), file);
 
 /**
  * The digests of a chapter file and its cells, which serve as a merge base.

@@ -1,9 +1,11 @@
 /**
  * Stores the learner's files on disk, for the server and the command line. Symbolic links are followed, not replaced.
  */
+import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
 import { realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { toUtf8 } from "./encoding";
 import { digest, withPathLock, listFilesBelow, makeFolder, readIfPresent } from "./files";
 import { withLineEndingsOf, writeAtomically } from "./files";
 import type { CourseFolders } from "../../course/folders";
@@ -28,7 +30,13 @@ export class DiskStore implements Store {
     const realPath = await this.resolvePath(path, "read");
     const bytes = await readIfPresent(realPath);
     if (bytes === null) return null;
-    return { text: bytes.toString("utf8"), at: (await stat(realPath)).mtime.toISOString(), version: digest(bytes) };
+    const { text } = toUtf8(bytes);
+    const file = {
+      text: text.toString("utf8"),
+      at: (await stat(realPath)).mtime.toISOString(),
+      version: digest(bytes),
+    };
+    return isUtf8(bytes) ? file : { ...file, encoding: isUtf8(text) ? "converted" : "unreadable" };
   }
 
   /** Writes atomically, preserving Windows line endings. `at` sets the mtime, and `verify` can throw to cancel. */

@@ -1,22 +1,24 @@
 /**
- * Updates the files of a handout (the copy of the course that a teacher gives to a class), in the teacher's folder or
- * in a learner's. `handout.json` has a digest of each file as it was handed out, so a file that somebody has edited
- * since is never replaced or removed.
+ * Writes the files of a handout (the copy of the course that a teacher gives to a class), and its `handout.json`. That
+ * has the version of each file as it was handed out, which tells later whether somebody has edited the file.
  */
-import { chmod, lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import pLimit from "p-limit";
-import { Checkout } from "../../course/git";
-import { digest, readIfPresent, toUnixLineEndings, writeAtomically } from "./files";
+import type { ChapterDigests } from "../chapter-digests";
+import { chapterDigestsOf, isChapterAt } from "./chapter-file";
+import { readIfPresent, writeAtomically } from "./files";
+import { replaceFile, versionOf } from "./replace";
 
-const manifestName = "handout.json";
+export const manifestName = "handout.json";
 
-interface Manifest {
+export interface Manifest {
   /** The teacher's git repository. */
   readonly updatesFrom?: string | undefined;
-  /** Each file's digest as it was handed out, by path. */
-  readonly files: Readonly<Record<string, string>>;
+  /** Each file's version as it was handed out, by path. */
+  readonly files: Readonly<Record<string, string | undefined>>;
+  /** The digests of each chapter's cells, by the chapter's version. A merge needs them after a rewritten history. */
+  readonly chapters?: Readonly<Record<string, ChapterDigests["cells"] | undefined>>;
 }
 
 export interface HandoutFile {
@@ -44,66 +46,64 @@ export async function readManifest(folder: string): Promise<Manifest | null> {
   }
 }
 
-/** A file's digest. It ignores line endings, which git may convert on Windows. */
-const versionOf = (bytes: Buffer | null | undefined): string | undefined =>
-  bytes ? digest(toUnixLineEndings(bytes)).slice(0, 16) : undefined;
-
 /**
- * Writes the new files and removes obsolete ones, skipping any that were edited. The manifest is written last, so that
- * a second call finishes an interrupted one.
+ * Writes `handout.json`. Call it after the files are written, so that an interrupted command can be repeated.
+ * @param files the files that are handed out now
+ * @param outdated the paths that lack their new version, and therefore keep their entries of the `old` manifest
  */
+export async function writeManifest(
+  folder: string,
+  old: Manifest,
+  files: readonly HandoutFile[],
+  outdated: readonly string[],
+): Promise<void> {
+  const versions = new Map<string, string | undefined>();
+  const cells = { ...old.chapters };
+  for (const { path, bytes } of files) {
+    versions.set(path, versionOf(bytes));
+    if (isChapterAt(path, bytes)) cells[versionOf(bytes)] = chapterDigestsOf(bytes).cells;
+  }
+  for (const path of outdated) versions.set(path, old.files[path]);
+  const entries = [...versions.keys()].toSorted().map((path) => [path, versions.get(path)] as const);
+  const chapters = Object.fromEntries(entries.map(([, version = ""]) => [version, cells[version]]));
+  const manifest: Manifest = { updatesFrom: old.updatesFrom, files: Object.fromEntries(entries), chapters };
+  await writeAtomically(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
+}
+
+/** Whether a path names one of a handout's files: it is inside the folder, and is not the manifest itself. */
+export const isHandoutPath = (path: string): boolean => path !== manifestName && !path.split(/[\\/]/).includes("..");
+
+/** Writes the new files into the teacher's handout and removes obsolete ones, skipping any that were edited. */
 export async function replaceHandoutFiles(
   folder: string,
-  files: readonly HandoutFile[],
+  allFiles: readonly HandoutFile[],
   updatesFrom?: string,
 ): Promise<HandoutChanges> {
-  const oldManifest = await readManifest(folder);
+  const old = await readManifest(folder);
+  const files = allFiles.filter(({ path }) => isHandoutPath(path));
   const newFiles = new Map(files.map((file) => [file.path, file]));
-  const paths = [...new Set([...newFiles.keys(), ...Object.keys(oldManifest?.files ?? {})])]
-    .filter((path) => path !== manifestName && !path.split(/[\\/]/).includes(".."))
-    .toSorted();
-  const outcomes = await pLimit(16).map(paths, async (path) => {
-    const [file, target] = [newFiles.get(path), join(folder, path)];
-    const [oldVersion, newVersion, diskVersion] = [
-      oldManifest?.files[path],
-      versionOf(file?.bytes),
-      versionOf(await readIfPresent(target)),
-    ];
-    if (diskVersion === newVersion) return { path, version: newVersion };
-    if (diskVersion !== undefined && diskVersion !== oldVersion)
-      return { path, version: oldVersion, isSkipped: newVersion !== oldVersion };
-    await (file === undefined ? rm(target) : writeHandoutFile(target, file, oldManifest === null));
-    return { path, version: newVersion, isChanged: true };
-  });
-  const versions = Object.fromEntries(outcomes.map(({ path, version }) => [path, version]));
-  const manifest = { updatesFrom: updatesFrom ?? oldManifest?.updatesFrom, files: versions };
-  await writeAtomically(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
-  return {
-    changed: outcomes.filter(({ isChanged }) => isChanged).length,
-    skipped: outcomes.flatMap(({ path, isSkipped }) => (isSkipped ? [path] : [])),
+  const removed = Object.keys(old?.files ?? {}).filter((path) => isHandoutPath(path) && !newFiles.has(path));
+  const outdated: string[] = [];
+  let changed = 0;
+  const replace = async (path: string): Promise<void> => {
+    const { bytes: content = null, mode } = newFiles.get(path) ?? {};
+    const isCourses = (current: Buffer): boolean => versionOf(current) === old?.files[path];
+    const fate =
+      old === null
+        ? await create(folder, newFiles.get(path)!)
+        : await replaceFile(folder, path, { content, mode, isCourses });
+    if (fate === "replaced") changed += 1;
+    if (fate === "kept" && (content === null || !isCourses(content))) outdated.push(path);
   };
+  for (const path of removed) await replace(path);
+  await pLimit(16).map(newFiles.keys(), replace);
+  await writeManifest(folder, { files: {}, ...old, updatesFrom: updatesFrom ?? old?.updatesFrom }, files, outdated);
+  return { changed, skipped: outdated.toSorted() };
 }
 
-async function writeHandoutFile(target: string, { bytes, mode }: HandoutFile, isNewHandout: boolean): Promise<void> {
-  await mkdir(dirname(target), { recursive: true });
-  // Atomic writes are slow because of fsync, and a new handout has no old content to protect.
-  await (isNewHandout ? writeFile : writeAtomically)(target, bytes);
-  await chmod(target, mode);
-}
-
-/** Updates a handout from the teacher's repository. The folder's own git history, if it has one, is left alone. */
-export async function updateHandout(folder: string, repository: string): Promise<HandoutChanges> {
-  const clone = await mkdtemp(join(tmpdir(), "distlab-update-"));
-  try {
-    await new Checkout(folder).run("clone", "--quiet", "--depth", "1", "--", repository, clone);
-    if ((await readManifest(clone)) === null) throw new Error(`${repository} is no handout: it has no ${manifestName}`);
-    const files: HandoutFile[] = [];
-    for (const path of (await new Checkout(clone).run("ls-files", "-z")).split("\0")) {
-      const entry = await lstat(join(clone, path));
-      if (entry.isFile()) files.push({ path, bytes: await readFile(join(clone, path)), mode: entry.mode });
-    }
-    return await replaceHandoutFiles(folder, files, repository);
-  } finally {
-    await rm(clone, { recursive: true, force: true, maxRetries: 5 });
-  }
+/** Creates a file of a new handout. That has no old content to protect, and atomic writes are slow because of fsync. */
+async function create(folder: string, { path, bytes, mode }: HandoutFile): Promise<"replaced"> {
+  await mkdir(dirname(join(folder, path)), { recursive: true });
+  await writeFile(join(folder, path), bytes, { flag: "wx", mode });
+  return "replaced";
 }

@@ -6,11 +6,12 @@ import { dirname, join } from "node:path";
 import { chapterDigestsOf } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { changedCellsSince } from "../chapter-digests";
-import { listFilesBelow, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
+import { digest, listFilesBelow, backUpContent, makeFolder } from "./files";
+import { replaceFile, type Replacement } from "./replace";
 import { mergeRecords, type MergedRecords } from "../merge-records";
 import { findWork, isStub } from "./find-work";
 import type { LearnerFile, LearnerChapter } from "./find-work";
-import type { CourseFolders } from "../../course/folders";
+import { copiesFolder, type CourseFolders } from "../../course/folders";
 import { DiskStore } from "./disk-store";
 
 export interface ImportReport {
@@ -47,58 +48,61 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
     for (const winner of ["this", "other"] as const)
       if (wins[winner] > 0) report.conflicts.push({ path: `${wins[winner]} predictions`, winner, backupPath });
   }
-  for (const path of await listFilesBelow(from, ".distlab/kept")) {
-    const targetPath = join(folders.learner, ...path.split("/"));
-    if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());
-  }
+  for (const path of await listFilesBelow(from, ".distlab/kept"))
+    await replaceFile(folders.learner, path, { content: await readFile(join(from, path)), isCourses: () => false });
   return { ...report, recordCounts, unreadable: damagedPaths };
 }
 
-async function writeWithTime(targetPath: string, content: Buffer, changedAt: Date): Promise<void> {
-  await makeFolder(dirname(targetPath));
-  await writeAtomically(targetPath, content);
-  // Preserve the modification time, which decides conflicts in the next import.
-  await utimes(targetPath, changedAt, changedAt);
-}
-
 /**
- * Returns whether the other copy's version should be written here. In a conflict, backs up the older version.
- * @param mine the current content of `targetPath`; null if it holds none of the learner's work
+ * Writes the other copy's version to `path`, unless the learner's version there is newer. In a conflict, the older
+ * version is backed up.
+ * @param isCourses whether a content holds none of the learner's work
+ * @returns whether the file was written
  */
-async function resolveConflict(
+async function importVersion(
   theirs: LearnerFile,
-  targetPath: string,
-  mine: Buffer | null,
+  path: string,
+  isCourses: Replacement["isCourses"],
   { learner }: CourseFolders,
   { conflicts }: FileReport,
-) {
-  if (mine === null) return true;
-  if (mine.equals(theirs.content)) return false;
-  const isNewer = theirs.changedAt > (await stat(targetPath)).mtime;
-  const backupPath = await backUpContent(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
-  conflicts.push({ path: theirs.path, winner: isNewer ? "other" : "this", backupPath });
-  return isNewer;
+): Promise<boolean> {
+  const { content, changedAt } = theirs;
+  const onBackup = (backupPath: string): void =>
+    void conflicts.push({ path: theirs.path, winner: "other", backupPath });
+  const fate = await replaceFile(learner, path, {
+    content,
+    backupAs: theirs.path,
+    isCourses,
+    ifEdited: async () => (changedAt > (await stat(join(learner, path))).mtime ? { content, onBackup } : null),
+  });
+  if (fate === "kept") {
+    const backupPath = await backUpContent(learner, theirs.path, content, new Date());
+    conflicts.push({ path: theirs.path, winner: "this", backupPath });
+  }
+  if (fate === "kept" || fate === "same") return false;
+  // Preserve the modification time, which decides conflicts in the next import.
+  await utimes(join(learner, path), changedAt, changedAt);
+  return true;
 }
 
 async function importFile(theirs: LearnerFile, folders: CourseFolders, report: FileReport): Promise<void> {
-  const targetPath = join(folders.learner, ...theirs.path.split("/"));
-  const current = await readIfPresent(targetPath);
-  const mine = current !== null && (await isStub([folders.course], theirs.path, current)) ? null : current;
-  if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
-  await writeWithTime(targetPath, theirs.content, theirs.changedAt);
-  report.files.push(theirs.path);
+  const isCourses = (current: Buffer): Promise<boolean> => isStub([folders.course], theirs.path, current);
+  if (await importVersion(theirs, theirs.path, isCourses, folders, report)) report.files.push(theirs.path);
 }
 
 async function importChapter(theirs: LearnerChapter, folders: CourseFolders, report: FileReport): Promise<void> {
   const copies = new ChapterCopies(folders);
   const name = theirs.path.slice("notebooks/".length);
-  const targetPath = copies.pathOf(name);
-  const [current, base] = await Promise.all([readIfPresent(targetPath), copies.readBase(name)]);
   // `base` has the digests of the chapter as it was copied. An unchanged copy holds none of the learner's work.
-  const mine = current !== null && base !== null && chapterDigestsOf(current).file === base.file ? null : current;
-  if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
-  await copies.put(name, theirs.content, theirs.base);
-  await utimes(targetPath, theirs.changedAt, theirs.changedAt);
+  const base = await copies.readBase(name);
+  const isCourses = (current: Buffer): boolean => digest(current) === base?.file;
+  if (!existsSync(copies.pathOf(name))) {
+    // A new copy's merge base goes first: a base without a copy is harmless.
+    await makeFolder(dirname(copies.pathOf(name)));
+    await copies.writeBase(name, theirs.base);
+  }
+  if (!(await importVersion(theirs, `${copiesFolder}/${name}`, isCourses, folders, report))) return;
+  await copies.writeBase(name, theirs.base);
   const { edited } = changedCellsSince(theirs.base, chapterDigestsOf(theirs.content));
   report.chapters.push({ path: theirs.path, edited: edited.length });
 }

@@ -1,9 +1,10 @@
 // Reads and restores a chapter's original text. The reader's version is backed up first.
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
-import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings, writeAtomically } from "./files";
+import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings } from "./files";
+import { replaceFile, type Fate } from "./replace";
 import { Checkout } from "../../course/git";
 import type { CourseFolders } from "../../course/folders";
 
@@ -53,27 +54,25 @@ export async function backUpAndReadOriginal(
 }
 
 /** Restores a chapter's original text, after backing up the reader's. Null for a notebook that is not a chapter. */
-export async function resetChapter(
-  folders: CourseFolders,
-  name: string,
-  now: Date,
-): Promise<OriginalWithBackup | null> {
+export async function resetChapter(folders: CourseFolders, name: string): Promise<OriginalWithBackup | null> {
   const file = await readCourseFile(folders, name);
   if (file === null) return null;
-  const { original, current } = file;
-  const backUp = (readersVersion: Uint8Array): Promise<string> =>
-    backUpContent(folders.learner, `notebooks/${name}`, readersVersion, now);
   const copies = new ChapterCopies(folders);
   // Update the copy first, so that only the reader's own changes count as differences.
   await copies.refresh(name);
-  const backupPath = await withPathLock(folders.learner, async () => {
-    const copy = await readIfPresent(copies.pathOf(name));
-    const path = copy === null || hasSameText(copy, original) ? null : await backUp(copy);
-    await copies.remove(name);
-    return path;
+  const { original } = file;
+  let backupPath: string | null = null;
+  const restore = (path: string, content: Buffer | null): Promise<Fate> =>
+    replaceFile(folders.learner, relative(folders.learner, path), {
+      content,
+      backupAs: `notebooks/${name}`,
+      isCourses: (current) => hasSameText(current, original),
+      ifEdited: () => ({ content, onBackup: (backup) => void (backupPath ??= backup) }),
+    });
+  await withPathLock(folders.learner, async () => {
+    await restore(copies.pathOf(name), null);
+    await copies.removeBase(name);
   });
-  if (hasSameText(current, original)) return { content: original, backupPath };
-  const courseFileBackupPath = await backUp(current);
-  await writeAtomically(copies.chapterPath(name), original);
-  return { content: original, backupPath: backupPath ?? courseFileBackupPath };
+  await restore(copies.chapterPath(name), original);
+  return { content: original, backupPath };
 }

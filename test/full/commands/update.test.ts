@@ -8,13 +8,13 @@ import {
   readFileSync,
   realpathSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 
 const source = join(import.meta.dirname, "../../../app");
 const tools = realpathSync(mkdtempSync(join(tmpdir(), "distlab-update-tools-")));
@@ -109,21 +109,34 @@ test("answers stay in their places, unedited stubs are renewed, and new exercise
   expect(out).toContain(
     "exercises/05-x/solved.ts: your answer is in its place; the new stub is test/exercises/05-x/solved.ts",
   );
-  const kept = /dropped\.ts: the course has this exercise no more; your answer is in (\S+)/.exec(out)?.[1] ?? "";
-  expect(read(`clone/${kept}`)).toBe("my answer");
-  expect(git("clone", "status", "--porcelain")).toBe(" M exercises/05-x/solved.ts\n");
+  expect(out).toContain("exercises/05-x/dropped.ts: the course no longer has this file; yours stays");
+  expect(read("clone/exercises/05-x/dropped.ts")).toBe("my answer");
+  expect(git("clone", "status", "--porcelain")).toBe(" M exercises/05-x/solved.ts\n?? exercises/05-x/dropped.ts\n");
   expect(run("update").out).toContain("This is the newest course.");
 });
 
-test("a chapter that was edited in its place becomes the learner's copy, which follows the new one", async () => {
+test("a chapter that was edited in its place gets the course's changes there", () => {
   write("clone/notebooks/05-x.ipynb", chapter(cell("one", "old"), cell("two", "mine")));
   newer();
-  expect(run("update").out).toContain("notebooks/05-x.ipynb: what you had edited there is in your own copy");
-  expect(read("clone/notebooks/05-x.ipynb")).toBe(read("origin/notebooks/05-x.ipynb"));
-  const places = { course: at("clone"), learner: at("clone") };
-  const copy = readFileSync((await new ChapterCopies(places).refresh("05-x.ipynb"))!, "utf8");
-  const { cells } = JSON.parse(copy) as { cells: { source: string[] }[] };
+  expect(run("update").out).toContain("notebooks/05-x.ipynb: has your edits and the course's.");
+  const { cells } = JSON.parse(read("clone/notebooks/05-x.ipynb")) as { cells: { source: string[] }[] };
   expect(cells.map(({ source: text }) => text.join(""))).toEqual(["new", "mine"]);
+});
+
+test("an edited program is merged, or else backed up, and links and permissions arrive", () => {
+  write("origin/lib/b.txt", "1\n2\n3\n4\n");
+  git("origin", "add", "-A");
+  git("origin", "commit", "-qm", "b");
+  git("clone", "pull", "-q");
+  write("clone/lib/a.txt", "mine");
+  write("clone/lib/b.txt", "mine\n2\n3\n4\n");
+  write("origin/lib/b.txt", "1\n2\n3\nnew\n");
+  symlinkSync("a.txt", at("origin/lib/link"));
+  chmodSync(at("origin/.gitignore"), 0o755);
+  newer();
+  const backup = /lib\/a\.txt: the course needs its own version; yours is in (\S+)/.exec(run("update").out)?.[1];
+  expect([read(`clone/${backup}`), read("clone/lib/b.txt")]).toEqual(["mine", "mine\n2\n3\nnew\n"]);
+  expect(git("clone", "status", "--porcelain", "lib", ".gitignore")).toBe(" M lib/b.txt\n");
 });
 
 describe("a learner's own commits", () => {
@@ -142,7 +155,7 @@ describe("a learner's own commits", () => {
     expect([status, read("clone/lib/a.txt")]).toEqual([0, read("origin/lib/a.txt")]);
     expect(read("clone/exercises/05-x/solved.ts")).toBe("my better answer");
     expect(read("clone/exercises/05-x/notes.md")).toBe("my notes");
-    expect(read("clone/.distlab/notebooks/05-x.ipynb")).toContain("mine");
+    expect(read("clone/notebooks/05-x.ipynb")).toContain("mine");
     expect(out).toContain("Your own commits are on the branch my-work.");
     expect(git("clone", "show", "my-work:exercises/05-x/solved.ts")).toBe("my answer");
     // The next time, too.
@@ -151,27 +164,12 @@ describe("a learner's own commits", () => {
     expect(run("update").out).toContain("on the branch my-work-2.");
     expect(read("clone/exercises/05-x/solved.ts")).toBe("my better answer");
   });
-
-  test("are still there when the update fails", () => {
-    commit();
-    const before = [git("clone", "rev-parse", "HEAD"), ...state()];
-    newer();
-    expect(run("update", otherGit("exit 1")).status).toBe(1);
-    expect([git("clone", "rev-parse", "HEAD"), ...state()]).toEqual(before);
-    expect(git("clone", "status", "--porcelain") + git("clone", "branch", "--list", "my-work")).toBe("");
-  });
 });
-
-const commitToLibrary = (): void => {
-  write("clone/lib/a.txt", "mine");
-  git("clone", "commit", "-qam", "mine");
-};
 
 describe("an update that cannot be made says why and changes nothing", () => {
   test.each([
     ["no network", () => rmSync(at("origin"), { recursive: true }), /could not be fetched/],
-    ["commits to the course's files", commitToLibrary, /has commits of its own that change the course: lib\/a\.txt/],
-    ["a changed file of the course", () => write("clone/lib/a.txt", "mine"), /changed, too: lib\/a\.txt[^]*git stash/],
+    ["a running git", () => write("clone/.git/index.lock", ""), /git has locked this folder: .git\/index.lock/],
     ["no history", () => rmSync(at("clone/.git"), { recursive: true }), /not made with git clone[^]*distlab import/],
   ])("%s", (_, spoil, message) => {
     newer();
@@ -184,41 +182,57 @@ describe("an update that cannot be made says why and changes nothing", () => {
   });
 });
 
-/** A git that does something else when it is to merge. */
-function otherGit(merge: string): string {
+/** A git that does something else when it is to move the branch. */
+function otherGit(reset: string): string {
   const real = execFileSync("sh", ["-c", "command -v git"], { encoding: "utf8" }).trim();
   const folder = at("bin");
-  const script = `#!/bin/sh\nfor word; do if [ "$word" = merge ]; then ${merge.replaceAll("GIT", real)}; fi; done\nexec ${real} "$@"\n`;
+  const script = `#!/bin/sh\nfor word; do if [ "$word" = reset ]; then ${reset.replaceAll("GIT", real)}; fi; done\nexec ${real} "$@"\n`;
   write("bin/git", script);
   chmodSync(join(folder, "git"), 0o755);
   return folder;
 }
 
-describe("an update that is cut off", () => {
-  const half = 'GIT show origin/main:lib/a.txt | head -c 999 > lib/a.txt; printf "stub n" > exercises/05-x/solved.ts';
+const isAtTeachersCommit = (): boolean => git("clone", "rev-parse", "HEAD") === git("origin", "rev-parse", "HEAD");
 
+describe("an update that is cut off", () => {
   test.each([
     ["killed before git has begun", "kill -9 $PPID; exit 1"],
-    ["killed when git has written half of it", `${half}; touch .git/index.lock; kill -9 $PPID; exit 1`],
     ["killed when git had finished", 'GIT "$@"; kill -9 $PPID; exit 1'],
-  ])("%s: the next command puts everything right, and the next update goes through", (_, merge) => {
+    ["by a full disk", 'echo "No space left on device" >&2; exit 128'],
+  ])("%s: the next command finishes it", (_, reset) => {
     newer();
-    expect(run("update", otherGit(merge)).status).not.toBe(0);
-    expect(run("list").out).toContain("your answers are in their places again");
-    expect(read("clone/exercises/05-x/solved.ts")).toBe("my answer");
-    expect(git("clone", "status", "--porcelain", "lib")).toBe("");
-    run("update");
-    expect([read("clone/exercises/05-x/solved.ts"), read("clone/lib/a.txt")]).toEqual([
-      "my answer",
-      read("origin/lib/a.txt"),
-    ]);
+    expect(run("update", otherGit(reset)).status).not.toBe(0);
+    write("clone/exercises/05-x/untouched.ts", "an evening of work");
+    expect(run("list").out).toContain("finishing an update that was cut off");
+    expect(state()).toEqual(["my answer", "my answer", "an evening of work", read("origin/lib/a.txt")]);
+    expect([isAtTeachersCommit(), run("list").out]).toEqual([true, ""]);
   });
 
-  test("by a full disk: all is as it was, at once", () => {
+  test("never removes git's lock, and goes on once that is gone", () => {
     newer();
-    const before = state();
-    const { status, out } = run("update", otherGit(`${half}; echo "No space left on device" >&2; exit 128`));
-    expect([status, state()]).toEqual([1, before]);
-    expect(out).toMatch(/could not update the course: No space left on device\nEverything is as it was before/);
+    run("update", otherGit("touch .git/index.lock; kill -9 $PPID; exit 1"));
+    expect(run("list").out).toContain("the update is not finished: git has locked this folder");
+    rmSync(at("clone/.git/index.lock"));
+    run("list");
+    expect(isAtTeachersCommit()).toBe(true);
+  });
+
+  test.each([false, true])("in an earlier release is repaired (git had finished: %s)", (hasMerged) => {
+    newer();
+    const from = git("clone", "rev-parse", "HEAD").trim();
+    const moved = ["exercises/05-x/dropped.ts", "exercises/05-x/solved.ts"];
+    const journal = { pid: 2 ** 30, from, to: git("origin", "rev-parse", "HEAD").trim(), moved, changed: [] };
+    write("clone/.distlab/update/journal.json", JSON.stringify(journal));
+    for (const path of moved) {
+      write(`clone/.distlab/update/files/${path}`, "my answer");
+      rmSync(at(`clone/${path}`));
+    }
+    git("clone", hasMerged ? "pull" : "fetch", "-q");
+    if (!hasMerged) write("clone/lib/a.txt", "new\nne");
+    write("clone/exercises/05-x/untouched.ts", "an evening of work");
+    expect(run("list").out).toContain("your answers are in their places again");
+    const library = (hasMerged ? "new\n" : "old\n").repeat(1000);
+    expect(state()).toEqual(["my answer", "my answer", "an evening of work", library]);
+    expect([run("update").status, isAtTeachersCommit()]).toEqual([0, true]);
   });
 });

@@ -13,7 +13,7 @@ import {
 import type { TextFile } from "../../../work/text-store";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
-import { readersStore, readFields, siteFileList, siteText, writeFields } from "./site";
+import { fileListAddress, readersStore, readFields, siteFileList, siteText, writeFields } from "./site";
 
 const copyPathOf = (name: string): string => `.distlab/notebooks/${name}`;
 
@@ -28,8 +28,15 @@ async function loadPublishedChapter(name: string): Promise<ChapterText> {
   return { text: await siteText(path), version: (await siteFileList()).files[path] ?? "" };
 }
 
+/** Whether the site's first page, fetched anew, names the same file list as this page. */
+async function isNewestSite(): Promise<boolean> {
+  const response = await fetch(new URL("index.html", document.baseURI), { cache: "no-cache" }).catch(() => null);
+  return (await response?.text())?.includes(fileListAddress!) === true;
+}
+
 const browserCopies: ChapterCopyStorage = {
   readChapter: loadPublishedChapter,
+  isCurrent: isNewestSite,
   readCopy: async (name) => (await (await readersStore()).read(copyPathOf(name)))?.text ?? null,
   readBase: async (name) => ((await readFields(mergeBasesPath))[`notebooks/${name}`] as CopyBase | undefined) ?? null,
   async write(name, copy, base) {

@@ -5,10 +5,12 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { findChapterLeftovers } from "../../../../app/course/leftovers";
+import { changedExercises } from "../../../../app/grade/portable/changed-exercises";
 import { writeHandout } from "../../../../app/grade/portable/handout";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
 import { predictMime } from "../../../../app/notebook/display";
-import { updateHandout } from "../../../../app/work/disk/handout-files";
+import { updateCourse } from "../../../../app/work/disk/unfinished-update";
+import { isSameRepository } from "../../../../app/work/disk/update/handout";
 import { checkMimeType } from "../../../../lib/grade/feedback/shown-result";
 import { id, right, root } from "../submissions/class";
 
@@ -39,7 +41,9 @@ test("a learner's copy gets new files and released stages, and nobody's edits ar
   expect(await writeHandout(at("course"), at("handout"), { releases })).toEqual({ changed: 4, skipped: ["welcome"] });
   commit("handout");
 
-  expect(await updateHandout(at("ada"), at("handout"))).toEqual({ changed: 4, skipped: ["answered"] });
+  const lines: string[] = [];
+  expect(await updateCourse(at("ada"), at("handout"), (line) => lines.push(line))).toBe(4);
+  expect(lines).toEqual([expect.stringContaining("answered: your version stays")]);
   expect(["fixed", "answered", "welcome"].map((path) => read(`ada/${path}`))).toEqual([
     "week 2",
     "Ada's",
@@ -48,7 +52,40 @@ test("a learner's copy gets new files and released stages, and nobody's edits ar
   expect(readdirSync(at("ada"))).not.toContain("removed");
   expect(readdirSync(at("ada/solutions/01-x"))).toEqual(["a.stage-1.ts"]);
   commit("course");
-  await expect(updateHandout(at("ada"), at("course"))).rejects.toThrow("is no handout");
+  await expect(updateCourse(at("ada"), at("course"), () => {})).rejects.toThrow("is no handout");
+});
+
+test.each([
+  ["https://example.org/ds/", true],
+  ["git@example.org:ds.git", true],
+  ["ssh://git@example.org:22/ds.git", true],
+  ["https://example.org/ada/ds.git", false],
+  ["https://example.com/ds.git", false],
+])("%s is the teacher's repository: %s", (address, isSame) => {
+  expect(isSameRepository(address, "https://example.org/ds.git")).toBe(isSame);
+});
+
+test("the exercises whose task, checks or points differ from the handout's are listed", async () => {
+  const checks = (name: string, points: string): string =>
+    `import { points } from "../shared"; export default { id: "01-x/${name}", checks: [{ points: ${points} }] };`;
+  for (const [folder, number] of [
+    ["before", 1],
+    ["after", 2],
+  ] as const) {
+    const exercises = `${folder}/test/exercises`;
+    write(`${exercises}/shared.ts`, `export const points = ${number};`);
+    write(`${exercises}/01-x/points.checks.ts`, checks("points", "points"));
+    write(`${exercises}/01-x/checks.checks.ts`, checks("checks", "5"));
+    write(`${exercises}/01-x/task.ts`, `// Task ${number}`);
+    for (const name of ["task", "same", folder]) write(`${exercises}/01-x/${name}.checks.ts`, "");
+  }
+  expect(await changedExercises(at("after"), at("before"))).toEqual([
+    "01-x/before: removed",
+    "01-x/checks: checks",
+    "01-x/points: checks, points (1 → 2)",
+    "01-x/task: task",
+  ]);
+  expect(await changedExercises(at("after"), at("no-handout-yet"))).toEqual([]);
 });
 
 test("a rehearsal is found, also after a commit, and the course's chapters show none", async () => {

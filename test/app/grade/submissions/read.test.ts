@@ -384,6 +384,8 @@ const greeting = "Content-Type: text/plain\r\n\r\nHere is my answer.";
 
 test.each<[string, string, string]>([
   ["Moodle's online text", "onlinetext.html", `<!DOCTYPE html><html><body>${paragraphs.join("\r\n")}</body></html>`],
+  ["a code block with prose around it", "onlinetext.html", `<p>Here is mine:</p><pre>${escaped}</pre><p>Thanks!</p>`],
+  ["a fenced block in a page", "onlinetext.html", `<p>Mine:</p><p>\`\`\`ts</p>${paragraphs.join("")}<p>\`\`\`</p>`],
   ["a page with line breaks", "onlinetext.html", `<body>\n  <p>${escaped.replaceAll("\n", "<br>")}</p></body>`],
   [
     "the course's text form",

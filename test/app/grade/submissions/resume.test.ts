@@ -41,3 +41,25 @@ test.each(samples)("%s is taken as it is, and every report can be made of it", a
   expect(schemaFaults("results", JSON.parse(report("results.json")))).toEqual([]);
   expect(report("scores.csv")).toContain("Bob,5,11,");
 });
+
+test("a score that changes when an answer is judged again is named, old and new", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-resume-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const stored = readFileSync(join(import.meta.dirname, samples[1]!), "utf8").replaceAll(
+    /"score": ?5\b/g,
+    '"score": 9',
+  );
+  mkdirSync(join(out, "results"));
+  writeFileSync(join(out, "results/Bob.json"), stored);
+  const paths = [handedIn({ "Bob/find-disagreement.ts": half })];
+  const { remarks } = await gradeBatch({
+    root,
+    paths,
+    out,
+    jobs: 1,
+    resume: true,
+    allowWeakSandbox: true,
+    mutantsOf: () => out,
+  });
+  expect(remarks).toContain(`Bob: the score of ${id} has changed from 9 of 11 to 5 of 11`);
+});

@@ -1,5 +1,5 @@
 /** A site gets a newer version of a chapter of which the reader has a copy: both are in it, as in the installed course. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { newReader, publish } from "./browser";
 
 const path = "notebooks/05-two-generals.ipynb";
@@ -67,6 +67,20 @@ test(
     expect((await open(oldTab)).texts).toEqual(texts);
   },
 );
+
+test("a change that the site takes back leaves the copy, too", async () => {
+  const first = await visit("v1", old);
+  await first.saveNotebook(path, notebook({ ...old, one: "mine" }), undefined);
+  const second = await visit("v2", newer, first);
+  await open(second);
+  const third = await visit("v1", old, second);
+  // Unlike for an old tab, the site's first page names this page's list of files.
+  const fetchFile = fetch;
+  vi.stubGlobal("fetch", async (url: URL) =>
+    url.pathname === "/index.html" ? new Response("list.json") : fetchFile(url),
+  );
+  expect((await open(third)).texts).toEqual({ ...old, one: "mine" });
+});
 
 test("a copy in which nothing was changed becomes the new version", async () => {
   const first = await visit("v1", old);

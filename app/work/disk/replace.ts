@@ -1,0 +1,102 @@
+/**
+ * The rule for every command that writes where a person may have written: a file is replaced or deleted only if its
+ * content is what the course itself wrote there. Otherwise the person's version is merged, kept, or backed up.
+ */
+import { chmod, realpath, rm, rmdir, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import {
+  backUpContent,
+  digest,
+  errorCode,
+  makeFolder,
+  readIfPresent,
+  toUnixLineEndings,
+  writeAtomically,
+} from "./files";
+
+/** A file's version, as the course records it. It ignores line endings, which git may convert on Windows. */
+export const versionOf = (content: Buffer): string => digest(toUnixLineEndings(content)).slice(0, 16);
+
+/** What takes the place of a person's version, which is backed up first. A `content` of null deletes the file. */
+export interface Successor {
+  readonly content: Buffer | null;
+  /** Gets the backup's path before the file changes, so that the person learns it even if the command is cut off. */
+  readonly onBackup: (backupPath: string) => void;
+}
+
+export interface Replacement {
+  /** The course's new content; null deletes the file. */
+  readonly content: Buffer | null;
+  /** The new content's permissions, as for `chmod`. */
+  readonly mode?: number | undefined;
+  /** The path under which a backup is filed. Default: the file's own. */
+  readonly backupAs?: string;
+  /** Whether the course wrote this content. */
+  readonly isCourses: (current: Buffer) => boolean | Promise<boolean>;
+  /** Decides about a person's version. Without a successor, it stays as it is. */
+  readonly ifEdited?: (current: Buffer) => Successor | null | Promise<Successor | null>;
+}
+
+/** "same": the file had the new content already. "backed up": a successor took the place of a person's version. */
+export type Fate = "same" | "replaced" | "kept" | "backed up";
+
+class ChangedMeanwhile extends Error {}
+
+const isSame = (left: Buffer | null, right: Buffer | null): boolean =>
+  left === null || right === null ? left === right : toUnixLineEndings(left).equals(toUnixLineEndings(right));
+
+/**
+ * Applies the rule to one file. If the file changes before the moment of writing, its fate is decided again.
+ * @param folder the folder that `path` is relative to, and whose `.distlab/kept/` gets the backup
+ */
+export async function replaceFile(folder: string, path: string, replacement: Replacement): Promise<Fate> {
+  const target = join(folder, path);
+  try {
+    const current = await readIfPresent(target);
+    if (isSame(current, replacement.content)) {
+      if (current !== null) await setMode(target, replacement.mode);
+      return "same";
+    }
+    const isCourses = current === null || (await replacement.isCourses(current));
+    const successor = isCourses ? null : ((await replacement.ifEdited?.(current)) ?? null);
+    if (!isCourses && (successor === null || isSame(current, successor.content))) return "kept";
+    successor?.onBackup(await backUpContent(folder, replacement.backupAs ?? path, current!, new Date()));
+    const requireUnchanged = async (): Promise<void> => {
+      if (!isSame(await readIfPresent(target), current)) throw new ChangedMeanwhile();
+    };
+    const { content } = successor ?? replacement;
+    if (content === null) await remove(folder, path, requireUnchanged);
+    else await write(target, content, replacement.mode, requireUnchanged);
+    return isCourses ? "replaced" : "backed up";
+  } catch (error) {
+    if (error instanceof ChangedMeanwhile) return replaceFile(folder, path, replacement);
+    // A folder in the file's place is a person's, too.
+    if (errorCode(error) === "EISDIR") return "kept";
+    throw error;
+  }
+}
+
+/** Writes atomically. A symbolic link is followed, not replaced. */
+async function write(path: string, content: Buffer, mode: number | undefined, verify: () => Promise<void>) {
+  const target = await realpath(path).catch(() => path);
+  await makeFolder(dirname(target));
+  await writeAtomically(target, content, verify);
+  await setMode(target, mode);
+}
+
+/** Changes the permissions if the file is executable and should not be, or the other way round. */
+async function setMode(path: string, mode: number | undefined): Promise<void> {
+  if (mode !== undefined && ((await stat(path)).mode & 0o100) !== (mode & 0o100)) await chmod(path, mode);
+}
+
+/** Removes a file, and the folders that this leaves empty, except for the learner's hidden one. */
+async function remove(folder: string, path: string, verify: () => Promise<void>): Promise<void> {
+  await verify();
+  await rm(join(folder, path), { force: true });
+  try {
+    for (let parent = dirname(path); !parent.startsWith("."); parent = dirname(parent))
+      await rmdir(join(folder, parent));
+  } catch {
+    // This folder is not empty.
+  }
+}

@@ -1,9 +1,13 @@
 /** Compares the course's exercises with those of a handout, so that a teacher knows what would change for the class. */
 import { readFileSync, statSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { pointsOf } from "../../../lib/grade/exercise";
-import { exerciseIds, loadExercise } from "../../../lib/grade/loader";
+import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
+import { courseRoot } from "../../course/paths";
 import { listFilesBelow } from "../../work/disk/files";
+import { makeJudge } from "../bundle-judge";
 
 function textAt(root: string, path: string): string | null {
   const isFile = statSync(join(root, path), { throwIfNoEntry: false })?.isFile() === true;
@@ -20,11 +24,15 @@ function checksPaths(root: string, id: string): readonly string[] {
 }
 
 /** Null if the checks do not load, as those of an older handout may not. */
-function pointsIn(root: string, id: string): number | null {
+async function pointsIn(root: string, id: string): Promise<number | null> {
+  const scratch = await mkdtemp(join(tmpdir(), "distlab-handout-"));
   try {
-    return pointsOf(loadExercise(root, id));
+    // A handout need not have the packages that bundle checks, so this course's are used.
+    return pointsOf((await makeJudge(courseRoot(), exerciseFiles(root, id).checks, scratch)).exercise);
   } catch {
     return null;
+  } finally {
+    await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
@@ -36,13 +44,14 @@ export async function changedExercises(root: string, handout: string): Promise<r
   const haveLabsChanged = (await listFilesBelow(root, "lib/labs")).some(differs);
   const isLab = (id: string): boolean =>
     /\bstages\b|\bgrading\.challenge\(/.test(textAt(root, `test/exercises/${id}.checks.ts`) ?? "");
-  return exerciseIds(handout).flatMap((id) => {
-    if (!ids.has(id)) return [`${id}: removed`];
-    const changes = differs(`test/exercises/${id}.ts`) ? ["task"] : [];
-    if (checksPaths(root, id).some(differs) || (haveLabsChanged && isLab(id))) {
-      const [before, after] = [pointsIn(handout, id), pointsIn(root, id)];
+  const lines: string[] = [];
+  for (const id of exerciseIds(handout)) {
+    const changes = !ids.has(id) ? ["removed"] : differs(`test/exercises/${id}.ts`) ? ["task"] : [];
+    if (ids.has(id) && (checksPaths(root, id).some(differs) || (haveLabsChanged && isLab(id)))) {
+      const [before, after] = [await pointsIn(handout, id), await pointsIn(root, id)];
       changes.push("checks", ...(before === after ? [] : [`points (${before ?? "unknown"} → ${after ?? "unknown"})`]));
     }
-    return changes.length === 0 ? [] : [`${id}: ${changes.join(", ")}`];
-  });
+    if (changes.length > 0) lines.push(`${id}: ${changes.join(", ")}`);
+  }
+  return lines;
 }

@@ -12,7 +12,8 @@ test(
     const settings = { GIT_CONFIG_COUNT: "1", GIT_CONFIG_KEY_0: "maintenance.auto", GIT_CONFIG_VALUE_0: "false" };
     for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
     onTestFinished(() => void vi.unstubAllEnvs());
-    for (const seed of isSoak ? seedsFor(240) : [1])
-      await fc.assert(fc.asyncProperty(terms, playTerm), { seed, numRuns: 42, unbiased: true });
+    // These 20 terms include an answer that is written after a stop, and a reverted chapter with notes.
+    for (const seed of isSoak ? seedsFor(240) : [241])
+      await fc.assert(fc.asyncProperty(terms, playTerm), { seed, numRuns: 20, unbiased: true });
   },
 );

@@ -49,7 +49,8 @@ export class Teacher {
     others: { "README.md": "read me 0\n", "lib/index.ts": "// library 0\n" },
     schedule: "due 0\n",
   };
-  private previous = structuredClone(this.course);
+  /** The course at each publication. */
+  private readonly published: Course[] = [];
   private count = 0;
 
   constructor(private readonly top: string) {
@@ -68,7 +69,7 @@ export class Teacher {
   }
 
   change(kind: (typeof changes)[number], which: number): void {
-    const [before, number] = [structuredClone(this.course), (this.count += 1)];
+    const number = (this.count += 1);
     const { chapters, stubs, others } = this.course;
     const cells = Object.values(chapters)[0]!;
     const [cell, stub] = [pick(Object.keys(cells), which), pick(Object.keys(stubs), which)];
@@ -83,11 +84,11 @@ export class Teacher {
     }
     if (kind === "file") others[pick(["README.md", "lib/index.ts", "docs/solution.md"], which)] = `text ${number}\n`;
     if (kind === "schedule") this.course.schedule = `due ${number}\n`;
-    if (kind === "revert") this.course = this.previous;
-    this.previous = before;
+    if (kind === "revert") this.course = structuredClone(this.published.at(-2) ?? this.published[0]!);
   }
 
   async publish(way: (typeof ways)[number]): Promise<void> {
+    this.published.push(structuredClone(this.course));
     const folder = join(this.top, "course");
     rmSync(folder, { recursive: true, force: true });
     const { "SCHEDULE.md": schedule, ...files } = this.files();

@@ -32,13 +32,14 @@ export const terms = fc
     subsetOf(changes, chance),
     subsetOf(ways, (way) => (way === "commit" ? 100 : 30)),
     subsetOf(activities, chance),
+    fc.boolean(),
   )
-  .chain(([itsChanges, itsWays, itsActivities]) => {
+  .chain(([itsChanges, itsWays, itsActivities, hasStops]) => {
     const week = fc.record({
       changes: some(itsChanges),
       way: fc.constantFrom(...itsWays),
       before: fc.option(some(itsActivities), { freq: 2, nil: [] }),
-      stop: fc.option(stops, { freq: 2, nil: undefined }),
+      stop: hasStops ? fc.option(stops, { freq: 4, nil: undefined }) : fc.constant(undefined),
       after: some(itsActivities),
     });
     return fc.record({

@@ -155,6 +155,8 @@ export interface Answers {
   "23-testing/a-thousand-green-runs": Predicted;
 }
 
+export type { CheckoutNode } from "./26-a-checkout";
+
 /** An exercise's id, `NN-slug/name`. Editors suggest the ids in `Answers`, but the others work too. */
 export type ExerciseId = keyof Answers | (string & Record<never, never>);
 

@@ -68,13 +68,16 @@ export interface LabScene {
   readonly deadlineMs?: Millis;
   /** The run lasts at least this long, so that late messages arrive. Default: 1.5 times `calmAtMs`. */
   readonly minMs?: Millis;
+  /**
+   * For how long a run goes on once `liveness` holds. Only safety is judged in that time, and scores are taken before
+   * it. Default, and at most: until the deadline.
+   */
+  readonly afterGoalMs?: Millis;
   /** An invariant, checked after every event. It must not depend on times, because a shrunk run has none. */
   readonly safety?: LabRule;
   /** An expensive invariant, such as linearizability. It is checked when a run ends, so a violation must persist. */
   readonly costlySafety?: LabRule;
-  /**
-   * Returns the goal that is still unmet. The run ends when there is none, and fails if there is one at the deadline.
-   */
+  /** Returns the goal that is still unmet. The run fails if there has always been one by the deadline. */
   readonly liveness?: LabRule;
   /** A rule about the finished run, which may depend on times. */
   readonly wholeRun?: (run: Run) => LabProblem | undefined;
@@ -137,6 +140,25 @@ export interface LabDraw {
    * before this call, so that removing one item does not change the others.
    */
   readonly shrinkable: <Item>(items: readonly Item[]) => readonly Item[];
+  /**
+   * Set in a run with a long fault. Clients should work in each of the seconds that begin at `secondsAtMs`; the last
+   * of them follows the fault. Make the random choices for that work last, so that the run begins as it was recorded.
+   */
+  readonly longFault?: { readonly secondsAtMs: readonly Millis[]; readonly endsAtMs: Millis };
+}
+
+/** The long faults that a stage's specification allows. It must also allow that any node pauses. */
+export interface LabLongFaults {
+  /**
+   * `cut`: the message and all later ones are lost. `hold`: its link is blocked, and it arrives afterwards. `late`: it
+   * alone is delayed. `crash`: its sender, a server, is down, and restarts afterwards. Each kind is tried at every
+   * group of messages before the next kind is.
+   */
+  readonly kinds: readonly ("cut" | "hold" | "late" | "crash")[];
+  /** The faults begin at the messages of this first part of a run. Default 2,000. */
+  readonly recordedMs?: Millis;
+  /** For how many seconds the nodes run during a fault, at most. This bounds its cost, not its length. Default 20. */
+  readonly secondsMax?: number;
 }
 
 /** A test scenario, which is run with several seeds. */
@@ -147,4 +169,6 @@ export interface LabTrial {
   readonly runs: readonly [quick: number, thorough: number];
   /** Builds the nodes, faults and rules of the run for one seed. */
   readonly scene: (draw: LabDraw) => LabScene;
+  /** Gives each run one long fault, at a message that the answer was seen to send or get. Default: none. */
+  readonly longFaults?: LabLongFaults;
 }

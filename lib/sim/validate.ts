@@ -82,7 +82,7 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
 }
 
 /** Makes the links FIFO, unless the options ask for reordering or set `ordered` themselves. */
-function orderedByDefault(network: NetworkOptions): NetworkOptions {
+export function orderedByDefault(network: NetworkOptions): NetworkOptions {
   const reorders = [network, ...Object.values(network.links ?? {})].some(({ reordering = 0 }) => reordering > 0);
   return reorders ? network : { ...network, ordered: network.ordered ?? true };
 }

@@ -1,5 +1,5 @@
 /** The rules of `26-a-checkout/checkout`, and the story of one order. No rule reads a worker, db or queue. */
-import type { Data, LabProblem, LabRule, LabStep, LabStory, Run, World } from "distlab";
+import type { Data, LabNote, LabProblem, LabRule, LabStep, LabStory, Run, World } from "distlab";
 import { browserOf } from "./checkout-services";
 import type { Book, Customer, Entry, Fields, OrderPlan, Provider } from "./checkout-services";
 
@@ -50,7 +50,9 @@ export const violation: OrderRule = (world, { order, customer, amount }) => {
   if ([stock, pay, carrier].some((book) => count(book, "refused") > 0)) return undefined;
   if (cancelReply === "too late" && charges.length === 0)
     return [rules.cancel, `${customer} was told "too late", but order ${order} is neither paid nor refused`];
-  if (hasFailed && (asked < 2 || cancelReply === "too late"))
+  if (hasFailed && cancelReply === "too late")
+    return [rules.reason, `${customer} was told both "too late" to cancel and "failed", but no service refused order ${order}`];
+  if (hasFailed && asked < 2)
     return [rules.reason, `${customer} was told "failed", but order ${order} was neither refused nor cancelled`];
   return undefined;
 };
@@ -100,9 +102,10 @@ export function slowAnswer({ history }: Run): LabProblem | undefined {
   return { rule: rules.answer, sentence, about: order, atMs: slow.returned! };
 }
 
-function bookNotes({ node, before, after, message, sent }: LabStep, order: string): string[] {
+/** @param isDisputed whether the service still holds something of the order, so that its last requests matter */
+function bookNotes({ node, before, after, message, sent }: LabStep, order: string, isDisputed: boolean): LabNote[] {
   const old = entriesOf(before, order);
-  const notes = entriesOf(after, order)
+  const texts = entriesOf(after, order)
     .filter(({ status }, place) => status !== old[place]?.status)
     .map(({ key, status, amount }) =>
       node === "mail"
@@ -110,23 +113,42 @@ function bookNotes({ node, before, after, message, sent }: LabStep, order: strin
         : `records "${status}"${amount === null ? "" : ` for ${amount}`} under the key "${key}"`,
     );
   const { result } = fieldsOf(sent[0]?.message);
-  const concerns = JSON.stringify(message).includes(order) || old.some(({ key }) => key === fieldsOf(message)["key"]);
+  const { kind = "timer", key } = fieldsOf(message);
+  const concerns = JSON.stringify(message).includes(order) || old.some((entry) => entry.key === key);
   if (concerns && (result === "unknown" || result === "conflict" || result === "not found"))
-    notes.push(`answers the ${fieldsOf(message)["kind"] as string} request with "${result}"`);
-  return notes;
+    texts.push(`answers the ${kind as string} request with "${result}"`);
+  return texts.map((text) => ({ text, ...(isDisputed && { topic: `${node} ${kind as string}` }) }));
 }
 
-function rowNotes({ before, after }: LabStep, order: string): string[] {
+/** The changed rows that name the order, or that a request about the order has caused. */
+function rowNotes({ before, after, sentIn }: LabStep, order: string): LabNote[] {
   const old = fieldsOf(fieldsOf(before)["rows"]);
+  const isCaused = fieldsOf(sentIn?.message)["order"] === order;
   return Object.entries(fieldsOf(fieldsOf(after)["rows"])).flatMap(([key, value]) => {
     const [was, now] = [JSON.stringify(old[key] ?? null), JSON.stringify(value)];
-    if (was === now || !(key + was + now).includes(order)) return [];
-    return value === null ? `deletes ${key}` : `sets ${key} to ${now.length > 110 ? `${now.slice(0, 110)}…` : now}`;
+    if (was === now || !(isCaused || (key + was + now).includes(order))) return [];
+    const text = value === null ? `deletes ${key}` : `sets ${key} to ${now.length > 110 ? `${now.slice(0, 110)}…` : now}`;
+    return { text, topic: `row ${key}` };
   });
 }
 
-export function orderStory({ about }: LabProblem): LabStory {
+/** A worker's replies to the order's webhooks and jobs, after which they are never sent again. */
+function acknowledgements(step: LabStep, order: string): LabNote[] {
+  return step.sent.flatMap((sent) => {
+    const { kind, id } = fieldsOf(sent.message);
+    const { events, jobs } = fieldsOf(step.state(sent.to));
+    const deliveries = (sent.to === "pay" ? events : sent.to === "queue" ? jobs : []) as Provider["events"];
+    const message = kind === "ok" ? deliveries[Number(id)]?.message : undefined;
+    if (message === undefined || !JSON.stringify(message).includes(order)) return [];
+    const what = sent.to === "pay" ? `the webhook "${message["status"] as string}"` : "the job";
+    return { text: `acknowledges ${what}`, sent, isMinor: true, ...(message["status"] !== "pending" && { topic: what }) };
+  });
+}
+
+export function orderStory({ about }: LabProblem, steps: readonly LabStep[]): LabStory {
   if (typeof about !== "string") return { subject: "the run" };
+  const isDisputed = (node: string): boolean =>
+    entriesOf(steps.at(-1)!.state(node), about).some(({ status }) => ["held", "paid", "pending"].includes(status));
   return {
     subject: `order ${about}`,
     involves: ({ kind, message }) =>
@@ -134,15 +156,18 @@ export function orderStory({ about }: LabProblem): LabStory {
       JSON.stringify(message).includes(about),
     notes(step) {
       if (step.number === 0 || (step.kind !== "deliver" && step.kind !== "timer")) return [];
-      if (books.includes(step.node)) return bookNotes(step, about);
+      if (books.includes(step.node)) return bookNotes(step, about, isDisputed(step.node));
       if (step.node === "db") return rowNotes(step, about);
-      const { kind, status } = fieldsOf(step.message);
-      if (kind === "webhook" && JSON.stringify(step.message).includes(about))
-        return [{ text: `the webhook says "${status as string}"`, isMinor: true }];
-      if (step.node !== browserOf(about)) return [];
-      return (step.after as Customer).heard
-        .slice((step.before as Customer).heard.length)
-        .map((reply) => `is told "${reply}"`);
+      if (step.node === browserOf(about)) {
+        const { heard } = step.after as Customer;
+        return heard.slice((step.before as Customer).heard.length).map((reply) => `is told "${reply}"`);
+      }
+      const { kind, status, order } = fieldsOf(step.message);
+      const isWebhook = kind === "webhook" && order === about;
+      return [
+        ...(isWebhook ? [{ text: `the webhook says "${status as string}"`, isMinor: true }] : []),
+        ...acknowledgements(step, about),
+      ];
     },
     columns: books.map((node) => ({
       title: node,

@@ -16,7 +16,7 @@ export interface Task {
   readonly atMs: number;
   readonly shard: string;
   readonly key: string;
-  /** What an append adds, such as `a3;`. It is unique in a run. A read has none. */
+  /** What an append adds, such as `a3;`. In most runs it is unique. A read has none. */
   readonly token?: string;
   /** Sent after the token, and left out of the history. */
   readonly padding?: string;

@@ -19,26 +19,30 @@ export const rules = {
 const model = models.keyValue({ initial: "" });
 
 /** The two common violations, in plainer words than a search for a linearization can give. */
-function wrongRead(read: Operation, history: readonly Operation[]): LabProblem | undefined {
+function wrongRead(read: Operation, appendsByValue: ReadonlyMap<string, readonly Operation[]>): LabProblem | undefined {
   if (typeof read.result !== "string") return undefined;
   const seen = `${read.client} reads ${JSON.stringify(read.result.slice(0, 80))} from ${fieldsOf(read.operation)["key"] as string}`;
-  for (const { client, operation, returned = Infinity } of history) {
-    const { value } = fieldsOf(operation);
-    if (typeof value !== "string") continue;
-    const copies = read.result.split(value).length - 1;
-    if (copies > 1) return { rule: rules.once, sentence: `${seen}, but ${client} appended "${value}" only once` };
-    if (copies === 0 && returned < read.invoked)
-      return {
-        rule: rules.linearizable,
-        sentence: `${seen}, but ${client}'s append of "${value}" was already acknowledged`,
-      };
+  for (const [value, appends] of appendsByValue) {
+    const [{ client }, copies] = [appends[0]!, read.result.split(value).length - 1];
+    const acknowledged = appends.filter(({ returned = Infinity }) => returned < read.invoked).length;
+    const times = appends.length === 1 ? "once" : `${appends.length} times`;
+    if (copies > appends.length)
+      return { rule: rules.once, sentence: `${seen}, but ${client} appended "${value}" only ${times}` };
+    if (copies >= acknowledged) continue;
+    const what = acknowledged === 1 ? `${client}'s append of "${value}" was` : `${acknowledged} appends of "${value}" were`;
+    return { rule: rules.linearizable, sentence: `${seen}, but ${what} already acknowledged` };
   }
   return undefined;
 }
 
 function wrongHistory(history: readonly Operation[]): LabProblem | undefined {
+  const appendsByValue = new Map<string, Operation[]>();
+  for (const append of history) {
+    const { value } = fieldsOf(append.operation);
+    if (typeof value === "string") appendsByValue.set(value, [...(appendsByValue.get(value) ?? []), append]);
+  }
   for (const read of history) {
-    const problem = wrongRead(read, history);
+    const problem = wrongRead(read, appendsByValue);
     if (problem) return problem;
   }
   const { verdict, why } = checkLinearizable(history, model);
@@ -111,7 +115,7 @@ function changesTo(
 /** A shard is recognised by its appended texts, wherever a design keeps or sends them. */
 export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: readonly ShardMap[]): LabStory {
   if (typeof about !== "string") return { subject: "the run" };
-  const tokens = tasks.flatMap(({ shard, token }) => (shard === about && token ? token : []));
+  const tokens = [...new Set(tasks.flatMap(({ shard, token }) => (shard === about && token ? token : [])))];
   function tokensIn(data: Data): string[] {
     const text = JSON.stringify(data);
     return tokens.filter((token) => text.includes(token));
@@ -131,11 +135,15 @@ export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: 
       : `answers ${to}'s read with ${JSON.stringify(value)?.slice(0, 60)}`;
     return [{ text, sent }];
   }
-  function groupNotes({ before, after, sent }: LabStep): (string | LabNote)[] {
+  function groupNotes({ before, after, sent, message }: LabStep): (string | LabNote)[] {
     const [old, now] = [tokensIn(before), tokensIn(after)];
     const gained = now.filter((token) => !old.includes(token)).join("");
     const lost = old.filter((token) => !now.includes(token)).join("");
+    const appended = fieldsOf(message)["kind"] === "append" ? tokensIn(message)[0] : undefined;
+    const copiesIn = (state: Data): number => JSON.stringify(state).split(appended!).length - 1;
+    const isAgain = appended !== undefined && old.includes(appended) && copiesIn(after) > copiesIn(before);
     return [
+      ...(isAgain ? [`stores "${appended}" once more`] : []),
       ...(gained ? [`now holds "${gained}"`] : []),
       ...(lost && after !== null ? [`no longer holds "${lost}"`] : []),
       ...sent.flatMap(sentNotes),

@@ -32,7 +32,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],
   problems: [...bottom, "structures", "protocols", "sequential", "trace", "sim", "verify", "seeds", "draw"],
   real: [...bottom, "structures", "protocols", "trace", "sim"],
-  "exercise-types": [...bottom, "structures", "protocols", "sim", "verify", "seeds"],
+  "exercise-types": [...bottom, "sequential", "structures", "protocols", "sim", "verify", "seeds"],
   grade: [
     ...bottom,
     "aliases",

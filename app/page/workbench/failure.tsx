@@ -130,7 +130,8 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
   };
   const selectFrame = (frame: StoryFrame, line?: number): void => selectEvent(frame.event, frame, line);
   useEffect(() => {
-    const initialFrame = evidence?.kind === "error" ? frames.at(-1) : frames[0];
+    // An error or a violation happens in the last step. A stall has no such step.
+    const initialFrame = storyboard?.ending ? frames[0] : frames.at(-1);
     if (initialFrame !== undefined) selectFrame(initialFrame);
     return () => void (selectedStep.value = null);
   }, []);

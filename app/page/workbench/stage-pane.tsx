@@ -72,7 +72,8 @@ function Specification({
   isBrief: boolean;
 }): JSX.Element {
   const [isExpanded, setExpanded] = useState(false);
-  const [showsChapterText, setShowsChapterText] = useState(false);
+  // Without a result, the pane has room for the chapter's tables and rules.
+  const [showsChapterText, setShowsChapterText] = useState(!isBrief);
   const cells = specificationCells(chapter.document.cells, cellId);
   const text = stageSpecification(cells, stage, exercise.file.peek()?.task ?? "");
   const showsFullText = isExpanded || !isBrief;
@@ -87,7 +88,7 @@ function Specification({
         folder={chapter.folder}
       />
       {showsFullText && cells.length > 0 ? (
-        <details onToggle={({ currentTarget }) => setShowsChapterText(currentTarget.open)}>
+        <details open={showsChapterText} onToggle={({ currentTarget }) => setShowsChapterText(currentTarget.open)}>
           <summary>The chapter's text, with the rules for all stages</summary>
           {(showsChapterText ? cells : []).map(({ id, source }) => (
             <Prose key={id} source={source} cellId={`${id}-workbench`} folder={chapter.folder} />

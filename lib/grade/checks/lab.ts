@@ -1,14 +1,17 @@
 /** `lab`: an exercise in which the learner writes a whole system, stage by stage, against the judge of lib/labs. */
+import { labMistakeOf } from "../../labs/judge/checked-scene";
+import { longFaultKinds } from "../../labs/judge/long-faults";
+import { labErrorRule } from "../../labs/judge/play";
 import type { LabVerdict, StoredFailure } from "../../labs/judge/report";
 import { withOwnFields } from "../../labs/judge/report";
-import { judgeStage, replayFailure, stageSeeds } from "../../labs/judge/stage";
+import { judgeStage, replayFailure, stageSeeds, trialOf } from "../../labs/judge/stage";
 import type { StagePlan } from "../../labs/judge/stage";
-import type { LabSystems, LabTrial } from "../../labs/scene";
+import type { LabLongFaults, LabSystems, LabTrial } from "../../labs/scene";
 import type { Data } from "../../model/data";
-import { checkCount, OptionError } from "../../options/errors";
+import { checkCount, checkOneOf, checkPositive, checkWhole, OptionError, refuseUnknown } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
-import { staged } from "../exercise";
+import { checkErrorFeedback, staged } from "../exercise";
 import type { Check, Exercise, Outcome } from "../exercise";
 import type { Answer } from "../realm/answer";
 import { systemFrom } from "../realm/system";
@@ -77,13 +80,23 @@ function validateLength(name: string, list: readonly unknown[], max: number): vo
 
 function validateStage(stage: LabStage, path: string): void {
   readOptions(stageOptions, stage, path);
-  for (const [index, { runs, scene }] of stage.trials.entries()) {
+  for (const [index, { runs, scene, longFaults }] of stage.trials.entries()) {
     const trial = `${path}.trials[${index}]`;
     // `runs` holds the number of seeds for the quick check and for the thorough one.
     checkCount(`${trial}.runs[0]`, runs?.[0], index === 0 ? 1 : 0);
     checkCount(`${trial}.runs[1]`, runs[1], Math.max(1, runs[0]));
     if (typeof scene !== "function") throw new OptionError(`${trial}.scene`, scene, "a function that returns a scene");
+    if (longFaults !== undefined) validateLongFaults(`${trial}.longFaults`, longFaults);
   }
+}
+
+function validateLongFaults(path: string, longFaults: LabLongFaults): void {
+  const { kinds, recordedMs = 1, secondsMax = 2 } = longFaults;
+  validateLength(`${path}.kinds`, kinds, 100);
+  refuseUnknown(path, longFaults, ["kinds", "recordedMs", "secondsMax"]);
+  for (const [index, kind] of kinds.entries()) checkOneOf(`${path}.kinds[${index}]`, kind, longFaultKinds);
+  checkPositive(`${path}.recordedMs`, recordedMs);
+  checkWhole(`${path}.secondsMax`, secondsMax, 2, 600);
 }
 
 function createStageCheck(stage: LabStage, number: number, options: LabOptions): Check {
@@ -97,7 +110,13 @@ function createStageCheck(stage: LabStage, number: number, options: LabOptions):
     run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
       const baseOptions = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
       const judgeOptions = { ...baseOptions, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
-      return outcomeOf(judgeStage(plan, systemsOf(answer, options), judgeOptions), stage);
+      try {
+        return outcomeOf(judgeStage(plan, systemsOf(answer, options), judgeOptions), stage);
+      } catch (error) {
+        const mistake = labMistakeOf(error);
+        if (mistake === undefined || (seed !== undefined && trialOf(plan, seed) === undefined)) throw error;
+        return { ...checkErrorFeedback(claim, mistake.message), passed: false };
+      }
     },
     again(answer, record) {
       // A failure in the learner's saved records may be just a seed number.
@@ -125,13 +144,18 @@ const generalHints: { readonly [kind: string]: string } = {
 };
 
 /** Converts the judge's verdict into a check's outcome. `kept` and `keep` are the data for replaying a failure. */
-function outcomeOf({ passed, sentence, evidence, seed, run, kept, scores = [] }: LabVerdict, stage: LabStage): Outcome {
-  const hint = evidence && (stage.ruleHints?.[evidence.rule] ?? generalHints[evidence.kind]);
+function outcomeOf(verdict: LabVerdict, stage: LabStage): Outcome {
+  const { passed, sentence, evidence, seed, run, kept, scores = [], remarks = [] } = verdict;
+  const hint =
+    evidence?.rule === labErrorRule
+      ? checkErrorFeedback(stage.claim, sentence).hint
+      : evidence && (stage.ruleHints?.[evidence.rule] ?? generalHints[evidence.kind]);
   return {
     passed,
     message: passed ? "as expected" : sentence,
     ...(passed && { coverage: sentence }),
     ...(evidence && { evidence }),
+    ...(remarks.length > 0 && { note: remarks.join(" ") }),
     ...(hint !== undefined && { hint }),
     ...(run && { run: { ...run, isLaidOut: true }, ...(seed !== undefined && { seed }) }),
     ...(kept && { keep: kept as unknown as Data }),

@@ -10,6 +10,8 @@ import type { Compiler, SourceFinding } from "./types";
 export const oneFileRemedy = "an answer is one file, so copy that code into this one and remove the import";
 
 const notDataPattern = /(?:constraint|to type|of type) 'Data'/;
+/** For a value inside another, TypeScript names the first member of `Data` instead. */
+const notNullPattern = /is not assignable to type 'null'/;
 
 /** Replaces the recognised errors with advice, without duplicates. Other errors are returned unchanged. */
 export function withRemedies(
@@ -22,7 +24,8 @@ export function withRemedies(
     if (timerFunctions.includes(name))
       return [{ ...error, message: `${name} is not available in an answer: ${reasons.timer}` }];
     if (error.message.startsWith("Cannot find module '.")) return [{ ...error, message: oneFileRemedy }];
-    const causes = notDataPattern.test(error.message) ? typesThatAreNotData(typescript, file, error) : [];
+    const isAboutData = notDataPattern.test(error.message) || notNullPattern.test(error.message);
+    const causes = isAboutData ? typesThatAreNotData(typescript, file, error) : [];
     return causes.length > 0 ? causes : [error];
   });
   return [...new Map(findings.map((finding) => [`${finding.from} ${finding.message}`, finding])).values()];
@@ -33,12 +36,9 @@ const collectionRemedies: ReadonlyMap<string, string> = new Map([
   ["Map", "a Map is not plain data: use an object, of the type Record<string, …>"],
 ]);
 
-/** Finds the interfaces, Sets and Maps that the type in an error's range refers to, directly or indirectly. */
-function typesThatAreNotData(
-  typescript: Compiler,
-  file: ts.SourceFile,
-  { from, to }: SourceFinding,
-): readonly SourceFinding[] {
+/** Finds the interfaces, Sets and Maps that an error's range or message refers to, directly or indirectly. */
+function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, error: SourceFinding): readonly SourceFinding[] {
+  const { from, to } = error;
   const declarations = file.statements.flatMap((statement) =>
     typescript.isTypeAliasDeclaration(statement) || typescript.isInterfaceDeclaration(statement) ? [statement] : [],
   );
@@ -67,6 +67,8 @@ function typesThatAreNotData(
     else typescript.forEachChild(node, addNodesInRange);
   };
   addNodesInRange(file);
+  const namedTypes = /^(?:Type|Argument of type) '(.*?)' is not/.exec(error.message)?.[1]?.split(/\W+/) ?? [];
+  for (const declaration of declarations) if (namedTypes.includes(declaration.name.text)) reachableNodes.add(declaration);
   // The set grows while it is visited.
   for (const node of reachableNodes) visit(node);
   return findings;

@@ -162,6 +162,7 @@ function labFailureLines(check: CheckResult, settings: Settings): readonly strin
   const { emphasis, full, seeAll } = settings;
   const lines = [
     `${emphasis.bad("✗")} ${emphasis.strong(`Stage ${stage}: ${name}`)}`,
+    ...(check.note === undefined ? [] : [`  ${check.note}`]),
     ...evidenceLines(evidence!, message, seed),
   ];
   if (hint !== undefined) lines.push(`  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);

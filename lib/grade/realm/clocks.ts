@@ -8,7 +8,7 @@ export const reasons = {
   chance:
     "a run must come out the same each time. In a handler, use out.choose([…]), or out.setTimer(name, [minMs, maxMs]) for a random timeout; other tasks say where chance comes from",
   time: "a run must not depend on the machine's clock. In a handler, read out.localTime",
-  once: "everything happens at once, without async. Remove async and await; in a handler, call out.send and handle the reply in onMessage",
+  once: "everything happens at once, without async. In sequential code, write function* instead of async function, and yield* instead of await. Elsewhere remove both; in a handler, call out.send and handle the reply in onMessage",
   timer:
     "a handler runs to its end, without async. Call out.setTimer(name, [minMs, maxMs]) or out.cancelTimer(name), and do the work in onTimer",
 };

@@ -76,6 +76,8 @@ export interface NodeReply {
   /** The change to the node's view, if there is one. */
   readonly view?: Patch;
   readonly hasReadClock?: boolean;
+  /** The warnings that the step has made, and those that it has withdrawn. */
+  readonly remarks?: readonly (readonly [text: string, isWithdrawn: boolean])[];
   readonly state?: unknown;
   /** The handler's error, worded to follow the handler's name. */
   readonly fault?: string;
@@ -331,6 +333,8 @@ function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer
     choices: 0,
     node: undefined as NodeInstance | undefined,
     hasReadClock: false,
+    /** The entries of `NodeReply.remarks` so far, serialised, each after a comma. */
+    remarks: "",
     /** The pending query. It is also thrown, but a handler may catch that. */
     asks: undefined as number | undefined,
   });
@@ -351,6 +355,10 @@ function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer
   const refuse = (method: string) => (): never => {
     throw new Fault("", `called out.${method}, which is only for the clients that judge your system`);
   };
+  const addRemark = (remark: unknown, isWithdrawn: boolean): void => {
+    const { step } = current;
+    if (step.remarks.length < 5000) step.remarks += `,[${text(remark, "a remark")},${isWithdrawn}]`;
+  };
   const out = Object.freeze({
     get localTime(): number {
       current.step.hasReadClock = true;
@@ -369,6 +377,8 @@ function makeOut({ Fault, HostQuery }: DataTools, { textOf }: ValueTools, writer
       return options[queryHost(options.length)];
     },
     guard: (_name: unknown, condition: unknown) => condition,
+    remark: (remark: unknown) => addRemark(remark, false),
+    withdrawRemark: (remark: unknown) => addRemark(remark, true),
     invoke: refuse("invoke"),
     complete: refuse("complete"),
   });
@@ -551,6 +561,7 @@ function makeNodeHandler(
       fields = `,"fault":${stringify(reasonOf(error, limits) + (program.locate?.(error) ?? ""))}`;
     }
     if (step.hasReadClock) fields += ',"hasReadClock":true';
+    if (step.remarks !== "") fields += `,"remarks":[${step.remarks.slice(1)}]`;
     if (feedback !== undefined)
       fields += `,"printed":${stringify(feedback.printed)},"seen":${stringify(feedback.seen)}`;
     return `{${fields.slice(1)}}${step.effects}`;

@@ -9,6 +9,7 @@ import type { Data } from "../../model/data";
 import type { AnyProtocol, NodeId, Out } from "../../protocol";
 import { Recorder } from "../../step";
 import { Misstep } from "../../step/types";
+import type { Diagnostics } from "../../step/types";
 import { AnswerError } from "./answer";
 import type { Answer } from "./answer";
 import type { Detail, NodeLimits, NodeReply, Patch, ProtocolRecipe } from "./guest-nodes";
@@ -236,6 +237,7 @@ class NodeClient {
       }
       if (listener !== undefined) listener(this.recordStep(history, line, reply));
       if (reply.hasReadClock === true) this.clockOf(out);
+      if (reply.remarks !== undefined) applyRemarks(reply.remarks, out as Diagnostics);
       if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
       applyEffects(reply, replyText, out, detail, this.peers);
       const past = history.past + line;
@@ -316,6 +318,15 @@ function parseData(text: string): Data {
     return JSON.parse(text) as Data;
   } catch {
     throw malformedReplyError();
+  }
+}
+
+function applyRemarks(remarks: NonNullable<NodeReply["remarks"]>, host: Diagnostics): void {
+  if (!Array.isArray(remarks) || !remarks.every(Array.isArray)) throw malformedReplyError();
+  for (const [text, isWithdrawn] of remarks.slice(0, 100)) {
+    if (typeof text !== "string") throw malformedReplyError();
+    if (isWithdrawn === true) host.withdrawRemark?.(text.slice(0, 300));
+    else host.remark?.(text.slice(0, 300));
   }
 }
 

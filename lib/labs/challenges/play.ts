@@ -50,6 +50,10 @@ function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): L
     shrinkable(Array.from({ length: trial.requests * servers.length }, (_, index) => index + 1)),
   );
   const usage: Usage = { operations: 0, messages: 0, characters: 0, longestMessage: 0, saves: 0 };
+  const faults = (run: LiveRun): void => {
+    trial.faults?.(run, nodes, calmAtMs);
+    if (score) countUsage(run, nodes, trial, usage);
+  };
   return {
     config: { servers },
     services,
@@ -60,13 +64,12 @@ function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): L
       latencyMs: trial.latencyMs ?? [1, 15],
       links: Object.fromEntries(clientLinks.map((link) => [link, { latencyMs: 1 }])),
     },
-    faults(run) {
-      trial.faults?.(run, nodes, calmAtMs);
-      if (score) countUsage(run, nodes, trial, usage);
-    },
+    ...((trial.faults ?? score) && { faults }),
     calmAtMs,
     minMs: calmAtMs,
     deadlineMs: settleMs,
+    // The rules judge only replies, and clients keep asking until the goal holds.
+    afterGoalMs: 0,
     limits: { perSecond: Infinity, ...(trial.isBurst === true && { events: 200_000 }) },
     ...challengeRules(challenge, nodes, calmAtMs),
     ...(trial.excusesSilence !== true && { wholeRun: (run) => findLateReply(run, challenge, nodes) }),

@@ -1,16 +1,18 @@
 /** Simulates one run of a lab, and checks its rules. */
-import { checkList } from "../../options/errors";
-import { readOptions, unchecked } from "../../options/table";
-import type { TableFor } from "../../options/table";
 import { always } from "../../protocol";
-import type { AnyProtocol, NodeId, World } from "../../protocol";
+import type { AnyProtocol, Millis, NodeId, World } from "../../protocol";
 import { createRandom, simulate } from "../../sim";
-import type { Fault, LiveRun, Run, SimulateOptions } from "../../sim";
+import type { Adversary, Fault, LiveRun, Run, SimulateOptions } from "../../sim";
+import { orderedByDefault } from "../../sim/validate";
 import type { HandlerError } from "../../step";
 import { briefMessage } from "../../trace/brief";
 import type { LabEvidence } from "../evidence";
 import type { LabProblem, LabScene, LabScore, LabScript, LabStall, LabSystem, LabSystems, LabTrial } from "../scene";
+import { checkedScene } from "./checked-scene";
 import { floodRule, watchForFloods } from "./floods";
+import { faultsOf, planLongFault, recordedMsOf, timelineOf } from "./long-faults";
+import type { LongFault } from "./long-faults";
+import { MessageGroups } from "./message-groups";
 
 /** The inputs that determine a run. */
 export interface Setup {
@@ -21,6 +23,10 @@ export interface Setup {
   readonly seed: number;
   /** The indices of the workload items that shrinking has removed. */
   readonly omitted: readonly number[];
+  /** The distance between the trial's seeds. Default 1,000. */
+  readonly seedStep?: number;
+  /** The run's long fault. Default: the one that follows from the seed, if the trial has long faults. */
+  readonly longFault?: LongFault | undefined;
 }
 
 /** A run that is ready to simulate: its inputs, its scene (nodes, faults and rules), and the learner's servers. */
@@ -47,55 +53,85 @@ export interface JudgedRun extends PreparedRun {
   readonly scores: readonly LabScore[];
   /** False if the scene's script never got the servers into the situation that it aims for. */
   readonly hasReached: boolean;
+  /** When the goal was reached, if the run then went on. */
+  readonly goalAtMs?: Millis | undefined;
 }
 
 /** The name of the rule that a handler breaks by throwing. */
 export const errorRule = "no handler fails";
+/** The same for a service or a client of the lab, unless it throws on a server's message. */
+export const labErrorRule = "the lab's own nodes do not fail";
 /** The milliseconds after the last fault within which the servers must make progress. */
 export const deadlineOf = ({ deadlineMs = 5000 }: LabScene): number => deadlineMs;
 
-const sceneFields = {
-  config: unchecked,
-  services: unchecked,
-  clients: unchecked,
-  network: unchecked,
-  faults: unchecked,
-  calmAtMs: unchecked,
-  deadlineMs: unchecked,
-  minMs: unchecked,
-  safety: unchecked,
-  costlySafety: unchecked,
-  liveness: unchecked,
-  wholeRun: unchecked,
-  scores: unchecked,
-  limits: unchecked,
-  needsAllFaults: unchecked,
-  isAsynchronous: unchecked,
-  story: unchecked,
-  script: unchecked,
-  goalOf: unchecked,
-} satisfies TableFor<LabScene>;
-
 /**
  * Builds the scene and the learner's servers for a seed.
- * @throws OptionError if the scene has an unknown field, which may be a rule that would go unchecked
+ * @throws OptionError or LabError for a mistake in the lab
  */
-export function prepareRun({ systems, trial, seed, omitted }: Setup): PreparedRun {
+export function prepareRun(setup: Setup): PreparedRun {
+  return withScene({ ...setup, longFault: setup.longFault ?? longFaultOf(setup) });
+}
+
+/** A run with a long fault repeats the recorded run that the fault's message is from. */
+const sceneSeedOf = ({ seed, longFault }: Setup): number => longFault?.message.seed ?? seed;
+
+function withScene(setup: Setup): PreparedRun {
+  const { systems, trial, omitted, longFault } = setup;
   let itemCount = 0;
   const omittedIndices = new Set(omitted);
   const shrinkable = <Item>(workload: readonly Item[]): readonly Item[] =>
     workload.filter(() => !omittedIndices.has(itemCount++));
-  const scene = trial.scene({ seed, random: createRandom(seed, "cast"), shrinkable });
-  readOptions(sceneFields, scene, "scene");
-  checkList("scene.config.servers", scene.config?.servers);
-  return { systems, trial, seed, omitted, scene, items: itemCount, system: systems(scene.config) };
+  const seed = sceneSeedOf(setup);
+  const draw = { seed, random: createRandom(seed, "cast"), shrinkable };
+  const ownScene = checkedScene(trial, longFault ? { ...draw, longFault: timelineOf(longFault) } : draw);
+  const scene = longFault ? withRoomFor(longFault, ownScene) : ownScene;
+  return { ...setup, scene, items: itemCount, system: systems(scene.config) };
+}
+
+/** Moves the scene's calm behind the long fault, and raises its limit of events by a third for each second of it. */
+function withRoomFor(longFault: LongFault, scene: LabScene): LabScene {
+  const calmAtMs = Math.max(scene.calmAtMs ?? 0, timelineOf(longFault).endsAtMs);
+  const events = Math.ceil(eventsMaxOf(scene) * (1 + longFault.seconds / 3));
+  return { ...scene, calmAtMs, minMs: Math.max(scene.minMs ?? 0, calmAtMs + 1000), limits: { ...scene.limits, events } };
+}
+
+/** How many runs are recorded, and how many of a trial's runs share them. */
+const recording = { runs: 16, sharedBy: 1000 };
+/** The recorded messages, by answer, by trial and by the first recorded seed. */
+const recordings = new WeakMap<LabSystems, Map<LabTrial, Map<number, MessageGroups>>>();
+
+function longFaultOf(setup: Setup): LongFault | undefined {
+  const { systems, trial, seed, seedStep = 1000 } = setup;
+  if (trial.longFaults === undefined) return undefined;
+  const index = Math.max(0, Math.floor(seed / seedStep) - 1);
+  const firstSeed = seed - (index % recording.sharedBy) * seedStep;
+  const byTrial = recordings.get(systems) ?? new Map<LabTrial, Map<number, MessageGroups>>();
+  const bySeed = byTrial.get(trial) ?? new Map<number, MessageGroups>();
+  recordings.set(systems, byTrial.set(trial, bySeed));
+  if (!bySeed.has(firstSeed)) {
+    const groups = new MessageGroups();
+    for (let run = 0; run < recording.runs; run++) {
+      const preparedRun = withScene({ systems, trial, seed: firstSeed + run * seedStep, omitted: [] });
+      const watch = (liveRun: LiveRun): void => groups.watch(liveRun, preparedRun.seed, preparedRun.scene);
+      simulateScene(preparedRun, { watch, untilMs: recordedMsOf(trial.longFaults), goesOn: true });
+    }
+    bySeed.set(firstSeed, groups);
+  }
+  return planLongFault(trial.longFaults, bySeed.get(firstSeed)!, index, seed);
 }
 
 /** The options for simulating the scene, without its faults. */
-export function simulationOf({ scene, seed }: PreparedRun, server: AnyProtocol): SimulateOptions {
-  const { config, services, clients, network = { latencyMs: [1, 15] } } = scene;
+export function simulationOf(preparedRun: PreparedRun, server: AnyProtocol): SimulateOptions {
+  const { config, services, clients, network = { latencyMs: [1, 15] }, faults } = preparedRun.scene;
   const nodes = { ...Object.fromEntries(config.servers.map((name) => [name, server])), ...services, ...clients };
-  return { protocol: nodes as { [node: NodeId]: AnyProtocol }, seed, network, onFailure: "report" };
+  const protocol = nodes as { [node: NodeId]: AnyProtocol };
+  const keepsOrder = (faults as Adversary | undefined)?.keepsOrder?.(protocol) === true;
+  return {
+    protocol,
+    seed: sceneSeedOf(preparedRun),
+    network: keepsOrder ? orderedByDefault(network) : network,
+    onFailure: "report",
+  };
 }
 
 /** Overrides with which shrinking reruns a setup. */
@@ -108,63 +144,89 @@ interface RunOverrides {
 /** Simulates the run that `setup` determines, and checks the scene's rules and scores. */
 export function play(setup: Setup, overrides: RunOverrides = {}): JudgedRun {
   const preparedRun = prepareRun(setup);
-  const { scene, system } = preparedRun;
+  const { wholeRun, scores, script, afterGoalMs } = preparedRun.scene;
+  const mayGoOn = script === undefined && afterGoalMs !== 0;
+  if (!wholeRun && !scores) return judgeRun(preparedRun, { ...overrides, goesOn: mayGoOn });
+  // These two need the run as it is at its goal, so a second run goes on.
+  const atGoal = judgeRun(preparedRun, { ...overrides, goesOn: false });
+  if (atGoal.finding || !mayGoOn || atGoal.run.why !== "until") return atGoal;
+  const afterGoal = judgeRun(prepareRun(preparedRun), { ...overrides, goesOn: true });
+  return afterGoal.finding ? afterGoal : atGoal;
+}
+
+interface SimulationSettings extends RunOverrides {
+  /** Whether the run goes on after its goal. */
+  readonly goesOn: boolean;
+  /** For a recording: its listener, and its end. */
+  readonly watch?: (run: LiveRun) => void;
+  readonly untilMs?: Millis;
+}
+
+function judgeRun(preparedRun: PreparedRun, settings: SimulationSettings): JudgedRun {
+  const [run, observations] = simulateScene(preparedRun, settings);
+  const { goalAtMs, script } = observations;
+  const finding = findProblem(run, preparedRun, observations);
+  const scores = (finding || goalAtMs !== undefined ? undefined : preparedRun.scene.scores?.(run)) ?? [];
+  const hasReached = script?.hasReached ?? true;
+  return { ...preparedRun, run, finding: finding ?? checkScores(scores), scores, hasReached, goalAtMs };
+}
+
+function simulateScene(preparedRun: PreparedRun, settings: SimulationSettings): readonly [Run, Observations] {
+  const { scene, system, longFault } = preparedRun;
   // The faults end at `calmAtMs`.
-  const { calmAtMs = 0, minMs = 1.5 * calmAtMs, limits = {}, config } = scene;
+  const { calmAtMs = 0, minMs = 1.5 * calmAtMs, afterGoalMs = Infinity, limits = {}, config } = scene;
   const observations: Observations = {};
   const safety = always("the lab's rules", (world) => {
     observations.world = world;
     const problem = scene.safety?.(world, system);
-    if (problem) observations.finding = { ...problem, kind: "violation", shownBy: "safety" };
-    return problem?.sentence ?? true;
+    if (problem === undefined) return true;
+    if (problem.isUndecided === true) observations.undecided = problem;
+    else observations.finding = { ...problem, kind: "violation", shownBy: "safety" };
+    return problem.isUndecided === true || problem.sentence;
   });
   let liveRun: LiveRun | undefined;
   const faults = (run: LiveRun): void => {
     liveRun = run;
     scene.faults?.(run);
+    for (const fault of longFault ? faultsOf(longFault, run.nodes) : []) run.inject(fault);
     observations.script = scene.script?.(run, system);
-    watchForFloods(
-      run,
-      config.servers,
-      limits.perSecond ?? 5000,
-      (flood) => (observations.finding ??= { ...flood, kind: "flood" }),
-    );
+    watchForFloods(run, config.servers, limits.perSecond ?? 5000, (flood) => (observations.flood ??= flood));
+    settings.watch?.(run);
     observations.script?.advance();
   };
   const until = (world: World): boolean => {
-    if (observations.finding) return true;
+    if (observations.flood) return true;
     observations.script?.advance();
     if (observations.script) return observations.script.isDone;
-    return (
-      liveRun !== undefined && liveRun.nowMs > minMs && scene.liveness !== undefined && !scene.liveness(world, system)
-    );
+    if (liveRun === undefined || liveRun.nowMs > (settings.untilMs ?? Infinity)) return liveRun !== undefined;
+    if (observations.goalAtMs !== undefined) return liveRun.nowMs > observations.goalAtMs + afterGoalMs;
+    if (liveRun.nowMs <= minMs || scene.liveness === undefined || scene.liveness(world, system)) return false;
+    if (settings.goesOn) observations.goalAtMs = liveRun.nowMs;
+    return !settings.goesOn;
   };
   const run = simulate({
     ...simulationOf(preparedRun, system.protocol),
     // A script ends by itself, long before this time.
-    untilMs: scene.script ? 1_000_000 : Math.max(minMs, calmAtMs + deadlineOf(scene)),
-    maxEvents: Math.min(eventsMaxOf(scene), overrides.eventsMax ?? Infinity),
+    untilMs: scene.script ? (settings.untilMs ?? calmAtMs + 1_000_000) : Math.max(minMs, calmAtMs + deadlineOf(scene)),
+    maxEvents: Math.min(eventsMaxOf(scene), settings.eventsMax ?? Infinity),
     trace: false,
     properties: [safety],
-    faults: overrides.faults ?? faults,
+    faults: settings.faults ?? faults,
     until,
   });
-  const finding = findProblem(run, preparedRun, observations);
-  const scores = (finding ? undefined : scene.scores?.(run)) ?? [];
-  return {
-    ...preparedRun,
-    run,
-    finding: finding ?? checkScores(scores),
-    scores,
-    hasReached: observations.script?.hasReached ?? true,
-  };
+  return [run, observations];
 }
 
 /** Observations collected during a run. */
 interface Observations {
   /** The nodes' states and the clients' history, as of the latest event. */
   world?: World;
+  /** The violation that `safety` has found, and the last case that it could not decide. */
   finding?: Finding;
+  undecided?: LabProblem;
+  flood?: LabProblem;
+  /** When the goal was reached, if the run then went on. */
+  goalAtMs?: Millis;
   /** The running test script that injects faults, if the scene has one. Its `complaint` is a violation it found. */
   script?: LabScript | undefined;
 }
@@ -174,14 +236,17 @@ export const eventsMaxOf = ({ limits, config }: LabScene): number => limits?.eve
 function findProblem(
   run: Run,
   { scene, system }: PreparedRun,
-  { world, finding, script }: Observations,
+  { world, finding, undecided, flood, goalAtMs, script }: Observations,
 ): Finding | undefined {
   if (run.failure) return errorFinding(run.failure, scene);
   if (finding || world === undefined) return finding;
+  if (flood && goalAtMs === undefined) return { ...flood, kind: "flood" };
   // `costlySafety` is too slow to check after every event. `isUndecided` means that a check reached no verdict.
   const costlyProblem = scene.costlySafety?.(world, system);
   if (costlyProblem && costlyProblem.isUndecided !== true)
     return { ...costlyProblem, kind: "violation", shownBy: "costlySafety" };
+  const undecidedSafety = undecided ?? costlyProblem;
+  if (goalAtMs !== undefined) return undecidedSafety && { ...undecidedSafety, kind: "undecided" };
   if (run.events >= eventsMaxOf(scene)) {
     const sentence = `the run reaches its limit of events: ${run.counts.sent} messages and ${run.counts.timers} timers in ${Math.round(run.endedAtMs)} ms`;
     return { kind: "flood", rule: floodRule, sentence };
@@ -192,8 +257,8 @@ function findProblem(
   const wholeRunProblem = scene.wholeRun?.(run);
   if (wholeRunProblem && wholeRunProblem.isUndecided !== true) return { ...wholeRunProblem, kind: "violation" };
   const unmetGoal = scene.liveness?.(world, system);
-  if (unmetGoal) return { ...unmetGoal, kind: "stall" };
-  const undecidedProblem = costlyProblem ?? wholeRunProblem;
+  if (unmetGoal && unmetGoal.isUndecided !== true) return { ...unmetGoal, kind: "stall" };
+  const undecidedProblem = undecidedSafety ?? wholeRunProblem ?? unmetGoal;
   return undecidedProblem && { ...undecidedProblem, kind: "undecided" };
 }
 
@@ -202,9 +267,10 @@ function findProblem(
  * blamed.
  */
 export function errorFinding({ node, input, message, reason, cause }: HandlerError, { config }: LabScene): Finding {
-  if (config.servers.includes(node) || input.kind !== "message" || !config.servers.includes(input.from)) {
-    return { kind: "error", rule: errorRule, sentence: message.split("\n")[0]! };
-  }
+  const firstLine = message.split("\n")[0]!;
+  if (config.servers.includes(node)) return { kind: "error", rule: errorRule, sentence: firstLine };
+  if (input.kind !== "message" || !config.servers.includes(input.from))
+    return { kind: "error", rule: labErrorRule, sentence: `the lab's own node ${node} failed: ${firstLine}` };
   const explanation = (cause instanceof Error ? cause.message : reason).split("\n")[0]!.slice(0, 300);
   const sentence = `${input.from} sends ${briefMessage(input.message, 100)} to ${node}, which refuses it: ${explanation}`;
   return { kind: "error", rule: "messages have the form that their receiver expects", sentence };

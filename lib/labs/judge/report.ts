@@ -2,6 +2,7 @@
 import type { AnyProtocol, NodeId } from "../../protocol";
 import type { KeptSchedule } from "../../seeds";
 import { ownFields } from "../../model/own-fields";
+import { remarkLine } from "../../options/remarks";
 import { briefData } from "../../trace/brief";
 import { viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
@@ -13,6 +14,8 @@ import { readSteps } from "../story/steps";
 import type { RunStep } from "../story/steps";
 import { storyboardOf } from "../story/storyboard";
 import { evidenceLines, framesLines } from "../story/text";
+import { longFaultText } from "./long-faults";
+import type { LongFault } from "./long-faults";
 import { errorFinding } from "./play";
 import type { Finding, PreparedRun } from "./play";
 import type { ReplayedFailure } from "./shrink";
@@ -40,6 +43,8 @@ export interface StoredFailure {
   readonly schedule?: KeptSchedule;
   /** For a liveness failure: the goal that was not reached in time. */
   readonly stall?: LabStall;
+  /** The run's long fault. The seed alone would give another one once the answer has changed. */
+  readonly longFault?: LongFault;
 }
 
 /** The verdict on one stage. */
@@ -57,13 +62,16 @@ export interface LabVerdict {
   /** The data with which the failure can be replayed. */
   readonly kept?: StoredFailure;
   readonly scores?: readonly LabScore[];
+  /** Warnings: a likely slip in the answer, or why a pass means less than it seems to. */
+  readonly remarks?: readonly string[];
 }
 
 /** A stage's verdict as a notebook prints it. */
 export function verdictLines(stage: number, title: string, verdict: LabVerdict): readonly string[] {
   const { sentence, evidence, seed } = verdict;
-  if (evidence === undefined) return [`✓ Stage ${stage}. ${title}: ${sentence}`];
-  return [`✗ Stage ${stage}. ${title}`, ...evidenceLines(evidence, sentence, seed)];
+  const remarks = (verdict.remarks ?? []).map((remark) => `  ${remarkLine(remark)}`);
+  if (evidence === undefined) return [`✓ Stage ${stage}. ${title}: ${sentence}`, ...remarks];
+  return [`✗ Stage ${stage}. ${title}`, ...remarks, ...evidenceLines(evidence, sentence, seed)];
 }
 
 /** The protocol with a default `view` that hides the bookkeeping fields that `sequential` adds to a state. */
@@ -74,9 +82,10 @@ export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
 
 /** A failing verdict without the run or a storyboard. */
 export function briefFailure(
-  { trial: { title: situation }, seed }: PreparedRun,
+  { trial, seed, longFault }: PreparedRun,
   { kind, rule, sentence }: Finding,
 ): LabVerdict {
+  const situation = longFault ? `${trial.title}: ${longFaultText(longFault)}` : trial.title;
   return { passed: false, sentence, situation, seed, evidence: { kind, rule, situation, isShrunk: false } };
 }
 

@@ -11,9 +11,10 @@ import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { minimiseFailing } from "../../verify/fewest";
-import type { LabRule, LabStall } from "../scene";
+import type { LabGoal, LabRule, LabScene, LabStall } from "../scene";
 import type { Links } from "../story/cuts";
-import { deadlineOf, errorRule, play, simulationOf } from "./play";
+import { withFewerSeconds, withShorterPauses } from "./long-faults";
+import { deadlineOf, errorRule, play, prepareRun, simulationOf } from "./play";
 import type { Finding, JudgedRun, PreparedRun } from "./play";
 
 /** Scales a shrinking budget down for a run with more than twelve nodes, in which each step costs more. */
@@ -42,7 +43,7 @@ export function similarFailures(original: JudgedRun, seedStep: number): readonly
   // `trial.runs[1]` is the scenario's number of seeds in the thorough check.
   for (let offset = 1; offset <= Math.min(80, 4 * (original.trial.runs[1] - 1)); offset++) {
     if (budget.isSpent || failures.length === 8) break;
-    const other = tryToPlay({ ...original, seed: original.seed + offset * seedStep });
+    const other = tryToPlay({ ...original, seed: original.seed + offset * seedStep, longFault: undefined });
     if (budget.failsTheSameWay(original, other)) failures.push(other);
   }
   const size = ({ scene, run }: JudgedRun): number => scene.config.servers.length * 10_000 + run.events;
@@ -59,6 +60,22 @@ function tryToPlay(...variant: Parameters<typeof play>): JudgedRun | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Shortens the run's long fault, if it has one, while the run still fails in the same way. */
+export function withShorterFault(original: JudgedRun): JudgedRun {
+  if (original.longFault === undefined) return original;
+  const budget = new EventBudget(scaleBudget(50_000, original));
+  let best = original;
+  for (const shorterFaultsOf of [withFewerSeconds, withShorterPauses]) {
+    for (const longFault of shorterFaultsOf(best.longFault!)) {
+      const candidate = budget.isSpent ? undefined : tryToPlay({ ...original, longFault });
+      if (!budget.failsTheSameWay(original, candidate)) continue;
+      best = candidate;
+      break;
+    }
+  }
+  return best;
 }
 
 /** Removes as many workload items as possible while the run still fails in the same way. */
@@ -80,7 +97,7 @@ export function withLessWork(original: JudgedRun): JudgedRun {
 
 /** Removes as many injected faults as possible while the run still fails in the same way. */
 export function withFewerFaults(original: JudgedRun): JudgedRun {
-  if (original.scene.script || original.scene.needsAllFaults === true) return original;
+  if (original.longFault || original.scene.script || original.scene.needsAllFaults === true) return original;
   const budget = new EventBudget(scaleBudget(50_000, original));
   let best = original;
   // Remove the latest faults first, which leaves the earlier part of the run unchanged.
@@ -124,9 +141,10 @@ export function withFewerSteps(judgedRun: JudgedRun): KeptSchedule | undefined {
     ...(scene.isAsynchronous !== true && { time: "as simulated" as const }),
   };
   const rules = new ShrinkRules(judgedRun, stall, judgedRun.finding);
-  const earlySign = stall && scene.goalOf?.(stall).sign;
   const shrunkToSign =
-    earlySign && shrinkRun(simulation, { ...shrinkOptions, properties: rules.propertiesOf([scene.safety, earlySign]) });
+    stall &&
+    scene.goalOf?.(stall).sign &&
+    shrinkRun(simulation, { ...shrinkOptions, properties: rules.propertiesOf(({ goal }) => goal?.sign) });
   if (shrunkToSign) {
     const fromMs = shrunkToSign.schedule.moves.at(-1)?.atMs ?? 0;
     const schedule = {
@@ -190,6 +208,12 @@ function replayOf(
   );
 }
 
+/** The rules of one replay. `goal` is set for a stall. */
+interface ReplayRules {
+  readonly scene: LabScene;
+  readonly goal: LabGoal | undefined;
+}
+
 /**
  * Adapts a scene's rules to the options of `shrinkRun`. It stores the last problem found, because `shrinkRun` returns
  * only the problem's sentence.
@@ -200,23 +224,26 @@ class ShrinkRules {
   private unmetGoal: () => ReturnType<LabRule> = () => undefined;
   /** The nodes' states and the clients' history, as of the last check of the rules. */
   private world: World | undefined;
+  /** A rule may remember what it has seen, so each replay gets the rules of a new scene. */
+  private readonly rulesByWorld = new WeakMap<World, ReplayRules>();
 
   /** @param originalFinding the failure that a smaller run must reproduce */
   constructor(
     private readonly preparedRun: PreparedRun,
-    stall: LabStall | undefined,
+    private readonly stall: LabStall | undefined,
     private readonly originalFinding?: Finding,
   ) {
     const { scene, system } = preparedRun;
     const isCostly = originalFinding ? originalFinding.shownBy === "costlySafety" : stall === undefined;
-    const properties = this.propertiesOf([scene.safety, isCostly ? scene.costlySafety : undefined]);
+    const properties = this.propertiesOf((rules) => (isCostly ? rules.scene.costlySafety : undefined));
     this.options = { properties };
     const goal = stall && scene.goalOf?.(stall);
     if (!goal) return;
-    this.unmetGoal = () => goal.missing(this.world!, system);
+    const missing = (world: World): ReturnType<LabRule> => this.rulesIn(world).goal!.missing(world, system);
+    this.unmetGoal = () => missing(this.world!);
     const until = (world: World): true | string => {
       // Why the goal is not reached yet; undefined once it is.
-      const problem = goal.missing(world, system);
+      const problem = missing(world);
       this.unmetGoal = () => problem;
       return problem?.sentence ?? true;
     };
@@ -225,17 +252,29 @@ class ShrinkRules {
     this.options = { properties, stall: progress };
   }
 
+  private rulesIn(world: World): ReplayRules {
+    let rules = this.rulesByWorld.get(world);
+    if (rules === undefined) {
+      const { scene } = prepareRun(this.preparedRun);
+      this.rulesByWorld.set(world, (rules = { scene, goal: this.stall && scene.goalOf?.(this.stall) }));
+    }
+    return rules;
+  }
+
   /**
-   * Converts rules into two properties: one for the originally broken rule, and one for all others. Shrinking preserves
-   * the property that failed, so it cannot drift to another rule.
+   * Converts `safety` and a second rule into two properties: one for the originally broken rule, and one for all
+   * others. Shrinking preserves the property that failed, so it cannot drift to another rule.
    */
-  propertiesOf(rules: readonly (LabRule | undefined)[]): readonly Property[] {
+  propertiesOf(secondRuleOf: (rules: ReplayRules) => LabRule | undefined): readonly Property[] {
     let problem: ReturnType<LabRule>;
     const holds = (world: World): true | string => {
       this.world = world;
-      problem = undefined;
-      for (const rule of rules) problem ??= rule?.(world, this.preparedRun.system);
-      if (problem?.isUndecided === true) problem = undefined;
+      const rules = this.rulesIn(world);
+      const decided = (rule: LabRule | undefined): ReturnType<LabRule> => {
+        const found = rule?.(world, this.preparedRun.system);
+        return found?.isUndecided === true ? undefined : found;
+      };
+      problem = decided(rules.scene.safety) ?? decided(secondRuleOf(rules));
       if (problem === undefined) return true;
       this.lastViolation = problem;
       return problem.rule !== this.originalFinding?.rule || problem.sentence;

@@ -8,6 +8,7 @@ import { counted } from "../../verify/explore/limits";
 import type { LabScore, LabSystem, LabSystems, LabTrial } from "../scene";
 import { eventsMaxOf, play, scoreText, prepareRun } from "./play";
 import type { JudgedRun } from "./play";
+import { StageRemarks } from "./remarks";
 import { briefFailure, failureWithStoryboard, passWithRun } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
 import {
@@ -17,6 +18,7 @@ import {
   withFewerFaults,
   withFewerSteps,
   withLessWork,
+  withShorterFault,
 } from "./shrink";
 
 export const stageOptions = {
@@ -90,10 +92,12 @@ export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: S
   const reachedTrials = new Set<LabTrial>();
   const passedTrials: LabTrial[] = [];
   const undecidedRuns = new Map<LabTrial, JudgedRun>();
+  const remarks = new StageRemarks();
   let scores: readonly LabScore[] = [];
   for (const [done, seed] of seeds.entries()) {
     // `omitted` lists workload items to leave out. A run has a `finding` unless it passes.
-    const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [] });
+    const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [], seedStep: plan.seeds.step });
+    remarks.add(judgedRun);
     if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(judgedRun.trial, judgedRun);
     else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
     else passedTrials.push(judgedRun.trial);
@@ -114,17 +118,17 @@ export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: S
     ...(missedTitles.length === 0 ? [] : [`these servers never got into the situation ${missedTitles.join(" or ")}`]),
     ...scores.map(scoreText),
   ].join("; ");
-  return { passed: true, sentence, scores };
+  return { passed: true, sentence, scores, ...remarks.asField };
 }
 
 function judgeSeed(plan: StagePlan, systems: LabSystems, seed: number, shrink: boolean): LabVerdict {
   const trial = trialOf(plan, seed);
   if (!trial)
     throw new OptionError("seed", seed, `a seed of this stage, such as ${plan.seeds.step + plan.seeds.first}`);
-  const judgedRun = play({ systems, trial, seed, omitted: [] });
+  const judgedRun = play({ systems, trial, seed, omitted: [], seedStep: plan.seeds.step });
   return judgedRun.finding
     ? reportFailure(judgedRun, shrink)
-    : { ...passWithRun(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores };
+    : { ...passWithRun(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores, ...remarksOn(judgedRun) };
 }
 
 /** Replays a failure stored in an earlier verdict. Undefined if it cannot be replayed, or no longer fails. */
@@ -133,17 +137,19 @@ export function replayFailure(
   createSystem: LabSystems,
   storedFailure: StoredFailure,
 ): LabVerdict | undefined {
-  const { seed, omitted = [], schedule, stall } = storedFailure;
+  const { seed, omitted = [], schedule, stall, longFault } = storedFailure;
   const trial = trialOf(plan, seed);
   if (trial === undefined) return undefined;
-  const setup = { systems: memoiseSystems(createSystem), trial, seed, omitted };
+  const setup = { systems: memoiseSystems(createSystem), trial, seed, omitted, seedStep: plan.seeds.step, longFault };
   if (schedule === undefined) {
     const judgedRun = play(setup);
     return judgedRun.finding && reportFailure(judgedRun, true);
   }
   const preparedRun = prepareRun(setup);
   const replay = replaySchedule(preparedRun, schedule, stall);
-  return replay && { ...failureWithStoryboard(preparedRun, replay, true), kept: storedFailure };
+  if (replay === undefined) return undefined;
+  // A replay of a schedule collects no remarks, so they come from the run that the schedule was shrunk from.
+  return { ...failureWithStoryboard(preparedRun, replay, true), kept: storedFailure, ...remarksOn(play(setup)) };
 }
 
 /** If a shrunk schedule has more moves than this, a second failing run is shrunk, and the shorter one is shown. */
@@ -154,6 +160,16 @@ const maxShortMoves = 20;
  * @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead
  */
 function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: number): LabVerdict {
+  return { ...shrunkVerdict(firstFailure, shrink, seedStep), ...remarksOn(firstFailure) };
+}
+
+function remarksOn(judgedRun: JudgedRun): Pick<LabVerdict, "remarks"> {
+  const remarks = new StageRemarks();
+  remarks.add(judgedRun);
+  return remarks.asField;
+}
+
+function shrunkVerdict(firstFailure: JudgedRun, shrink: boolean, seedStep: number | undefined): LabVerdict {
   const { kind } = firstFailure.finding!;
   // "over par": a score, such as the number of messages, exceeds its limit.
   if (!shrink || kind === "over par" || kind === "undecided")
@@ -165,13 +181,13 @@ function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: numb
   const second = nextFailure && moves > maxShortMoves ? shrinkFailure(nextFailure) : undefined;
   if (second?.schedule && second.schedule.moves.length < moves) best = second;
   const { played: judgedRun, schedule, isReduced } = best;
-  const { seed, omitted } = judgedRun;
+  const { seed, omitted, longFault } = judgedRun;
   const { stall } = judgedRun.finding!;
   const replay = schedule && replaySchedule(judgedRun, schedule, stall);
   if (replay)
     return {
       ...failureWithStoryboard(judgedRun, replay, true),
-      kept: { seed, omitted, schedule, ...(stall && { stall }) },
+      kept: { seed, omitted, schedule, ...(stall && { stall }), ...(longFault && { longFault }) },
     };
   return {
     ...failureWithStoryboard(
@@ -179,7 +195,7 @@ function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: numb
       { traced: replayWithStates(judgedRun), finding: judgedRun.finding! },
       isReduced,
     ),
-    kept: { seed },
+    kept: { seed, ...(longFault && { longFault }) },
   };
 }
 
@@ -191,7 +207,7 @@ function shrinkFailure(original: JudgedRun): {
   /** Whether any workload or fault was removed. */
   isReduced: boolean;
 } {
-  const judgedRun = withFewerFaults(withLessWork(original));
+  const judgedRun = withFewerFaults(withLessWork(withShorterFault(original)));
   return { played: judgedRun, schedule: withFewerSteps(judgedRun), isReduced: judgedRun !== original };
 }
 

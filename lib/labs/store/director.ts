@@ -31,6 +31,8 @@ export interface Scene {
   readonly restarts: boolean;
   /** Whether the servers' clocks may drift. */
   readonly drifts: boolean;
+  /** Set if the judge has added a long fault to this run. */
+  readonly longFault?: { readonly endsAtMs: Millis };
   /** The record of the leaders and commits that the servers have shown. */
   readonly ledger: Ledger;
   readonly random: Random;

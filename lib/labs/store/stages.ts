@@ -50,6 +50,13 @@ function* randomFaults(director: Director): Steps {
   yield* healAndCheckLiveness(director);
 }
 
+/** Waits until the judge's long fault is over. A run that is only recorded has none, and is ended earlier. */
+function* afterLongFault(director: Director): Steps {
+  director.hasReached = true;
+  yield* director.wait((director.scene.longFault?.endsAtMs ?? 10_000) + 1);
+  yield* healAndCheckLiveness(director);
+}
+
 /** The test scripts, which inject the faults, by the title of their scenario. */
 const scripts = {
   "no faults": noFaults,
@@ -91,6 +98,7 @@ const scripts = {
   "a leader's first messages arrive after a snapshot": messagesBeforeSnapshot,
   "a follower's old answer arrives after a snapshot": withBacklog(answerBeforeSnapshot, 1),
   "a read is retried at a deposed leader": retriedRead,
+  "one long fault": afterLongFault,
 } satisfies Record<string, Trial["script"]>;
 
 /** Defines a test scenario. Each seed picks one of the cluster sizes and one of the workloads. */
@@ -107,6 +115,14 @@ function trial(
     sizes: clusterSizes,
     workloads: trialWorkloads,
     runs: [quickRuns, thoroughRuns],
+  };
+}
+
+/** A scenario with one long fault in each run. Servers crash only in a stage in which they may restart. */
+function longFaults(clusterSizes: number[], restarts: boolean, quickRuns: number, thoroughRuns: number): Trial {
+  return {
+    ...trial("one long fault", clusterSizes, [workloads.sparse], quickRuns, thoroughRuns),
+    longFaults: { kinds: restarts ? ["cut", "late", "crash", "hold"] : ["cut", "late", "hold"], secondsMax: 40 },
   };
 }
 
@@ -142,6 +158,7 @@ export const stages: readonly Stage[] = [
       trial("servers crash in the middle of a step", [1], [usual], 4, 30),
       trial("random faults", [1], [usual, slow], 8, 100),
       trial("retries with an unusual mix of operations", [1], unusualMixes, 6, 40),
+      longFaults([1], true, 4, 42),
     ],
   },
   {
@@ -184,6 +201,7 @@ export const stages: readonly Stage[] = [
       { ...trial("long logs diverge", [3], [slow], 1, 8), backlogs: [70, 150] },
       trial("retries with an unusual mix of operations", [3], unusualMixes, 3, 30),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 2, 30),
+      longFaults(mostlyThreeServers, false, 4, 100),
     ],
   },
   {
@@ -206,6 +224,7 @@ export const stages: readonly Stage[] = [
       { ...trial("long logs diverge", [3], [slow], 0, 6), backlogs: [70, 150] },
       trial("a rival's request for votes arrives after the election", [3], [slow], 8, 60),
       { ...trial("logs diverge after a backlog that they share", [3], [slow], 3, 16), backlogs: [10, 60, 140] },
+      longFaults([3], true, 0, 70),
     ],
   },
   {
@@ -234,6 +253,7 @@ export const stages: readonly Stage[] = [
       trial("a server is asked for its vote right after a snapshot", [3], [single], 4, 20),
       trial("a leader's first messages arrive after a snapshot", [3], [single], 3, 20),
       { ...trial("a follower's old answer arrives after a snapshot", [3], [usual], 4, 20), backlogs: [12, 30] },
+      longFaults([3], true, 4, 130),
     ],
   },
   {
@@ -252,6 +272,7 @@ export const stages: readonly Stage[] = [
       trial("random faults", mostlyThreeServers, [reading], 5, 150),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 3, 40),
       trial("a read is retried at a deposed leader", [3], [readerAndWriter], 4, 20),
+      longFaults([3], true, 4, 130),
     ],
   },
 ];

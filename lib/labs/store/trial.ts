@@ -3,7 +3,7 @@ import { nodeNames } from "../../protocol";
 import type { NodeId } from "../../protocol";
 import { clock, createRandom } from "../../sim";
 import type { LiveRun, Random } from "../../sim";
-import type { LabDraw, LabScene, LabTrial } from "../scene";
+import type { LabDraw, LabLongFaults, LabScene, LabTrial } from "../scene";
 import { backlogClient, backlogNames } from "./backlog";
 import { deadlineMs } from "./calm";
 import { storeClient } from "./client";
@@ -40,19 +40,23 @@ export interface Trial {
   readonly snapshotEvery?: readonly number[];
   /** How many seeds the scenario is run with in the quick and in the thorough check. */
   readonly runs: readonly [quick: number, thorough: number];
+  /** The long faults that the judge adds, one per run. Default: none. */
+  readonly longFaults?: LabLongFaults;
 }
 
 export const labTrial = (trial: Trial, conditions: Conditions): LabTrial => ({
   title: trial.title,
   runs: trial.runs,
   scene: (inputs) => sceneOf(trial, conditions, inputs),
+  ...(trial.longFaults && { longFaults: trial.longFaults }),
 });
 
 /** Each held-back write (see `Trial.backlogs`) adds this to the deadline, and to the limit of messages per second. */
 const allowancePerWrite = { ms: 100, messages: 500 };
 
 /** Builds one seed's nodes, rules and script. `shrinkable` filters out the clients that shrinking has removed. */
-function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkable }: LabDraw): LabScene {
+function sceneOf(trial: Trial, conditions: Conditions, draw: LabDraw): LabScene {
+  const { seed, random, shrinkable, longFault } = draw;
   const servers = nodeNames(random.pick(trial.sizes));
   const config = { servers, snapshotEvery: random.pick(trial.snapshotEvery ?? conditions.snapshotEvery) };
   const workload = random.pick(trial.workloads);
@@ -84,7 +88,7 @@ function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkabl
       const pace = paceOf(system, config);
       return new Director(
         run,
-        { ...conditions, ...deadline, ...runContext, servers, clients, backlog, pace },
+        { ...conditions, ...deadline, ...runContext, servers, clients, backlog, pace, ...(longFault && { longFault }) },
         trial.script,
       );
     },

@@ -3,17 +3,16 @@
  * repeat, and the servers' final states.
  */
 import type { Data, NodeId } from "../../protocol";
-import { kindOf } from "../../step";
+import { groupSteps, shapeOf } from "../../seeds/stalls/repeats";
 import { briefData } from "../../trace/brief";
 import type { StoryEnding } from "../evidence";
 import type { Frames } from "./frames";
 import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
 
-const maxRepeats = 5;
+/** Steps that no server's message causes are timers and polling, which explain less. */
+const maxRepeats = { all: 5, polling: 3 };
 const maxStates = 3;
-/** A step counts as repeating from this many occurrences on. */
-const minOccurrences = 3;
 
 /** A group of steps in which one node receives and sends the same kinds of messages. */
 interface RepeatedStep {
@@ -34,21 +33,17 @@ export function repeatsOf(
   lastProgress: number | undefined,
   nodes: readonly NodeId[],
 ): readonly RepeatedStep[] {
-  const serverSteps = steps.filter(isServerStep);
-  const groups = new Map<string, RepeatedStep>();
-  for (const last of serverSteps.filter(({ number }) => number > (lastProgress ?? 0))) {
-    // `sentIn` is the step that sent the message. Senders are told apart only if they are servers.
-    const key = `${last.node} ${last.sentIn?.isAtServer === true ? last.from : ""} ${signatureOf(last)}`;
-    groups.set(key, { first: groups.get(key)?.first ?? last, last, times: (groups.get(key)?.times ?? 0) + 1 });
-  }
+  // `sentIn` is the step that sent the message. Senders are told apart only if they are servers.
+  const isFromServer = ({ sentIn }: RunStep): boolean => sentIn?.isAtServer === true;
+  const keyOf = (step: RunStep): string => `${step.node} ${isFromServer(step) ? step.from : ""} ${signatureOf(step)}`;
   const relevanceOf = ({ node, from = "" }: RunStep): number =>
     Number(nodes.includes(node)) + Number(nodes.includes(from));
-  const halfway = ((lastProgress ?? 0) + (steps.at(-1)?.number ?? 0)) / 2;
-  return [...groups.values()]
-    .filter(({ times, last }) => times >= minOccurrences && last.number > halfway)
+  const repeats = groupSteps(steps.filter(isServerStep), keyOf, [lastProgress ?? 0, steps.at(-1)?.number ?? 0])
+    .filter((group) => group.repeats)
+    .map((group) => ({ first: group.steps[0]!, last: group.steps.at(-1)!, times: group.steps.length }))
     .toSorted((repeat, other) => relevanceOf(other.last) - relevanceOf(repeat.last) || other.times - repeat.times)
-    .filter(({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index)
-    .slice(0, maxRepeats);
+    .filter(({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index);
+  return repeats.slice(0, repeats.some(({ last }) => isFromServer(last)) ? maxRepeats.all : maxRepeats.polling);
 }
 
 /**
@@ -90,19 +85,10 @@ export function endingOf(
   return { repeats, states: states.slice(0, maxStates) };
 }
 
-/**
- * A key that is equal for steps that receive and send the same kinds of messages. It includes boolean fields, so a
- * refusal differs from an acceptance.
- */
+/** The shape of a step. Its `first` is the trace event that begins it. */
 function signatureOf({ first, message, sent }: RunStep): string {
-  const messageSignature = (data: Data): string =>
-    `${kindOf(data)} ${Object.values(fieldsOf(data))
-      .filter((value) => typeof value === "boolean")
-      .join()}`;
-  // A step's `first` is the trace event that begins it.
-  const input =
-    first.kind === "timer" ? first.timer.replaceAll(/\d+/g, "") : `${first.kind} ${messageSignature(message)}`;
-  return [input, ...new Set(sent.map((send) => messageSignature(send.message)))].join();
+  const input = first.kind === "timer" ? { timer: first.timer } : first.kind === "deliver" ? { message } : first.kind;
+  return shapeOf({ input, sent: sent.map((send) => send.message) });
 }
 
 /** Describes a server's timers and state after its steps. `effectsKept` is set if a crash interrupted a step. */

@@ -14,6 +14,7 @@ import { differences } from "../../trace/diff";
 import type { Trace, TraceEvent } from "../../trace/trace";
 import type { StoryAction, StoryFrame } from "../evidence";
 import { truncate } from "../../text/truncate";
+import { isLongTimer } from "./steps";
 import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
 import type { LabNote, LabStory } from "./story";
@@ -55,7 +56,7 @@ export class Frames {
       .slice(kindOf(step.message).length)
       .trim();
     const clock = "clockMs" in first && isAtServer ? [this.clockText(step)] : [];
-    const when = [...(this.showsTimes && first.at > 0 ? [`${Math.round(first.at)} ms`] : []), ...clock].join(", ");
+    const when = [...(this.showsTimes && first.at > 0 ? [timeText(first.at)] : []), ...clock].join(", ");
     // A restart gets twice the width, because the state that the node has lost often explains the failure.
     const changesWidth = step.kind === "start" ? 2 * width.changes : width.changes;
     const isExplained = notes.length > 0 && !isAtServer;
@@ -143,11 +144,30 @@ export class Frames {
   }
 }
 
-function titleOf({ first, node, from, message, sentIn, number, arrival }: RunStep): string {
-  if (first.kind === "start") return `${node} ${number === 0 ? "starts" : "restarts after a crash"}`;
-  if (first.kind === "timer") return `${node}'s timer ${first.timer} fires`;
+const timeText = (ms: number): string => (ms < 100_000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`);
+
+/**
+ * A received message's name. Every reply to a call has the kind `ok`, even a refusal, so a reply is named by its result
+ * if that is a word, and otherwise by its request.
+ */
+function nameOf({ message, sentIn }: RunStep): string {
+  if (kindOf(message) !== "ok") return kindOf(message).slice(0, 40);
+  const { id, result } = fieldsOf(message);
+  if (typeof result === "string") return JSON.stringify(truncate(result, 30));
+  const request = sentIn?.message ?? null;
+  const isItsRequest = kindOf(request) !== "ok" && id !== undefined && fieldsOf(request)["id"] === id;
+  return isItsRequest ? `the reply to ${kindOf(request).slice(0, 40)}` : "a reply";
+}
+
+function titleOf(step: RunStep): string {
+  const { first, node, from, sentIn, number, arrival, timerSet } = step;
+  if (first.kind === "start") return `${node} ${step.isRestart ? "restarts after a crash" : "starts"}`;
+  if (first.kind === "timer") {
+    const setting = isLongTimer(step) ? `, set to ${timeText(timerSet!.ms)} in step ${timerSet!.step.number}` : "";
+    return `${node}'s timer ${first.timer} fires${setting}`;
+  }
   if (first.kind === "crash") return `${node} crashes`;
-  const description = `${kindOf(message).slice(0, 40)} from ${from}`;
+  const description = `${nameOf(step)} from ${from}`;
   if (first.kind !== "deliver") return `${description} to ${node} is ${first.kind === "lose" ? "lost" : "duplicated"}`;
   const showsSendStep =
     sentIn !== undefined && (arrival !== undefined || (sentIn.isAtServer && sentIn.number < number - 1));

@@ -1,5 +1,5 @@
 /** Converts a trace into steps for a lab's storyboard. It reruns the handlers to get the state after each step. */
-import type { Data, NodeId } from "../../protocol";
+import type { Data, Millis, NodeId } from "../../protocol";
 import { ownFields } from "../../model/own-fields";
 import { HandlerError } from "../../step";
 import type { Effect } from "../../step";
@@ -23,7 +23,14 @@ export interface RunStep extends LabStep {
   /** `again`: the message is a duplicate. `late`: a later message on the same link has overtaken it. */
   readonly arrival?: "again" | "late" | undefined;
   readonly error?: HandlerError;
+  /** Whether the node starts again after a crash. */
+  readonly isRestart: boolean;
+  /** For a timer that fires: the step that set it, and the least time that it was set to. */
+  readonly timerSet?: { readonly step: RunStep; readonly ms: Millis } | undefined;
 }
+
+/** Whether a server's timer of more than a second fires, which is more likely a timeout than polling. */
+export const isLongTimer = ({ isAtServer, timerSet }: RunStep): boolean => isAtServer && (timerSet?.ms ?? 0) > 1000;
 
 type Snapshot = { readonly state: Data; readonly view: unknown };
 type HandlerEvent = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
@@ -46,6 +53,8 @@ class StepReader {
   private readonly stepsByNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
   /** By message id: the message, and the step that sent it. */
   private readonly senders = new Map<number, { readonly step: RunStep | undefined; readonly message: Data }>();
+  /** The last setting of each timer, by node and name. */
+  private readonly timers = new Map<string, RunStep["timerSet"]>();
   private readonly deliveredIds = new Set<number>();
   /** The highest message id delivered so far on each link, by a key such as `A->B`. */
   private readonly newestOnLink = new Map<string, number>();
@@ -112,8 +121,12 @@ class StepReader {
     // A step has its node's state `before` and `after` it. A view is the part of a state that the lab's rules read.
     const { after = null, view = null } = previousStep ?? {};
     const index = this.steps.length;
+    // A fault at 0 ms comes before the first starts.
+    const isAtBeginning = this.count === 0 || (this.run.trace.time === "ms" && first.at === 0);
     const step: RunStep = {
-      number: first.kind === "start" && previousStep === undefined && this.count === 0 ? 0 : ++this.count,
+      number: first.kind === "start" && previousStep === undefined && isAtBeginning ? 0 : ++this.count,
+      isRestart: first.kind === "start" && previousStep !== undefined,
+      timerSet: first.kind === "timer" ? this.timers.get(`${node} ${first.timer}`) : undefined,
       kind: first.kind as LabStep["kind"],
       first,
       node,
@@ -130,6 +143,8 @@ class StepReader {
       ...details,
     };
     this.steps.push(step);
+    for (const effect of step.effects)
+      if (effect.kind === "setTimer") this.timers.set(`${node} ${effect.timer}`, { step, ms: effect.minMs });
     if (step.kind === "lose" || step.kind === "duplicate") return;
     if (previousStep === undefined) this.stepsByNode.set(node, []);
     this.stepsByNode.get(node)!.push([index, step]);

@@ -45,6 +45,8 @@ export interface LabNote {
   readonly field?: string;
   /** Whether the step may be left out if there is little room. */
   readonly isMinor?: boolean;
+  /** For example a row's key. If a goal is never reached, the last step on each topic is shown before all others. */
+  readonly topic?: string;
 }
 
 /** A lab's settings for a storyboard: which steps to show, and how to annotate them. */

@@ -10,6 +10,8 @@ import type { CutsAt } from "./cuts";
 import { endingOf, originsOfRepeats, repeatsOf } from "./ending";
 import { hasDecreased } from "./frames";
 import type { Frames } from "./frames";
+import { abandonedMessages, crashesAround, lastOnEachTopic, lastRequests, timeoutsOf } from "./last-attempts";
+import type { Attempt } from "./last-attempts";
 import type { RunStep } from "./steps";
 import { gainsOf, occurrences } from "./story";
 import type { LabNote, LabStory } from "./story";
@@ -21,6 +23,8 @@ const weights = {
   last: 100,
   /** The last step that made progress, in a run that then stalls or floods the network. */
   progress: 90,
+  /** A last attempt at what never happened, or a timeout. */
+  attempt: 85,
   /** A step that the lab has annotated. */
   note: 70,
   restart: 60,
@@ -38,8 +42,10 @@ const weights = {
 const unusualBonus = 12;
 /** The fraction of a step's weight that passes to the step that sent its message. */
 const inheritedShare = 0.5;
+/** The same for a step that has read the clock, since it may have found that something has expired. */
+const clockShare = 0.9;
 /** How many lines of text the frames may take: normally, and if a summary of repeating steps follows them. */
-const lineBudget = { frames: 34, beforeEnding: { min: 12, max: 24 } };
+const lineBudget = { frames: 34, beforeEnding: { min: 12, max: 30 } };
 const maxFrames = 16;
 /** In a run with more steps than this, only steps related to the subject are shown. */
 const maxShortRunSteps = 80;
@@ -72,6 +78,14 @@ export function storyboardOf(source: StorySource): Storyboard {
     (scheduleLength ?? stepCount) <= maxShortRunSteps && number <= (scheduleLength ?? stepCount);
   const minWeight = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
   const stepWeights = new Map(weighSteps(source, notes, originsOfRepeats(steps, repeats)));
+  const attempts = new Map<RunStep, Attempt>();
+  for (const attempt of attemptsOf(source, notes, lastProgress)) {
+    const { step, note } = attempt;
+    attempts.set(step, { ...attempts.get(step), ...attempt });
+    if (note !== undefined) notes.set(step, [{ text: note }, ...notes.get(step)!]);
+    // If there is no room for all, the later ones are shown.
+    stepWeights.set(step, Math.max(stepWeights.get(step)!, weights.attempt + step.number / stepCount));
+  }
   const progressStep = hasEnding && steps.findLast(({ number }) => number > 0 && number === lastProgress);
   if (progressStep) stepWeights.set(progressStep, weights.progress);
   const candidates = [...stepWeights]
@@ -86,7 +100,10 @@ export function storyboardOf(source: StorySource): Storyboard {
     )
     .toSorted(([a, weightA], [b, weightB]) => weightB - weightA || (b.number - a.number) * (hasEnding ? -1 : 1))
     .slice(0, maxFrames)
-    .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
+    .map(([step, weight]) => {
+      const times = attempts.get(step)?.times;
+      return { weight, frame: { ...frames.of(step, notes.get(step)!, "brief"), ...(times !== undefined && { times }) } };
+    });
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
   // `last` is a repeating step's last occurrence, and `sentIn` the step that sent its message.
@@ -104,6 +121,16 @@ export function storyboardOf(source: StorySource): Storyboard {
     ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
   return { subject: story.subject, steps: stepCount, columns, frames: chosenFrames, ...(ending && { ending }) };
+}
+
+function attemptsOf(source: StorySource, notes: Notes, lastProgress: number | undefined): readonly Attempt[] {
+  const { steps, story, clients, kind, about } = source;
+  if (kind !== "stall" && kind !== "violation") return [];
+  const givingUp = [...timeoutsOf(steps, about), ...abandonedMessages(steps, about)];
+  if (kind === "violation") return givingUp;
+  const serviceSteps = steps.filter(({ isAtServer, node }) => !isAtServer && !clients.has(node));
+  const lastSteps = story.notes ? lastOnEachTopic(notes) : lastRequests(serviceSteps, about);
+  return [...givingUp, ...lastSteps, ...crashesAround(steps, lastProgress)];
 }
 
 /** Fits the frames into a number of lines. Short frames are added first, then expanded in order of weight. */
@@ -226,7 +253,10 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
     const share = stepWeights.get(step)! * inheritedShare;
     if (step.kind !== "lose")
       pendingWeights.set(node, Math.max(share * 0.8, isChange ? 0 : (pendingWeights.get(node) ?? 0)));
-    if (sentIn && !clients.has(sentIn.node)) stepWeights.set(sentIn, Math.max(stepWeights.get(sentIn)!, share));
+    if (sentIn && !clients.has(sentIn.node)) {
+      const sentShare = sentIn.isAtServer && "clockMs" in sentIn.first && !step.isAtServer ? stepWeights.get(step)! * clockShare : share;
+      stepWeights.set(sentIn, Math.max(stepWeights.get(sentIn)!, sentShare));
+    }
   }
   return stepWeights;
 }
@@ -234,7 +264,7 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
 function weightWithoutNotes({ story, clients, about, steps }: StorySource, step: RunStep): number {
   if (clients.has(step.node) || step.number === 0 || step.kind === "duplicate") return 0;
   const isRelevantNode = story.nodes?.includes(step.node) ?? true;
-  if (step.kind === "start" || step.effectsKept !== undefined) return isRelevantNode ? weights.restart : weights.minor;
+  if (step.isRestart || step.effectsKept !== undefined) return isRelevantNode ? weights.restart : weights.minor;
   if (story.involves ? story.involves(step) : about !== undefined && mentionsValue(step, about))
     return weights.involved;
   // A crash needs no frame if the node restarts, since the restart has one.

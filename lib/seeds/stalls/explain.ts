@@ -3,14 +3,15 @@
  * final state. The text is part of the report of `shrinkRun`, and names no cause. In a `Stall`, `lines` are the moves
  * before the calm, and `missing` names the progress that was not made, such as "no leader".
  */
-import type { Millis, NodeId } from "../../protocol";
-import { kindOf } from "../../step";
+import type { Data, Millis, NodeId } from "../../protocol";
+import { sameData } from "../../model/data";
 import { briefData } from "../../trace/brief";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Move, Schedule } from "../schedule";
 import { numberedLines, DescribedReplay, wrapReportText } from "../described-replay";
 import type { StepDescription } from "../described-replay";
+import { groupSteps, shapeOf } from "./repeats";
 import type { Stall } from "./shrink-stall";
 
 /** A step of the calm. */
@@ -27,8 +28,6 @@ interface CalmStep {
 /** The maximum numbers of one-off steps and of repeating steps that are shown. */
 const maxOneOffSteps = 14;
 const maxRepeatingSteps = 8;
-/** A step counts as repeating from this many occurrences. */
-const minRepeats = 4;
 
 /**
  * @param schedule the whole run, the calm included
@@ -45,13 +44,12 @@ export function explainStall(
     .map((move, index) => playStep(describedReplay, move, index + 1))
     .slice(stall.lines.length);
   const handlerSteps = steps.filter(({ move }) => move.kind !== "drop");
-  const groups = groupBy(handlerSteps, ({ shape }) => shape);
-  const halfway = (stall.lines.length + schedule.moves.length) / 2;
-  const repeatingGroups = groups.filter((group) => group.length >= minRepeats && group.at(-1)!.number > halfway);
+  const groups = groupSteps(handlerSteps, ({ shape }) => shape, [stall.lines.length, schedule.moves.length]);
+  const repeatingGroups = groups.filter(({ repeats }) => repeats).map((group) => group.steps);
   // A repeating step often changes the state only the first time, so show that occurrence too.
   const oneOffSteps = groups
-    .toSorted((left, right) => left.length - right.length)
-    .flatMap((group) => (!repeatingGroups.includes(group) ? group : group.slice(0, 1).filter(changesState)));
+    .toSorted((left, right) => left.steps.length - right.steps.length)
+    .flatMap((group) => (group.repeats ? group.steps.slice(0, 1).filter(changesState) : group.steps));
   const symptom =
     repeatingGroups.length > 0
       ? "the same steps repeat"
@@ -67,38 +65,34 @@ export function explainStall(
 }
 
 function playStep(describedReplay: DescribedReplay, move: Move, number: number): CalmStep {
-  const { replay, views } = describedReplay;
+  const { replay, views, states } = describedReplay;
   const node = nodeOf(move);
   const firstEvent = replay.events.length;
   const sent = "nth" in move ? replay.inFlight.find(move) : undefined;
-  const role = views.get(node)?.role;
+  const [role, state] = [views.get(node)?.role, states.get(node)];
   const description = describedReplay.play(move)!;
-  const input = move.kind === "timer" ? `its timer ${move.timer}` : sent ? kindOf(sent.message) : move.kind;
-  const kinds = replay.events
-    .slice(firstEvent)
-    .flatMap((event) => (event.kind === "send" ? [kindOf(event.message)] : []));
-  const sends = [...new Set(kinds)];
-  // Distinguish a refusal from an acceptance, and truncating a log from appending to it.
-  const outcomeHints = [...new Set(description.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
+  const traffic = {
+    input: move.kind === "timer" ? { timer: move.timer } : sent ? { message: sent.message } : move.kind,
+    sent: replay.events.slice(firstEvent).flatMap((event) => (event.kind === "send" ? [event.message] : [])),
+  };
   const shape = JSON.stringify([
     role,
     views.get(node)?.role,
-    input,
-    sends,
-    outcomeHints,
+    shapeOf(traffic),
+    shortenedLists(state, states.get(node)),
     move.kind === "restart" && node,
   ]);
   return { number, move, description, shape, isAtClient: describedReplay.isClient(node) };
 }
 
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
-  }
-  return [...groups.values()];
+/** The state's lists that lose or replace items, so that truncating a log differs from appending to it. */
+function shortenedLists(before: Data | undefined, after: Data | undefined): readonly string[] {
+  const newFields = new Map(Object.entries(after ?? {}));
+  return Object.entries(before ?? {}).flatMap(([field, list]) => {
+    const newList: unknown = newFields.get(field);
+    if (!Array.isArray(list) || !Array.isArray(newList)) return [];
+    return sameData(list as Data, newList.slice(0, list.length) as Data) ? [] : [field];
+  });
 }
 
 /** Sorts groups of steps by size, largest first. Clients come last, because a waiting client always repeats itself. */

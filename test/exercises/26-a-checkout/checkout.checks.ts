@@ -1,6 +1,6 @@
 /** Judges `26-a-checkout/checkout`: its stages, and the orders and faults of their runs. */
 import { crash, cutLinks, grading } from "distlab";
-import type { LabDraw, LabScene, LabTrial } from "distlab";
+import type { LabDraw, LabLongFaults, LabScene, LabTrial } from "distlab";
 import { forEveryOrder, orderStory, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
 import { browserOf, customerFor, servicesFor } from "../checkout-services";
 import type { Doubt, OrderPlan } from "../checkout-services";
@@ -42,6 +42,7 @@ function shop(draw: LabDraw, stage: number, orders = 3, goal = unfinished): LabS
     services: servicesFor(plans, servers),
     clients: Object.fromEntries(plans.map((plan) => [browserOf(plan.order), customerFor(plan, servers)])),
     minMs: 3000,
+    afterGoalMs: 300,
     deadlineMs: 20_000,
     limits: { perSecond: 1000, events: 20_000 },
     isAsynchronous: stage >= 4,
@@ -93,6 +94,7 @@ const idle: LabTrial = {
   scene: (draw) => ({
     ...shop(draw, 1, 1),
     minMs: 10_000,
+    afterGoalMs: 10_000,
     scores: (run) => [
       { name: "messages for one order in ten seconds", value: run.counts.sent, unit: "messages", par: 1000 },
     ],
@@ -127,6 +129,14 @@ const stormy = (stage: number, runs: Runs): LabTrial => ({
       },
     };
   },
+});
+
+/** Customers need no further work here: an order that the fault holds up is still open when the fault ends. */
+const longFault = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"]): LabTrial => ({
+  title: "one long fault",
+  runs,
+  scene: (draw) => shop(draw, stage, 2),
+  longFaults: { kinds, recordedMs: stage < 6 ? 2000 : 3000, secondsMax: 24 },
 });
 
 const ruleHints = {
@@ -188,7 +198,7 @@ export default grading.lab({
         "Imagine a crash after each `yield*`. What tells the other worker that work is left?",
         "Write the order and its outbox row in one commit. Delete that row only after publishing, and reply to a job only after the work. With the same keys, two workers can safely run the same job.",
       ],
-      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150])],
+      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150]), longFault(4, [0, 40], ["cut"])],
     },
     {
       title: "Cancelling",
@@ -205,6 +215,7 @@ export default grading.lab({
         interrupted(5, [10, 80]),
         stormy(5, [15, 150]),
         outage(5, [0, 15]),
+        longFault(5, [0, 70], ["crash", "hold"]),
       ],
     },
     {
@@ -216,7 +227,7 @@ export default grading.lab({
         "A webhook can reach the other worker, before your charge has returned. Where can its news wait?",
         'Store "paid" or "refused" in a row of its own before you reply, and let no other status overwrite it. A job whose charge is pending waits for that row.',
       ],
-      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120])],
+      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120]), longFault(6, [12, 150], ["cut", "late", "hold", "crash"])],
     },
   ],
 });

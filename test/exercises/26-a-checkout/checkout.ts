@@ -4,7 +4,8 @@
  * Write the worker of a shop. It accepts orders, reserves the goods, charges the customer, ships a parcel, and
  * mails the outcome. No customer may be charged twice, or pay for nothing. Chapter 26 has the rules and the stages.
  *
- * Call a service like this: `yield* node.call("stock", { kind: "reserve", key, order })`.
+ * Call a service like this: `yield* node.call("stock", { kind: "reserve", key, order })`. With
+ * `node: CheckoutNode`, the editor completes and checks requests and replies.
  *
  *   stock    reserve { key, order }          "held", "refused" or "conflict"
  *            release { key }                 "released" or "not found"
@@ -18,6 +19,7 @@
  *   queue    publish { body }                null; a worker then gets the request job { body }
  */
 import { sequential } from "distlab";
+import type { CheckoutNode } from "distlab";
 
 type Order = { order: string; customer: string; amount: number };
 
@@ -25,7 +27,7 @@ export const server = () =>
   sequential({
     retryMs: 200,
     requests: {
-      *place({ order }: Order, node) {
+      *place({ order }: Order, node: CheckoutNode) {
         yield* node.call("stock", { kind: "reserve", key: order, order });
         return "accepted";
       },

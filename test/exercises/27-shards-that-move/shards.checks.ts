@@ -1,10 +1,10 @@
 /** Judges `27-shards-that-move/shards`: its stages, and the moves, operations and faults of their runs. */
 import { crash, cutLinks, grading, linkFault } from "distlab";
-import type { LabDraw, LabScene, LabTrial, Random } from "distlab";
+import type { LabDraw, LabLongFaults, LabScene, LabTrial, Random } from "distlab";
 import { interruptAtStep, randomFaults } from "../lab-faults";
 import type { Faults } from "../lab-faults";
 import { clientFor, controllerFor, first, mapsOf } from "../shards-nodes";
-import type { Move, Task } from "../shards-nodes";
+import type { Move, ShardMap, Task } from "../shards-nodes";
 import {
   allAnswered,
   clients,
@@ -25,8 +25,12 @@ const timesOf = (random: Random, count: number): number[] =>
 
 /** s1 moves most, and often back to where it came from. */
 function movesOf(random: Random, count: number, among = random.pick([["A", "B"], groups])): Move[] {
-  const now = { ...first };
-  return timesOf(random, count).map((atMs) => {
+  return movesAt(random, timesOf(random, count), among, first);
+}
+
+function movesAt(random: Random, times: readonly number[], among: string[], before: ShardMap): Move[] {
+  const now = { ...before };
+  return times.map((atMs) => {
     const moved = shards.filter((shard) => random.chance(shard === "s1" ? 0.85 : 0.25));
     const owners = Object.fromEntries(moved.map((shard) => [shard, random.pick(othersThan(now[shard]!, among))]));
     Object.assign(now, owners);
@@ -36,11 +40,19 @@ function movesOf(random: Random, count: number, among = random.pick([["A", "B"],
 
 /** Random operations, and at the end a read of every key from its last owner. */
 function tasksOf(random: Random, used: readonly string[], finalAtMs = calmAtMs + random.index(1000)): Task[] {
-  const tasks = timesOf(random, 24).map((atMs, place): Task => {
+  return withFinalReads(random, tasksAt(random, timesOf(random, 24), used), finalAtMs);
+}
+
+/** @param count how many operations come before these */
+function tasksAt(random: Random, times: readonly number[], used: readonly string[], count = 0): Task[] {
+  return times.map((atMs, place): Task => {
     const [client, shard] = [random.pick(clients), random.pick(used)];
     const key = `${shard}/${random.pick(["x", "x", "x", "y"])}`;
-    return { client, atMs, shard, key, ...(random.chance(0.55) && { token: `${client[0]}${place + 1};` }) };
+    return { client, atMs, shard, key, ...(random.chance(0.55) && { token: `${client[0]}${count + place + 1};` }) };
   });
+}
+
+function withFinalReads(random: Random, tasks: readonly Task[], finalAtMs: number): Task[] {
   const keys = [...new Map(tasks.map(({ key, shard }) => [key, shard]))];
   return [
     ...tasks,
@@ -56,6 +68,8 @@ function cluster(moves: readonly Move[], tasks: readonly Task[]): LabScene {
     clients: Object.fromEntries(clients.map((name) => [name, clientFor(name, tasks, maps, name === "ann")])),
     calmAtMs,
     deadlineMs: 10_000,
+    // The rules judge the clients' answers, and the goal is that the last of them has come.
+    afterGoalMs: 0,
     limits: { perSecond: 3000, events: 30_000 },
     costlySafety: rightAnswers(tasks),
     liveness: allAnswered(tasks, maps.at(-1)!),
@@ -132,7 +146,7 @@ const staleReader = (runs: LabTrial["runs"], more?: (random: Random) => Faults):
     const fromMs = random.pick([0, 1200]);
     const tasks = tasksOf(random, ["s1"])
       .filter(({ token, atMs }) => token || atMs > fromMs)
-      .map((task) => ({ ...task, client: task.token ? "ann" : "bob" }));
+      .map((task) => (task.token ? { ...task, client: "ann", token: `a${task.token.slice(1)}` } : { ...task, client: "bob" }));
     const slow = random.pick([
       linkFault("B", "A", { atMs: 0, untilMs: calmAtMs, latencyMs: [500, 900] }),
       cutLinks([random.pick(["B", "controller"])], ["A"], { atMs: random.index(600), healAtMs: calmAtMs }),
@@ -183,23 +197,61 @@ function stuck({ random, shrinkable }: LabDraw): LabScene {
   };
 }
 
-/** s1 gets a random value that is larger than the allowance of a disk. */
-const emptied = (title: string, runs: LabTrial["runs"], faultsOf: (random: Random) => Faults): LabTrial => ({
+/** Gives s1 a random value that is larger than `size` times the allowance of a disk. */
+function largeAppend(random: Random, size: number): Task {
+  const padding = Array.from({ length: (size * diskMax) / 4 }, () => random.index(36 ** 5).toString(36)).join("");
+  return { client: "ann", atMs: 1, shard: "s1", key: "s1/large", token: "a0;", padding };
+}
+
+function withoutOldCopies(scene: LabScene, moves: readonly Move[]): LabScene {
+  const deleted = onlyOwnerStores("s1", mapsOf(moves).at(-1)!["s1"]!);
+  return { ...scene, liveness: (world, system) => scene.liveness!(world, system) ?? deleted(world, system) };
+}
+
+const emptied = (title: string, runs: LabTrial["runs"], faultsOf: (random: Random) => Faults, size = 1): LabTrial => ({
   title,
   runs,
   scene({ random, shrinkable }) {
-    const padding = Array.from({ length: diskMax / 4 }, () => random.index(36 ** 5).toString(36)).join("");
-    const large = { client: "ann", atMs: 1, shard: "s1", key: "s1/large", token: "a0;", padding };
+    const large = largeAppend(random, size);
     const read = { client: "ann", atMs: 3000, shard: "s1", key: "s1/large", isFinal: true };
     const moves = shrinkable(movesOf(random, random.pick([1, 3, 5])));
     const scene = cluster(moves, [large, ...shrinkable([...tasksOf(random, ["s1"]), read])]);
-    const deleted = onlyOwnerStores("s1", mapsOf(moves).at(-1)!["s1"]!);
-    return {
-      ...scene,
-      isAsynchronous: true,
-      faults: faultsOf(random),
-      liveness: (world, system) => scene.liveness!(world, system) ?? deleted(world, system),
-    };
+    return { ...withoutOldCopies(scene, moves), isAsynchronous: true, faults: faultsOf(random) };
+  },
+});
+
+/** An answer that recognises a repeat by its text drops the second of two equal appends. */
+const equalValues: LabTrial = {
+  title: "clients append equal strings",
+  runs: [2, 10],
+  scene({ random, shrinkable }) {
+    const tasks = tasksOf(random, ["s1"]).map((task) => (task.token ? { ...task, token: `${task.client[0]};` } : task));
+    return cluster(shrinkable(movesOf(random, 2)), shrinkable(tasks));
+  },
+};
+
+/** Moves and operations go on during the fault. In half of the runs, Bob sleeps with an old map until its last part. */
+const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarge = false): LabTrial => ({
+  title: "one long fault",
+  runs,
+  longFaults: { kinds, secondsMax: 16 },
+  scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
+    const [among, used] = [random.pick([["A", "B"], groups]), isLarge ? ["s1"] : random.pick([["s1"], ["s1", "s1", "s2"]])];
+    const [large, bobSleeps] = [isLarge ? [largeAppend(random, 1)] : [], random.chance(0.5)];
+    const earlyMoves = movesOf(random, random.pick([1, 2, 4]), among);
+    const earlyTasks = tasksAt(random, timesOf(random, 16), used);
+    const timesIn = (seconds: readonly number[]): number[] =>
+      seconds.map((atMs) => atMs + 20 + random.index(970)).toSorted((one, other) => one - other);
+    const lastSeconds = secondsAtMs.slice(-3);
+    const lateTimes = timesIn([...secondsAtMs, ...lastSeconds.flatMap((atMs) => Array<number>(5).fill(atMs))]);
+    const moveTimes = timesIn(Array.from({ length: random.index(3) }, () => random.pick(secondsAtMs)));
+    const moves = shrinkable([...earlyMoves, ...movesAt(random, moveTimes, among, mapsOf(earlyMoves).at(-1)!)]);
+    const tasks = [...earlyTasks, ...tasksAt(random, lateTimes, used, earlyTasks.length)].filter(
+      ({ client, atMs }) => !bobSleeps || client !== "bob" || atMs > lastSeconds[0]!,
+    );
+    const endMs = secondsAtMs.at(-1)! + 1000;
+    const scene = cluster(moves, [...large, ...shrinkable(withFinalReads(random, tasks, endMs + random.index(500)))]);
+    return { ...(isLarge ? withoutOldCopies(scene, moves) : scene), calmAtMs: endMs, isAsynchronous: true };
   },
 });
 
@@ -245,6 +297,7 @@ export default grading.lab({
         under("some links fail in one direction", [15, 80], oneWayCut),
         backAndForth([15, 120]),
         under("the network fails at random", [10, 100], () => randomFaults(groups, [], calmAtMs)),
+        equalValues,
       ],
     },
     {
@@ -262,6 +315,7 @@ export default grading.lab({
         staleReader([4, 30], restarts),
         backAndForth([8, 60], restarts),
         under("groups crash on a bad network", [10, 120], storm),
+        longFault([8, 150], ["cut", "late", "hold", "late", "crash"]),
       ],
     },
     {
@@ -288,6 +342,8 @@ export default grading.lab({
         emptied("a large shard moves while links fail in one direction", [6, 25], oneWayCut),
         emptied("a large shard moves while groups restart", [2, 25], restarts),
         emptied("a large shard moves while groups crash on a bad network", [6, 50], storm),
+        emptied("a very large shard moves while groups restart", [1, 3], restarts, 4),
+        longFault([0, 20], ["cut"], true),
       ],
     },
   ],

@@ -1,0 +1,113 @@
+/** Validates a lab's scene and guards its functions, so that a mistake in the lab is never blamed on the answer. */
+import { checkList, checkTime, formatForError, OptionError } from "../../options/errors";
+import { option, readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
+import type { LabDraw, LabProblem, LabScene, LabTrial } from "../scene";
+
+/** A mistake in the lab's own code. Its message names the field of the scene. */
+export class LabError extends Error {
+  override readonly name = "LabError";
+}
+
+const aFunction = (example: string) =>
+  option.that((value) => typeof value === "function", `a function, such as ${example}`).optional();
+const aRule = aFunction("(world) => undefined");
+const aTime = unchecked.by(checkTime).optional();
+
+const sceneFields = {
+  config: unchecked,
+  services: unchecked,
+  clients: unchecked,
+  network: unchecked,
+  faults: aFunction("adversary(…) or (run) => void run.inject(crash(…))"),
+  calmAtMs: aTime,
+  deadlineMs: aTime,
+  minMs: aTime,
+  afterGoalMs: aTime,
+  safety: aRule,
+  costlySafety: aRule,
+  liveness: aRule,
+  wholeRun: aFunction("(run) => undefined"),
+  scores: aFunction("(run) => []"),
+  limits: unchecked,
+  needsAllFaults: unchecked,
+  isAsynchronous: unchecked,
+  story: aFunction('() => ({ subject: "" })'),
+  script: unchecked,
+  goalOf: unchecked,
+} satisfies TableFor<LabScene>;
+
+/**
+ * Builds a trial's scene.
+ * @throws OptionError or LabError; an unknown field is refused, because it may be a rule that would go unchecked
+ */
+export function checkedScene(trial: LabTrial, draw: LabDraw): LabScene {
+  const scene = guarded("scene", trial.scene)(draw);
+  readOptions(sceneFields, scene, "scene");
+  checkList("scene.config.servers", scene.config?.servers);
+  checkNames(scene);
+  const { safety, costlySafety, liveness, wholeRun, scores, faults, story } = scene;
+  return {
+    ...scene,
+    ...(safety && { safety: guardedRule("scene.safety", safety) }),
+    ...(costlySafety && { costlySafety: guardedRule("scene.costlySafety", costlySafety) }),
+    ...(liveness && { liveness: guardedRule("scene.liveness", liveness) }),
+    ...(wholeRun && { wholeRun: guardedRule("scene.wholeRun", wholeRun) }),
+    ...(scores && { scores: guarded("scene.scores", scores) }),
+    ...(story && { story: guarded("scene.story", story) }),
+    // An adversary has the field `keepsOrder`.
+    ...(faults && { faults: Object.assign(guarded("scene.faults", faults), faults) }),
+  };
+}
+
+/** A node with the name of another would replace it. */
+function checkNames({ config, services = {}, clients = {} }: LabScene): void {
+  const names = new Set(config.servers);
+  for (const [field, nodes] of Object.entries({ services, clients })) {
+    for (const name of Object.keys(nodes ?? {})) {
+      if (names.has(name))
+        throw new OptionError(`a name in scene.${field}`, name, "different from the names of the scene's other nodes");
+      names.add(name);
+    }
+  }
+}
+
+/** The errors that a slip in JavaScript causes, and plain ones. Any other belongs to the answer, or to a limit. */
+const ownErrorNames = ["Error", "TypeError", "RangeError", "ReferenceError", "SyntaxError", "OptionError"];
+
+function guarded<Inputs extends unknown[], Result>(
+  field: string,
+  run: (...inputs: Inputs) => Result,
+): (...inputs: Inputs) => Result {
+  return (...inputs) => {
+    try {
+      return run(...inputs);
+    } catch (error) {
+      if (!ownErrorNames.includes((error as Error | undefined)?.constructor?.name ?? "Error")) throw error;
+      throw new LabError(`${field} threw ${String(error)}`);
+    }
+  };
+}
+
+function guardedRule<Inputs extends unknown[]>(
+  field: string,
+  rule: (...inputs: Inputs) => LabProblem | undefined,
+): (...inputs: Inputs) => LabProblem | undefined {
+  const guardedCall = guarded(field, rule);
+  const checkedRule = (...inputs: Inputs): LabProblem | undefined => {
+    const problem = guardedCall(...inputs) ?? undefined;
+    if (problem === undefined || typeof problem.sentence === "string") return problem;
+    const allowed = "undefined if it holds, and otherwise { rule, sentence }";
+    throw new LabError(`${field} returned ${formatForError(problem)}; a rule must return ${allowed}`);
+  };
+  return Object.assign(checkedRule, { original: rule });
+}
+
+/** A rule of a checked scene, as the lab wrote it. */
+export const unguarded = (rule: object): unknown => (rule as { readonly original?: unknown }).original;
+
+/** The lab's own mistake behind an error of the judge, if there is one. The simulator wraps a rule's error. */
+export function labMistakeOf(error: unknown): Error | undefined {
+  if (error instanceof LabError || error instanceof OptionError) return error;
+  return error instanceof Error && error.cause instanceof LabError ? error.cause : undefined;
+}

@@ -1,0 +1,72 @@
+/** Collects a stage's remarks: the likely slips that handlers have shown, and the trials whose pass is empty. */
+import { emptyPasses } from "../../options/empty-pass";
+import type { CheckCoverage, EmptyPass } from "../../options/empty-pass";
+import { remarksOfBoth } from "../../options/remarks";
+import { coverageOf, remarksOnRun } from "../../sim/remarks";
+import type { LabTrial } from "../scene";
+import { unguarded } from "./checked-scene";
+import type { JudgedRun } from "./play";
+
+/** Handlers' remarks are read from this many first runs of each trial, and from a run that fails. */
+const runsToInspect = 3;
+/** An answer can make any number of remarks. */
+const maxHandlerRemarks = 3;
+
+export class StageRemarks {
+  private readonly ofHandlers = new Set<string>();
+  /** By trial: how many runs have passed, and why their pass is empty. */
+  private readonly passes = new Map<LabTrial, { readonly count: number; readonly remarks: readonly string[] }>();
+
+  add(judgedRun: JudgedRun): void {
+    const { trial, run, finding } = judgedRun;
+    const earlier = this.passes.get(trial);
+    if (finding || (earlier?.count ?? 0) < runsToInspect) {
+      // The simulator's other remarks are about the judge's own options and wrappers.
+      const others = new Set(remarksOnRun(run, true));
+      for (const remark of run.remarks) if (!others.has(remark)) this.ofHandlers.add(remark);
+    }
+    if (finding) return;
+    const remarks = emptyPassesOf(judgedRun);
+    this.passes.set(trial, {
+      count: (earlier?.count ?? 0) + 1,
+      remarks: remarksOfBoth(earlier?.remarks ?? remarks, remarks),
+    });
+  }
+
+  /** The field of a verdict; it is missing if there is no remark. */
+  get asField(): { readonly remarks?: readonly string[] } {
+    const remarks = [
+      ...[...this.ofHandlers].slice(0, maxHandlerRemarks),
+      ...[...this.passes].flatMap(([{ title }, pass]) => pass.remarks.map((text) => `The lab's trial "${title}": ${text}`)),
+    ];
+    return remarks.length === 0 ? {} : { remarks };
+  }
+}
+
+/** The shared remarks that speak of options which a scene does not have, in a scene's terms. */
+const noRule = "No property was checked. Give the scene a rule, such as safety or liveness.";
+const sceneRemarks: { readonly [kind in EmptyPass["kind"]]?: string } = {
+  "no fault happened":
+    "No fault happened before the goal was reached. Inject the faults with run.inject, and set calmAtMs to the time at which they end.",
+  "cut short": "The limit of events ended a run early, after its goal, so later events were not checked.",
+};
+
+function emptyPassesOf(judgedRun: JudgedRun): readonly string[] {
+  const { safety, costlySafety, liveness, wholeRun, scores, script } = judgedRun.scene;
+  const rules = Object.entries({ safety, costlySafety, liveness, wholeRun }).filter(([, rule]) => rule);
+  const { hasFaults: _hasFaults, ...coverage } = coverageOf(judgedRun.run);
+  const judges = Object.fromEntries(rules.map(([field, rule]) => [`The rule ${field}`, unguarded(rule!)]));
+  return [
+    ...emptyPasses({ hasRule: rules.length > 0 || scores !== undefined || script !== undefined }).map(() => noRule),
+    ...emptyPasses({ ...coverage, judges, ...faultsOf(judgedRun) }).map(({ kind, remark }) => sceneRemarks[kind] ?? remark),
+  ];
+}
+
+/** A fault that begins after the goal does not count, since no progress is required after it. */
+function faultsOf({ scene, trial, run, goalAtMs = Infinity }: JudgedRun): Pick<CheckCoverage, "hasFaults"> {
+  const { faults = [] } = run.options;
+  // A scene with scores may use `faults` only to watch its run.
+  const isWatching = scene.scores !== undefined && faults.length === 0;
+  if (trial.longFaults === undefined && (scene.faults === undefined || isWatching)) return {};
+  return { hasFaults: run.faultsBegun !== 0 && faults.some((fault) => !("atMs" in fault) || fault.atMs! <= goalAtMs) };
+}

@@ -215,7 +215,7 @@ test.runIf(hasServer)(
     await press(page, "Go on from this solution");
     await says(page, "Continued from the course's solution of stage 1");
     await press(page, "Check thoroughly");
-    await exerciseOf(page).getByText("No two servers ever lead the same epoch").waitFor({ timeout: 120_000 });
+    await exerciseOf(page).getByText("No two servers ever lead the same epoch").first().waitFor({ timeout: 120_000 });
     await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("10 of 100 points");
     await picture(page, "stages-site");
 

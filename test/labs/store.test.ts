@@ -28,7 +28,7 @@ test.each([
 test("a pass says what was tried, and is the same twice", () => {
   const store = storeFrom(solutionText(1));
   const text = String(judgeStore(store, { stage: 1 }));
-  expect(text).toMatch(/^✓ Stage 1. One server: no mistake found in 35 simulated runs .* tiny cluster/);
+  expect(text).toMatch(/^✓ Stage 1. One server: no mistake found in 39 simulated runs .* tiny cluster/);
   expect(String(judgeStore(store, { stage: 1 }))).toBe(text);
 });
 

@@ -72,8 +72,6 @@ function Specification({
   isBrief: boolean;
 }): JSX.Element {
   const [isExpanded, setExpanded] = useState(false);
-  // Without a result, the pane has room for the chapter's tables and rules.
-  const [showsChapterText, setShowsChapterText] = useState(!isBrief);
   const cells = specificationCells(chapter.document.cells, cellId);
   const text = stageSpecification(cells, stage, exercise.file.peek()?.task ?? "");
   const showsFullText = isExpanded || !isBrief;
@@ -87,20 +85,28 @@ function Specification({
         cellId={`${cellId}-stage`}
         folder={chapter.folder}
       />
-      {showsFullText && cells.length > 0 ? (
-        <details open={showsChapterText} onToggle={({ currentTarget }) => setShowsChapterText(currentTarget.open)}>
-          <summary>The chapter's text, with the rules for all stages</summary>
-          {(showsChapterText ? cells : []).map(({ id, source }) => (
-            <Prose key={id} source={source} cellId={`${id}-workbench`} folder={chapter.folder} />
-          ))}
-        </details>
-      ) : null}
       {isBrief ? (
         <button type="button" class="quiet" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
           {isExpanded ? "Shorten the specification" : "Whole specification"}
         </button>
       ) : null}
     </section>
+  );
+}
+
+/** The chapter's text, such as its table of services. It comes last, so it is open without pushing a result away. */
+function ChapterText({ session: { chapter, cellId } }: { session: ExerciseSession }): JSX.Element | null {
+  const cells = specificationCells(chapter.document.cells, cellId);
+  if (cells.length === 0) return null;
+  return (
+    <div class="specification">
+      <details open>
+        <summary>The chapter's text, with the rules for all stages</summary>
+        {cells.map(({ id, source }) => (
+          <Prose key={id} source={source} cellId={`${id}-workbench`} folder={chapter.folder} />
+        ))}
+      </details>
+    </div>
   );
 }
 
@@ -215,6 +221,7 @@ export function StagePane({
           )}
         </ul>
         {result && <ResultSummary {...paneProperties} result={result} />}
+        <ChapterText session={paneProperties.session} />
       </div>
     </section>
   );

@@ -1,0 +1,183 @@
+/** The labs' judge, on a small lab: what a pass means, whose mistake a failure is, long faults, and the reports. */
+import { describe, expect, test } from "vitest";
+import { adversary, crash, cutLinks, grading, sequential, service } from "distlab";
+import type { LabDraw, LabScene, LiveRun, Run, SequentialNode, World } from "distlab";
+import { judged, labOf, pay, payments, refunds, serving } from "./refunds";
+
+const payingAgainAfter = (ms: number) =>
+  serving(function* (node) {
+    yield* pay(node);
+    yield* node.sleep(ms);
+    yield* pay(node, "k2");
+  });
+
+describe("after its goal, a run", () => {
+  test("goes on, for as long as the scene says", () => {
+    expect(judged({}, payingAgainAfter(3000)).message).toBe("ann is paid twice");
+    expect(judged({ afterGoalMs: 1000 }, payingAgainAfter(3000)).passed).toBe(true);
+  });
+
+  test("adds nothing to the scores, but is still judged", () => {
+    const scores = ({ counts }: Run) => [{ name: "sent", value: counts.sent, unit: "messages", par: 3 }];
+    expect(judged({ scores })).toMatchObject({ passed: true, measures: [{ value: 3 }] });
+    expect(judged({ scores }, payingAgainAfter(3000)).message).toBe("ann is paid twice");
+  });
+
+  test("may reach its limit of events", () => {
+    const busy = serving(function* (node) {
+      for (;;) yield* pay(node);
+    });
+    expect(judged({ limits: { events: 50 } }, busy).passed).toBe(true);
+  });
+});
+
+test.each([
+  [{ liveness: (world: World) => payments(world) > 0 }, /scene.liveness returned false; a rule must return/],
+  [{ faults: [crash("A", { atMs: 1 })] }, /scene.faults is .*a function/],
+  [{ clients: { A: serving(pay)() } }, /scene.clients is "A"/],
+  [{ safety: (world: World) => (world.state("bank") as any).paid.length }, /scene.safety threw TypeError/],
+  [{ scores: () => [][0]![0] }, /scene.scores threw TypeError/],
+  [{ calmAtMs: "soon" }, /scene.calmAtMs is "soon"/],
+  [{ clients: { ann: { name: "ann", start: () => [][0]![0], onMessage() {} } } }, /the lab's own node ann failed/],
+])("a mistake in the lab is reported as the lab's (%#)", (fields, sentence) => {
+  const { passed, message, hint } = judged(fields);
+  expect([passed, message, hint]).toEqual([false, expect.stringMatching(sentence), expect.stringMatching(/in the check/)]);
+});
+
+test.each(["safety", "liveness"])("a run that %s cannot decide is not counted", (rule) => {
+  const undecided = { rule: "hard", sentence: "too large", isUndecided: true };
+  const scene = ({ seed }: LabDraw) => ({ ...refunds, [rule]: () => (seed === 2100 ? undecided : undefined) });
+  expect(judged({}, serving(pay), { scene }).coverage).toMatch(/in 3 .*1 more run could not be decided/);
+});
+
+describe("with a server that writes numbers", () => {
+  const db = service({ state: { last: 0 }, requests: { set: (state, { to }: { to: number }) => void (state.last = to) } });
+  const lastOf = (world: World): number => (world.state("db") as { last: number }).last;
+  function rising(): LabScene {
+    let highest = 0;
+    return {
+      config: { servers: ["A"] },
+      services: { db },
+      isAsynchronous: true,
+      safety(world) {
+        if (lastOf(world) < highest) return { rule: "rising", sentence: `${highest} falls to ${lastOf(world)}` };
+        highest = lastOf(world);
+        return undefined;
+      },
+    };
+  }
+  const writing = (how: "call" | "send", numbers: number[]) => () =>
+    sequential(function* (node) {
+      for (const to of numbers) yield* node[how]("db", { kind: "set", to });
+    });
+
+  test("a rule that remembers is shrunk with a fresh memory", () => {
+    const { message, evidence } = judged({}, writing("call", [1, 2, 3, 2]), { scene: rising });
+    expect([message, evidence!.isShrunk]).toEqual(["3 falls to 2", true]);
+  });
+
+  test("links are ordered if the adversary may not reorder", () => {
+    const passes = (reordering: boolean): boolean => {
+      const card = { failures: "none", links: { reordering, loss: false, duplication: false } } as const;
+      const scene = () => ({ ...rising(), calmAtMs: 300, faults: adversary({ untilMs: 300, card }) });
+      return judged({}, writing("send", [1, 2, 3]), { scene }).passed;
+    };
+    expect([passes(false), passes(true)]).toEqual([true, false]);
+  });
+});
+
+test("shrinking keeps to the rule that was broken", () => {
+  const scene = ({ shrinkable }: LabDraw): LabScene => {
+    const rule = shrinkable([1, 2, 3]).length === 3 ? "the first rule" : "another rule";
+    return { ...refunds, liveness: (world) => (payments(world) < 2 ? { rule, sentence: rule } : undefined) };
+  };
+  expect(judged({}, serving(pay), { scene }).evidence!.rule).toBe("the first rule");
+});
+
+const textOf = (result: grading.CheckResult): string => grading.explainCheck(result).replaceAll(/\s+/g, " ");
+
+describe("long faults", () => {
+  const longFaults = { kinds: ["cut", "hold", "late", "crash"] } as const;
+  const underLongFaults = (refund: Parameters<typeof serving>[0]) =>
+    judged({}, serving(refund), { runs: [14, 14], longFaults });
+
+  test("leave a server that never gives up alone", () => {
+    expect(underLongFaults(pay)).toMatchObject({ passed: true });
+  });
+
+  test.each([3000, 60_000, 7_200_000])("outlast a timeout of %i ms, and the report shows it", (ms) => {
+    const refund = (node: SequentialNode) => node.within(ms, pay(node));
+    expect(judged({}, serving(refund)).passed).toBe(true);
+    const text = textOf(underLongFaults(refund));
+    expect(text).toMatch(/pay from A to bank is lost \(\d+ times.*timer .* fires, set to .*never sends this pay to bank/);
+    expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
+  });
+
+  test("outlast thirty tries", () => {
+    const { message } = underLongFaults(function* (node) {
+      for (let tries = 0; tries < 30 && (yield* node.within(300, pay(node), "late")) === "late"; tries++);
+    });
+    expect(message).toBe("ann is not paid");
+  });
+
+  test("outlast an expiry that no timer reveals", () => {
+    const { message } = underLongFaults(function* (node) {
+      yield* pay(node, `k${1 + Math.floor((yield* node.local((_, out) => out.localTime)) / 120_000)}`);
+    });
+    expect(message).toBe("ann is paid twice");
+  });
+
+  test("are stored with a failure, which is gone once the answer is repaired", () => {
+    const lab = labOf({ runs: [14, 14], longFaults });
+    const answerOf = (refund: Parameters<typeof serving>[0]) => grading.directAnswer({ server: serving(refund) });
+    const impatient = answerOf((node) => node.within(5000, pay(node)));
+    const keep = JSON.parse(JSON.stringify(grading.runChecks(lab, impatient, { drawings: "none" })[0]!.keep));
+    expect(lab.checks[0]!.again!(impatient, keep)?.message).toBe("ann is not paid");
+    expect(lab.checks[0]!.again!(answerOf(pay), keep)).toBeUndefined();
+  });
+
+  test("of an unknown kind are refused", () => {
+    expect(() => labOf({ longFaults: { kinds: ["drop" as never] } })).toThrow(/longFaults.kinds\[0\] is "drop"/);
+  });
+});
+
+describe("a report", () => {
+  test("names a reply by its result, and shows the last of several requests", () => {
+    const bank = service({ state: { keys: [] }, durable: false, requests: { pay: () => "refused" } });
+    const fiveTries = serving(function* (node) {
+      for (let tries = 0; tries < 5; tries++) yield* pay(node);
+    });
+    const result = judged({ services: { bank } }, fiveTries);
+    expect(textOf(result)).toMatch(/bank gets pay from A \(5 times/);
+    expect(result.run!.lines.join()).toMatch(/A gets "refused" from bank.*ann gets the reply to refund from A/);
+  });
+
+  test("calls no first start a restart", () => {
+    const faults = (run: LiveRun) => void run.inject(crash("A", { atMs: 0 }));
+    expect(judged({ faults, needsAllFaults: true }).run!.lines.join()).not.toContain("restarts");
+  });
+
+  test("lists only the timers that are still set at the end", () => {
+    const server = () => ({
+      name: "server",
+      start(_self: string, _saved: null, out: any) {
+        for (const timer of ["kept", "cancelled"]) out.setTimer(timer, [9000, 9000]);
+        out.cancelTimer("cancelled");
+        return {};
+      },
+      onMessage() {},
+      onTimer() {},
+    });
+    const faults = (run: LiveRun) => void run.inject(cutLinks(["ann"], ["A"], { atMs: 0 }));
+    const [state] = judged({ faults }, server).evidence!.storyboard!.ending!.states;
+    expect(state!.text).toMatch(/^has the timers \["?kept"?\] and/);
+  });
+
+  test("begins with a forgotten yield*", () => {
+    const forgetful = serving(function* (node) {
+      pay(node);
+      yield* node.sleep(1);
+    });
+    expect(textOf(judged({}, forgetful))).toMatch(/bank.pay\(…\) was created but not run.*Broken rule/);
+  });
+});

@@ -1,8 +1,9 @@
 /** Each way to check, against each way to check nothing: the result's remarks and its text both say so. */
 import { always, checkCausal, checkLinearizable, checkSeeds, checkSequential, checkSession, crash } from "distlab";
-import { crashEverywhere, drop, endings, explore, rowStore, sequential, simulate } from "distlab";
-import type { AnyProtocol, Operation, SimulateOptions } from "distlab";
+import { crashEverywhere, drop, endings, explore, grading, rowStore, sequential, simulate } from "distlab";
+import type { AnyProtocol, LiveRun, Operation, SimulateOptions } from "distlab";
 import { describe, expect, test } from "vitest";
+import { judged, pay, serving } from "./labs/refunds";
 
 const db = rowStore({ count: 0 });
 const adderAfter = (ms: number) =>
@@ -83,6 +84,26 @@ function ofHistories(check: (history: readonly Operation[]) => ReturnType<Check>
   };
 }
 
+/** A lab's remarks are the note of its check. */
+const inLab = (fields: object, server?: object) => () => {
+  const result = judged(fields, server);
+  expect(result.passed).toBe(true);
+  return { remarks: result.note === undefined ? [] : [result.note], toString: () => labText(result) };
+};
+const labText = (result: grading.CheckResult): string =>
+  grading.explainResult({ id: "", title: "", passed: true, score: 1, maxScore: 1, checks: [result], problems: [], typeErrors: [], printed: [] });
+const crashing = (atMs: number) => (run: LiveRun) => void run.inject(crash("A", { atMs, restartAtMs: atMs + 1 }));
+const lab: Row = {
+  real: inLab({ faults: crashing(1), calmAtMs: 2 }),
+  "no rule": [inLab({ safety: undefined, liveness: undefined })],
+  "a rule that looks at nothing": [inLab({ safety: () => undefined })],
+  "nothing happens": [inLab({ clients: {}, liveness: undefined })],
+  "no client gets a result": [inLab({ services: { db: unanswered["db"] }, clients: { ann: unanswered["ann"] }, safety: undefined, liveness: undefined, scores: () => [] })],
+  "no fault happens": [inLab({ faults: () => {} }), inLab({ faults: crashing(100) }), inLab({ faults: crashing(20_000) })],
+  "cut short": [inLab({ limits: { events: 50 } }, serving(function* (node) { for (;;) yield* pay(node); }))],
+  "a call is never run": [inLab({}, serving(function* (node) { node.sleep(1); yield* pay(node); }))],
+};
+
 const explored = { protocol, properties, time: "synchronous" } as const;
 const table: { readonly [way: string]: Row } = {
   simulate: simulated(simulate),
@@ -139,6 +160,7 @@ const table: { readonly [way: string]: Row } = {
     "cut short": "it is refused",
     "a call is never run": [() => endings(forgetful, {}, count)],
   },
+  lab,
   checkLinearizable: ofHistories(checkLinearizable),
   checkSequential: ofHistories(checkSequential),
   checkCausal: ofHistories(checkCausal),

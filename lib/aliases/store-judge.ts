@@ -6,7 +6,7 @@
 import * as judge from "../labs/judge/play";
 import { passWithRun } from "../labs/judge/report";
 import type { LabRun } from "../labs/judge/report";
-import { replayOptionsOf, rulesOf, withFewerSteps } from "../labs/judge/shrink";
+import { replayOptionsOf, rulesOf, scheduleSimulationOf, withFewerSteps } from "../labs/judge/shrink";
 import type { LabStall, LabSystems } from "../labs/scene";
 import { leadershipProblem } from "../labs/store/calm";
 import { stageOfSeed } from "../labs/store/judge-stage";
@@ -110,7 +110,7 @@ export function shrunk(cast: Cast, run: Run, finding: Finding): (Replay & { read
 
 /** Replays a saved schedule, without shrinking it further. */
 export function replayed(cast: Cast, { schedule, stall }: Replay): ShrunkFailure | undefined {
-  return shrinkRun(judge.simulationOf(cast, cast.system.withStates), {
+  return shrinkRun(scheduleSimulationOf(cast), {
     ...rulesOf(cast, stall),
     schedule,
     movesMax: 0,

@@ -172,15 +172,22 @@ function provider(plans: Plans, servers: readonly string[]): Protocol<Provider, 
   };
 }
 
-const queue = (servers: readonly string[]): Protocol<{ jobs: Delivery[] }, Data, string> => ({
+type Queue = { jobs: Delivery[]; calls: string[] };
+
+/** @param copiesMax how many jobs one call of `publish` becomes, if it is resent */
+const queue = (servers: readonly string[], copiesMax: number): Protocol<Queue, Data, string> => ({
   name: "queue",
-  start: () => ({ jobs: [] }),
-  onMessage({ jobs }, message, from, out) {
+  start: () => ({ jobs: [], calls: [] }),
+  onMessage({ jobs, calls }, message, from, out) {
     const request = requestOf(message, ["publish"]);
     const { kind, id, body } = request;
     if (kind === "ok") return out.cancelTimer(`deliver ${shown(id)}`);
     if (body === undefined) invalid("body", body, "plain data");
-    out.setTimer(`deliver ${jobs.push({ message: { kind: "job", body }, tries: 0 }) - 1}`, [1, 20]);
+    const call = `${from} ${JSON.stringify(request)}`;
+    if (id === undefined || calls.filter((earlier) => earlier === call).length < copiesMax) {
+      if (copiesMax < Infinity) calls.push(call);
+      out.setTimer(`deliver ${jobs.push({ message: { kind: "job", body }, tries: 0 }) - 1}`, [1, 20]);
+    }
     reply(out, from, request, null);
   },
   onTimer: ({ jobs }, timer, out) => deliver(jobs, numberIn(timer), servers, out),
@@ -211,7 +218,7 @@ const db = service({
   },
 });
 
-export function servicesFor(plans: Plans, servers: readonly string[]): LabNodes {
+export function servicesFor(plans: Plans, servers: readonly string[], jobCopiesMax = Infinity): LabNodes {
   const grant = (name: string, status: string) => (book: Book, request: Fields) => {
     const { order, refusedBy } = planOf(plans, request);
     return enter(book, textOf("key", request["key"]), order, null, refusedBy === name ? "refused" : status);
@@ -224,7 +231,7 @@ export function servicesFor(plans: Plans, servers: readonly string[]): LabNodes 
   }
   return {
     db,
-    queue: queue(servers),
+    queue: queue(servers, jobCopiesMax),
     stock: bookkeeper("stock", { reserve: grant("stock", "held"), release }),
     pay: provider(plans, servers),
     carrier: bookkeeper("carrier", { ship: grant("carrier", "shipped") }),

@@ -22,6 +22,8 @@ export interface Task {
   readonly padding?: string;
   /** Whether it waits for the last map, and so goes only to the last owner. */
   readonly isFinal?: boolean;
+  /** The group that is asked first, as by a client with an old map. Default: the owner in the client's map. */
+  readonly firstTo?: string;
 }
 
 export type Controller = { newest: number };
@@ -70,18 +72,18 @@ export function clientFor(
 ): Protocol<Client, Data, string> {
   const tasks = all.filter((task) => task.client === client);
   const paddings = all.flatMap(({ padding }) => padding ?? []);
-  function send({ done, map }: Client, out: Out<Data, string>): void {
+  function send({ done, map }: Client, out: Out<Data, string>, to?: string): void {
     const { shard, key, token, padding = "", isFinal } = tasks[done]!;
     const request: Fields =
       token === undefined ? { kind: "get", key } : { kind: "append", key, value: token + padding };
     if (!isFinal || map === maps.length - 1)
-      out.send(maps[map]![shard]!, { ...request, shard, client, seq: done + 1, id: done + 1 });
+      out.send(to ?? maps[map]![shard]!, { ...request, shard, client, seq: done + 1, id: done + 1 });
     out.setTimer("retry", [100, 100]);
   }
   function begin(state: Client, out: Out<Data, string>): void {
-    const { key, token } = tasks[state.done]!;
+    const { key, token, firstTo } = tasks[state.done]!;
     out.invoke(token === undefined ? { kind: "get", key } : { kind: "append", key, value: token });
-    send(state, out);
+    send(state, out, firstTo);
     if (isEager) out.send("controller", { kind: "newest" });
   }
   return {

@@ -6,6 +6,8 @@ import type { Client, Controller, ShardMap, Task } from "./shards-nodes";
 
 export const groups = ["A", "B", "C"];
 export const clients = ["ann", "bob"];
+/** The usual clients, and any others that have tasks. */
+export const clientsOf = (tasks: readonly Task[]): string[] => [...new Set([...clients, ...tasks.map(({ client }) => client)])];
 /** How many characters a group may keep for maps and bookkeeping. */
 export const diskMax = 4000;
 
@@ -66,17 +68,18 @@ export function rightAnswers(tasks: readonly Task[]): LabRule {
   };
 }
 
-export const allAnswered =
-  (tasks: readonly Task[], last: ShardMap): LabRule =>
-  (world) => {
-    for (const client of clients) {
-      const open = tasks.filter((task) => task.client === client)[(world.state(client) as Client).done];
+export function allAnswered(tasks: readonly Task[], last: ShardMap): LabRule {
+  const tasksByClient = clientsOf(tasks).map((client) => [client, tasks.filter((task) => task.client === client)] as const);
+  return (world) => {
+    for (const [client, ownTasks] of tasksByClient) {
+      const open = ownTasks[(world.state(client) as Client).done];
       if (!open) continue;
       const sentence = `${client}'s ${open.token ? "append to" : "read of"} ${open.key} never succeeds; the newest map gives ${open.shard} to ${last[open.shard]}`;
       return { rule: rules.answer, sentence, about: open.shard };
     }
     return undefined;
   };
+}
 
 /** For a run in which only `shard` holds values. */
 export const onlyOwnerStores =

@@ -155,7 +155,7 @@ test("a scene that throws with fewer clients keeps its failure", { tags: "long" 
 });
 
 test("a reply is shown with its result", { tags: "long" }, async () => {
-  expect(grading.explainCheck(await checked("return 7;"))).toContain("sends ok result=7 to ann");
+  expect(grading.explainCheck(await checked("return 7;"))).toContain("replies 7 to ann");
 });
 
 test("a shrunk run shows clock readings without its new times", { tags: "long" }, async () => {

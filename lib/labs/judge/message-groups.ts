@@ -39,6 +39,7 @@ export class MessageGroups {
       for (const effect of effects) {
         if (effect.kind === "setTimer" && isServer) this.longestTimerMs = Math.max(this.longestTimerMs, effect.maxMs);
         if (effect.kind !== "send" || effect.to === from || !(isServer || servers.includes(effect.to))) continue;
+        if (!run.isUp(effect.to) && run.nowMs > 0) continue;
         const kind = kindOf(effect.message).slice(0, 40);
         const key = [roleOf(from), roleOf(effect.to), kind, roleOf(from) === "a client" ? "" : cause].join();
         if (!this.byKey.has(key)) this.byKey.set(key, []);

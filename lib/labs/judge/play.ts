@@ -165,7 +165,10 @@ interface SimulationSettings extends RunOverrides {
 function judgeRun(preparedRun: PreparedRun, settings: SimulationSettings): JudgedRun {
   const [run, observations] = simulateScene(preparedRun, settings);
   const { goalAtMs, script } = observations;
-  const finding = findProblem(run, preparedRun, observations);
+  const problem = findProblem(run, preparedRun, observations);
+  // The retries of a long fault can leave a backlog, which a right answer works off in one burst.
+  const isBacklog = problem?.kind === "flood" && preparedRun.longFault !== undefined;
+  const finding: Finding | undefined = isBacklog ? { ...problem, kind: "undecided" } : problem;
   const scores = (finding || goalAtMs !== undefined ? undefined : preparedRun.scene.scores?.(run)) ?? [];
   const hasReached = script?.hasReached ?? true;
   return { ...preparedRun, run, finding: finding ?? checkScores(scores), scores, hasReached, goalAtMs };

@@ -177,10 +177,17 @@ export function replaySchedule(
   schedule: KeptSchedule,
   stall: LabStall | undefined,
 ): ReplayedFailure | undefined {
-  return replayOf(simulationOf(preparedRun, preparedRun.system.withStates), new ShrinkRules(preparedRun, stall), {
-    schedule,
-  });
+  return replayOf(scheduleSimulationOf(preparedRun), new ShrinkRules(preparedRun, stall), { schedule });
 }
+
+/**
+ * The options with which a schedule is replayed. Its faults are not stored, so it must not be held to a healthy
+ * network's times: a function as `faults` tells `shrinkRun` that anything may have been delayed.
+ */
+export const scheduleSimulationOf = (preparedRun: PreparedRun): SimulateOptions => ({
+  ...simulationOf(preparedRun, preparedRun.system.withStates),
+  faults: () => {},
+});
 
 /** Replays a run that an exhaustive search has found. */
 export function replayCounterexample(preparedRun: PreparedRun, run: Traced): ReplayedFailure | undefined {

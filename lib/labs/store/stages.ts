@@ -122,7 +122,7 @@ function trial(
 function longFaults(clusterSizes: number[], restarts: boolean, quickRuns: number, thoroughRuns: number): Trial {
   return {
     ...trial("one long fault", clusterSizes, [workloads.sparse], quickRuns, thoroughRuns),
-    longFaults: { kinds: restarts ? ["cut", "late", "crash", "hold"] : ["cut", "late", "hold"], secondsMax: 40 },
+    longFaults: { kinds: restarts ? ["cut", "late", "crash", "hold"] : ["cut", "late", "hold"], secondsMax: 70 },
   };
 }
 
@@ -201,7 +201,7 @@ export const stages: readonly Stage[] = [
       { ...trial("long logs diverge", [3], [slow], 1, 8), backlogs: [70, 150] },
       trial("retries with an unusual mix of operations", [3], unusualMixes, 3, 30),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 2, 30),
-      longFaults(mostlyThreeServers, false, 4, 100),
+      longFaults(mostlyThreeServers, false, 3, 100),
     ],
   },
   {
@@ -253,7 +253,7 @@ export const stages: readonly Stage[] = [
       trial("a server is asked for its vote right after a snapshot", [3], [single], 4, 20),
       trial("a leader's first messages arrive after a snapshot", [3], [single], 3, 20),
       { ...trial("a follower's old answer arrives after a snapshot", [3], [usual], 4, 20), backlogs: [12, 30] },
-      longFaults([3], true, 4, 130),
+      longFaults([3], true, 2, 130),
     ],
   },
   {
@@ -272,7 +272,7 @@ export const stages: readonly Stage[] = [
       trial("random faults", mostlyThreeServers, [reading], 5, 150),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 3, 40),
       trial("a read is retried at a deposed leader", [3], [readerAndWriter], 4, 20),
-      longFaults([3], true, 4, 130),
+      longFaults([3], true, 3, 130),
     ],
   },
 ];

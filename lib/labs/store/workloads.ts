@@ -57,7 +57,7 @@ export const workloads = {
   single: { ann: { operations: readsAndWrites, thinkMs: [0, 10] } },
   slow: { ann: { ...defaultClient, thinkMs: [0, 300] }, bob: { ...defaultClient, thinkMs: [0, 300] } },
   /** Few commands, so that the log stays short in a run of a minute. */
-  sparse: { ann: { ...defaultClient, thinkMs: [0, 400] }, bob: { ...defaultClient, thinkMs: [0, 800] } },
+  sparse: { ann: { ...defaultClient, thinkMs: [0, 600] }, bob: { ...defaultClient, thinkMs: [0, 1200] } },
   reading: threeClients({ ...defaultClient, operations: mostlyReads, thinkMs: [0, 80] }),
   /** Eleven clients, so that many commands are pending at once. */
   crowd: {

@@ -252,12 +252,12 @@ function effectActionsOf(
   for (const [index, effect] of effects.slice(0, effectsKept).entries()) {
     const origin = [event, `effect ${index}`] as const;
     if (effect.kind === "send" && !notes.some(({ sent }) => sent === effect)) {
-      const description = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
+      const description = sendText(effect.message, width);
       const previousSend = description === lastSendText && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
       if (!previousSend) receivers.clear();
       receivers.set(effect.to, (receivers.get(effect.to) ?? 0) + 1);
       const names = [...receivers].map(([to, times]) => (times === 1 ? to : `${to} ${times} times`));
-      const text = `sends ${description} to ${names.join(", ")}`;
+      const text = `${description} to ${names.join(", ")}`;
       actions.push({ kind: "send", origin, ...previousSend, text: truncate(text, width + 60) });
       lastSendText = description;
     } else if (effect.kind === "save" && step.isAtServer) {
@@ -274,10 +274,11 @@ function effectActionsOf(
   return effectsKept === Infinity ? actions : [...actions, crashActionOf(effects, effectsKept, event)];
 }
 
-/** A message's kind. Every reply of a `sequential` node has the kind `ok`, so the reply's result is added. */
-function labelOf(message: Data): string {
-  const { kind, result } = fieldsOf(message);
-  return kind === "ok" && result !== undefined ? `ok result=${briefData(result, 32)}` : kindOf(message).slice(0, 40);
+/** With a width of 0, only a message's kind is given. Every reply to a call has the kind `ok`, so its result is. */
+function sendText(message: Data, width: number): string {
+  const { kind, result = null } = fieldsOf(message);
+  if (kind === "ok") return `replies ${briefData(result, Math.max(32, width))}`;
+  return `sends ${width === 0 ? kindOf(message).slice(0, 40) : briefMessage(message, width)}`;
 }
 
 function crashActionOf(effects: readonly Effect[], effectsKept: number, event: number): StoryAction {
@@ -286,6 +287,6 @@ function crashActionOf(effects: readonly Effect[], effectsKept: number, event: n
   );
   const lostEffect = effects[index];
   if (lostEffect === undefined) return { kind: "crash", text: "crashes" };
-  const description = lostEffect.kind === "send" ? `sends ${labelOf(lostEffect.message)} to ${lostEffect.to}` : "saves";
+  const description = lostEffect.kind === "send" ? `${sendText(lostEffect.message, 0)} to ${lostEffect.to}` : "saves";
   return { kind: "crash", text: `crashes before it ${description}`, origin: [event, `effect ${index}`] };
 }

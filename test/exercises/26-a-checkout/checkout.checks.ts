@@ -1,5 +1,5 @@
 /** Judges `26-a-checkout/checkout`: its stages, and the orders and faults of their runs. */
-import { crash, cutLinks, grading } from "distlab";
+import { crash, cutLinks, grading, pause } from "distlab";
 import type { LabDraw, LabLongFaults, LabScene, LabTrial } from "distlab";
 import { forEveryOrder, orderStory, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
 import { browserOf, customerFor, servicesFor } from "../checkout-services";
@@ -39,7 +39,8 @@ function shop(draw: LabDraw, stage: number, orders = 3, goal = unfinished): LabS
   const servers = stage < 4 ? ["A"] : workers;
   return {
     config: { servers },
-    services: servicesFor(plans, servers),
+    // Each retry during a long fault would otherwise become a job.
+    services: servicesFor(plans, servers, draw.longFault && 3),
     clients: Object.fromEntries(plans.map((plan) => [browserOf(plan.order), customerFor(plan, servers)])),
     minMs: 3000,
     afterGoalMs: 300,
@@ -131,11 +132,19 @@ const stormy = (stage: number, runs: Runs): LabTrial => ({
   },
 });
 
-/** Customers need no further work here: an order that the fault holds up is still open when the fault ends. */
-const longFault = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"]): LabTrial => ({
-  title: "one long fault",
+/**
+ * Customers need no further work here: an order that the fault holds up is still open when the fault ends. If one
+ * worker is alone, the other cannot cover for it when it gives up. Otherwise B begins late, so that the two are not in
+ * step.
+ */
+const longFault = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"], isAlone = false): LabTrial => ({
+  title: isAlone ? "B is down for good, and one long fault" : "one long fault",
   runs,
-  scene: (draw) => shop(draw, stage, 2),
+  scene(draw) {
+    const scene = shop(draw, stage, 2);
+    const fault = isAlone ? crash("B", { atMs: 1 }) : pause("B", { atMs: 1, untilMs: 2 + draw.random.index(1200) });
+    return { ...scene, faults: (run) => void run.inject(fault) };
+  },
   longFaults: { kinds, recordedMs: stage < 6 ? 2000 : 3000, secondsMax: 24 },
 });
 
@@ -198,7 +207,7 @@ export default grading.lab({
         "Imagine a crash after each `yield*`. What tells the other worker that work is left?",
         "Write the order and its outbox row in one commit. Delete that row only after publishing, and reply to a job only after the work. With the same keys, two workers can safely run the same job.",
       ],
-      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150]), longFault(4, [0, 40], ["cut"])],
+      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150]), longFault(4, [0, 60], ["cut"], true)],
     },
     {
       title: "Cancelling",
@@ -215,7 +224,7 @@ export default grading.lab({
         interrupted(5, [10, 80]),
         stormy(5, [15, 150]),
         outage(5, [0, 15]),
-        longFault(5, [0, 70], ["crash", "hold"]),
+        longFault(5, [0, 100], ["hold", "crash"]),
       ],
     },
     {
@@ -227,7 +236,7 @@ export default grading.lab({
         "A webhook can reach the other worker, before your charge has returned. Where can its news wait?",
         'Store "paid" or "refused" in a row of its own before you reply, and let no other status overwrite it. A job whose charge is pending waits for that row.',
       ],
-      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120]), longFault(6, [12, 150], ["cut", "late", "hold", "crash"])],
+      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120]), longFault(6, [10, 120], ["cut", "late", "cut"], true), longFault(6, [0, 80], ["hold", "late"])],
     },
   ],
 });

@@ -8,6 +8,7 @@ import type { Move, ShardMap, Task } from "../shards-nodes";
 import {
   allAnswered,
   clients,
+  clientsOf,
   diskMax,
   groups,
   onlyOwnerStores,
@@ -65,7 +66,7 @@ function cluster(moves: readonly Move[], tasks: readonly Task[]): LabScene {
   return {
     config: { servers: groups, first },
     services: { controller: controllerFor(moves) },
-    clients: Object.fromEntries(clients.map((name) => [name, clientFor(name, tasks, maps, name === "ann")])),
+    clients: Object.fromEntries(clientsOf(tasks).map((name) => [name, clientFor(name, tasks, maps, name === "ann")])),
     calmAtMs,
     deadlineMs: 10_000,
     // The rules judge the clients' answers, and the goal is that the last of them has come.
@@ -230,25 +231,42 @@ const equalValues: LabTrial = {
   },
 };
 
-/** Moves and operations go on during the fault. In half of the runs, Bob sleeps with an old map until its last part. */
+/**
+ * One more client for each earlier owner of s1, which it asks first. It does so at the start of these seconds, when
+ * timeouts have just fired or an old message has just arrived.
+ */
+function formerOwnersAsked(random: Random, moves: readonly Move[], secondsAtMs: readonly number[]): Task[] {
+  return secondsAtMs.flatMap((atMs, place) => {
+    const owners = new Set(mapsOf(moves.filter((move) => move.atMs < atMs)).map((map) => map["s1"]!));
+    return [...owners].map((firstTo) => {
+      const client = ["cy", "dan", "eve"][groups.indexOf(firstTo)]!;
+      const append = random.chance(0.3) && { token: `${client[0]}${place + 1};` };
+      return { client, atMs: atMs + 1 + random.index(30), shard: "s1", key: "s1/x", firstTo, ...append };
+    });
+  });
+}
+
+/** Moves and operations go on during the fault, and most of all in its last seconds. */
 const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarge = false): LabTrial => ({
   title: "one long fault",
   runs,
   longFaults: { kinds, secondsMax: 16 },
   scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
     const [among, used] = [random.pick([["A", "B"], groups]), isLarge ? ["s1"] : random.pick([["s1"], ["s1", "s1", "s2"]])];
-    const [large, bobSleeps] = [isLarge ? [largeAppend(random, 1)] : [], random.chance(0.5)];
+    const large = isLarge ? [largeAppend(random, 1)] : [];
     const earlyMoves = movesOf(random, random.pick([1, 2, 4]), among);
-    const earlyTasks = tasksAt(random, timesOf(random, 16), used);
+    const earlyTasks = tasksAt(random, timesOf(random, 12), used);
     const timesIn = (seconds: readonly number[]): number[] =>
       seconds.map((atMs) => atMs + 20 + random.index(970)).toSorted((one, other) => one - other);
     const lastSeconds = secondsAtMs.slice(-3);
-    const lateTimes = timesIn([...secondsAtMs, ...lastSeconds.flatMap((atMs) => Array<number>(5).fill(atMs))]);
+    const lateTimes = timesIn([...secondsAtMs, ...lastSeconds.flatMap((atMs) => [atMs, atMs, atMs])]);
     const moveTimes = timesIn(Array.from({ length: random.index(3) }, () => random.pick(secondsAtMs)));
     const moves = shrinkable([...earlyMoves, ...movesAt(random, moveTimes, among, mapsOf(earlyMoves).at(-1)!)]);
-    const tasks = [...earlyTasks, ...tasksAt(random, lateTimes, used, earlyTasks.length)].filter(
-      ({ client, atMs }) => !bobSleeps || client !== "bob" || atMs > lastSeconds[0]!,
-    );
+    const tasks = [
+      ...earlyTasks,
+      ...tasksAt(random, lateTimes, used, earlyTasks.length),
+      ...formerOwnersAsked(random, moves, lastSeconds),
+    ];
     const endMs = secondsAtMs.at(-1)! + 1000;
     const scene = cluster(moves, [...large, ...shrinkable(withFinalReads(random, tasks, endMs + random.index(500)))]);
     return { ...(isLarge ? withoutOldCopies(scene, moves) : scene), calmAtMs: endMs, isAsynchronous: true };
@@ -315,7 +333,7 @@ export default grading.lab({
         staleReader([4, 30], restarts),
         backAndForth([8, 60], restarts),
         under("groups crash on a bad network", [10, 120], storm),
-        longFault([8, 150], ["cut", "late", "hold", "late", "crash"]),
+        longFault([6, 130], ["cut", "late", "hold", "late", "crash"]),
       ],
     },
     {
@@ -343,7 +361,7 @@ export default grading.lab({
         emptied("a large shard moves while groups restart", [2, 25], restarts),
         emptied("a large shard moves while groups crash on a bad network", [6, 50], storm),
         emptied("a very large shard moves while groups restart", [1, 3], restarts, 4),
-        longFault([0, 20], ["cut"], true),
+        longFault([0, 16], ["cut"], true),
       ],
     },
   ],

@@ -91,17 +91,56 @@ const inLab = (fields: object, server?: object) => () => {
   return { remarks: result.note === undefined ? [] : [result.note], toString: () => labText(result) };
 };
 const labText = (result: grading.CheckResult): string =>
-  grading.explainResult({ id: "", title: "", passed: true, score: 1, maxScore: 1, checks: [result], problems: [], typeErrors: [], printed: [] });
+  grading.explainResult({
+    id: "",
+    title: "",
+    passed: true,
+    score: 1,
+    maxScore: 1,
+    milliseconds: 0,
+    stages: [{ title: "Refunds", passed: true }],
+    checks: [result],
+    problems: [],
+    typeErrors: [],
+    printed: [],
+  });
 const crashing = (atMs: number) => (run: LiveRun) => void run.inject(crash("A", { atMs, restartAtMs: atMs + 1 }));
 const lab: Row = {
   real: inLab({ faults: crashing(1), calmAtMs: 2 }),
   "no rule": [inLab({ safety: undefined, liveness: undefined })],
   "a rule that looks at nothing": [inLab({ safety: () => undefined })],
   "nothing happens": [inLab({ clients: {}, liveness: undefined })],
-  "no client gets a result": [inLab({ services: { db: unanswered["db"] }, clients: { ann: unanswered["ann"] }, safety: undefined, liveness: undefined, scores: () => [] })],
-  "no fault happens": [inLab({ faults: () => {} }), inLab({ faults: crashing(100) }), inLab({ faults: crashing(20_000) })],
-  "cut short": [inLab({ limits: { events: 50 } }, serving(function* (node) { for (;;) yield* pay(node); }))],
-  "a call is never run": [inLab({}, serving(function* (node) { node.sleep(1); yield* pay(node); }))],
+  "no client gets a result": [
+    inLab({
+      services: { db: unanswered["db"] },
+      clients: { ann: unanswered["ann"] },
+      safety: undefined,
+      liveness: undefined,
+      scores: () => [],
+    }),
+  ],
+  "no fault happens": [
+    inLab({ faults: () => {} }),
+    inLab({ faults: crashing(100) }),
+    inLab({ faults: crashing(20_000) }),
+  ],
+  "cut short": [
+    inLab(
+      { limits: { events: 50 } },
+      serving(function* (node) {
+        for (;;) yield* pay(node);
+      }),
+    ),
+  ],
+  "a call is never run": [
+    inLab(
+      {},
+      serving(function* (node) {
+        node.sleep(1);
+        yield* pay(node);
+      }),
+    ),
+  ],
 };
 
 const explored = { protocol, properties, time: "synchronous" } as const;

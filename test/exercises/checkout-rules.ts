@@ -51,7 +51,10 @@ export const violation: OrderRule = (world, { order, customer, amount }) => {
   if (cancelReply === "too late" && charges.length === 0)
     return [rules.cancel, `${customer} was told "too late", but order ${order} is neither paid nor refused`];
   if (hasFailed && cancelReply === "too late")
-    return [rules.reason, `${customer} was told both "too late" to cancel and "failed", but no service refused order ${order}`];
+    return [
+      rules.reason,
+      `${customer} was told both "too late" to cancel and "failed", but no service refused order ${order}`,
+    ];
   if (hasFailed && asked < 2)
     return [rules.reason, `${customer} was told "failed", but order ${order} was neither refused nor cancelled`];
   return undefined;
@@ -127,7 +130,8 @@ function rowNotes({ before, after, sentIn }: LabStep, order: string): LabNote[] 
   return Object.entries(fieldsOf(fieldsOf(after)["rows"])).flatMap(([key, value]) => {
     const [was, now] = [JSON.stringify(old[key] ?? null), JSON.stringify(value)];
     if (was === now || !(isCaused || (key + was + now).includes(order))) return [];
-    const text = value === null ? `deletes ${key}` : `sets ${key} to ${now.length > 110 ? `${now.slice(0, 110)}…` : now}`;
+    const text =
+      value === null ? `deletes ${key}` : `sets ${key} to ${now.length > 110 ? `${now.slice(0, 110)}…` : now}`;
     return { text, topic: `row ${key}` };
   });
 }
@@ -141,7 +145,12 @@ function acknowledgements(step: LabStep, order: string): LabNote[] {
     const message = kind === "ok" ? deliveries[Number(id)]?.message : undefined;
     if (message === undefined || !JSON.stringify(message).includes(order)) return [];
     const what = sent.to === "pay" ? `the webhook "${message["status"] as string}"` : "the job";
-    return { text: `acknowledges ${what}`, sent, isMinor: true, ...(message["status"] !== "pending" && { topic: what }) };
+    return {
+      text: `acknowledges ${what}`,
+      sent,
+      isMinor: true,
+      ...(message["status"] !== "pending" && { topic: what }),
+    };
   });
 }
 

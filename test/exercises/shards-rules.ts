@@ -7,7 +7,9 @@ import type { Client, Controller, ShardMap, Task } from "./shards-nodes";
 export const groups = ["A", "B", "C"];
 export const clients = ["ann", "bob"];
 /** The usual clients, and any others that have tasks. */
-export const clientsOf = (tasks: readonly Task[]): string[] => [...new Set([...clients, ...tasks.map(({ client }) => client)])];
+export const clientsOf = (tasks: readonly Task[]): string[] => [
+  ...new Set([...clients, ...tasks.map(({ client }) => client)]),
+];
 /** How many characters a group may keep for maps and bookkeeping. */
 export const diskMax = 4000;
 
@@ -31,7 +33,8 @@ function wrongRead(read: Operation, appendsByValue: ReadonlyMap<string, readonly
     if (copies > appends.length)
       return { rule: rules.once, sentence: `${seen}, but ${client} appended "${value}" only ${times}` };
     if (copies >= acknowledged) continue;
-    const what = acknowledged === 1 ? `${client}'s append of "${value}" was` : `${acknowledged} appends of "${value}" were`;
+    const what =
+      acknowledged === 1 ? `${client}'s append of "${value}" was` : `${acknowledged} appends of "${value}" were`;
     return { rule: rules.linearizable, sentence: `${seen}, but ${what} already acknowledged` };
   }
   return undefined;
@@ -69,7 +72,9 @@ export function rightAnswers(tasks: readonly Task[]): LabRule {
 }
 
 export function allAnswered(tasks: readonly Task[], last: ShardMap): LabRule {
-  const tasksByClient = clientsOf(tasks).map((client) => [client, tasks.filter((task) => task.client === client)] as const);
+  const tasksByClient = clientsOf(tasks).map(
+    (client) => [client, tasks.filter((task) => task.client === client)] as const,
+  );
   return (world) => {
     for (const [client, ownTasks] of tasksByClient) {
       const open = ownTasks[(world.state(client) as Client).done];
@@ -115,6 +120,15 @@ function changesTo(
   return depth < 0 || was === is ? [] : [{ text: `${path.join(".")} ${was} → ${is}`, field: `state.${path[0]}` }];
 }
 
+/** A note if an append adds another copy of one of the tokens that the group holds. */
+function repeatNotes({ message, before, after }: LabStep, held: readonly string[]): string[] {
+  const { kind, value } = fieldsOf(message);
+  const token = held.find((one) => kind === "append" && typeof value === "string" && value.startsWith(one));
+  if (token === undefined) return [];
+  const [old, now] = [before, after].map((state) => JSON.stringify(state).split(token).length);
+  return now! > old! ? [`stores "${token}" once more`] : [];
+}
+
 /** A shard is recognised by its appended texts, wherever a design keeps or sends them. */
 export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: readonly ShardMap[]): LabStory {
   if (typeof about !== "string") return { subject: "the run" };
@@ -138,15 +152,13 @@ export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: 
       : `answers ${to}'s read with ${JSON.stringify(value)?.slice(0, 60)}`;
     return [{ text, sent }];
   }
-  function groupNotes({ before, after, sent, message }: LabStep): (string | LabNote)[] {
+  function groupNotes(step: LabStep): (string | LabNote)[] {
+    const { before, after, sent } = step;
     const [old, now] = [tokensIn(before), tokensIn(after)];
     const gained = now.filter((token) => !old.includes(token)).join("");
     const lost = old.filter((token) => !now.includes(token)).join("");
-    const appended = fieldsOf(message)["kind"] === "append" ? tokensIn(message)[0] : undefined;
-    const copiesIn = (state: Data): number => JSON.stringify(state).split(appended!).length - 1;
-    const isAgain = appended !== undefined && old.includes(appended) && copiesIn(after) > copiesIn(before);
     return [
-      ...(isAgain ? [`stores "${appended}" once more`] : []),
+      ...repeatNotes(step, old),
       ...(gained ? [`now holds "${gained}"`] : []),
       ...(lost && after !== null ? [`no longer holds "${lost}"`] : []),
       ...sent.flatMap(sentNotes),

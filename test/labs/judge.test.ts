@@ -1,7 +1,7 @@
 /** The labs' judge, on a small lab: what a pass means, whose mistake a failure is, long faults, and the reports. */
 import { describe, expect, test } from "vitest";
 import { adversary, crash, cutLinks, grading, sequential, service } from "distlab";
-import type { LabDraw, LabScene, LiveRun, Run, SequentialNode, World } from "distlab";
+import type { LabDraw, LabScene, LiveRun, Out, Run, SequentialNode, World } from "distlab";
 import { judged, labOf, pay, payments, refunds, serving } from "./refunds";
 
 const payingAgainAfter = (ms: number) =>
@@ -35,13 +35,17 @@ test.each([
   [{ liveness: (world: World) => payments(world) > 0 }, /scene.liveness returned false; a rule must return/],
   [{ faults: [crash("A", { atMs: 1 })] }, /scene.faults is .*a function/],
   [{ clients: { A: serving(pay)() } }, /scene.clients is "A"/],
-  [{ safety: (world: World) => (world.state("bank") as any).paid.length }, /scene.safety threw TypeError/],
+  [{ safety: (world: World) => (world.state("bank") as { paid: [] }).paid.length }, /scene.safety threw TypeError/],
   [{ scores: () => [][0]![0] }, /scene.scores threw TypeError/],
   [{ calmAtMs: "soon" }, /scene.calmAtMs is "soon"/],
   [{ clients: { ann: { name: "ann", start: () => [][0]![0], onMessage() {} } } }, /the lab's own node ann failed/],
 ])("a mistake in the lab is reported as the lab's (%#)", (fields, sentence) => {
   const { passed, message, hint } = judged(fields);
-  expect([passed, message, hint]).toEqual([false, expect.stringMatching(sentence), expect.stringMatching(/in the check/)]);
+  expect([passed, message, hint]).toEqual([
+    false,
+    expect.stringMatching(sentence),
+    expect.stringMatching(/in the check/),
+  ]);
 });
 
 test.each(["safety", "liveness"])("a run that %s cannot decide is not counted", (rule) => {
@@ -51,7 +55,10 @@ test.each(["safety", "liveness"])("a run that %s cannot decide is not counted", 
 });
 
 describe("with a server that writes numbers", () => {
-  const db = service({ state: { last: 0 }, requests: { set: (state, { to }: { to: number }) => void (state.last = to) } });
+  const db = service({
+    state: { last: 0 },
+    requests: { set: (state, { to }: { to: number }) => void (state.last = to) },
+  });
   const lastOf = (world: World): number => (world.state("db") as { last: number }).last;
   function rising(): LabScene {
     let highest = 0;
@@ -109,7 +116,9 @@ describe("long faults", () => {
     const refund = (node: SequentialNode) => node.within(ms, pay(node));
     expect(judged({}, serving(refund)).passed).toBe(true);
     const text = textOf(underLongFaults(refund));
-    expect(text).toMatch(/pay from A to bank is lost \(\d+ times.*timer .* fires, set to .*never sends this pay to bank/);
+    expect(text).toMatch(
+      /pay from A to bank is lost \(\d+ times.*timer .* fires, set to .*never sends this pay to bank/,
+    );
     expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
   });
 
@@ -149,7 +158,8 @@ describe("a report", () => {
     });
     const result = judged({ services: { bank } }, fiveTries);
     expect(textOf(result)).toMatch(/bank gets pay from A \(5 times/);
-    expect(result.run!.lines.join()).toMatch(/A gets "refused" from bank.*ann gets the reply to refund from A/);
+    expect(result.evidence!.storyboard!.ending!.repeats).toEqual([]);
+    expect(result.run!.lines.join()).toMatch(/A gets "refused" from bank.*ann gets a reply from A/);
   });
 
   test("calls no first start a restart", () => {
@@ -160,7 +170,7 @@ describe("a report", () => {
   test("lists only the timers that are still set at the end", () => {
     const server = () => ({
       name: "server",
-      start(_self: string, _saved: null, out: any) {
+      start(_self: string, _saved: null, out: Out<never, string>) {
         for (const timer of ["kept", "cancelled"]) out.setTimer(timer, [9000, 9000]);
         out.cancelTimer("cancelled");
         return {};

@@ -34,6 +34,7 @@ function exerciseMarkdown(exercise: ExerciseResult): string[] {
     if (repeatsProblem(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
     if (!check.passed) lines.push("", ...fencedCodeBlock(text));
+    else if (check.note !== undefined) lines.push("", escapeMarkdown(check.note));
     if (!check.passed && check.replay !== undefined)
       lines.push("", replayIntro, "", ...fencedCodeBlock(check.replay, "ts"));
   }
@@ -124,6 +125,7 @@ function exerciseHtml(exercise: ExerciseResult): string {
 
 function checkHtml(check: CheckResult, problems: readonly string[]): string {
   const heading = `<h3>${checkHeading(check, escapeXml)}</h3>\n`;
+  if (check.passed && check.note !== undefined) return `${heading}<p>${escapeXml(check.note)}</p>\n`;
   if (check.passed || repeatsProblem(check, problems)) return heading;
   // SVG from the sandbox is untrusted. In an <img>, it cannot run scripts.
   const drawing = check.run?.bundle?.["image/svg+xml"];

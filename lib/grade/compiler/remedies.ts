@@ -68,7 +68,8 @@ function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, error: S
   };
   addNodesInRange(file);
   const namedTypes = /^(?:Type|Argument of type) '(.*?)' is not/.exec(error.message)?.[1]?.split(/\W+/) ?? [];
-  for (const declaration of declarations) if (namedTypes.includes(declaration.name.text)) reachableNodes.add(declaration);
+  for (const declaration of declarations)
+    if (namedTypes.includes(declaration.name.text)) reachableNodes.add(declaration);
   // The set grows while it is visited.
   for (const node of reachableNodes) visit(node);
   return findings;

@@ -119,7 +119,8 @@ export function explainCheck(check: CheckResult, options: ExplainOptions = {}): 
     run === undefined || check.seed === undefined
       ? []
       : ["", ...runLines(run, `The run of seed ${check.seed}:`, settings)];
-  return [checkLine(check, settings.emphasis), ...seedRunLines].join("\n");
+  const noteLines = check.note === undefined ? [] : [`    ${check.note}`];
+  return [checkLine(check, settings.emphasis), ...noteLines, ...seedRunLines].join("\n");
 }
 
 function withDefaults(options: ExplainOptions, seeAll: string): Settings {

@@ -131,7 +131,10 @@ export function faultsOf(fault: LongFault, nodes: readonly NodeId[]): readonly T
   const late = linkFault(from, to, { atMs, untilMs: atMs + 0.001, latencyMs: endsAtMs - atMs });
   const byKind = {
     cut: [cutLinks(links[0], links[1], when), ...(isDouble ? [cutLinks(links[1], links[0], when)] : [])],
-    hold: [holdLinks([from], [to], when), cutLinks([from], [to], { atMs: atMs + holdingMs, healAtMs: endsAtMs - 0.25 })],
+    hold: [
+      holdLinks([from], [to], when),
+      cutLinks([from], [to], { atMs: atMs + holdingMs, healAtMs: endsAtMs - 0.25 }),
+    ],
     late: [late],
     crash: [crash(from, { atMs: atMs + 0.001, restartAtMs: endsAtMs }), ...(isDouble ? [late] : [])],
   };
@@ -163,7 +166,8 @@ export function longFaultText(fault: LongFault): string {
     late: "that message is delayed",
     crash: `${isDouble ? "that message is delayed and " : ""}${message.from} is down`,
   }[kind];
-  const pauses = pausesAtMs.length === 0 ? "" : `, with all nodes paused for ${durationText(pausesAtMs.length * pauseMs)} of it`;
+  const pauses =
+    pausesAtMs.length === 0 ? "" : `, with all nodes paused for ${durationText(pausesAtMs.length * pauseMs)} of it`;
   const start = `when ${message.from} sends ${message.kind} to ${message.to}`;
   return `${start}, ${what} for ${durationText(endsAtMs - message.atMs)}${pauses}`;
 }

@@ -92,7 +92,12 @@ function withScene(setup: Setup): PreparedRun {
 function withRoomFor(longFault: LongFault, scene: LabScene): LabScene {
   const calmAtMs = Math.max(scene.calmAtMs ?? 0, timelineOf(longFault).endsAtMs);
   const events = Math.ceil(eventsMaxOf(scene) * (1 + longFault.seconds / 3));
-  return { ...scene, calmAtMs, minMs: Math.max(scene.minMs ?? 0, calmAtMs + 1000), limits: { ...scene.limits, events } };
+  return {
+    ...scene,
+    calmAtMs,
+    minMs: Math.max(scene.minMs ?? 0, calmAtMs + 1000),
+    limits: { ...scene.limits, events },
+  };
 }
 
 /** How many runs are recorded, and how many of a trial's runs share them. */

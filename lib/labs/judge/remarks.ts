@@ -37,7 +37,9 @@ export class StageRemarks {
   get asField(): { readonly remarks?: readonly string[] } {
     const remarks = [
       ...[...this.ofHandlers].slice(0, maxHandlerRemarks),
-      ...[...this.passes].flatMap(([{ title }, pass]) => pass.remarks.map((text) => `The lab's trial "${title}": ${text}`)),
+      ...[...this.passes].flatMap(([{ title }, pass]) =>
+        pass.remarks.map((text) => `The lab's trial "${title}": ${text}`),
+      ),
     ];
     return remarks.length === 0 ? {} : { remarks };
   }
@@ -58,7 +60,9 @@ function emptyPassesOf(judgedRun: JudgedRun): readonly string[] {
   const judges = Object.fromEntries(rules.map(([field, rule]) => [`The rule ${field}`, unguarded(rule!)]));
   return [
     ...emptyPasses({ hasRule: rules.length > 0 || scores !== undefined || script !== undefined }).map(() => noRule),
-    ...emptyPasses({ ...coverage, judges, ...faultsOf(judgedRun) }).map(({ kind, remark }) => sceneRemarks[kind] ?? remark),
+    ...emptyPasses({ ...coverage, judges, ...faultsOf(judgedRun) }).map(
+      ({ kind, remark }) => sceneRemarks[kind] ?? remark,
+    ),
   ];
 }
 

@@ -81,10 +81,7 @@ export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
 });
 
 /** A failing verdict without the run or a storyboard. */
-export function briefFailure(
-  { trial, seed, longFault }: PreparedRun,
-  { kind, rule, sentence }: Finding,
-): LabVerdict {
+export function briefFailure({ trial, seed, longFault }: PreparedRun, { kind, rule, sentence }: Finding): LabVerdict {
   const situation = longFault ? `${trial.title}: ${longFaultText(longFault)}` : trial.title;
   return { passed: false, sentence, situation, seed, evidence: { kind, rule, situation, isShrunk: false } };
 }
@@ -108,7 +105,8 @@ export function failureWithStoryboard(
   const frames = new Frames(traced.trace, steps, story, shouldShowTimes(replay));
   // `replay.moves` is the length of the shrunk schedule, and `replay.cut` has the links that stay cut after it.
   const cutsAt = cutsOf(traced.trace, clients, { afterStep: replay.moves ?? 0, links: replay.cut ?? [] });
-  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed: replay.moves });
+  const { moves: needed, isQuiet = false } = replay;
+  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed, isQuiet });
   const size = replay.size ?? storyboard.steps;
   const run = {
     traced,

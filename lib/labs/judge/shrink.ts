@@ -169,6 +169,8 @@ export interface ReplayedFailure {
   readonly moves?: number;
   /** The links that stay cut after the schedule's last move. */
   readonly cut?: Links;
+  /** Whether the run ended because no event was left, so that nothing repeats. */
+  readonly isQuiet?: boolean;
 }
 
 /** Replays a schedule. Undefined if it cannot be played, or no longer fails. */

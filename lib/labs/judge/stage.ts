@@ -192,7 +192,7 @@ function shrunkVerdict(firstFailure: JudgedRun, shrink: boolean, seedStep: numbe
   return {
     ...failureWithStoryboard(
       judgedRun,
-      { traced: replayWithStates(judgedRun), finding: judgedRun.finding! },
+      { traced: replayWithStates(judgedRun), finding: judgedRun.finding!, isQuiet: judgedRun.run.why === "quiet" },
       isReduced,
     ),
     kept: { seed, ...(longFault && { longFault }) },

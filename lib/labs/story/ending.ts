@@ -42,7 +42,9 @@ export function repeatsOf(
     .filter((group) => group.repeats)
     .map((group) => ({ first: group.steps[0]!, last: group.steps.at(-1)!, times: group.steps.length }))
     .toSorted((repeat, other) => relevanceOf(other.last) - relevanceOf(repeat.last) || other.times - repeat.times)
-    .filter(({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index);
+    .filter(
+      ({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index,
+    );
   return repeats.slice(0, repeats.some(({ last }) => isFromServer(last)) ? maxRepeats.all : maxRepeats.polling);
 }
 

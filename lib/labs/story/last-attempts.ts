@@ -93,7 +93,12 @@ export function abandonedMessages(steps: readonly RunStep[], about: Data | undef
       const end = lastSend && attempt?.sentIn === lastSend ? endOfWait(steps, lastSend) : undefined;
       if (end === undefined) return [];
       const note = `never sends this ${kindOf(attempt!.message)} to ${attempt!.node} again`;
-      return [[{ step: loss, ...(lost.length > 1 && { times: lost.length }) }, { step: end, note }]];
+      return [
+        [
+          { step: loss, ...(lost.length > 1 && { times: lost.length }) },
+          { step: end, note },
+        ],
+      ];
     })
     .slice(-2)
     .flat();

@@ -65,6 +65,8 @@ export interface StorySource {
   readonly about: Data | undefined;
   /** The number of steps in the shrunk schedule, if there is one. In a stall, a healthy network follows them. */
   readonly needed: number | undefined;
+  /** Whether the run ended because no event was left. */
+  readonly isQuiet?: boolean;
 }
 
 export function storyboardOf(source: StorySource): Storyboard {
@@ -72,7 +74,7 @@ export function storyboardOf(source: StorySource): Storyboard {
   const notes = new Map(steps.map((step) => [step, notesOf(story, step)]));
   const lastProgress = lastProgressOf(source, notes);
   const hasEnding = kind === "stall" || kind === "flood";
-  const repeats = hasEnding ? repeatsOf(steps, lastProgress, story.nodes ?? []) : [];
+  const repeats = hasEnding && source.isQuiet !== true ? repeatsOf(steps, lastProgress, story.nodes ?? []) : [];
   const stepCount = steps.at(-1)!.number;
   const isInShortPart = ({ number }: RunStep): boolean =>
     (scheduleLength ?? stepCount) <= maxShortRunSteps && number <= (scheduleLength ?? stepCount);
@@ -102,7 +104,10 @@ export function storyboardOf(source: StorySource): Storyboard {
     .slice(0, maxFrames)
     .map(([step, weight]) => {
       const times = attempts.get(step)?.times;
-      return { weight, frame: { ...frames.of(step, notes.get(step)!, "brief"), ...(times !== undefined && { times }) } };
+      return {
+        weight,
+        frame: { ...frames.of(step, notes.get(step)!, "brief"), ...(times !== undefined && { times }) },
+      };
     });
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
@@ -254,7 +259,10 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
     if (step.kind !== "lose")
       pendingWeights.set(node, Math.max(share * 0.8, isChange ? 0 : (pendingWeights.get(node) ?? 0)));
     if (sentIn && !clients.has(sentIn.node)) {
-      const sentShare = sentIn.isAtServer && "clockMs" in sentIn.first && !step.isAtServer ? stepWeights.get(step)! * clockShare : share;
+      const sentShare =
+        sentIn.isAtServer && "clockMs" in sentIn.first && !step.isAtServer
+          ? stepWeights.get(step)! * clockShare
+          : share;
       stepWeights.set(sentIn, Math.max(stepWeights.get(sentIn)!, sentShare));
     }
   }

@@ -5,6 +5,7 @@
  */
 import type { Data, Millis, NodeId } from "../../protocol";
 import { sameData } from "../../model/data";
+import { ownFields } from "../../model/own-fields";
 import { briefData } from "../../trace/brief";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
@@ -65,11 +66,12 @@ export function explainStall(
 }
 
 function playStep(describedReplay: DescribedReplay, move: Move, number: number): CalmStep {
-  const { replay, views, states } = describedReplay;
+  const { replay, views } = describedReplay;
   const node = nodeOf(move);
   const firstEvent = replay.events.length;
   const sent = "nth" in move ? replay.inFlight.find(move) : undefined;
-  const [role, state] = [views.get(node)?.role, states.get(node)];
+  const role = views.get(node)?.role;
+  const lists = listsOf(describedReplay, node);
   const description = describedReplay.play(move)!;
   const traffic = {
     input: move.kind === "timer" ? { timer: move.timer } : sent ? { message: sent.message } : move.kind,
@@ -79,21 +81,25 @@ function playStep(describedReplay: DescribedReplay, move: Move, number: number):
     role,
     views.get(node)?.role,
     shapeOf(traffic),
-    shortenedLists(state, states.get(node)),
+    shortenedLists(lists, listsOf(describedReplay, node)),
     move.kind === "restart" && node,
   ]);
   return { number, move, description, shape, isAtClient: describedReplay.isClient(node) };
 }
 
-/** The state's lists that lose or replace items, so that truncating a log differs from appending to it. */
-function shortenedLists(before: Data | undefined, after: Data | undefined): readonly string[] {
-  const newFields = new Map(Object.entries(after ?? {}));
-  return Object.entries(before ?? {}).flatMap(([field, list]) => {
-    const newList: unknown = newFields.get(field);
-    if (!Array.isArray(list) || !Array.isArray(newList)) return [];
-    return sameData(list as Data, newList.slice(0, list.length) as Data) ? [] : [field];
-  });
+type Lists = ReadonlyMap<string, readonly Data[]>;
+
+/** Copies of the lists in a node's state, by field. */
+function listsOf({ replay: { world } }: DescribedReplay, node: NodeId): Lists {
+  const fields = Object.entries((world.nodes.includes(node) ? ownFields(world.state(node)) : null) ?? {});
+  return new Map(fields.flatMap(([field, list]) => (Array.isArray(list) ? [[field, [...(list as Data[])]]] : [])));
 }
+
+/** The fields whose lists lose or replace items, so that truncating a log differs from appending to it. */
+const shortenedLists = (before: Lists, after: Lists): readonly string[] =>
+  [...before].flatMap(([field, list]) =>
+    sameData(list, after.get(field)?.slice(0, list.length) ?? list) ? [] : field,
+  );
 
 /** Sorts groups of steps by size, largest first. Clients come last, because a waiting client always repeats itself. */
 function commonestFirst(repeatingGroups: readonly (readonly CalmStep[])[]): readonly (readonly CalmStep[])[] {

@@ -236,7 +236,13 @@ export default grading.lab({
         "A webhook can reach the other worker, before your charge has returned. Where can its news wait?",
         'Store "paid" or "refused" in a row of its own before you reply, and let no other status overwrite it. A job whose charge is pending waits for that row.',
       ],
-      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120]), longFault(6, [10, 120], ["cut", "late", "cut"], true), longFault(6, [0, 80], ["hold", "late"])],
+      trials: [
+        healthy(6, [15, 80]),
+        interrupted(6, [10, 80]),
+        stormy(6, [10, 120]),
+        longFault(6, [10, 120], ["cut", "late", "cut"], true),
+        longFault(6, [0, 80], ["hold", "late"]),
+      ],
     },
   ],
 });

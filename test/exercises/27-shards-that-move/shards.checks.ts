@@ -147,7 +147,9 @@ const staleReader = (runs: LabTrial["runs"], more?: (random: Random) => Faults):
     const fromMs = random.pick([0, 1200]);
     const tasks = tasksOf(random, ["s1"])
       .filter(({ token, atMs }) => token || atMs > fromMs)
-      .map((task) => (task.token ? { ...task, client: "ann", token: `a${task.token.slice(1)}` } : { ...task, client: "bob" }));
+      .map((task) =>
+        task.token ? { ...task, client: "ann", token: `a${task.token.slice(1)}` } : { ...task, client: "bob" },
+      );
     const slow = random.pick([
       linkFault("B", "A", { atMs: 0, untilMs: calmAtMs, latencyMs: [500, 900] }),
       cutLinks([random.pick(["B", "controller"])], ["A"], { atMs: random.index(600), healAtMs: calmAtMs }),
@@ -252,7 +254,10 @@ const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarg
   runs,
   longFaults: { kinds, secondsMax: 16 },
   scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
-    const [among, used] = [random.pick([["A", "B"], groups]), isLarge ? ["s1"] : random.pick([["s1"], ["s1", "s1", "s2"]])];
+    const [among, used] = [
+      random.pick([["A", "B"], groups]),
+      isLarge ? ["s1"] : random.pick([["s1"], ["s1", "s1", "s2"]]),
+    ];
     const large = isLarge ? [largeAppend(random, 1)] : [];
     const earlyMoves = movesOf(random, random.pick([1, 2, 4]), among);
     const earlyTasks = tasksAt(random, timesOf(random, 12), used);

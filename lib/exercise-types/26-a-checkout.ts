@@ -33,7 +33,10 @@ type Signature<To, Kind> = To extends keyof Services
   ? Kind extends keyof Services[To]
     ? Extract<Services[To][Kind], readonly [unknown, unknown]>
     : never
-  : [unknown, Data];
+  : // oxlint-disable-next-line typescript/no-explicit-any -- only the author knows a worker's reply, as with JSON.parse
+    [unknown, any];
+/** Keeps TypeScript from inferring the type from the place of the call, as `NoInfer` does in later versions. */
+type NotInferred<Type> = [Type][Type extends unknown ? 0 : never];
 
 /** The `node` of a checkout's worker. Its `call` knows the requests and the replies of the six services. */
 export interface CheckoutNode<State = {}> extends Omit<SequentialNode<State>, "call"> {
@@ -44,5 +47,5 @@ export interface CheckoutNode<State = {}> extends Omit<SequentialNode<State>, "c
   call<Result = never, To extends keyof Services | (NodeId & {}) = NodeId, Kind extends KindAt<To> = KindAt<To>>(
     to: To,
     request: CallRequest & { readonly kind: Kind } & Signature<To, Kind>[0],
-  ): Steps<[Result] extends [never] ? Signature<To, Kind>[1] : Result>;
+  ): Steps<[Result] extends [never] ? Signature<To, Kind>[1] : NotInferred<Result>>;
 }

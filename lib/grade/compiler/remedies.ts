@@ -37,7 +37,11 @@ const collectionRemedies: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Finds the interfaces, Sets and Maps that an error's range or message refers to, directly or indirectly. */
-function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, error: SourceFinding): readonly SourceFinding[] {
+function typesThatAreNotData(
+  typescript: Compiler,
+  file: ts.SourceFile,
+  error: SourceFinding,
+): readonly SourceFinding[] {
   const { from, to } = error;
   const declarations = file.statements.flatMap((statement) =>
     typescript.isTypeAliasDeclaration(statement) || typescript.isInterfaceDeclaration(statement) ? [statement] : [],

@@ -16,6 +16,6 @@ export const edits: Edit[] = [
     invited: "summary-text",
     cell: "summary-code",
     replace: [["withSpare * withSpare", "withSpare"]],
-    shows: /✗ formula/,
+    shows: /✗ measured/,
   },
 ];

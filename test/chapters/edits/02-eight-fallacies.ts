@@ -8,7 +8,8 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["if (call in state.replies) return state.replies[call];", ""]],
-    shows: /sales: 2 or 3/,
+    replace: [["!(id in state.replies)", "true"]],
+    run: "summary-check",
+    shows: /^one bicycle is taken for each id +✗/m,
   },
 ];

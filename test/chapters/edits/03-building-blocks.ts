@@ -6,7 +6,8 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["if (lease === state.lease) ", ""]],
-    shows: /cached: false or true/,
+    replace: [["note.lease === state.lease", "true"]],
+    run: "summary-check",
+    shows: /^after the change, no old price is cached +✗/m,
   },
 ];

@@ -32,9 +32,15 @@ export const edits: Edit[] = [
     cell: "summary-code",
     replace: [
       ["nowMs + 100", "nowMs"],
-      ["slice(0, 800)", "slice(0)"],
+      [" && queue.length < 800", ""],
     ],
-    shows: /✗ after a stall of 5 s/,
+    shows: /5 +✗ goodput 0/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["else refuse(request, nowMs);", ""]],
+    shows: /✗ \d+ hear nothing/,
   },
   {
     invited: "summary-text",

@@ -17,7 +17,14 @@ export const edits: Edit[] = [
       [fence, ""],
       ["const newest", `${fence}\nconst newest`],
     ],
-    shows: /semi-synchronous +✗/,
+    shows: /acknowledged write +✗/,
+  },
+  { invited: "card", cell: "fenced", replace: [["semi-synchronous", "asynchronous"]], shows: /acknowledged write +✗/ },
+  {
+    invited: "synchronous-assumptions",
+    cell: "newest",
+    replace: [["semi-synchronous", "synchronous"]],
+    shows: /acknowledged write +✓/,
   },
   {
     invited: "removing",
@@ -29,16 +36,17 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["node.first(1,", "node.first(0,"]],
-    shows: /write: violated/,
+    replace: [["node.first(backupsNeeded,", "node.first(0,"]],
+    run: "summary-check",
+    shows: /^the new primary has every acknowledged write +✗/m,
   },
   {
-    invited: "summary-text",
+    invited: "summary-merging",
     cell: "summary-code-merging",
     replace: [
       ["Math.max(n, b[at])", "n + b[at]"],
       ["union(a.gone, b.gone)", "b.added"],
     ],
-    shows: /✗ the counter[^]*✗ the set[^]*✗ a concurrent/,
+    shows: /the counter obeys the laws +✗[^]*the set obeys the laws +✗[^]*survives +✗/,
   },
 ];

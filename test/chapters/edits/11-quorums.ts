@@ -21,13 +21,13 @@ export const edits: Edit[] = [
     invited: "abd-steps",
     cell: "waits-for-repair",
     replace: [["node.first(2,", "node.first(1,"]],
-    shows: /✗ not linearizable/,
+    shows: /linearizable as a register +✗/,
   },
   {
     invited: "retry-explained",
     cell: "retry-higher",
     replace: [["version + 1", "version"]],
-    shows: /✗ not linearizable/,
+    shows: /linearizable as a register +✗/,
   },
   {
     invited: "retry-explained",
@@ -38,13 +38,8 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["if (isAfter(newest, other))", "if (newest.version < 0)"]],
-    shows: /✗ not linearizable/,
-  },
-  {
-    invited: "summary-text",
-    cell: "summary-code",
-    replace: [["newest.version + 1", "1"]],
-    shows: /✗ not linearizable/,
+    replace: [["state.heard.length >= 2", "state.heard.length >= 1"]],
+    run: "summary-check",
+    shows: /^a majority holds each returned version, or a higher one +✗/m,
   },
 ];

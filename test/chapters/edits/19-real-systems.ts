@@ -24,7 +24,8 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["holders.length >= 3", "holders.length >= 2"]],
-    shows: /acknowledged write': 10\b/,
+    replace: [["fence({ epoch: 2 })", "fence({ epoch: 1 })"]],
+    run: "summary-check",
+    shows: /^the new primary has every acknowledged write +✗/m,
   },
 ];

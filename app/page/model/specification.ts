@@ -5,18 +5,20 @@
 import { exerciseOf } from "../../notebook/exercise";
 import type { Cell } from "../../notebook/notebook";
 
-/** The text cells between the previous exercise and the cell that checks this one. */
+const isExercise = (cell: Cell): boolean => exerciseOf(cell) !== null;
+const hasStageHeading = ({ kind, source }: Cell): boolean => kind === "markdown" && /^#+ +Stage \d/im.test(source);
+
+/**
+ * The text cells between the previous exercise and the cell that checks this one. The last exercise of a chapter may
+ * also stand above its stages, and the text then goes on to the last of them.
+ */
 export function specificationCells(cells: readonly Cell[], cellId: string): readonly Cell[] {
-  const cellsBefore = cells.slice(
-    0,
-    Math.max(
-      0,
-      cells.findIndex(({ id }) => id === cellId),
-    ),
-  );
-  return cellsBefore
-    .slice(cellsBefore.findLastIndex((cell) => exerciseOf(cell) !== null) + 1)
-    .filter(({ kind }) => kind === "markdown");
+  const index = cells.findIndex(({ id }) => id === cellId);
+  if (index < 0) return [];
+  const start = cells.slice(0, index).findLastIndex(isExercise) + 1;
+  const isLast = !cells.slice(index + 1).some(isExercise);
+  const end = isLast ? Math.max(index, cells.findLastIndex(hasStageHeading) + 1) : index;
+  return cells.slice(start, end).filter(({ kind }) => kind === "markdown");
 }
 
 function findStageSection(text: string, stage: number): string | undefined {

@@ -11,6 +11,6 @@ export const edits: Edit[] = [
       ["yield* db.markDone({ night });", "yield* db.markDone({ night }); yield* db.addInvoice();"],
     ],
     run: "checked",
-    shows: /lock and record +1 +0 or 1/,
+    shows: /With a crash[^]*^invoices: 0 +✗ wrong/m,
   },
 ];

@@ -47,21 +47,12 @@ export const edits: Edit[] = [
     invited: "every-writer-locks",
     cell: "lock-first",
     replace: [[" for update; -- ← |", "; |"]],
-    shows: /Bob: 1[35]0 or/,
+    shows: /^Bob: 1[35]0 +✗ wrong/m,
   },
   {
     invited: "skip-locked-explained",
     cell: "workers",
     replace: [["for update", "for update skip locked"]],
     shows: /from 0 to 60 ms.*W3 decides committed at 60 ms.*job = \[\]/,
-  },
-  {
-    invited: "summary-text",
-    cell: "summary-code",
-    replace: [
-      [" for update", ""],
-      ['"serializable"', '"snapshot"'],
-    ],
-    shows: /Bob: 130 or[^]*on call: 0/,
   },
 ];

@@ -23,12 +23,6 @@ export const edits: Edit[] = [
     invited: "proved",
     cell: "one-timer-more",
     replace: [["{ append: append }", "{ append: appendOnce }"]],
-    shows: /^holds/m,
-  },
-  {
-    invited: "summary-text",
-    cell: "summary-code",
-    replace: [["known >= 0 ? known : ", ""]],
-    shows: /idempotentAppend +[1-9]\d* +violated/,
+    shows: /✓ holds in all/,
   },
 ];

@@ -155,3 +155,9 @@ test.each<[keyof typeof examples | "strip", unknown, string]>([
 ])("%s refuses %j", (kind, options, message) => {
   expect(() => figure[kind](options as never)).toThrow(message);
 });
+
+test("an arrow between time lines can be a plain line", () => {
+  const rows = [{ name: "A" }, { name: "B" }];
+  const cut = figure.intervals({ rows, arrows: [{ from: ["A", 1], to: ["B", 2], heads: 0 }] });
+  expect(String(cut)).toContain("A at 1 — B at 2");
+});

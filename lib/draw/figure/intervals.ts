@@ -27,7 +27,8 @@ type ArrowEnd = readonly [row: string, at: number];
 
 /** The options of `figure.intervals`. */
 export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] } & Optional<{
-    arrows: readonly ({ readonly from: ArrowEnd; readonly to: ArrowEnd } & ArrowStyle)[];
+    /** With `heads: 0`, an arrow is a plain line, such as a cut. */
+    arrows: readonly ({ readonly from: ArrowEnd; readonly to: ArrowEnd; readonly heads?: 0 | 1 } & ArrowStyle)[];
     /** Moments that are marked across all rows. */
     lines: readonly Instant[];
     /** Periods that are shaded across all rows. */
@@ -66,7 +67,11 @@ const checkOptions = is.record(
   { rows: is.listOf(checkRow, 1, 24) },
   {
     ...is.figureFields,
-    arrows: is.listOf(is.record({ from: checkEnd, to: checkEnd }, is.arrowFields), 0, 100),
+    arrows: is.listOf(
+      is.record({ from: checkEnd, to: checkEnd }, { ...is.arrowFields, heads: is.oneOf(0, 1) }),
+      0,
+      100,
+    ),
     lines: is.listOf(is.record({ at: is.finite }, labelFields), 0, 40),
     bands: is.listOf(checkSpan(labelFields), 0, 40),
     unit: is.displayText,

@@ -74,7 +74,7 @@ function paragraphEntries(notebook: Notebook): NotebookSearchEntry[] {
       const [previous = "", text] = [paragraphs[index - 1], plainText(paragraph)];
       if (!isQuestion(previous)) return [{ kind: "text", name, detail: text, cell }];
       const question = plainText(previous);
-      const questionField = name === "Questions to test yourself" ? { question } : {};
+      const questionField = ["Questions to test yourself", "More questions"].includes(name) ? { question } : {};
       return [{ kind: "text", name, detail: `${question} ${text}`, cell, text, ...questionField }];
     });
   });

@@ -49,8 +49,8 @@ const stops: readonly TourStop[] = [
     target: { section: "heartbeats-and-a-timeout" },
     title: "A server is silent",
     description: "Retrying does not help if the server has crashed, so you try to find out whether it has.",
-    minutes: 15,
-    endHeading: "What a timeout costs",
+    minutes: 10,
+    endHeading: "Completeness and accuracy",
   },
   {
     id: "backup",

@@ -9,5 +9,10 @@ export const edits: Edit[] = [
     shows: /^(?![^]*silence of B)[^]*B paused/,
   },
   // The summary's checks catch a broken mechanism.
-  { invited: "summary-text", cell: "summary-code", replace: [["+= growthMs", "+= 0"]], shows: /✗ no false alarm/ },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["+= growthMs", "+= 0"]],
+    shows: /at most 2 false alarms +✗/,
+  },
 ];

@@ -28,12 +28,12 @@ export const edits: Edit[] = [
       ["Math.max(count, sent[node])", "count"],
       ["own.ms, sent.ms,", "own.ms,"],
     ],
-    shows: /✗ Lamport[^]*✗ hybrid[^]*✗ vector/,
+    shows: /Lamport.*✗.*\nhybrid.*✗.*\nvector.*✗/,
   },
   {
     invited: "summary-text",
     cell: "summary-code-snapshot",
     replace: [[".push(amount)", ".push(0)"]],
-    shows: /all the money: violated/,
+    shows: /all the money +✗/,
   },
 ];

@@ -25,12 +25,12 @@ export const edits: Edit[] = [
     invited: "summary-text",
     cell: "summary-code",
     replace: [["virtualNodes = 100", "virtualNodes = 1"]],
-    shows: /✗ no machine/,
+    shows: /above the average +✗/,
   },
   {
     invited: "summary-text",
     cell: "summary-code",
     replace: [["#${copy}", "#${copy}/${machines.length}"]],
-    shows: /✗ keys move/,
+    shows: /keep their order +✗/,
   },
 ];

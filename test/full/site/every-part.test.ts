@@ -28,9 +28,9 @@ const advice = /did not load|ad blocker|needs Chrome/;
 async function use(page: Page): Promise<string | null> {
   const steps: readonly (readonly [name: string, step: () => Promise<unknown>])[] = [
     ["the page", () => page.locator("html[data-live]").waitFor({ state: "attached", timeout: waitMs })],
-    ["an edited cell", () => typeInto(page, "quiet-day", "const mine: number = 6 * 7;\nmine;")],
-    ["Run", () => cellOf(page, "quiet-day").getByRole("button", { name: "Run", exact: true }).click()],
-    ["its result", () => cellOf(page, "quiet-day").locator(".outputs").getByText("42").waitFor({ timeout: waitMs })],
+    ["an edited cell", () => typeInto(page, "same-state", "const mine: number = 6 * 7;\nmine;")],
+    ["Run", () => cellOf(page, "same-state").getByRole("button", { name: "Run", exact: true }).click()],
+    ["its result", () => cellOf(page, "same-state").locator(".outputs").getByText("42").waitFor({ timeout: waitMs })],
     ["the search", () => page.locator(".search-button").first().click()],
     ["what is found", () => page.getByRole("combobox", { name: /^Search/ }).waitFor({ timeout: waitMs })],
   ];

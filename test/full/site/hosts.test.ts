@@ -39,16 +39,16 @@ describe("a host with the policy that the manual names", () => {
     await page.goto(`${server.address}05-two-generals.html`);
     await page.locator("html[data-live]").waitFor({ state: "attached" });
     const html = "<b id=b>before</b><script>b.textContent = 'the script ran'</script>";
-    await typeInto(page, "quiet-day", `import { display } from "tslab";\ndisplay.html(${JSON.stringify(html)});`);
-    await run(page, "quiet-day");
-    await outputOf(page, "quiet-day").frameLocator("iframe").getByText("the script ran").waitFor();
+    await typeInto(page, "same-state", `import { display } from "tslab";\ndisplay.html(${JSON.stringify(html)});`);
+    await run(page, "same-state");
+    await outputOf(page, "same-state").frameLocator("iframe").getByText("the script ran").waitFor();
     await typeInto(
       page,
-      "quiet-day",
+      "same-state",
       `import { chart, show } from "distlab";\nshow(chart.line([{ a: 1, b: 2 }, { a: 2, b: 3 }], { x: "a", y: "b" }));`,
     );
-    await run(page, "quiet-day");
-    await cellOf(page, "quiet-day").locator(".chart-place svg").waitFor();
+    await run(page, "same-state");
+    await cellOf(page, "same-state").locator(".chart-place svg").waitFor();
     const exercise = page.locator('[data-exercise="05-two-generals/idempotent-receiver"]');
     await exercise.getByRole("button", { name: "Check", exact: true }).click();
     await exercise.getByText(/\d of \d+ checks passed/).waitFor();

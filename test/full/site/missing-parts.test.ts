@@ -37,10 +37,10 @@ const isLive = (): Promise<void> => page.locator("html[data-live]").waitFor({ st
 
 /** What a reader does in the first minute: runs a cell, edits it, and searches. */
 async function use(): Promise<void> {
-  await run(page, "quiet-day");
-  await editorOf(page, "quiet-day").click();
+  await run(page, "same-state");
+  await editorOf(page, "same-state").click();
   await page.keyboard.type("XYZ");
-  await poll(() => textOf(page, "quiet-day")).toContain("XYZ");
+  await poll(() => textOf(page, "same-state")).toContain("XYZ");
 }
 
 describe("the connection drops", () => {
@@ -178,9 +178,9 @@ test("a browser without WebAssembly says that PostgreSQL needs it, and the chapt
   await page.goto(`${server.address}05-two-generals.html`);
   await isLive();
   const code = 'import { openPostgres } from "distlab";\nawait openPostgres() === null;';
-  await typeInto(page, "quiet-day", code);
-  await run(page, "quiet-day");
-  const said = await outputOf(page, "quiet-day").innerText();
+  await typeInto(page, "same-state", code);
+  await run(page, "same-state");
+  const said = await outputOf(page, "same-state").innerText();
   expect(said).toContain("This browser does not allow WebAssembly, which PostgreSQL needs.");
   expect(said).toContain("true");
   expect(said).not.toContain("npm install");

@@ -127,13 +127,13 @@ async function changesOver(where: "beside" | "instead"): Promise<void> {
   const exercise = page.locator('[data-exercise="05-two-generals/idempotent-receiver"]');
   await exercise.getByRole("button", { name: "Check", exact: true }).click();
   await exercise.getByText("of 11 points").first().waitFor();
-  await typeInto(page, "quiet-day", '"mine, too"');
+  await typeInto(page, "same-state", '"mine, too"');
   // It changes over while this is not saved yet.
   await page.reload();
   await poll(() => words(page)).toBe("Newer kernel");
   await page.getByRole("heading", { name: "One row, told anew" }).waitFor();
   await poll(() => textOf(page, "two-bobs")).toContain("20 + 1");
-  await poll(() => textOf(page, "quiet-day")).toContain("mine, too");
+  await poll(() => textOf(page, "same-state")).toContain("mine, too");
   await cellOf(page, "two-bobs").waitFor();
   await savedIs(page, "saved");
 }

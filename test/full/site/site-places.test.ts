@@ -39,11 +39,11 @@ test("cells run in a frame that belongs to no site and keeps nothing", async () 
   const page = await context.newPage();
   const faults: string[] = [];
   page.on("pageerror", ({ message }) => faults.push(message));
-  const address = `${server.address}one/05-two-generals.html#cell-quiet-day`;
+  const address = `${server.address}one/05-two-generals.html#cell-same-state`;
   await page.setContent(`<iframe sandbox="allow-scripts" width="1200" height="800" src="${address}"></iframe>`);
   const frame = page.frameLocator("iframe");
   await frame.locator("html[data-live]").waitFor();
-  const cell = frame.locator('[data-cell="quiet-day"]');
+  const cell = frame.locator('[data-cell="same-state"]');
   await cell.locator(".cm-content").first().click();
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.insertText("const mine: number = 20 + 1;\nmine * 2");

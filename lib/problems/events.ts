@@ -3,7 +3,7 @@ import { figure } from "../draw/figure";
 import type { Figure, Tone } from "../draw/figure/types";
 import type { Random } from "../model/clients";
 import { receiveLamport } from "../structures/lamport-clock";
-import { receiveVector } from "../structures/vector-clock";
+import { compareVectors, receiveVector } from "../structures/vector-clock";
 import type { VectorClock } from "../structures/vector-clock";
 import * as is from "./checks";
 
@@ -45,6 +45,21 @@ export function stamped(events: Events): readonly StampedEvent[] {
   return stamps;
 }
 
+/** Some events, and the name of the one that a problem asks about. */
+export type AskedEvent = { readonly events: Events; readonly asked: string };
+
+export const eventOf = ({ events }: AskedEvent, name: string): StampedEvent =>
+  stamped(events)[eventNames.indexOf(name)]!;
+export const isBefore = (event: StampedEvent, other: StampedEvent): boolean =>
+  compareVectors(event.vector, other.vector) === "before";
+
+/** A chain of causes from an event to a later one, which it happened before. */
+export function chain(start: StampedEvent, end: StampedEvent): readonly StampedEvent[] {
+  if (start === end) return [start];
+  const cause = [end.previous, end.sender].find((event) => event && (event === start || isBefore(start, event)))!;
+  return [...chain(start, cause), end];
+}
+
 /** Whether the message that an event receives would be hard to follow in the picture. */
 function isUnclear(events: Events, at: number): boolean {
   const { node, from } = events[at]!;
@@ -69,7 +84,7 @@ export function drawEvents(random: Random): Events | undefined {
   return nodes.every((name) => events.some(({ node }) => node === name)) ? events : undefined;
 }
 
-export function checkEvents(value: unknown, path: string): Events {
+function checkEvents(value: unknown, path: string): Events {
   const checkFrom = is.oneOf(null, ...eventNames.keys());
   const events = is.listOf(
     is.record({ node: is.oneOf(...nodes), from: checkFrom }, {}),
@@ -81,6 +96,16 @@ export function checkEvents(value: unknown, path: string): Events {
     `${path} has a message that no earlier event of another node sends`,
   );
   return events;
+}
+
+/** @param more the checks of further fields */
+export function readAsked(value: unknown, more: Parameters<typeof is.record>[0] = {}): AskedEvent {
+  const given = is.record({ events: checkEvents, asked: is.oneOf(...eventNames), ...more }, {})(
+    value,
+    "given",
+  ) as AskedEvent;
+  is.required(eventNames.indexOf(given.asked) < given.events.length, "given.asked is not among the events");
+  return given;
 }
 
 /** How an event looks. Its text is its name, unless another is given. */

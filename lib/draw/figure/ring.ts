@@ -30,7 +30,8 @@ import type { TextBlock } from "./text";
 import { textBlock, largest, stackBlocks, sum, withDetails } from "./text";
 import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";
 
-type Key = { readonly at: number } & Optional<{ name: FigureText; tone: Tone }>;
+/** In a problem, a key with a `choice` is drawn as a box to tick. */
+type Key = { readonly at: number } & Optional<{ name: FigureText; tone: Tone; choice: string }>;
 
 /** The options of `figure.ring`. A position `at` runs from 0 to 1, clockwise from the top. */
 export type RingOptions<Node = string | (FigureItem & Optional<{ at: number }>)> = FigureOptions & {
@@ -58,7 +59,7 @@ const checkOptions = is.record(
   { nodes: is.listOf(is.named({ at: checkPosition, detail: is.displayText, tone: is.tone, down: is.flag }), 1, 1000) },
   {
     ...is.figureFields,
-    keys: is.listOf(is.record({ at: checkPosition }, { name: is.displayText, tone: is.tone }), 0, 200),
+    keys: is.listOf(is.record({ at: checkPosition }, { name: is.displayText, tone: is.tone, choice: is.name }), 0, 200),
     focus: is.name,
     centre: is.displayText,
     arcs: is.flag,
@@ -242,14 +243,18 @@ class RingPainter {
   private drawKeys(): void {
     const { sheet, spec, radius } = this;
     const keys = ownedKeys(spec);
-    for (const { at, name, tone, owner } of keys) {
+    for (const { at, name, tone, owner, choice } of keys) {
       const colour = colourOf(tone, owner ? this.colour(owner) : "soft");
       const isFocus = tone === "focus" || (owner !== undefined && owner.name === spec.focus);
-      sheet.dot(onCircle(at, radius), isFocus ? 5 : 3.8, { fill: colour });
+      const tick = square(onCircle(at, radius), 18);
+      if (choice === undefined) sheet.dot(centreOf(tick), isFocus ? 5 : 3.8, { fill: colour });
+      else sheet.tickBox({ choice, tick, area: padded(tick, 6) });
       this.labelAt(textBlock(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [13, 19]);
     }
     // As an example of ownership, one key gets an arrow that runs clockwise to its owner.
-    const routes = keys.flatMap(({ at, owner }) => (owner ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : []));
+    const routes = keys.flatMap(({ at, owner, choice, tone }) =>
+      owner && (!choice || tone === "focus") ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : [],
+    );
     const exampleRoute = routes.find(
       ({ owner, length }) => length > 0.07 && length < 0.3 && (spec.focus ?? owner.name) === owner.name,
     );
@@ -294,6 +299,11 @@ export const ring: FigureKind<Ring> = {
   },
   describe(spec) {
     const [arcs, keys] = [arcsOf(spec), ownedKeys(spec)];
+    // A problem asks who owns the keys, so its text gives only the order.
+    if (keys.some(({ choice }) => choice)) {
+      const items = [...spec.nodes, ...keys].toSorted((a, b) => a.at - b.at);
+      return [`Clockwise: ${items.map(({ name }) => name).join(", ")}`, withDetails(spec.centre ?? "")];
+    }
     const clockwise = new Map(spec.nodes.toSorted((a, b) => a.at - b.at).map((node) => [node.name, node]));
     const nodes = [...clockwise.values()].map(({ name, detail, down, tone }) => {
       const node = withDetails(name, detail, down && "down", toneWord(name === spec.focus ? "focus" : tone));

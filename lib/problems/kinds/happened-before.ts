@@ -1,30 +1,15 @@
 /** Which events happened before a given one? (Lamport, "Time, clocks, and the ordering of events", 1978.) */
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import { compareVectors } from "../../structures/vector-clock";
-import * as is from "../checks";
-import { checkEvents, drawEvents, eventNames, eventsFigure, stamped } from "../events";
-import type { Events, StampedEvent } from "../events";
+import { chain, drawEvents, eventNames, eventOf, eventsFigure, isBefore, readAsked, stamped } from "../events";
+import type { AskedEvent as Given, StampedEvent } from "../events";
 import type { ProblemKind } from "../kind";
-
-type Given = { readonly events: Events; readonly asked: string };
-
-const eventOf = ({ events }: Given, name: string): StampedEvent => stamped(events)[eventNames.indexOf(name)]!;
-const isBefore = (event: StampedEvent, other: StampedEvent): boolean =>
-  compareVectors(event.vector, other.vector) === "before";
 
 /** Turns a comparison of an event with the asked one into a rule about choices. */
 const rule =
   (compare: (event: StampedEvent, asked: StampedEvent, all: readonly StampedEvent[]) => boolean) =>
   (given: Given, name: string): boolean =>
     compare(eventOf(given, name), eventOf(given, given.asked), stamped(given.events));
-
-/** A chain of causes from an event to a later one, which it happened before. */
-function chain(start: StampedEvent, end: StampedEvent): readonly StampedEvent[] {
-  if (start === end) return [start];
-  const cause = [end.previous, end.sender].find((event) => event && (event === start || isBefore(start, event)))!;
-  return [...chain(start, cause), end];
-}
 
 /** The events, with the asked one and the `marked` ones in focus. */
 function draw({ events, asked }: Given, marked: readonly StampedEvent[] = [], outsider?: StampedEvent): Figure {
@@ -60,11 +45,7 @@ export const happenedBefore: ProblemKind<Given> = {
     const events = drawEvents(random);
     return events && { events, asked: random.pick(eventNames.slice(-3)) };
   },
-  read(value) {
-    const given = is.record({ events: checkEvents, asked: is.oneOf(...eventNames) }, {})(value, "given") as Given;
-    is.required(eventNames.indexOf(given.asked) < given.events.length, "given.asked is not among the events");
-    return given;
-  },
+  read: readAsked,
   choices: ({ events, asked }) => eventNames.slice(0, events.length).filter((name) => name !== asked),
   ask: (given) => ({
     title: `Which events happened before ${given.asked}?`,

@@ -1,0 +1,116 @@
+/** Which serial orders are conflict-equivalent to a schedule? (Eswaran, Gray, Lorie and Traiger, 1976.) */
+import { figure } from "../../draw/figure";
+import type { Figure } from "../../draw/figure/types";
+import { list } from "../../draw/words";
+import * as is from "../checks";
+import type { ProblemKind } from "../kind";
+
+type Step = { readonly by: string; readonly action: "read" | "write"; readonly row: string };
+type Given = { readonly steps: readonly Step[] };
+/** Two steps of different transactions, the earlier one first. */
+type Pair = readonly [Step, Step];
+
+const transactions: readonly string[] = ["A", "B", "C"];
+const rows: readonly string[] = ["x", "y", "z"];
+const orders: readonly string[] = ["ABC", "ACB", "BAC", "BCA", "CAB", "CBA"].map((order) => [...order].join(" → "));
+
+const isWrite = ({ action }: Step): boolean => action === "write";
+const hasWrite = (pair: Pair): boolean => pair.some(isWrite);
+const isKept = ([first, second]: Pair, order: string): boolean => order.indexOf(first.by) < order.indexOf(second.by);
+
+/** The pairs of steps on the same row that count as conflicts. */
+const conflictsIn = ({ steps }: Given, isConflict = hasWrite): readonly Pair[] =>
+  steps
+    .flatMap((first, index) => steps.slice(index + 1).map((second): Pair => [first, second]))
+    .filter((pair) => pair[0].by !== pair[1].by && pair[0].row === pair[1].row && isConflict(pair));
+
+const rule =
+  (isConflict: (pair: Pair) => boolean) =>
+  (given: Given, order: string): boolean =>
+    conflictsIn(given, isConflict).every((pair) => isKept(pair, order));
+
+/** The schedule, with an arrow for each of the `pairs`. */
+function draw({ steps }: Given, pairs: readonly Pair[] = [], tone: "focus" | "bad" = "focus"): Figure {
+  const placeOf = (step: Step) => [step.by, steps.indexOf(step)] as const;
+  const toneOf = (step: Step) => (pairs.length === 0 ? "plain" : pairs.flat().includes(step) ? tone : "faded");
+  return figure.intervals({
+    from: -0.4,
+    to: steps.length - 0.6,
+    rows: transactions.map((name) => ({
+      name,
+      points: steps
+        .filter(({ by }) => by === name)
+        .map((step) => ({ at: steps.indexOf(step), text: `${step.action} ${step.row}`, tone: toneOf(step) })),
+    })),
+    arrows: pairs.map(([first, second]) => ({ from: placeOf(first), to: placeOf(second), tone })),
+  });
+}
+
+export const serialOrders: ProblemKind<Given> = {
+  id: "21-isolation/serial-orders",
+  section: "Two doctors",
+  mistakes: {
+    "the order of finishing decides": {
+      hint: "Did you order the transactions by their last steps? Only conflicts fix the order, so a transaction that ends last may come first.",
+      holds: ({ steps }, order) =>
+        [...new Set(steps.map(({ by }) => by).toReversed())].toReversed().join(" → ") === order,
+    },
+    "two reads conflict": {
+      hint: "Did you keep two reads in order? They return the same values in either order, so they do not conflict.",
+      holds: rule(() => true),
+    },
+    "a read before a write is free": {
+      hint: "Did you overlook a read that comes before a write? The reader saw the old value, so it must come before the writer.",
+      holds: rule(([first]) => isWrite(first)),
+    },
+    "two writes do not conflict": {
+      hint: "Did you overlook two writes of one row? Their order decides which value remains.",
+      holds: rule(([first, second]) => isWrite(first) !== isWrite(second)),
+    },
+  },
+  generate(random) {
+    const steps = random
+      .shuffled([...transactions, ...transactions])
+      .map((by): Step => ({ by, action: random.pick(["read", "write"] as const), row: random.pick(rows) }));
+    const isVaried = new Set(steps.map((step) => JSON.stringify(step))).size === steps.length;
+    return isVaried && conflictsIn({ steps }).length > 0 ? { steps } : undefined;
+  },
+  read(value) {
+    const checkStep = is.record(
+      { by: is.oneOf(...transactions), action: is.oneOf("read", "write"), row: is.oneOf(...rows) },
+      {},
+    );
+    const given = is.record({ steps: is.listOf(checkStep, 2, 6) }, {})(value, "given") as Given;
+    is.required(conflictsIn(given).length > 0, "given.steps has no conflict");
+    return given;
+  },
+  choices: () => orders,
+  ask: (given) => ({
+    title: "Which serial orders are equivalent to this run?",
+    setting:
+      "Transactions A, B and C read and write the rows x, y and z, and all commit. There are no snapshots: a read sees the latest write. Two steps of different transactions conflict if they use the same row and at least one of them writes it. A serial order is equivalent if it keeps every two conflicting steps in their order.",
+    pick: "every equivalent serial order",
+    figure: draw(given),
+  }),
+  holds: rule(hasWrite),
+  claim: (_, choices, holds) =>
+    `${list(choices)} ${choices.length === 1 ? "is" : "are"} ${holds ? "" : "not "}equivalent.`,
+  explain(given, order) {
+    const conflicts = conflictsIn(given);
+    const broken = conflicts.find((pair) => !isKept(pair, order));
+    if (broken === undefined) {
+      const demands = new Set(conflicts.map(([first, second]) => `${first.by} before ${second.by} (row ${first.row})`));
+      return {
+        title: `Why ${order}`,
+        why: `The conflicts require only ${list([...demands])}, as in this order.`,
+        figure: draw(given, conflicts),
+      };
+    }
+    const [first, second] = broken;
+    return {
+      title: `Why not ${order}`,
+      why: `${first.by} ${first.action}s ${first.row} before ${second.by} ${second.action}s it. These steps conflict, so ${first.by} must come before ${second.by}.`,
+      figure: draw(given, [broken], "bad"),
+    };
+  },
+};

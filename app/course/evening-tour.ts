@@ -31,7 +31,7 @@ const stops: readonly TourStop[] = [
     target: { section: "one-row" },
     title: "A message is lost",
     description: "One database sends a row to another, hears nothing, and has to decide whether to send it again.",
-    minutes: 30,
+    minutes: 25,
     endHeading: "The same id, while the first request is still running",
   },
   {

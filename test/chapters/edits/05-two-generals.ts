@@ -14,20 +14,26 @@ export const edits: Edit[] = [
     invited: "one-write",
     cell: "on-disk",
     replace: [[twoSaves, "save({ ids });\n    save({ rows });"]],
-    shows: /Bobs: 0 or 1$/m,
+    shows: /^Bobs: 0 +✗/m,
   },
-  { invited: "one-write", cell: "on-disk", replace: [[twoSaves, "save({ rows, ids });"]], shows: /Bobs: 1$/m },
+  {
+    invited: "one-write",
+    cell: "on-disk",
+    replace: [[twoSaves, "save({ rows, ids });"]],
+    shows: /^(?![^]*✗)[^]*Bobs: 1 +✓/,
+  },
   {
     invited: "end-to-end",
     cell: "key-passed-on",
     replace: [["euros: 30, key", "euros: 30"]],
-    shows: /charges: 1 or 2 or 3/,
+    shows: /^charges: 3; record: paid +✗/m,
   },
   // The summary's checks catch a broken mechanism.
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["out.save(state);", "out.save({ ...state, replies: {} });\nout.save(state);"]],
-    shows: /Bobs: 1 or 2/,
+    replace: [["replies: { ...saved?.replies }", "replies: {}"]],
+    run: "summary-check",
+    shows: /^the disk holds each row once, together with its key +✗/m,
   },
 ];

@@ -68,7 +68,7 @@ const stops: readonly TourStop[] = [
     title: "The servers vote",
     description:
       "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
-    minutes: 30,
+    minutes: 25,
     endHeading: "How many servers?",
   },
   {

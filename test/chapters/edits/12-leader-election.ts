@@ -12,8 +12,14 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["state.highest = Math.max(state.highest, token);", ""]],
-    shows: /violated/,
+    replace: [["token <= state.highest", "true"]],
+    run: "summary-check",
+    shows: /^no write comes between a holder's read and its write +✗/m,
   },
-  { invited: "summary-text", cell: "summary-code-ring", replace: [["number > own", "number < own"]], shows: /C: 1/ },
+  {
+    invited: "summary-text",
+    cell: "summary-code-ring",
+    replace: [["number > own", "number < own"]],
+    shows: /^only the highest number wins +✗/m,
+  },
 ];

@@ -17,7 +17,7 @@ export const edits: Edit[] = [
     cell: "lowest",
     replace: [["at(0)", "at(-1)"]],
     run: "ballots",
-    shows: /safe[^]*safe/,
+    shows: /holds in all[^]*holds in all/,
   },
   {
     invited: "summary-text",

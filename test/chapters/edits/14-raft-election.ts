@@ -55,6 +55,7 @@ export const edits: Edit[] = [
     invited: "summary-text",
     cell: "summary-code",
     replace: [["saveVote(state, out); // before the reply", ""]],
-    shows: /both lead term 1/,
+    run: "summary-check",
+    shows: /^a (?:server votes once|leader has a majority).* ✗/m,
   },
 ];

@@ -1,0 +1,71 @@
+/** Judges `05-two-generals/double-top-up` by the carrier's credits, and by the numbers that the shops get. */
+import { grading, linkFault } from "distlab";
+import { need, repairExercise, store, table } from "../repairs";
+
+type Asked = { kind: "topUp"; shop: string; receipt: number; phone: string; amount: number };
+type Credit = { phone: string; amount: number; key?: string };
+type Carrier = { credits: Credit[] };
+
+const carrier = store<Carrier>(
+  { credits: [] },
+  {
+    credit({ credits }, { phone, amount, key }: Credit) {
+      need(typeof phone === "string" && typeof amount === "number", "phone must be a string, and amount a number");
+      need(key === undefined || typeof key === "string", "key must be a string");
+      const earlier = key === undefined ? -1 : credits.findIndex((credit) => credit.key === key);
+      return earlier >= 0 ? earlier + 1 : credits.push({ phone, amount, ...(key !== undefined && { key }) });
+    },
+  },
+);
+
+const sale = (shop: string, receipt: number, phone: string): Asked => ({
+  kind: "topUp",
+  shop,
+  receipt,
+  phone,
+  amount: 10,
+});
+const isAlike = (one: Credit, other: Credit): boolean => one.phone === other.phone && one.amount === other.amount;
+
+export default repairExercise<Asked>({
+  claim: "every sale is credited exactly once",
+  hints: [
+    "When a call times out, what do you know about its effect?",
+    "The carrier can recognise a repeat. Compare the two requests that it got.",
+    "Every attempt for one sale needs the same key, on both servers and after a crash, and no other sale may have that key. Build it from `shop` and `receipt`.",
+  ],
+  difference:
+    "The solution derives the key from the sale, so it needs no database. The servers could also agree on a new key with `putIfAbsent`.",
+  services: () => ({ carrier, db: table }),
+  quiet: [sale("kiosk", 1, "555-01"), sale("garage", 2, "555-02")],
+  wave: (number, random) => ["kiosk", "garage"].map((shop) => [sale(shop, number, random.pick(["555-01", "555-02"]))]),
+  incident: {
+    visits: [{ atMs: 1, to: "A", requests: [sale("kiosk", 1, "555-01")] }],
+    faults: (run) => void run.inject(linkFault("carrier", "A", { atMs: 0, untilMs: 100, latencyMs: 500 })),
+  },
+  slow: [
+    [["carrier"], "credit"],
+    [["db"], "set"],
+  ],
+  expectedReply: (_request, result) => (Number.isInteger(result) ? undefined : "the number of a credit"),
+  safety({ calls, answered, stateOf }) {
+    const { credits } = stateOf<Carrier>("carrier");
+    for (const credit of credits) {
+      const given = credits.filter((other) => isAlike(credit, other)).length;
+      const sold = calls.filter(({ operation }) => isAlike(credit, operation)).length;
+      if (given <= sold) continue;
+      const sentence = `${credit.phone} gets ${grading.counted(given, "credit")} of ${credit.amount} for ${grading.counted(sold, "sale")}`;
+      return { rule: "no sale is credited twice", sentence, about: credit.phone };
+    }
+    for (const call of answered) {
+      const { operation, result } = call;
+      const credit = credits[(result as number) - 1];
+      const isShared = answered.some((other) => other !== call && other.result === result);
+      if (credit !== undefined && isAlike(credit, operation) && !isShared) continue;
+      const fault = isShared ? "like another sale" : `which is no credit of ${operation.amount} to ${operation.phone}`;
+      const sentence = `receipt ${operation.receipt} of the ${operation.shop} gets the number ${result as number}, ${fault}`;
+      return { rule: "each sale has its own credit", sentence, about: operation.phone };
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,85 @@
+/** Judges `08-replication/missing-samples` by the lists that clients get. */
+import { cutLinks } from "distlab";
+import { failForGood, need, precedes, repairExercise, store } from "../repairs";
+
+type Asked = { kind: "register"; sample: string } | { kind: "list" };
+
+const register = store<{ samples: string[] }>(
+  { samples: [] },
+  {
+    add({ samples }, { sample }: { sample: string }) {
+      need(typeof sample === "string", "sample must be a string");
+      if (!samples.includes(sample)) samples.push(sample);
+      return true;
+    },
+    list: ({ samples }) => samples,
+  },
+);
+
+const directory = store(
+  { stores: ["east", "west"] },
+  {
+    inService: ({ stores }) => stores,
+    retire(state, { name }: { name: string }, from) {
+      need(from.startsWith("operator"), "only the operator may take a store out of service");
+      state.stores = state.stores.filter((other) => other !== name);
+    },
+  },
+);
+
+const retire = (name: string, atMs: number) => [{ atMs, to: "directory", requests: [{ kind: "retire", name }] }];
+
+export default repairExercise<Asked>({
+  claim: "every list has all samples that were registered before it",
+  hints: [
+    "Which stores had the sample when the client was answered?",
+    "Either store may be the one that remains. When is it safe to answer?",
+    "Answer only when each store has acknowledged the sample or is out of service. While you wait for a store, keep asking the directory. No timeout can replace its word.",
+  ],
+  difference:
+    "The solution writes to both stores at once, and watches the directory while it waits. Starting again after a timeout is as safe, because adding a sample twice does no harm.",
+  services: () => ({ east: register, west: register, directory }),
+  wave: (number) => [[{ kind: "register", sample: `S${number}` }, { kind: "list" }], [{ kind: "list" }]],
+  audit: () => [{ kind: "list" }],
+  incident: {
+    visits: [
+      { atMs: 1, to: "A", requests: [{ kind: "register", sample: "S1" }] },
+      { atMs: 4000, to: "B", requests: [{ kind: "list" }] },
+    ],
+    faults(run) {
+      run.inject(cutLinks(["A"], ["west"], { atMs: 0, healAtMs: 300 }));
+      failForGood(run, "east", 1400);
+    },
+    operator: retire("east", 1500),
+  },
+  slow: [
+    [["west"], "add"],
+    [["east"], "add"],
+    [["west"], "add"],
+  ],
+  outage(atMs, random) {
+    const [name, hasFailed] = [random.pick(["east", "east", "west"]), random.chance(0.7)];
+    const operator = retire(name, atMs + random.index(400));
+    return hasFailed ? { operator, faults: (run) => failForGood(run, name, atMs) } : { operator };
+  },
+  expectedReply: ({ kind }, result) => (kind !== "list" || Array.isArray(result) ? undefined : "a list of samples"),
+  safety({ calls, answered }) {
+    const samples = calls.flatMap(({ operation }) => (operation.kind === "register" ? [operation.sample] : []));
+    for (const call of answered) {
+      if (call.operation.kind !== "list") continue;
+      const listed = call.result as string[];
+      const invented = listed.find((sample) => !samples.includes(sample));
+      if (invented !== undefined) {
+        const sentence = `a list has ${JSON.stringify(invented)}, which no client has sent`;
+        return { rule: "a list has only real samples", sentence, about: invented };
+      }
+      for (const earlier of answered) {
+        const { operation } = earlier;
+        if (operation.kind !== "register" || listed.includes(operation.sample) || !precedes(earlier, call)) continue;
+        const sentence = `a list lacks ${operation.sample}, although it was asked for after that registration was answered`;
+        return { rule: "no registered sample is missing", sentence, about: operation.sample };
+      }
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,81 @@
+/** Judges `11-quorums/stolen-card` by the answers that clients get. */
+import { linkFault } from "distlab";
+import { failForGood, need, precedes, repairExercise, store } from "../repairs";
+
+type Asked = { kind: "block" | "isBlocked"; card: string };
+
+const replica = store<{ cards: string[] }>(
+  { cards: [] },
+  {
+    add({ cards }, { card }: { card: string }) {
+      need(typeof card === "string", "card must be a string");
+      if (!cards.includes(card)) cards.push(card);
+      return true;
+    },
+    has: ({ cards }, { card }: { card: string }) => cards.includes(card),
+  },
+);
+
+const block = (number: number): Asked => ({ kind: "block", card: `card-${number}` });
+const ask = (number: number): Asked => ({ kind: "isBlocked", card: `card-${number}` });
+
+export default repairExercise<Asked>({
+  claim: "a card that was once reported as blocked stays blocked",
+  hints: [
+    "How many replicas had the card when the first till was told that it is blocked?",
+    "An answer of true is a promise about all later answers. What must be stored before you can make it?",
+    "Before `isBlocked` answers true, add the card to the replicas, and wait until two have acknowledged it, however long that takes.",
+  ],
+  difference:
+    "The solution writes the card back before it answers true. A read could instead ask until two replicas agree, but then it depends on the blocking client to finish.",
+  services: () => ({ north: replica, south: replica, west: replica }),
+  wave: (number) => [
+    [block(number), ask(number)],
+    [ask(number), ask(number), ask(number)],
+  ],
+  audit: (waves) => [ask(waves), ask(1), ask(2)],
+  quiet: [ask(1), block(1), ask(1), ask(2)],
+  incident: {
+    visits: [
+      { atMs: 1, to: "A", requests: [block(1)] },
+      { atMs: 100, to: "B", requests: [ask(1)] },
+      { atMs: 600, to: "B", requests: [ask(1)] },
+    ],
+    faults(run) {
+      run.inject(linkFault("A", ["south", "west"], { atMs: 0, untilMs: 100, latencyMs: 900 }));
+      run.inject(linkFault("west", "B", { atMs: 100, untilMs: 200, latencyMs: 100 }));
+      run.inject(linkFault("north", "B", { atMs: 600, untilMs: 700, latencyMs: 100 }));
+    },
+  },
+  slow: [
+    [["south", "west"], "add"],
+    [["north", "west"], "add"],
+    [["north", "south"], "add"],
+  ],
+  outage(atMs, random) {
+    const name = random.pick(["north", "south", "west"]);
+    return random.chance(0.5) ? { faults: (run) => failForGood(run, name, atMs) } : {};
+  },
+  expectedReply: ({ kind }, result) => (kind === "block" || typeof result === "boolean" ? undefined : "true or false"),
+  safety({ calls, answered }) {
+    for (const call of answered) {
+      const { kind, card } = call.operation;
+      if (kind === "block") continue;
+      if (call.result === true) {
+        if (calls.some(({ operation }) => operation.kind === "block" && operation.card === card)) continue;
+        const sentence = `${card} is reported as blocked, but no client has asked to block it`;
+        return { rule: "only blocked cards are refused", sentence, about: card };
+      }
+      const earlier = answered.find(
+        (other) =>
+          other.operation.card === card &&
+          (other.operation.kind === "block" || other.result === true) &&
+          precedes(other, call),
+      );
+      if (earlier === undefined) continue;
+      const event = earlier.operation.kind === "block" ? "its block was answered" : "it was reported as blocked";
+      return { rule: "a blocked card stays blocked", sentence: `${card} is accepted after ${event}`, about: card };
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,94 @@
+/** Judges `12-leader-election/vanishing-hosts` by the contents of the zone file. */
+import { pause, sequential } from "distlab";
+import { need, repairExercise, store } from "../repairs";
+
+type Asked = { kind: "addHost"; host: string };
+/** `removed` is the first host that a write has taken out of the file. */
+type Zone = { hosts: string[]; epoch: number; removed: string | null };
+type Lease = { token: number; untilMs: number };
+
+const lock = sequential({
+  once: true,
+  state: (): Lease => ({ token: 0, untilMs: 0 }),
+  requests: {
+    *acquire({ ttlMs }: { ttlMs: number }, node) {
+      need(typeof ttlMs === "number" && ttlMs > 0, "ttlMs must be a positive number");
+      return yield* node.local((lease, out) => {
+        if (out.localTime < lease.untilMs) return null;
+        lease.untilMs = out.localTime + ttlMs;
+        return ++lease.token;
+      });
+    },
+    *holds({ token }: { token: number }, node) {
+      return yield* node.local((lease, out) => lease.token === token && out.localTime < lease.untilMs);
+    },
+    *release({ token }: { token: number }, node) {
+      yield* node.local((lease) => {
+        if (lease.token === token) lease.untilMs = 0;
+      });
+    },
+  },
+});
+
+function admits(state: Zone, epoch: number | undefined): boolean {
+  if (epoch === undefined) return true;
+  need(typeof epoch === "number", "epoch must be a number");
+  state.epoch = Math.max(state.epoch, epoch);
+  return epoch === state.epoch;
+}
+
+const zone = store<Zone>(
+  { hosts: [], epoch: 0, removed: null },
+  {
+    read: (state, { epoch }: { epoch?: number }) => (admits(state, epoch) ? state.hosts : null),
+    write(state, { hosts, epoch }: { hosts: string[]; epoch?: number }) {
+      need(Array.isArray(hosts) && hosts.every((host) => typeof host === "string"), "hosts must be a list of strings");
+      if (!admits(state, epoch)) return false;
+      state.removed ??= state.hosts.find((host) => !hosts.includes(host)) ?? null;
+      state.hosts = hosts;
+      return true;
+    },
+  },
+);
+
+const add = (host: string): Asked[] => [{ kind: "addHost", host }];
+
+export default repairExercise<Asked>({
+  claim: "no host ever vanishes from the zone file",
+  hints: [
+    "Who held the lock when the harmful write arrived?",
+    "A server cannot know that it will still hold the lock when its write arrives. Which node can refuse that write?",
+    "Send the lock's token as the `epoch` of the read as well as of the write. If either is refused, start again with a new token.",
+  ],
+  difference:
+    "The solution fences the read too, or an old write could land between the new holder's read and its write. With unique epochs the lock is not needed for safety: it only keeps the servers from disturbing each other.",
+  services: () => ({ lock: () => lock, zone }),
+  wave: (number) => [add(`web${number}`), add(`mail${number}`)],
+  incident: {
+    visits: [
+      { atMs: 1, to: "A", requests: add("web1") },
+      { atMs: 100, to: "B", requests: add("mail1") },
+    ],
+    faults: (run) => void run.inject(pause("A", { atMs: 45, untilMs: 2000 })),
+  },
+  slow: [
+    [["zone"], "write"],
+    [["zone"], "read"],
+  ],
+  safety({ calls, answered, stateOf }) {
+    const { hosts, removed } = stateOf<Zone>("zone");
+    if (removed !== null)
+      return { rule: "no host vanishes", sentence: `a write removes ${removed} from the file`, about: removed };
+    const extra = hosts.find(
+      (host, index) => hosts.indexOf(host) < index || !calls.some(({ operation }) => operation.host === host),
+    );
+    if (extra !== undefined) {
+      const sentence = `the file has a line ${JSON.stringify(extra)} that no client has asked for`;
+      return { rule: "the file has each requested host once", sentence, about: extra };
+    }
+    const missing = answered.find(({ operation }) => !hosts.includes(operation.host))?.operation.host;
+    if (missing === undefined) return undefined;
+    const sentence = `the request for ${missing} is answered, but the file lacks that host`;
+    return { rule: "an answered host is in the file", sentence, about: missing };
+  },
+});

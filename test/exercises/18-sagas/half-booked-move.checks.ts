@@ -1,0 +1,96 @@
+/** Judges `18-sagas/half-booked-move` by comparing each answer with the suppliers' reservations. */
+import { linkFault } from "distlab";
+import type { Random } from "distlab";
+import { need, repairExercise, store, table } from "../repairs";
+import type { Seen } from "../repairs";
+
+type Asked = { kind: "book"; job: string };
+/** `refused` has a job once for each refusal. */
+type Supplier = { reserved: string[]; closed: string[]; refused: string[] };
+
+const suppliers = ["vans", "crews"];
+const jobsOf = (wave: number): string[] => [`move-${2 * wave - 1}`, `move-${2 * wave}`];
+
+function release(state: Supplier, { job }: { job: string }): void {
+  need(typeof job === "string", "job must be a string");
+  state.reserved = state.reserved.filter((other) => other !== job);
+}
+
+/** @param refusals how often the supplier may have nothing free for a job; one is drawn for each job */
+function supplier(refusals: readonly number[], random?: Random) {
+  const refusalsByJob = new Map([1, 2, 3].flatMap(jobsOf).map((job) => [job, random?.pick(refusals) ?? 0]));
+  return store<Supplier>(
+    { reserved: [], closed: [], refused: [] },
+    {
+      reserve({ reserved, closed, refused }, { job }: { job: string }) {
+        need(typeof job === "string", "job must be a string");
+        if (closed.includes(job)) return false;
+        if (reserved.includes(job)) return true;
+        const isFree = refused.filter((other) => other === job).length >= (refusalsByJob.get(job) ?? 0);
+        (isFree ? reserved : refused).push(job);
+        return isFree;
+      },
+      cancel: release,
+      close(state, request: { job: string }) {
+        release(state, request);
+        if (!state.closed.includes(request.job)) state.closed.push(request.job);
+      },
+    },
+  );
+}
+
+const holdersOf = (job: string, { stateOf }: Seen<Asked>): string[] =>
+  suppliers.filter((name) => stateOf<Supplier>(name).reserved.includes(job));
+
+export default repairExercise<Asked>({
+  claim: "a booked move has a van and a crew, and a failed one has neither",
+  hints: [
+    "What did the server know about the crew when it answered?",
+    "A reservation can arrive after you have given up on it, and two runs of your handler can get different replies for one job.",
+    'Decide each job once, with `putIfAbsent`, and follow the stored outcome. If it is "failed", `close` the job at both suppliers before every answer.',
+  ],
+  difference:
+    "The solution waits for each supplier as long as it takes. A timeout is safe too, provided that the outcome is decided in one place before anything is undone.",
+  services: (random) => ({
+    vans: supplier([0, 0, 0, 1, Infinity], random),
+    crews: supplier([0, 0, 1, 1, Infinity], random),
+    db: table,
+  }),
+  wave: (number) => jobsOf(number).map((job) => [{ kind: "book", job }]),
+  incident: {
+    visits: [{ atMs: 1, to: "A", requests: [{ kind: "book", job: "move-1" }] }],
+    faults: (run) => void run.inject(linkFault("crews", "A", { atMs: 0, untilMs: 100, latencyMs: 500 })),
+  },
+  slow: [
+    [["crews"], "reserve"],
+    [["vans"], "reserve"],
+    [["vans", "crews"], "close"],
+  ],
+  expectedReply: (_request, result) =>
+    result === "booked" || result === "failed" ? undefined : '"booked" or "failed"',
+  safety(seen) {
+    for (const { operation, result } of seen.answered) {
+      const { job } = operation;
+      if (result === "booked") {
+        const lacking = suppliers.find((name) => !holdersOf(job, seen).includes(name));
+        if (lacking === undefined) continue;
+        const sentence = `${job} is answered "booked", but ${lacking} has no reservation for it`;
+        return { rule: "a booked move has a van and a crew", sentence, about: job };
+      }
+      if (seen.isQuiet && !suppliers.some((name) => seen.stateOf<Supplier>(name).refused.includes(job))) {
+        const sentence = `${job} is answered "failed" in a run without faults, although a van and a crew were free`;
+        return { rule: "a move is booked if it can be", sentence, about: job };
+      }
+    }
+    return undefined;
+  },
+  goal(seen) {
+    for (const { operation, result } of seen.answered) {
+      const [holder] = result === "failed" ? holdersOf(operation.job, seen) : [];
+      if (holder === undefined) continue;
+      const sentence = `${operation.job} is answered "failed", but ${holder} still has a reservation for it`;
+      return { rule: "a failed move keeps no reservation", sentence, about: operation.job };
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,96 @@
+/** Judges `21-isolation/overloaded-ferry` by the committed rows, and by the answers that drivers get. */
+import type { Data } from "distlab";
+import { need, repairExercise, store } from "../repairs";
+
+type Asked = { kind: "board"; sailing: string; vehicle: string; tonnes: number };
+type Row = { table: string; key: string; value: Data };
+/** `versions` has all committed writes, in order. A transaction sees the first `sees` of them. */
+type Database = { versions: Row[]; begun: number; open: { [tx: string]: { sees: number; writes: Row[] } } };
+
+const limit = 40;
+
+const rowsOf = (versions: readonly Row[], table: string): { [key: string]: Data } =>
+  Object.fromEntries(versions.filter((row) => row.table === table).map(({ key, value }) => [key, value]));
+
+/** Undefined if the transaction has ended. */
+function transactionOf({ open, begun }: Database, tx: number): Database["open"][string] | undefined {
+  need(Number.isInteger(tx) && tx >= 1 && tx <= begun, "tx must be a number that begin has returned");
+  return open[tx];
+}
+
+const db = store<Database>(
+  { versions: [], begun: 0, open: {} },
+  {
+    begin(state) {
+      state.open[++state.begun] = { sees: state.versions.length, writes: [] };
+      return state.begun;
+    },
+    scan(state, { tx, table }: { tx: number; table: string }) {
+      const { sees = 0, writes = [] } = transactionOf(state, tx) ?? {};
+      return rowsOf([...state.versions.slice(0, sees), ...writes], table);
+    },
+    put(state, { tx, table, key, value = null }: { tx: number; table: string; key: string; value?: Data }) {
+      need(typeof table === "string" && typeof key === "string", "table and key must be strings");
+      transactionOf(state, tx)?.writes.push({ table, key, value });
+    },
+    commit(state, { tx }: { tx: number }) {
+      const transaction = transactionOf(state, tx);
+      if (transaction === undefined) return false;
+      delete state.open[tx];
+      const { sees, writes } = transaction;
+      const isWritten = (row: Row): boolean => writes.some(({ table, key }) => table === row.table && key === row.key);
+      if (state.versions.slice(sees).some(isWritten)) return false;
+      state.versions.push(...writes);
+      return true;
+    },
+  },
+);
+
+const board = (wave: number, name: string, tonnes: number): Asked[] => [
+  { kind: "board", sailing: `sailing-${wave}`, vehicle: `${name}-${wave}`, tonnes },
+];
+
+export default repairExercise<Asked>({
+  claim: "no sailing is overloaded, and no vehicle that fits is turned away",
+  hints: [
+    "Both transactions committed. Which rows did each of them read, and which did it write?",
+    "The database notices a conflict only if two transactions write the same row.",
+    "In the same transaction, also write one row that all bookings of this sailing share, in a table of your own. Start again if the commit fails.",
+  ],
+  difference:
+    "The solution writes a row whose only purpose is to conflict, which is called materialising the conflict. That row could also hold the sailing's total weight.",
+  services: () => ({ db }),
+  wave: (number, random) =>
+    ["lorry", "coach", "tanker"].map((name) => board(number, name, random.pick([15, 15, 20, 25]))),
+  incident: {
+    visits: [
+      { atMs: 1, to: "A", requests: board(1, "lorry", 25) },
+      { atMs: 51, to: "A", requests: board(1, "coach", 25) },
+    ],
+  },
+  slow: [
+    [["db"], "commit"],
+    [["db"], "put"],
+  ],
+  expectedReply: (_request, result) => (typeof result === "boolean" ? undefined : "true or false"),
+  safety({ calls, stateOf }) {
+    const { versions } = stateOf<Database>("db");
+    for (const { operation, result } of calls) {
+      const { sailing, vehicle, tonnes } = operation;
+      const rows = rowsOf(versions, sailing);
+      const load = Object.values(rows).reduce((sum: number, value) => sum + (typeof value === "number" ? value : 0), 0);
+      if (load > limit)
+        return { rule: "no sailing is overloaded", sentence: `${sailing} carries ${load} tonnes`, about: sailing };
+      if (result === true && rows[vehicle] !== tonnes) {
+        const sentence = `${vehicle} is accepted, but ${sailing} has no row with its ${tonnes} tonnes`;
+        return { rule: "an accepted vehicle has its row", sentence, about: vehicle };
+      }
+      if (result === false && (Object.hasOwn(rows, vehicle) || load + tonnes <= limit)) {
+        const fact = Object.hasOwn(rows, vehicle) ? "has a row for it" : `carries only ${load} tonnes`;
+        const sentence = `${vehicle} (${tonnes} tonnes) is turned away, but ${sailing} ${fact}`;
+        return { rule: "only a vehicle that does not fit is turned away", sentence, about: vehicle };
+      }
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,104 @@
+/** Judges `22-logs-and-streams/inflated-totals` by comparing the totals in the database with the log. */
+import { crash } from "distlab";
+import type { Data } from "distlab";
+import { need, repairExercise, rowOf, store } from "../repairs";
+import type { Seen, Table } from "../repairs";
+
+type Reading = { turbine: string; kwh: number };
+type Asked = { kind: "append" } & Reading;
+type Broker = { log: Reading[]; committed: number };
+/** `fall` describes the first write that has lowered a total. */
+type Database = Table & { fall: { turbine: string; from: number; to: Data } | null };
+type Values = Table["rows"];
+
+const turbines = ["hill", "shore"];
+const isOffset = (offset: number): boolean => Number.isInteger(offset) && offset >= 0;
+const isObject = (values: Values): boolean => typeof values === "object" && values !== null && !Array.isArray(values);
+
+const broker = store<Broker>(
+  { log: [], committed: 0 },
+  {
+    append({ log }, { turbine, kwh }: Reading, from) {
+      need(from !== "A", "only the turbines append to the log");
+      log.push({ turbine, kwh });
+    },
+    fetch({ log }, { from }: { from: number }) {
+      need(isOffset(from), "from must be a whole number, 0 or more");
+      return log.slice(from, from + 3).map((reading, index) => ({ offset: from + index, ...reading }));
+    },
+    commit(state, { offset }: { offset: number }) {
+      need(isOffset(offset), "offset must be a whole number, 0 or more");
+      state.committed = offset;
+    },
+    committed: (state) => state.committed,
+  },
+);
+
+const db = store<Database>(
+  { rows: {}, fall: null },
+  {
+    get: (state, { key }: { key: string }) => rowOf(state, key),
+    write(state, { values, expected = {} }: { values: Values; expected?: Values }) {
+      need(isObject(values) && isObject(expected), "values and expected must be objects");
+      const isSimple = (value: Data): boolean => value === null || typeof value !== "object";
+      need([values, expected].flatMap(Object.values).every(isSimple), "a value must not be a list or an object");
+      if (Object.entries(expected).some(([key, value]) => rowOf(state, key) !== value)) return false;
+      for (const turbine of turbines.filter((name) => Object.hasOwn(values, name))) {
+        const [from, to] = [Number(rowOf(state, turbine)), values[turbine]!];
+        need(typeof to === "number", "a turbine's total must be a number");
+        if (Number(to) < from) state.fall ??= { turbine, from, to };
+      }
+      Object.assign(state.rows, values);
+      return true;
+    },
+  },
+);
+
+/** The first turbine whose total and whose sum in the log are in this relation. */
+function findTotal({ stateOf }: Seen<Asked>, rule: string, isWrong: (total: number, sum: number) => boolean) {
+  for (const turbine of turbines) {
+    const total = Number(rowOf(stateOf<Database>("db"), turbine));
+    const sum = stateOf<Broker>("broker").log.reduce((all, one) => all + (one.turbine === turbine ? one.kwh : 0), 0);
+    const sentence = `the total of ${turbine} is ${total} kWh, and its readings add up to ${sum}`;
+    if (isWrong(total, sum)) return { rule, sentence, about: turbine };
+  }
+  return undefined;
+}
+
+export default repairExercise<Asked>({
+  claim: "every reading is counted exactly once",
+  hints: [
+    "After the restart, how does the server decide which readings it has already counted?",
+    "The total and the position in the log must change together, or not at all.",
+    "Keep the offset in `db`, and change it in the same `write` as the total. Name the old offset in `expected`, so that a write from before a crash cannot undo later ones.",
+  ],
+  difference:
+    "The solution keeps one offset beside the totals, and does not use the broker's. An offset for each turbine works too, and then the broker's offset only saves work after a restart.",
+  servers: ["A"],
+  entrance: "broker",
+  services: () => ({ broker, db }),
+  wave: (_number, random) =>
+    [1, 2, 3].map(() => [{ kind: "append", turbine: random.pick(turbines), kwh: random.pick([5, 5, 12, 30]) }]),
+  incident: {
+    visits: [1, 2000].map((atMs) => ({ atMs, to: "broker", requests: [{ kind: "append", turbine: "hill", kwh: 5 }] })),
+    faults(run) {
+      let hasCrashed = false;
+      run.afterStep(({ node, input }) => {
+        if (hasCrashed || node !== "db" || input.kind !== "message" || run.nowMs > 4000 || !run.isUp("A")) return;
+        hasCrashed = (input.message as { values?: Values }).values?.["hill"] !== undefined;
+        if (hasCrashed) run.inject(crash("A", { atMs: run.soonMs, restartAtMs: run.soonMs + 200 }));
+      });
+    },
+  },
+  slow: [
+    [["db"], "write"],
+    [["broker"], "commit"],
+  ],
+  safety(seen) {
+    const { fall } = seen.stateOf<Database>("db");
+    if (fall === null) return findTotal(seen, "no total is too high", (total, sum) => total > sum);
+    const sentence = `the total of ${fall.turbine} falls from ${fall.from} to ${Number(fall.to)} kWh`;
+    return { rule: "no total falls", sentence, about: fall.turbine };
+  },
+  goal: (seen) => findTotal(seen, "every reading is counted", (total, sum) => total !== sum),
+});

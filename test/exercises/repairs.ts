@@ -1,0 +1,352 @@
+/**
+ * Judges a program to repair. An exercise gives its services, its clients' requests, its rules and the incident of its
+ * complaint; this file adds the clients, the faults and the two stages. Rules see only the services and the clients.
+ */
+import { createRandom, cutLinks, grading, linkFault, notYet, pause, sequential, service } from "distlab";
+import type { Data, LabDraw, LabProblem, LabScene, LabTrial, LiveRun, Random } from "distlab";
+import type { SequentialNode, Steps, World } from "distlab";
+
+type Nodes = NonNullable<LabScene["services"]>;
+type Request = { readonly kind: string; readonly [field: string]: Data };
+type Handler<State> = (state: State, request: never, from: string) => unknown;
+
+/** One client, which makes its requests one after another. `to` is the server that it asks first, or a service. */
+export type Visit<Asked = Request> = {
+  readonly atMs: number;
+  readonly to: string;
+  readonly requests: readonly Asked[];
+};
+
+/** A client's request. `result` and `returned` are missing until it is answered. */
+export type Call<Asked> = {
+  readonly operation: Asked;
+  readonly result?: Data;
+  readonly invoked: number;
+  readonly returned?: number;
+};
+
+/** What a rule may look at. */
+export interface Seen<Asked> {
+  readonly calls: readonly Call<Asked>[];
+  readonly answered: readonly Call<Asked>[];
+  stateOf<State>(node: string): State;
+  /** Whether this is the run without faults, in which one client makes all requests. */
+  readonly isQuiet: boolean;
+}
+
+/** Makes a service. Given a kind of request, it holds all of that kind until it is told to `resume`. */
+type Store = (slowKind?: string) => Nodes[string];
+
+export interface Repair<Asked extends Request> {
+  /** The property, as the name of stage 2's check. */
+  readonly claim: string;
+  readonly hints: readonly [string, string, string];
+  readonly difference: string;
+  /** Default: A and B. */
+  readonly servers?: readonly string[];
+  /** The service that the clients call, if they do not call the servers. */
+  readonly entrance?: string;
+  /** `random` is missing in the incident. */
+  readonly services: (random?: Random) => { readonly [name: string]: Store };
+  /** The requests of some clients that come at about the same time. Waves are numbered from 1. */
+  readonly wave: (number: number, random: Random) => readonly (readonly Asked[])[];
+  /** The requests of a client that comes when all else is over. */
+  readonly audit?: (waves: number) => readonly Asked[];
+  /** The requests of the run without faults. Default: those of three waves. */
+  readonly quiet?: readonly Asked[];
+  readonly incident: { readonly visits: readonly Visit<Asked>[] } & Outage;
+  /** Each entry names services, and a kind of request that they put off for hours. */
+  readonly slow: readonly (readonly [services: readonly string[], kind: string])[];
+  /** A lasting failure, which begins at `atMs`. */
+  readonly outage?: (atMs: number, random: Random) => Outage;
+  /** What a reply must be, if `result` is not that. */
+  readonly expectedReply?: (request: Asked, result: Data) => string | undefined;
+  readonly safety: (seen: Seen<Asked>) => LabProblem | undefined;
+  /** What must hold in the end, besides that every request is answered. */
+  readonly goal?: (seen: Seen<Asked>) => LabProblem | undefined;
+}
+
+interface Outage {
+  readonly faults?: (run: LiveRun) => void;
+  /** What the operator does. Shrinking keeps it, since a right answer may wait for it. */
+  readonly operator?: readonly Visit[];
+}
+
+/** Refuses a malformed request; the learner reads the text. */
+export function need(holds: boolean, text: string): void {
+  if (!holds) throw new Error(text);
+}
+
+export function store<State extends { [field: string]: Data }>(
+  state: State,
+  requests: { readonly [kind: string]: Handler<State> },
+): Store {
+  return (slowKind) => {
+    const options = { once: true, durable: false };
+    if (slowKind === undefined) return service({ ...options, state, requests } as never);
+    type Slow = State & { isSlow: boolean };
+    const putOff: Handler<Slow> = (own, request, from) =>
+      own.isSlow ? notYet : requests[slowKind]!(own, request, from);
+    const resume: Handler<Slow> = (own) => void (own.isSlow = false);
+    const slowRequests = { ...requests, [slowKind]: putOff, resume };
+    return service({ ...options, state: { ...state, isSlow: true }, requests: slowRequests } as never);
+  };
+}
+
+export type Table = { rows: { [key: string]: Data } };
+
+export function rowOf({ rows }: Table, key: string): Data {
+  need(typeof key === "string", "key must be a string");
+  return Object.hasOwn(rows, key) ? rows[key]! : null;
+}
+
+type Row = { key: string; value?: Data };
+
+/** A database of keys and values. */
+export const table = store<Table>(
+  { rows: {} },
+  {
+    get: (state, { key }: Row) => rowOf(state, key),
+    set(state, { key, value = null }: Row) {
+      rowOf(state, key);
+      state.rows[key] = value;
+    },
+    putIfAbsent: (state, { key, value = null }: Row) => (state.rows[key] = rowOf(state, key) ?? value),
+  },
+);
+
+/** Makes a service unreachable for ever. Its state stays readable for the rules. */
+export function failForGood(run: LiveRun, node: string, atMs: number): void {
+  const others = run.nodes.filter((other) => other !== node);
+  run.inject(cutLinks(others, [node], { atMs }));
+  run.inject(cutLinks([node], others, { atMs }));
+}
+
+/** Whether the first call was answered before the second began. */
+export const precedes = ({ returned = Infinity }: Call<unknown>, { invoked }: Call<unknown>): boolean =>
+  returned < invoked;
+
+const serversOf = ({ servers = ["A", "B"] }: Pick<Repair<Request>, "servers">): readonly string[] => servers;
+
+/** After this time without a reply, a client also asks the other server. It takes the first reply. */
+const patienceMs = 1200;
+
+function client(
+  { atMs, to, requests }: Visit,
+  servers: readonly string[],
+  expectedReply?: (request: never, result: Data) => string | undefined,
+): Nodes[string] {
+  const others = servers.includes(to) ? servers.filter((server) => server !== to) : [];
+  function* askLater(node: SequentialNode, server: string, request: Request): Steps<Data> {
+    yield* node.sleep(patienceMs);
+    return yield* node.call(server, request);
+  }
+  return sequential({
+    *main(node) {
+      yield* node.sleep(atMs);
+      for (const request of requests) {
+        yield* node.local((_state, out) => out.invoke(request));
+        const attempts = [node.call(to, request), ...others.map((server) => askLater(node, server, request))];
+        const [result = null] = yield* node.first(1, attempts);
+        const expected = expectedReply?.(request as never, result);
+        need(expected === undefined, `the reply to ${request.kind} must be ${expected}`);
+        yield* node.local((_state, out) => out.complete(result));
+      }
+    },
+  });
+}
+
+interface Plan<Asked> extends Outage {
+  readonly visits: readonly Visit<Asked>[];
+  readonly services: ReturnType<Repair<Request>["services"]>;
+  readonly calmAtMs: number;
+  readonly slow?: Repair<Request>["slow"][number];
+  readonly isQuiet?: boolean;
+}
+
+function sceneOf<Asked extends Request>(repair: Repair<Asked>, plan: Plan<Asked>): LabScene {
+  const { visits, operator = [], faults, calmAtMs, slow, isQuiet = false } = plan;
+  const servers = serversOf(repair);
+  const requestCount = [...visits, ...operator].reduce((sum, { requests }) => sum + requests.length, 0);
+  const seenIn = (world: World): Seen<Asked> => {
+    const calls = world.history as readonly Call<Data>[] as readonly Call<Asked>[];
+    const answered = calls.filter(({ returned }) => returned !== undefined);
+    return { calls, answered, isQuiet, stateOf: <State>(node: string) => world.state(node) as State };
+  };
+  return {
+    config: { servers },
+    services: Object.fromEntries(
+      Object.entries(plan.services).map(([name, make]) => [name, make(slow?.[0].includes(name) ? slow[1] : undefined)]),
+    ),
+    clients: Object.fromEntries([
+      ...visits.map((visit, index) => [`client${index + 1}`, client(visit, servers, repair.expectedReply)]),
+      ...operator.map((visit, index) => [`operator${index + 1}`, client(visit, servers)]),
+    ]),
+    ...(faults && { faults }),
+    calmAtMs,
+    minMs: calmAtMs,
+    deadlineMs: 30_000,
+    afterGoalMs: 2000,
+    safety: (world) => repair.safety(seenIn(world)),
+    liveness(world) {
+      const seen = seenIn(world);
+      if (seen.answered.length === requestCount) return repair.goal?.(seen);
+      const open = seen.calls.find(({ returned }) => returned === undefined)?.operation;
+      const sentence = `${open === undefined ? "a request" : grading.codeText(open)} is not answered`;
+      return { rule: "every request is answered", sentence, ...(open && { about: open.kind }) };
+    },
+  };
+}
+
+/** Draws the clients of the waves that begin at these times, numbered from `first`. */
+function wavesAt<Asked extends Request>(
+  repair: Repair<Asked>,
+  random: Random,
+  timesMs: readonly number[],
+  first = 1,
+): readonly Visit<Asked>[] {
+  return timesMs.flatMap((atMs, index) =>
+    repair.wave(first + index, random).map((requests) => ({
+      atMs: atMs + random.index(60),
+      to: repair.entrance ?? random.pick(serversOf(repair)),
+      requests,
+    })),
+  );
+}
+
+function auditAt<Asked extends Request>(repair: Repair<Asked>, atMs: number, waves: number): readonly Visit<Asked>[] {
+  const requests = repair.audit?.(waves);
+  return requests === undefined ? [] : serversOf(repair).map((to) => ({ atMs, to, requests }));
+}
+
+const storm = { untilMs: 2500, delaysMs: [60, 200, 600, 2500], calmAtMs: 5100 };
+
+/** Disturbs the nodes that are about to act: their next messages are late, lost or doubled, or they pause or crash. */
+function injectStorm(run: LiveRun, servers: readonly string[]): void {
+  const random = createRandom(run.seed, "storm");
+  const [rate, crashRate] = [random.pick([0.1, 0.25]), random.pick([0, 0.04, 0.1])];
+  run.afterStep(({ effects }) => {
+    for (const effect of effects) {
+      if (effect.kind !== "send" || run.nowMs > storm.untilMs || !random.chance(rate)) continue;
+      const others = run.nodes.filter((node) => node !== effect.to);
+      const [atMs, delayMs] = [run.soonMs, random.pick(storm.delaysMs)];
+      const trouble = random.pick([{}, {}, { loss: 0.6 }, { duplication: 1 }]);
+      if (random.chance(0.1) && servers.includes(effect.to))
+        run.inject(pause(effect.to, { atMs, untilMs: atMs + delayMs }));
+      else run.inject(linkFault(effect.to, others, { atMs, untilMs: atMs + 16, latencyMs: [1, delayMs], ...trouble }));
+    }
+  });
+  run.beforeEffect(({ node }) =>
+    servers.includes(node) && run.nowMs > 0 && run.nowMs < storm.untilMs && random.chance(crashRate / 3)
+      ? { restartAfterMs: random.pick([5, 50, 400]) }
+      : undefined,
+  );
+}
+
+function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
+  function quiet({ random, shrinkable }: LabDraw): LabScene {
+    const services = repair.services(random);
+    const requests = shrinkable(repair.quiet ?? [1, 2, 3].flatMap((number) => repair.wave(number, random).flat()));
+    const visits = [{ atMs: 1, to: repair.entrance ?? "A", requests }];
+    // Without faults, a slow answer is no wrong one: each request may take its time.
+    return {
+      ...sceneOf(repair, { services, visits, calmAtMs: 0, isQuiet: true }),
+      deadlineMs: 30_000 * requests.length + 1,
+    };
+  }
+
+  function incident(): LabScene {
+    const plan = { ...repair.incident, services: repair.services(), calmAtMs: 5000 };
+    return { ...sceneOf(repair, plan), network: { latencyMs: 10 } };
+  }
+
+  function shortFaults({ random, shrinkable }: LabDraw): LabScene {
+    const services = repair.services(random);
+    const visits = shrinkable([...wavesAt(repair, random, [1, 300, 1200]), ...auditAt(repair, storm.calmAtMs, 3)]);
+    const outage = repair.outage?.(1 + random.index(storm.untilMs), random);
+    const faults = (run: LiveRun): void => {
+      outage?.faults?.(run);
+      injectStorm(run, serversOf(repair));
+    };
+    return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
+  }
+
+  /** All nodes pause for two hours, which lets every timeout expire at little cost. */
+  function slowService({ seed, random, shrinkable }: LabDraw): LabScene {
+    const slow = repair.slow[Math.floor(seed / 1000) % repair.slow.length]!;
+    const [pauseAtMs, wakeAtMs] = [900, 7_200_000];
+    const calmAtMs = wakeAtMs + 900;
+    const services = repair.services(random);
+    const waves = wavesAt(repair, random, [1, 300, wakeAtMs + 100]);
+    const visits = shrinkable([
+      ...waves,
+      ...auditAt(repair, wakeAtMs + 400, 2),
+      ...auditAt(repair, calmAtMs + 2000, 3),
+    ]);
+    const outage = repair.outage?.(wakeAtMs + 300, random);
+    const faults = (run: LiveRun): void => {
+      outage?.faults?.(run);
+      for (const node of run.nodes) run.inject(pause(node, { atMs: pauseAtMs, untilMs: wakeAtMs }));
+    };
+    const scene = sceneOf(repair, { ...outage, services, visits, faults, calmAtMs, slow });
+    const resume = sequential({
+      *main(node) {
+        yield* node.sleep(calmAtMs - 20);
+        for (const name of slow[0]) yield* node.send(name, { kind: "resume" });
+      },
+    });
+    // Without the pause, the hours would have to be simulated.
+    return { ...scene, clients: { ...scene.clients, clock: resume }, needsAllFaults: true };
+  }
+
+  function longFault({ random, shrinkable, longFault: fault }: LabDraw): LabScene {
+    const services = repair.services(random);
+    const early = wavesAt(repair, random, [1, 300]);
+    if (fault === undefined) return sceneOf(repair, { services, visits: shrinkable(early), calmAtMs: 0 });
+    const late = wavesAt(repair, random, [fault.secondsAtMs.at(-2)! + 1], 3);
+    const visits = shrinkable([...early, ...late, ...auditAt(repair, fault.endsAtMs + 1500, 3)]);
+    const outage = repair.outage?.(fault.endsAtMs, random);
+    return sceneOf(repair, { ...outage, services, visits, calmAtMs: fault.endsAtMs + 500 });
+  }
+
+  const known: readonly LabTrial[] = [
+    { title: "one client, and no faults", runs: [2, 2], scene: quiet },
+    { title: "the incident", runs: [1, 1], scene: incident },
+  ];
+  const unknown: readonly LabTrial[] = [
+    { title: "a service puts off one kind of request for hours", runs: [6, 12], scene: slowService },
+    { title: "many short faults", runs: [20, 60], scene: shortFaults },
+    {
+      title: "one long fault",
+      runs: [0, 24],
+      scene: longFault,
+      longFaults: { kinds: ["crash", "hold", "cut"], recordedMs: 800, secondsMax: 3 },
+    },
+  ];
+  return { known, unknown };
+}
+
+export function repairExercise<Asked extends Request>(repair: Repair<Asked>): grading.Exercise {
+  const { known, unknown } = trialsOf(repair);
+  const [whereToLook, ...hints] = repair.hints;
+  return grading.lab({
+    imports: ["sequential"],
+    difference: repair.difference,
+    stages: [
+      {
+        title: "The incident",
+        claim: "the program does its work, and the incident does no harm",
+        points: 2,
+        hints: [whereToLook, hints[0]],
+        trials: known,
+      },
+      {
+        title: "Other faults",
+        claim: repair.claim,
+        points: 8,
+        hints: ["Which step of your repair assumes that something has happened, or can no longer happen?", hints[1]],
+        trials: unknown,
+      },
+    ],
+  });
+}

@@ -1,6 +1,7 @@
 // Computes how much of a chapter the learner has completed, for the page and the command line. A chapter is done when
 // the exercises of its main path are passed and the predictions there are answered.
 import type { DeeperTasks } from "./contract";
+import { withoutOptional } from "./optional-exercises";
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {
@@ -22,10 +23,10 @@ export interface ChapterCompletion {
   readonly done: boolean;
 }
 
-/** A chapter without the exercises and predictions of its deeper sections. */
+/** A chapter without its optional exercises, and without the exercises and predictions of its deeper sections. */
 export const withMainTasks = <Tasks extends ChapterTasks>(chapter: Tasks): Tasks => ({
   ...chapter,
-  exercises: chapter.exercises.filter(({ id }) => !chapter.deeper?.exercises.includes(id)),
+  exercises: withoutOptional(chapter.exercises).filter(({ id }) => !chapter.deeper?.exercises.includes(id)),
   predictions: chapter.predictions.filter(({ id }) => !chapter.deeper?.predictions.includes(id)),
 });
 

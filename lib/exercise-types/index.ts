@@ -67,6 +67,9 @@ export type * from "./20-capstone";
 export type * from "./19-real-systems";
 export type * from "./23-testing";
 
+/** The answer to a program to repair. `server` returns the protocol of its servers. */
+type RepairedProgram = { readonly server: (config: { readonly servers: readonly string[] }) => object };
+
 /** The type of `implementation` in `check(id, implementation)`, by exercise id. Not every exercise is listed. */
 export interface Answers {
   "01-why-distribute/availability": AvailabilityAnswer;
@@ -153,6 +156,14 @@ export interface Answers {
   "23-testing/shrink": Shrink;
   "23-testing/fool-the-tests": FoolTheTests;
   "23-testing/a-thousand-green-runs": Predicted;
+  "03-building-blocks/wrong-gate": RepairedProgram;
+  "05-two-generals/double-top-up": RepairedProgram;
+  "08-replication/missing-samples": RepairedProgram;
+  "11-quorums/stolen-card": RepairedProgram;
+  "12-leader-election/vanishing-hosts": RepairedProgram;
+  "18-sagas/half-booked-move": RepairedProgram;
+  "21-isolation/overloaded-ferry": RepairedProgram;
+  "22-logs-and-streams/inflated-totals": RepairedProgram;
 }
 
 export type { CheckoutNode } from "./26-a-checkout";

@@ -2,7 +2,7 @@
  * Judges a program to repair. An exercise gives its services, its clients' requests, its rules and the incident of its
  * complaint; this file adds the clients, the faults and the two stages. Rules see only the services and the clients.
  */
-import { createRandom, cutLinks, grading, linkFault, notYet, pause, sequential, service } from "distlab";
+import { crash, createRandom, cutLinks, grading, linkFault, notYet, pause, sequential, service } from "distlab";
 import type { Data, LabDraw, LabProblem, LabScene, LabTrial, LiveRun, Random } from "distlab";
 import type { SequentialNode, Steps, World } from "distlab";
 
@@ -225,6 +225,7 @@ const storm = { untilMs: 2500, delaysMs: [60, 200, 600, 2500], calmAtMs: 5100 };
 function injectStorm(run: LiveRun, servers: readonly string[]): void {
   const random = createRandom(run.seed, "storm");
   const [rate, crashRate] = [random.pick([0.1, 0.25]), random.pick([0, 0.04, 0.1])];
+  if (random.chance(0.3)) run.inject(linkFault(servers, run.nodes, { atMs: 0, untilMs: storm.untilMs, loss: 0.2 }));
   run.afterStep(({ effects }) => {
     for (const effect of effects) {
       if (effect.kind !== "send" || run.nowMs > storm.untilMs || !random.chance(rate)) continue;
@@ -241,6 +242,36 @@ function injectStorm(run: LiveRun, servers: readonly string[]): void {
       ? { restartAfterMs: random.pick([5, 50, 400]) }
       : undefined,
   );
+}
+
+/** Eight hours for which all nodes pause, so that every timeout expires at little cost. */
+const night = { atMs: 900, untilMs: 28_800_000, calmAtMs: 28_801_700 };
+
+/** Between two pauses the nodes run for a moment, which uses up one try of a bounded retry loop. */
+function injectNight(run: LiveRun, pauses: number): void {
+  const lengthMs = (night.untilMs - night.atMs) / pauses;
+  for (let index = 0; index < pauses; index++) {
+    const atMs = night.atMs + index * lengthMs;
+    const untilMs = index === pauses - 1 ? night.untilMs : atMs + lengthMs - 60;
+    for (const node of run.nodes) run.inject(pause(node, { atMs, untilMs }));
+  }
+}
+
+/** Crashes a server just after it has reacted to a message. What it has sent is lost, or arrives after the night. */
+function injectCrashes(run: LiveRun, servers: readonly string[]): void {
+  const random = createRandom(run.seed, "crashes");
+  let nextAtMs = 0;
+  run.afterStep(({ effects }) => {
+    for (const effect of effects) {
+      if (effect.kind !== "send" || !servers.includes(effect.to) || run.nowMs < nextAtMs) continue;
+      if (run.nowMs > night.atMs - 50 || !random.chance(0.2)) continue;
+      const [atMs, others] = [run.soonMs, run.nodes.filter((node) => node !== effect.to)];
+      const late = { latencyMs: night.calmAtMs - 1 - atMs - 16 };
+      run.inject(linkFault(effect.to, others, { atMs, untilMs: atMs + 16, ...random.pick([late, late, { loss: 1 }]) }));
+      run.inject(crash(effect.to, { atMs: atMs + 16, restartAtMs: atMs + 20 }));
+      nextAtMs = atMs + 21;
+    }
+  });
 }
 
 function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
@@ -271,57 +302,42 @@ function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
     return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
   }
 
-  /** All nodes pause for two hours, which lets every timeout expire at little cost. */
-  function slowService({ seed, random, shrinkable }: LabDraw): LabScene {
-    const slow = repair.slow[Math.floor(seed / 1000) % repair.slow.length]!;
-    const [pauseAtMs, wakeAtMs] = [900, 7_200_000];
-    const calmAtMs = wakeAtMs + 900;
+  /** A run in which hours pass. Without `slow`, the servers crash before them. */
+  function hours({ random, shrinkable }: LabDraw, slow?: Plan<Asked>["slow"]): LabScene {
     const services = repair.services(random);
-    const waves = wavesAt(repair, random, [1, 300, wakeAtMs + 100]);
-    const visits = shrinkable([
-      ...waves,
-      ...auditAt(repair, wakeAtMs + 400, 2),
-      ...auditAt(repair, calmAtMs + 2000, 3),
-    ]);
-    const outage = repair.outage?.(wakeAtMs + 300, random);
+    const waves = wavesAt(repair, random, [1, 300, night.untilMs + 100]);
+    const audits = [...auditAt(repair, night.calmAtMs - 400, 2), ...auditAt(repair, night.calmAtMs + 1500, 3)];
+    const visits = shrinkable([...waves, ...audits]);
+    const outage = repair.outage?.(night.untilMs + 300, random);
     const faults = (run: LiveRun): void => {
       outage?.faults?.(run);
-      for (const node of run.nodes) run.inject(pause(node, { atMs: pauseAtMs, untilMs: wakeAtMs }));
+      injectNight(run, slow === undefined ? 1 : 4);
+      if (slow === undefined) injectCrashes(run, serversOf(repair));
     };
-    const scene = sceneOf(repair, { ...outage, services, visits, faults, calmAtMs, slow });
-    const resume = sequential({
+    const plan = { ...outage, services, visits, faults, calmAtMs: night.calmAtMs, ...(slow && { slow }) };
+    const scene = sceneOf(repair, plan);
+    const clock = sequential({
       *main(node) {
-        yield* node.sleep(calmAtMs - 20);
-        for (const name of slow[0]) yield* node.send(name, { kind: "resume" });
+        yield* node.sleep(night.calmAtMs - 20);
+        for (const name of slow?.[0] ?? []) yield* node.send(name, { kind: "resume" });
       },
     });
-    // Without the pause, the hours would have to be simulated.
-    return { ...scene, clients: { ...scene.clients, clock: resume }, needsAllFaults: true };
+    // Shrinking must keep the pauses, or the hours would have to be simulated.
+    return { ...scene, clients: { ...scene.clients, ...(slow && { clock }) }, needsAllFaults: true };
   }
 
-  function longFault({ random, shrinkable, longFault: fault }: LabDraw): LabScene {
-    const services = repair.services(random);
-    const early = wavesAt(repair, random, [1, 300]);
-    if (fault === undefined) return sceneOf(repair, { services, visits: shrinkable(early), calmAtMs: 0 });
-    const late = wavesAt(repair, random, [fault.secondsAtMs.at(-2)! + 1], 3);
-    const visits = shrinkable([...early, ...late, ...auditAt(repair, fault.endsAtMs + 1500, 3)]);
-    const outage = repair.outage?.(fault.endsAtMs, random);
-    return sceneOf(repair, { ...outage, services, visits, calmAtMs: fault.endsAtMs + 500 });
-  }
+  /** A trial's seeds are 1,000 apart, so its runs take the entries in turn. */
+  const slowService = (draw: LabDraw): LabScene =>
+    hours(draw, repair.slow[Math.floor(draw.seed / 1000) % repair.slow.length]);
 
   const known: readonly LabTrial[] = [
     { title: "one client, and no faults", runs: [2, 2], scene: quiet },
     { title: "the incident", runs: [1, 1], scene: incident },
   ];
   const unknown: readonly LabTrial[] = [
-    { title: "a service puts off one kind of request for hours", runs: [6, 12], scene: slowService },
-    { title: "many short faults", runs: [20, 60], scene: shortFaults },
-    {
-      title: "one long fault",
-      runs: [0, 24],
-      scene: longFault,
-      longFaults: { kinds: ["crash", "hold", "cut"], recordedMs: 800, secondsMax: 3 },
-    },
+    { title: "many short faults", runs: [6, 30], scene: shortFaults },
+    { title: "a service puts off one kind of request for hours", runs: [4, 12], scene: slowService },
+    { title: "servers crash, and their last messages are late or lost", runs: [6, 20], scene: (draw) => hours(draw) },
   ];
   return { known, unknown };
 }

@@ -4,6 +4,7 @@ import { basename, dirname, resolve as resolvePath } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import { grading } from "distlab";
+import { withoutOptional } from "../../course/optional-exercises";
 import { answerOrStubPath, answerPath, prepareAnswers } from "../../work/disk/answers";
 import { makeFolder } from "../../work/disk/files";
 import { openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
@@ -121,8 +122,10 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
     if (flags.json !== true) context.out.line(`${formatResult(result, flags, context)}\n`);
   }
   removeInterruptHandler?.();
-  const score = exercises.reduce((sum, exercise) => sum + exercise.score, 0);
-  const maxScore = exercises.reduce((sum, exercise) => sum + exercise.maxScore, 0);
+  // Optional exercises add nothing to the total of the others.
+  const counted = withoutOptional(exercises).length > 0 ? withoutOptional(exercises) : exercises;
+  const score = counted.reduce((sum, exercise) => sum + exercise.score, 0);
+  const maxScore = counted.reduce((sum, exercise) => sum + exercise.maxScore, 0);
   if (flags.json === true) {
     const jsonResults = exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutPictures) }));
     context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));

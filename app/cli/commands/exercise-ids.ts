@@ -4,6 +4,7 @@ import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
 import { answerOrStubPath } from "../../work/disk/answers";
 import { readIfPresent, toUnixLineEndings } from "../../work/disk/files";
+import { isOptional } from "../../course/optional-exercises";
 import { inReadingOrder } from "../../course/reading-order";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
@@ -13,18 +14,21 @@ import type { Writer } from "../terminal";
 
 /**
  * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
- * exercises that the learner has started, or every exercise if `all` is set.
+ * exercises that the learner has started, or every exercise if `all` is set. An optional exercise is returned
+ * only if an argument names it, or if `withOptional` is set.
  */
 export async function resolveExerciseIds(
   context: Context,
   args: readonly string[],
   all: boolean,
+  withOptional = false,
 ): Promise<readonly string[]> {
   const allIds = inReadingOrder(grading.exerciseIds(context.root));
-  if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, allIds)))];
-  if (all) return allIds;
-  const startedFlags = await Promise.all(allIds.map((id) => isExerciseStarted(context, id)));
-  return allIds.filter((_, index) => startedFlags[index]);
+  const usualIds = allIds.filter((id) => withOptional || !isOptional(id));
+  if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, usualIds, allIds)))];
+  if (all) return usualIds;
+  const startedFlags = await Promise.all(usualIds.map((id) => isExerciseStarted(context, id)));
+  return usualIds.filter((_, index) => startedFlags[index]);
 }
 
 /** Whether an argument matches a chapter's name or number. The leading zero is optional. */
@@ -33,12 +37,14 @@ export function matchesChapter(arg: string, chapter: string): boolean {
   return chapter === arg || chapter.startsWith(`${number}-`);
 }
 
-function findMatchingIds(arg: string, allIds: readonly string[]): readonly string[] {
-  const matches = allIds.filter((id) => {
+function findMatchingIds(arg: string, usualIds: readonly string[], allIds: readonly string[]): readonly string[] {
+  const matches = usualIds.filter((id) => {
     const [chapter = "", name = ""] = id.split("/");
     return id === arg || name === arg || matchesChapter(arg, chapter);
   });
   if (matches.length > 0) return matches;
+  const optionalId = allIds.find((id) => id === arg || id.split("/")[1] === arg);
+  if (optionalId !== undefined) return [optionalId];
   const suggestion =
     nearest(arg, allIds) ??
     nearest(

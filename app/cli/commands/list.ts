@@ -1,6 +1,7 @@
 /** `distlab list`: the chapters, their exercises, and the learner's progress. */
 import type { Command } from "commander";
 import { CourseReader } from "../../course/course-reader";
+import { isOptional, withoutOptional } from "../../course/optional-exercises";
 import type { ChapterInfo } from "../../course/course-reader";
 import { answerStatusOf } from "../../course/questions";
 import { formatChapterDuration } from "../../course/reading-order";
@@ -23,7 +24,12 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
   // "overview" skips what is slow to read: the search entries and the short-answer notebooks.
   const chapters = await new CourseReader(courseFoldersOf(context), "overview").chapters();
   if (json) {
-    const rows = chapters.map(({ id, title, minutes, exercises }) => ({ id, title, minutes, exercises }));
+    const rows = chapters.map(({ id, title, minutes, exercises }) => ({
+      id,
+      title,
+      minutes,
+      exercises: withoutOptional(exercises),
+    }));
     context.out.line(JSON.stringify(rows, null, 2));
     return;
   }
@@ -62,16 +68,17 @@ function formatExercise(id: string, points: number | null, attempts: AttemptReco
   const pointsText =
     points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
   const mark = points !== null && bestScore >= points ? out.style("green", "✓") : " ";
-  return `       ${mark} ${id}${out.style("dim", pointsText)}`;
+  return `       ${mark} ${id}${out.style("dim", isOptional(id) ? `${pointsText}, optional` : pointsText)}`;
 }
 
 function chapterRow(
-  { id: name, own: isUserNotebook, title, minutes, exercises }: ChapterInfo,
+  { id: name, own: isUserNotebook, title, minutes, exercises: allExercises }: ChapterInfo,
   completion: ChapterCompletion,
   isStarted: boolean,
   attempts: AttemptRecords,
   { out }: Context,
 ): string[] {
+  const exercises = withoutOptional(allExercises);
   const bestScore = exercises.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
   const number = isUserNotebook ? "" : (/^\d+/.exec(name)?.[0] ?? "");
   const points = exercises.reduce((sum, { points: exercisePoints }) => sum + (exercisePoints ?? 0), 0);

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { grading } from "distlab";
 import { prepareAnswers } from "../../work/disk/answers";
 import { CourseReader } from "../../course/course-reader";
+import { isOptional } from "../../course/optional-exercises";
 import { inReadingOrder } from "../../course/reading-order";
 import { readAttempts } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
@@ -25,7 +26,7 @@ async function showNextExercise(context: Context): Promise<void> {
     chapters.flatMap(({ exercises }) => exercises.map((candidate) => [candidate.id, candidate.points])),
   );
   const deeperIds = new Set(chapters.flatMap(({ deeper }) => deeper?.exercises ?? []));
-  const ids = inReadingOrder(grading.exerciseIds(root)).toSorted(
+  const ids = inReadingOrder(grading.exerciseIds(root).filter((id) => !isOptional(id))).toSorted(
     (left, right) => Number(deeperIds.has(left)) - Number(deeperIds.has(right)),
   );
   const id = ids.find(

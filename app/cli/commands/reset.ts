@@ -40,7 +40,7 @@ async function resetPredictions(args: readonly string[], context: Context): Prom
 
 async function reset(args: readonly string[], all: boolean, context: Context): Promise<void> {
   if (args.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
-  const ids = await resolveExerciseIds(context, args, all);
+  const ids = await resolveExerciseIds(context, args, all, true);
   for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? ""))) {
     if (args.some((arg) => matchesChapter(arg, chapter))) {
       context.out.line(await resetNotebook(context, chapter));

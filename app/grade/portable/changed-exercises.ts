@@ -43,7 +43,7 @@ export async function changedExercises(root: string, handout: string): Promise<r
   // The labs' rules and faults are in the library.
   const haveLabsChanged = (await listFilesBelow(root, "lib/labs")).some(differs);
   const isLab = (id: string): boolean =>
-    /\bstages\b|\bgrading\.challenge\(/.test(textAt(root, `test/exercises/${id}.checks.ts`) ?? "");
+    /\bstages\b|\brepairExercise\b|\bgrading\.challenge\(/.test(textAt(root, `test/exercises/${id}.checks.ts`) ?? "");
   const lines: string[] = [];
   for (const id of exerciseIds(handout)) {
     const changes = !ids.has(id) ? ["removed"] : differs(`test/exercises/${id}.ts`) ? ["task"] : [];

@@ -4,6 +4,7 @@
  */
 import { lstat } from "node:fs/promises";
 import { basename } from "node:path";
+import { isOptional } from "../../course/optional-exercises";
 import { abbreviateList, submissionOf } from "./answers";
 import type { Submission } from "./answers";
 import { archiveSource } from "./archive";
@@ -45,13 +46,18 @@ export interface Course {
 
 /** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
 export async function readSubmissions(paths: readonly string[], course: Course): Promise<ClassSubmissions> {
-  const { root, ids, isLearner = () => false, exerciseOf = () => undefined } = course;
+  const { root, isLearner = () => false, exerciseOf = () => undefined } = course;
+  // An optional exercise that the teacher has not named is known only so that its files can be left out in silence.
+  // It never competes with another exercise for a file's name or functions.
+  const isLeftOut = (id: string): boolean => isOptional(id) && course.exercises?.includes(id) !== true;
+  const usualIds = course.ids.filter((id) => !isLeftOut(id));
+  const ids = course.ids.filter((id) => !isLeftOut(id) || usualIds.every((other) => basename(other) !== basename(id)));
   const context: GatherContext = {
     root,
     ids,
     isLearner,
     exerciseOf,
-    requiredExports: readRequiredExports(root, ids),
+    requiredExports: readRequiredExports(root, usualIds),
     junkCounts: new Map(),
   };
   const { learners, remarks } =
@@ -65,7 +71,10 @@ export async function readSubmissions(paths: readonly string[], course: Course):
         ? { learners: [learner], remarks: [] }
         : await expandSoleArchive(learner, context, learners.length === 1 ? guessLayout(learner.name) : "learner");
     classRemarks.push(...contents.remarks);
-    for (const entry of contents.learners) learnerFiles.push(await gatherFiles(entry, context));
+    for (const entry of contents.learners) {
+      const files = await gatherFiles(entry, context);
+      learnerFiles.push({ ...files, possible: files.possible.filter(({ id }) => !isLeftOut(id)) });
+    }
   }
   const programCache: ProgramCache = new Map();
   const exercises = course.exercises ?? (await inferExercises(learnerFiles, root, programCache));

@@ -38,6 +38,16 @@ test("--json has the documented shape", async () => {
   ]);
 });
 
+test("an optional exercise is shown, but is in no total", async () => {
+  const optional = `{ "id": "05-two-generals/double-top-up", "title": "Repair", "points": 10 },`;
+  const text = chapters["05-two-generals"].replace("exercises: [", `exercises: [${optional}`);
+  const line = commandLine({ chapters: { "05-two-generals": text } });
+  const { out } = await line.type("list");
+  expect(out).toContain("2 exercises, 10 points");
+  expect(out).toContain("05-two-generals/double-top-up  10 points, optional");
+  expect((await line.type("list", "--json")).out).not.toContain("double-top-up");
+});
+
 test("the table shows minutes, exercises and points, in columns, and the ids that other commands take", async () => {
   const { out } = await commandLine({ chapters }).type("list");
   expect(out.split("\n")).toEqual([

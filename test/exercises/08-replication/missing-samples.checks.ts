@@ -55,7 +55,6 @@ export default repairExercise<Asked>({
   slow: [
     [["west"], "add"],
     [["east"], "add"],
-    [["west"], "add"],
   ],
   outage(atMs, random) {
     const [name, hasFailed] = [random.pick(["east", "east", "west"]), random.chance(0.7)];

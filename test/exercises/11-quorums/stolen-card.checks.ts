@@ -31,7 +31,7 @@ export default repairExercise<Asked>({
   services: () => ({ north: replica, south: replica, west: replica }),
   wave: (number) => [
     [block(number), ask(number)],
-    [ask(number), ask(number), ask(number)],
+    [ask(number), ask(number)],
   ],
   audit: (waves) => [ask(waves), ask(1), ask(2)],
   quiet: [ask(1), block(1), ask(1), ask(2)],
@@ -51,6 +51,7 @@ export default repairExercise<Asked>({
     [["south", "west"], "add"],
     [["north", "west"], "add"],
     [["north", "south"], "add"],
+    [["south"], "add"],
   ],
   outage(atMs, random) {
     const name = random.pick(["north", "south", "west"]);

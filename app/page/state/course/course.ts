@@ -3,6 +3,7 @@
  * home page, and updated locally in between.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
+import { withoutOptional } from "../../../course/optional-exercises";
 import { galleryId, isShortAnswer } from "../../../course/notebook-ids";
 import { formatCompletion, chapterCompletionOf } from "../../../course/completion";
 import * as course from "../../client/course";
@@ -74,8 +75,9 @@ export const progressLabel = (chapter: course.Chapter): string =>
 
 /** The earned and the total points of a chapter's exercises. Null if there are none to earn. */
 export function pointsOf(chapter: course.Chapter): { readonly earned: number; readonly all: number } | null {
-  const all = chapter.exercises.reduce((sum, { points }) => sum + (points ?? 0), 0);
-  const earned = chapter.exercises.reduce((sum, { best }) => sum + best, 0);
+  const exercises = withoutOptional(chapter.exercises);
+  const all = exercises.reduce((sum, { points }) => sum + (points ?? 0), 0);
+  const earned = exercises.reduce((sum, { best }) => sum + best, 0);
   return all === 0 ? null : { earned: Math.min(earned, all), all };
 }
 

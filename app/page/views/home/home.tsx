@@ -1,6 +1,7 @@
 /** The home page: one place to begin or continue, a demo run, and the course map with prerequisites and progress. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { withoutOptional } from "../../../course/optional-exercises";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
 import { isSite } from "../../client/site/site";
 import { allPrerequisites, nearestPrerequisites } from "../../model/prerequisites";
@@ -163,7 +164,7 @@ function ChapterRow({
 
 function formatTotals(chapters: readonly Chapter[]): string {
   const minutes = chapters.reduce((sum, chapter) => sum + (chapter.minutes ?? 0), 0);
-  const exercises = chapters.reduce((sum, chapter) => sum + chapter.exercises.length, 0);
+  const exercises = chapters.reduce((sum, chapter) => sum + withoutOptional(chapter.exercises).length, 0);
   const phrases = [`${chapters.length} ${chapters.length === 1 ? "chapter" : "chapters"}`];
   if (minutes > 0) phrases.push(minutes < 90 ? `${minutes} minutes` : `about ${Math.round(minutes / 60)} hours`);
   if (exercises > 0) phrases.push(`${exercises} ${exercises === 1 ? "exercise" : "exercises"}`);

@@ -274,70 +274,78 @@ function injectCrashes(run: LiveRun, servers: readonly string[]): void {
   });
 }
 
+function quiet<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
+  const services = repair.services(random);
+  const requests = shrinkable(repair.quiet ?? [1, 2, 3].flatMap((number) => repair.wave(number, random).flat()));
+  const visits = [{ atMs: 1, to: repair.entrance ?? "A", requests }];
+  // Without faults, a slow answer is no wrong one: each request may take its time.
+  return {
+    ...sceneOf(repair, { services, visits, calmAtMs: 0, isQuiet: true }),
+    deadlineMs: 30_000 * requests.length + 1,
+  };
+}
+
+function incident<Asked extends Request>(repair: Repair<Asked>): LabScene {
+  const plan = { ...repair.incident, services: repair.services(), calmAtMs: 5000 };
+  return { ...sceneOf(repair, plan), network: { latencyMs: 10 } };
+}
+
+function shortFaults<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
+  const services = repair.services(random);
+  const visits = shrinkable([...wavesAt(repair, random, [1, 300, 1200]), ...auditAt(repair, storm.calmAtMs, 3)]);
+  const outage = repair.outage?.(1 + random.index(storm.untilMs), random);
+  const faults = (run: LiveRun): void => {
+    outage?.faults?.(run);
+    injectStorm(run, serversOf(repair));
+  };
+  return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
+}
+
+/** A run in which hours pass. Without `slow`, the servers crash before them. */
+function hours<Asked extends Request>(
+  repair: Repair<Asked>,
+  { random, shrinkable }: LabDraw,
+  slow?: Plan<Asked>["slow"],
+): LabScene {
+  const services = repair.services(random);
+  const waves = wavesAt(repair, random, [1, 300, night.untilMs + 100]);
+  const audits = [...auditAt(repair, night.calmAtMs - 400, 2), ...auditAt(repair, night.calmAtMs + 1500, 3)];
+  const visits = shrinkable([...waves, ...audits]);
+  const outage = repair.outage?.(night.untilMs + 300, random);
+  const faults = (run: LiveRun): void => {
+    outage?.faults?.(run);
+    injectNight(run, slow === undefined ? 1 : 4);
+    if (slow === undefined) injectCrashes(run, serversOf(repair));
+  };
+  const plan = { ...outage, services, visits, faults, calmAtMs: night.calmAtMs, ...(slow && { slow }) };
+  const scene = sceneOf(repair, plan);
+  const clock = sequential({
+    *main(node) {
+      yield* node.sleep(night.calmAtMs - 20);
+      for (const name of slow?.[0] ?? []) yield* node.send(name, { kind: "resume" });
+    },
+  });
+  // Shrinking must keep the pauses, or the hours would have to be simulated.
+  return { ...scene, clients: { ...scene.clients, ...(slow && { clock }) }, needsAllFaults: true };
+}
+
 function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
-  function quiet({ random, shrinkable }: LabDraw): LabScene {
-    const services = repair.services(random);
-    const requests = shrinkable(repair.quiet ?? [1, 2, 3].flatMap((number) => repair.wave(number, random).flat()));
-    const visits = [{ atMs: 1, to: repair.entrance ?? "A", requests }];
-    // Without faults, a slow answer is no wrong one: each request may take its time.
-    return {
-      ...sceneOf(repair, { services, visits, calmAtMs: 0, isQuiet: true }),
-      deadlineMs: 30_000 * requests.length + 1,
-    };
-  }
-
-  function incident(): LabScene {
-    const plan = { ...repair.incident, services: repair.services(), calmAtMs: 5000 };
-    return { ...sceneOf(repair, plan), network: { latencyMs: 10 } };
-  }
-
-  function shortFaults({ random, shrinkable }: LabDraw): LabScene {
-    const services = repair.services(random);
-    const visits = shrinkable([...wavesAt(repair, random, [1, 300, 1200]), ...auditAt(repair, storm.calmAtMs, 3)]);
-    const outage = repair.outage?.(1 + random.index(storm.untilMs), random);
-    const faults = (run: LiveRun): void => {
-      outage?.faults?.(run);
-      injectStorm(run, serversOf(repair));
-    };
-    return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
-  }
-
-  /** A run in which hours pass. Without `slow`, the servers crash before them. */
-  function hours({ random, shrinkable }: LabDraw, slow?: Plan<Asked>["slow"]): LabScene {
-    const services = repair.services(random);
-    const waves = wavesAt(repair, random, [1, 300, night.untilMs + 100]);
-    const audits = [...auditAt(repair, night.calmAtMs - 400, 2), ...auditAt(repair, night.calmAtMs + 1500, 3)];
-    const visits = shrinkable([...waves, ...audits]);
-    const outage = repair.outage?.(night.untilMs + 300, random);
-    const faults = (run: LiveRun): void => {
-      outage?.faults?.(run);
-      injectNight(run, slow === undefined ? 1 : 4);
-      if (slow === undefined) injectCrashes(run, serversOf(repair));
-    };
-    const plan = { ...outage, services, visits, faults, calmAtMs: night.calmAtMs, ...(slow && { slow }) };
-    const scene = sceneOf(repair, plan);
-    const clock = sequential({
-      *main(node) {
-        yield* node.sleep(night.calmAtMs - 20);
-        for (const name of slow?.[0] ?? []) yield* node.send(name, { kind: "resume" });
-      },
-    });
-    // Shrinking must keep the pauses, or the hours would have to be simulated.
-    return { ...scene, clients: { ...scene.clients, ...(slow && { clock }) }, needsAllFaults: true };
-  }
-
   /** A trial's seeds are 1,000 apart, so its runs take the entries in turn. */
   const slowService = (draw: LabDraw): LabScene =>
-    hours(draw, repair.slow[Math.floor(draw.seed / 1000) % repair.slow.length]);
+    hours(repair, draw, repair.slow[Math.floor(draw.seed / 1000) % repair.slow.length]);
 
   const known: readonly LabTrial[] = [
-    { title: "one client, and no faults", runs: [2, 2], scene: quiet },
-    { title: "the incident", runs: [1, 1], scene: incident },
+    { title: "one client, and no faults", runs: [2, 2], scene: (draw) => quiet(repair, draw) },
+    { title: "the incident", runs: [1, 1], scene: () => incident(repair) },
   ];
   const unknown: readonly LabTrial[] = [
-    { title: "many short faults", runs: [6, 30], scene: shortFaults },
+    { title: "many short faults", runs: [6, 30], scene: (draw) => shortFaults(repair, draw) },
     { title: "a service puts off one kind of request for hours", runs: [4, 12], scene: slowService },
-    { title: "servers crash, and their last messages are late or lost", runs: [6, 20], scene: (draw) => hours(draw) },
+    {
+      title: "servers crash, and their last messages are late or lost",
+      runs: [6, 20],
+      scene: (draw) => hours(repair, draw),
+    },
   ];
   return { known, unknown };
 }

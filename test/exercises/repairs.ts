@@ -11,14 +11,14 @@ type Request = { readonly kind: string; readonly [field: string]: Data };
 type Handler<State> = (state: State, request: never, from: string) => unknown;
 
 /** One client, which makes its requests one after another. `to` is the server that it asks first, or a service. */
-export type Visit<Asked = Request> = {
+type Visit<Asked = Request> = {
   readonly atMs: number;
   readonly to: string;
   readonly requests: readonly Asked[];
 };
 
 /** A client's request. `result` and `returned` are missing until it is answered. */
-export type Call<Asked> = {
+type Call<Asked> = {
   readonly operation: Asked;
   readonly result?: Data;
   readonly invoked: number;
@@ -37,7 +37,7 @@ export interface Seen<Asked> {
 /** Makes a service. Given a kind of request, it holds all of that kind until it is told to `resume`. */
 type Store = (slowKind?: string) => Nodes[string];
 
-export interface Repair<Asked extends Request> {
+interface Repair<Asked extends Request> {
   /** The property, as the name of stage 2's check. */
   readonly claim: string;
   readonly hints: readonly [string, string, string];

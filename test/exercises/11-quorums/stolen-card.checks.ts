@@ -27,7 +27,7 @@ export default repairExercise<Asked>({
     "Before `isBlocked` answers true, add the card to the replicas, and wait until two have acknowledged it, however long that takes.",
   ],
   difference:
-    "The solution writes the card back before it answers true. A read could instead ask until two replicas agree, but then it depends on the blocking client to finish.",
+    "The solution writes the card back before it answers true. It could skip that write when both replies are true. Asking until two replicas agree would not do: they may differ for ever once the third has failed.",
   services: () => ({ north: replica, south: replica, west: replica }),
   wave: (number) => [
     [block(number), ask(number)],

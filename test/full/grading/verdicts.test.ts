@@ -32,6 +32,7 @@ beforeAll(async () => {
     root,
     paths: [join(folder, "class")],
     out: join(folder, "out"),
+    exercises: ids,
     mutantsOf: () => join(folder, "none"),
     jobs: 2,
     allowWeakSandbox: true,

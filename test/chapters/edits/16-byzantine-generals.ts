@@ -26,13 +26,15 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["path.length > m) return direct", "path.length > 1) return direct"]],
-    shows: /✗ seven/,
+    replace: [["path.length > m) return heardOn", "path.length > 1) return heardOn"]],
+    run: "summary-check",
+    shows: /^seven generals agree, with two traitors +✗/m,
   },
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["path.length > m) return direct", "path.length > 0) return direct"]],
-    shows: /✗ four/,
+    replace: [["path.length > m) return heardOn", "path.length > 0) return heardOn"]],
+    run: "summary-check",
+    shows: /^all loyal generals have the same plan +✗/m,
   },
 ];

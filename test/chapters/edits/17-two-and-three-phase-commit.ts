@@ -19,7 +19,7 @@ export const edits: Edit[] = [
       [save, ""],
       ["}\nfunction* recoverFromLog", `${save}\n}\nfunction* recoverFromLog`],
     ],
-    shows: /P1\.finish +70 +50 +✗[^]*pounds in all: 120 or 150/,
+    shows: /P1\.finish +70 +50 +✗[^]*pounds in all: 120 +✗/,
   },
   { invited: "two-worlds", cell: "blocked", replace: [["slider(15,", "slider(25,"]], shows: /P1 decides commit/ },
   {
@@ -27,12 +27,13 @@ export const edits: Edit[] = [
     cell: "fast-vote",
     run: "vote-first",
     replace: [[`${vote}\n    ${record}`, `${record}\n    ${vote}`]],
-    shows: /holds in all/,
+    shows: /^no two nodes decide differently +✓ holds in all/m,
   },
   {
     invited: "summary-text",
     cell: "summary-code",
     replace: [["yield* node.local((_, out) => out.save({ decision }));", ""]],
-    shows: /70 \+ 50/,
+    run: "summary-check",
+    shows: /^a commit is saved by C, and promised by all +✗/m,
   },
 ];

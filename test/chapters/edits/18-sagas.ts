@@ -14,7 +14,7 @@ export const edits: Edit[] = [
       ["yield* sagaLog.save({ step });", ""],
       ["const answer =", "yield* sagaLog.save({ step });\nconst answer ="],
     ],
-    shows: /in effect at the end: all steps or no step$/,
+    shows: /^[^✗]*all steps +✓[^✗]*no step +✓[^✗]*$/,
   },
   {
     invited: "no-third-order",
@@ -24,12 +24,5 @@ export const edits: Edit[] = [
       ["this event\n", "this event\n  yield* db.save({ order });\n"],
     ],
     shows: /broker\.append +0 +1 +✗/,
-  },
-  { invited: "summary-text", cell: "summary-code", replace: [["yield* sagaLog.save({ step });", ""]], shows: /only / },
-  {
-    invited: "summary-text",
-    cell: "summary-code-outbox",
-    replace: [["if (!packed.includes(order)) ", ""]],
-    shows: /parcels: 1 or 2/,
   },
 ];

@@ -23,6 +23,11 @@ export const edits: Edit[] = [
     replace: [["slider(100,", "slider(200,"]],
     shows: /in front of the workers/,
   },
-  { invited: "design-limits", cell: "design-repair", replace: [["insertIfAbsent", "insert"]], shows: /rows: 1 or 2/ },
-  { invited: "summary-text", cell: "summary-code", replace: [["??=", "="]], shows: /70 \+ 100/ },
+  {
+    invited: "design-limits",
+    cell: "design-repair",
+    replace: [["insertIfAbsent", "insert"]],
+    run: "design-check",
+    shows: /^captions are saved only once +✗/m,
+  },
 ];

@@ -1,5 +1,5 @@
 /** The authors' tool, `node app/bin/notebook.mjs`: converts notebooks to and from plain text, and formats them. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 import { formatNotebook, parseNotebook } from "./nbformat";
 import { canonicalNotebook } from "./canonical";
@@ -19,6 +19,13 @@ interface ToTextFlags {
 /** Bytes that are not UTF-8 are refused, since they would be written back damaged. */
 const readText = (path: string): string =>
   new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path));
+
+/** Replaces a notebook in one step, so that a command that is ended midway leaves the old one whole. */
+function writeNotebook(path: string, text: string): void {
+  const temporaryPath = `${path}.${process.pid}.tmp`;
+  writeFileSync(temporaryPath, text);
+  renameSync(temporaryPath, path);
+}
 
 function createProgram(): Command {
   const command = new Command("notebook")
@@ -42,7 +49,7 @@ function createProgram(): Command {
     .description("write a notebook; outputs stay up to the first cell whose code has changed")
     .action((from: string, to: string) => {
       const previous = existsSync(to) ? parseNotebook(readText(to)) : undefined;
-      writeFileSync(to, formatNotebook(withComputedFields(fromText(readText(from), previous))));
+      writeNotebook(to, formatNotebook(withComputedFields(fromText(readText(from), previous))));
     });
   command
     .command("format <notebook...>")
@@ -72,7 +79,7 @@ function formatFiles(paths: readonly string[], onlyCheck: boolean): void {
     if (before === after) continue;
     console.log(onlyCheck ? `${path} is not canonical` : `${path} formatted`);
     if (onlyCheck) process.exitCode = 1;
-    else writeFileSync(path, after);
+    else writeNotebook(path, after);
   }
 }
 

@@ -6,7 +6,7 @@ import { tableMime } from "../../app/notebook/display";
 import { readNotebook } from "../../app/notebook/notebook";
 import { declaresCheck, faultsOf } from "./declared-checks";
 import type { Found } from "./declared-checks";
-import { formFaults, statesConditions } from "./summaries";
+import { formFaults } from "./summaries";
 
 const folder = join(import.meta.dirname, "../../notebooks");
 const notebooks = readdirSync(folder)
@@ -17,7 +17,7 @@ const lessons = notebooks.filter(([id]) => Number(id.slice(0, 2)) <= 23);
 /** The summaries that need no model checker: they are about quantities, or about functions without messages. */
 const withoutChecker = ["01", "04", "06", "09", "10", "19"];
 
-for (const [id, notebook] of lessons.filter(([, lesson]) => statesConditions(lesson))) {
+for (const [id, notebook] of lessons) {
   test(`the summary of ${id} says why it is right`, () => {
     expect(formFaults(notebook, !withoutChecker.includes(id.slice(0, 2)))).toEqual([]);
   });

@@ -18,10 +18,6 @@ const unless = (holds: boolean, fault: string): readonly string[] => (holds ? []
 const proseOf = (cells: readonly Cell[]): string =>
   cells.flatMap(({ kind, source }) => (kind === "markdown" ? [source] : [])).join("\n\n");
 
-/** Whether a summary has begun to state its conditions. */
-export const statesConditions = ({ cells }: Notebook): boolean =>
-  /^\*\*(?:It assumes|The formulas? holds? if)\b/m.test(proseOf(summaryCellsOf(cells)));
-
 /** The rows of the stored tables "What each part is for". */
 const partRowsIn = (cells: readonly Cell[]): readonly (readonly string[])[] =>
   cells

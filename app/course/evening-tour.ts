@@ -18,7 +18,7 @@ export interface TourLink {
 export interface TourStop extends TourLink {
   /** Readers' progress is stored under this id, so it never changes. */
   readonly id: string;
-  /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
+  /** The estimated duration: see docs/writing-chapters.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
   /** The heading at which the reader stops. An exercise has none. */
   readonly endHeading: string | null;

@@ -29,7 +29,8 @@ afterAll(async () => {
 
 /** @param top what stands at the top of the picture, below the page's bar */
 async function take(page: Page, name: string, top?: Locator): Promise<void> {
-  expect(readFileSync(join(root, "README.md"), "utf8")).toContain(`(docs/pictures/${name})`);
+  const pages = ["README.md", "docs/running-notebooks.md", "docs/workbench.md"];
+  expect(pages.map((path) => readFileSync(join(root, path), "utf8")).join("\n")).toContain(`pictures/${name})`);
   if (top !== undefined) {
     await scrollTo(top);
     await page.mouse.move(0, 0);

@@ -1,4 +1,4 @@
-/** Chooses among a learner's several files for one exercise. The rules are documented in docs/instructor.md. */
+/** Chooses among a learner's several files for one exercise. The rules are documented in docs/grading.md. */
 import { readFile } from "node:fs/promises";
 import { transform } from "esbuild";
 import { exerciseFiles } from "../../../lib/grade/loader";

@@ -1,5 +1,5 @@
 /**
- * A course that is handed out without its answers, as docs/instructor.md says, grades as before, and what is left has no
+ * A course that is handed out without its answers, as docs/grading.md says, grades as before, and what is left has no
  * answer in it.
  */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";

@@ -43,7 +43,7 @@ test("where bubblewrap may not make namespaces, the command that allows it is to
   const profile = "printf 'abi <abi/4.0>,\\nprofile bwrap /usr/bin/bwrap flags=(unconfined) {\\n  userns,\\n}\\n'";
   const load = "sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap";
   expect(told("kernel/apparmor_restrict_unprivileged_userns", "1")).toContain(`\n  ${profile} | ${load}\n`);
-  expect(readFileSync("docs/instructor.md", "utf8").includes(`${profile} | ${load}\n`)).toBe(true);
+  expect(readFileSync("docs/grading.md", "utf8").includes(`${profile} | ${load}\n`)).toBe(true);
   expect(told("kernel/unprivileged_userns_clone", "0")).toContain("\n  echo kernel.unprivileged_userns_clone=1 | sudo");
   expect(told("user/max_user_namespaces", "0")).toContain("\n  echo user.max_user_namespaces=15000 | sudo tee");
   expect(told("kernel/apparmor_restrict_unprivileged_userns", "0")).toContain("if this is a container");

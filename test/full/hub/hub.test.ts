@@ -1,4 +1,4 @@
-/** Two learners on a real JupyterHub, set up by the recipe in docs/instructor.md. Each is a Unix user of their own. */
+/** Two learners on a real JupyterHub, set up by the recipe in docs/jupyterhub.md. Each is a Unix user of their own. */
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import {
@@ -34,8 +34,8 @@ let stop: () => Promise<void>;
 const pages = new Map<Learner, Page>();
 
 function recipe(): string {
-  const manual = readFileSync(join(repository, "docs/instructor.md"), "utf8");
-  const code = /## A class on JupyterHub.*?```python\n(.*?)```/s.exec(manual)![1]!;
+  const manual = readFileSync(join(repository, "docs/jupyterhub.md"), "utf8");
+  const code = /# A class on JupyterHub.*?```python\n(.*?)```/s.exec(manual)![1]!;
   return code.replaceAll(/^ {3}/gm, "").replaceAll("/opt/distlab", repository);
 }
 

@@ -54,14 +54,19 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount };
 }
 
-/** A cell that the learner has edited or run still follows the course in whether and how it is folded. */
+/**
+ * A cell that the learner has edited or run still follows the course in its metadata, such as a prediction's right
+ * answer. Only the marks of a conflict are the learner's. An edited cell is not collapsed in Jupyter.
+ */
 function withMarksOf(courseCell: Cell, cell: Cell): Cell {
-  const isMark = ([field]: readonly [string, unknown]): boolean =>
-    ["deeper", "minutes", "fold", "imports"].includes(field);
-  const [own, course] = [Object.entries(courseMetadataOf(cell)), Object.entries(courseMetadataOf(courseCell))];
-  if (cell === courseCell || ![...own, ...course].some(isMark)) return cell;
-  const distlab = Object.fromEntries([...own.filter((entry) => !isMark(entry)), ...course.filter(isMark)]);
-  return { ...cell, metadata: { ...cell.metadata, distlab } };
+  if (cell === courseCell) return cell;
+  const isOwn = ([field]: readonly [string, unknown]): boolean => ["otherVersionOf", "rejected"].includes(field);
+  const fields = [
+    ...Object.entries(courseMetadataOf(courseCell)),
+    ...Object.entries(courseMetadataOf(cell)).filter(isOwn),
+  ];
+  const { distlab: _, ...others } = { ...cell.metadata, ...(cell.source === courseCell.source && courseCell.metadata) };
+  return { ...cell, metadata: fields.length === 0 ? others : { ...others, distlab: Object.fromEntries(fields) } };
 }
 
 /** Identifies a conflict cell by the id of the cell that it conflicts with, and by its own content. */

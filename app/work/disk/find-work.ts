@@ -4,12 +4,13 @@
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { chapterDigestsOf, isChapter } from "./chapter-file";
+import { chapterDigestsOf, isChapter, isChapterAt } from "./chapter-file";
 import type { ChapterDigests } from "../chapter-digests";
 import { ChapterCopies } from "./chapter-copies";
 import { copiesFolder } from "../../course/folders";
 import { digest, listFilesBelow, readIfPresent, toUnixLineEndings } from "./files";
 import firstEdition from "./first-edition.json";
+import { mergeChapter } from "./update/merge-file";
 import { Checkout } from "../../course/git";
 import type { CourseFolders } from "../../course/folders";
 
@@ -143,6 +144,13 @@ async function checkoutAt(folder: string): Promise<Checkout | null> {
   return (await checkout.isTopLevel()) ? checkout : null;
 }
 
+/** One chapter with the edits of both the page's copy and the file that Jupyter saved. Null if the copy is damaged. */
+function joinedWith(copy: LearnerChapter, file: LearnerChapter): LearnerChapter | null {
+  if (!isChapterAt(copy.path, copy.content) || !isChapterAt(file.path, file.content)) return null;
+  const { content } = mergeChapter(copy.base, copy.content, file.content);
+  return { ...file, content, changedAt: copy.changedAt > file.changedAt ? copy.changedAt : file.changedAt };
+}
+
 /**
  * @param folder the other copy's folder
  * @param course this course's folder, whose chapters and stubs also count as unedited
@@ -169,7 +177,11 @@ export async function findWork(folder: string, course: string): Promise<Importab
     else {
       const content = toUnixLineEndings(file.content);
       const base = await baseFinder.find(name, content);
-      if (base !== null) chapters.push({ ...file, content, base });
+      if (base === null) continue;
+      const index = chapters.findIndex((copy) => copy.path === path);
+      const joined = index < 0 ? null : joinedWith(chapters[index]!, { ...file, content, base });
+      if (joined === null) chapters.push({ ...file, content, base });
+      else chapters[index] = joined;
     }
   }
   return { chapters, files };

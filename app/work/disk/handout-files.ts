@@ -12,6 +12,9 @@ import { replaceFile, versionOf } from "./replace";
 
 export const manifestName = "handout.json";
 
+/** Where an update leaves the teacher's version of each chapter, in a handout whose git history does not have it. */
+export const originalsFolder = ".distlab/originals";
+
 export interface Manifest {
   /** The teacher's git repository. */
   readonly updatesFrom?: string | undefined;
@@ -46,6 +49,15 @@ export async function readManifest(folder: string): Promise<Manifest | null> {
   }
 }
 
+/** Describes these files by their versions and their chapters' cells. */
+export function manifestOf(files: readonly HandoutFile[]): Manifest {
+  const chapters = files.filter(({ path, bytes }) => isChapterAt(path, bytes));
+  return {
+    files: Object.fromEntries(files.map(({ path, bytes }) => [path, versionOf(bytes)])),
+    chapters: Object.fromEntries(chapters.map(({ bytes }) => [versionOf(bytes), chapterDigestsOf(bytes).cells])),
+  };
+}
+
 /**
  * Writes `handout.json`. Call it after the files are written, so that an interrupted command can be repeated.
  * @param files the files that are handed out now
@@ -57,12 +69,9 @@ export async function writeManifest(
   files: readonly HandoutFile[],
   outdated: readonly string[],
 ): Promise<void> {
-  const versions = new Map<string, string | undefined>();
-  const cells = { ...old.chapters };
-  for (const { path, bytes } of files) {
-    versions.set(path, versionOf(bytes));
-    if (isChapterAt(path, bytes)) cells[versionOf(bytes)] = chapterDigestsOf(bytes).cells;
-  }
+  const current = manifestOf(files);
+  const versions = new Map(Object.entries(current.files));
+  const cells = { ...old.chapters, ...current.chapters };
   for (const path of outdated) versions.set(path, old.files[path]);
   const entries = [...versions.keys()].toSorted().map((path) => [path, versions.get(path)] as const);
   const chapters = Object.fromEntries(entries.map(([, version = ""]) => [version, cells[version]]));

@@ -4,13 +4,15 @@ import { join, relative } from "node:path";
 import { isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings } from "./files";
-import { replaceFile, type Fate } from "./replace";
+import { originalsFolder, readManifest } from "./handout-files";
+import { replaceFile, versionOf, type Fate } from "./replace";
 import { Checkout } from "../../course/git";
 import type { CourseFolders } from "../../course/folders";
 
 /**
  * A chapter's current file and its original; null if there is no such chapter. In a checkout, Jupyter saves into the
- * course's own file, so the original comes from git.
+ * course's own file, so the original comes from git. In a learner's own repository, the last commit may be older than
+ * the last update, or have the learner's edits, so a handout's manifest says which version is the teacher's.
  * @param name "05-two-generals.ipynb"
  */
 async function readCourseFile(
@@ -21,7 +23,10 @@ async function readCourseFile(
   if (current === null || !isChapter(name, current)) return null;
   const git = new Checkout(course);
   const committed = (await git.isTopLevel()) ? await git.fileAt("HEAD", `notebooks/${name}`) : null;
-  return { current, original: committed ?? current };
+  const version = (await readManifest(course).catch(() => null))?.files[`notebooks/${name}`];
+  const candidates = [committed, current, await readIfPresent(join(course, originalsFolder, "notebooks", name))];
+  const handedOut = candidates.find((candidate) => candidate !== null && versionOf(candidate) === version);
+  return { current, original: handedOut ?? committed ?? current };
 }
 
 /** Compares contents, ignoring line endings, which git may convert on Windows. */

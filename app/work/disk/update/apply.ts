@@ -6,7 +6,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import pLimit from "p-limit";
 import { copiesFolder } from "../../../course/folders";
-import { isChapterAt } from "../chapter-file";
+import type { ChapterDigests } from "../../chapter-digests";
+import { chapterDigestsOf, isChapterAt } from "../chapter-file";
+import { readIfPresent } from "../files";
 import type { HandoutFile, Manifest } from "../handout-files";
 import { replaceFile, versionOf, type Replacement, type Successor } from "../replace";
 import type { History } from "./history";
@@ -43,6 +45,10 @@ const programPattern = /^(?:(?:lib|app|test)\/|(?:package|package-lock|tsconfig|
 
 const isAnswer = (path: string): boolean => path.startsWith("exercises/");
 
+/** Whether the course has changed or removed a file since the learner last got it. */
+const hasNews = (path: string, content: Buffer | null, old: Manifest): boolean =>
+  (content === null ? undefined : versionOf(content)) !== old.files[path];
+
 export async function applyUpdate(update: Update, say: Say): Promise<Applied> {
   const { course, old, history } = update;
   const outdated: string[] = [];
@@ -57,8 +63,8 @@ export async function applyUpdate(update: Update, say: Say): Promise<Applied> {
         const replacement = { content: bytes, mode, isCourses };
         const fate = await replaceFile(course, path, replacement);
         if (fate === "replaced") changed += 1;
-        const hasNews = (bytes === null ? undefined : versionOf(bytes)) !== old.files[path];
-        return fate === "kept" && hasNews ? [[path, replacement]] : [];
+        if (fate !== "kept") return [];
+        return hasNews(path, bytes, old) || (await isBehind(path, bytes, update)) ? [[path, replacement]] : [];
       },
     );
     // One after the other, so that the messages are in order.
@@ -75,19 +81,34 @@ export async function applyUpdate(update: Update, say: Say): Promise<Applied> {
   return { changed, outdated };
 }
 
+/** Whether a chapter has an earlier version's cells, as after a save from a tab that was open during an update. */
+async function isBehind(path: string, theirs: Buffer | null, { course, old, history }: Update): Promise<boolean> {
+  if (theirs === null || !isChapterAt(path, theirs)) return false;
+  const mine = await readIfPresent(join(course, path)).catch(() => null);
+  if (mine === null || !isChapterAt(path, mine) || wasOnlyRun(chapterDigestsOf(theirs), mine)) return false;
+  return !wasOnlyRun(chapterBase(path, mine, old, await history.versions(path)), theirs);
+}
+
 /** Updates a file that both the learner and the course have changed. @returns whether it has the course's change now */
 async function updateEditedFile(path: string, replacement: Replacement, update: Update, say: Say): Promise<boolean> {
   const { content } = replacement;
   const versions = isAnswer(path) ? [] : await update.history.versions(path);
   let isMerged = false;
+  // Finding a base parses each version, so it is done once for each content.
+  const bases = new Map<Buffer, ChapterDigests>();
+  const baseOf = (mine: Buffer): ChapterDigests =>
+    bases.get(mine) ?? bases.set(mine, chapterBase(path, mine, update.old, versions)).get(mine)!;
   const fate = await replaceFile(update.course, path, {
     ...replacement,
     isCourses: async (mine) =>
       (await replacement.isCourses(mine)) ||
-      (isChapterAt(path, mine) && wasOnlyRun(chapterBase(path, mine, update.old, versions), mine)),
+      // Without news, the learner may have gone back to an earlier text on purpose, so it is backed up.
+      (hasNews(path, content, update.old) && isChapterAt(path, mine) && wasOnlyRun(baseOf(mine), mine)),
     async ifEdited(mine) {
       const merged =
-        content === null || isAnswer(path) ? null : await merge(path, { mine, theirs: content, versions }, update, say);
+        content === null || isAnswer(path)
+          ? null
+          : await merge(path, { mine, theirs: content, versions, baseOf }, update, say);
       isMerged = merged !== null;
       if (isMerged || !programPattern.test(path)) return merged;
       return {
@@ -108,12 +129,14 @@ interface Sides {
   readonly theirs: Buffer;
   /** The file's published versions. */
   readonly versions: readonly Buffer[];
+  /** Finds a chapter's merge base. */
+  readonly baseOf: (mine: Buffer) => ChapterDigests;
 }
 
 /** Null if the two versions cannot be merged. */
 async function merge(
   path: string,
-  { mine, theirs, versions }: Sides,
+  { mine, theirs, versions, baseOf }: Sides,
   { old, scratch }: Update,
   say: Say,
 ): Promise<Successor | null> {
@@ -123,7 +146,7 @@ async function merge(
       say(`  ${path}: has your edits and the course's.${remark} Your earlier version is in ${backup}`),
   });
   if (isChapterAt(path, mine) && isChapterAt(path, theirs)) {
-    const { content, conflicts } = mergeChapter(chapterBase(path, mine, old, versions), mine, theirs);
+    const { content, conflicts } = mergeChapter(baseOf(mine), mine, theirs);
     const cells = conflicts === 1 ? "one cell" : `${conflicts} cells`;
     return successor(content, conflicts === 0 ? "" : ` You both changed ${cells}: the course's text is below yours.`);
   }

@@ -2,7 +2,8 @@
 import { realpathSync } from "node:fs";
 import { join } from "node:path";
 import { Checkout } from "../../../course/git";
-import { isHandoutPath, manifestName, readManifest, writeManifest } from "../handout-files";
+import { isHandoutPath, manifestName, originalsFolder, readManifest, writeManifest } from "../handout-files";
+import { replaceFile } from "../replace";
 import { applyUpdate, type Say } from "./apply";
 import { History } from "./history";
 import { updateFolder, UpdateError } from "./journal";
@@ -54,6 +55,8 @@ export async function updateHandout(course: string, repository: string, say: Say
     .toSorted();
   const scratch = join(course, updateFolder);
   const { changed, outdated } = await applyUpdate({ course, scratch, old, files, removed, history, adviceFor }, say);
+  for (const { path, bytes } of files.filter((file) => /^notebooks\/[^/]+\.ipynb$/.test(file.path)))
+    await replaceFile(course, `${originalsFolder}/${path}`, { content: bytes, isCourses: () => true });
   await writeManifest(course, old, files, outdated);
   return changed;
 }

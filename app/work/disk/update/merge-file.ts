@@ -11,25 +11,29 @@ import { versionOf } from "../replace";
 import type { Manifest } from "../handout-files";
 
 /**
- * A chapter's merge base: the version that the learner last got. A cell that has the text of any other published
- * version is unedited, too. Such cells come from an update that was cut off, or from a tab that was left open.
- * @param versions the chapter's published versions
+ * A chapter's merge base: the version that the learner last got, unless an earlier one has more of the learner's cells,
+ * as after a save from a tab that was left open. A cell that has the text of any published version is unedited, too.
+ * Such cells come from an update that was cut off.
+ * @param versions the chapter's published versions, newest first
  */
 export function chapterBase(path: string, mine: Buffer, old: Manifest, versions: readonly Buffer[]): ChapterDigests {
   const myDigests = chapterDigestsOf(mine);
-  let recorded = old.chapters?.[old.files[path] ?? ""];
-  const unedited: Record<string, string> = {};
-  for (const version of versions) {
-    if (!isChapterAt(path, version)) continue;
-    const digests = chapterDigestsOf(version);
-    if (versionOf(version) === old.files[path]) recorded = digests.cells;
-    for (const [id, digest] of Object.entries(digests.cells))
-      if (digestsOfCell(digests, id).text === digestsOfCell(myDigests, id).text) unedited[id] ??= digest;
-  }
-  const base = { file: "", cells: recorded ?? {} };
-  for (const id of Object.keys(unedited))
-    if (digestsOfCell(base, id).text === digestsOfCell(myDigests, id).text) delete unedited[id];
-  return { file: "", cells: { ...base.cells, ...unedited } };
+  const sharedIds = (digests: ChapterDigests): string[] =>
+    Object.keys(digests.cells).filter((id) => digestsOfCell(digests, id).text === digestsOfCell(myDigests, id).text);
+  const chapters = versions.filter((version) => isChapterAt(path, version));
+  const published = chapters.map((version) => chapterDigestsOf(version));
+  const lastGot = chapters.findIndex((version) => versionOf(version) === old.files[path]);
+  let base = published[lastGot] ?? { file: "", cells: old.chapters?.[old.files[path] ?? ""] ?? {} };
+  for (const earlier of lastGot < 0 ? [] : published.slice(lastGot + 1))
+    if (sharedIds(earlier).length > sharedIds(base).length) base = earlier;
+  const cells = { ...base.cells };
+  const uneditedIds = new Set(sharedIds(base));
+  for (const digests of published)
+    for (const id of sharedIds(digests).filter((shared) => !uneditedIds.has(shared))) {
+      cells[id] = digests.cells[id]!;
+      uneditedIds.add(id);
+    }
+  return { file: "", cells };
 }
 
 /** Whether a chapter differs from its base in nothing but what running and saving it changes. */

@@ -34,8 +34,8 @@ export interface Seen<Asked> {
   readonly isQuiet: boolean;
 }
 
-/** Makes a service. Given a kind of request, it holds all of that kind until it is told to `resume`. */
-type Store = (slowKind?: string) => Nodes[string];
+/** Makes a service. Given a kind of request, it lets `passes` of them through, and holds the rest until `resume`. */
+type Store = (slowKind?: string, passes?: number) => Nodes[string];
 
 interface Repair<Asked extends Request> {
   /** The property, as the name of stage 2's check. */
@@ -55,8 +55,8 @@ interface Repair<Asked extends Request> {
   /** The requests of the run without faults. Default: those of three waves. */
   readonly quiet?: readonly Asked[];
   readonly incident: { readonly visits: readonly Visit<Asked>[] } & Outage;
-  /** Each entry names services, and a kind of request that they put off for hours. */
-  readonly slow: readonly (readonly [services: readonly string[], kind: string])[];
+  /** Each entry names services, and a kind of request that they put off for hours, except the first `passes`. */
+  readonly slow: readonly (readonly [services: readonly string[], kind: string, passes?: number])[];
   /** A lasting failure, which begins at `atMs`. */
   readonly outage?: (atMs: number, random: Random) => Outage;
   /** What a reply must be, if `result` is not that. */
@@ -81,15 +81,19 @@ export function store<State extends { [field: string]: Data }>(
   state: State,
   requests: { readonly [kind: string]: Handler<State> },
 ): Store {
-  return (slowKind) => {
+  return (slowKind, passes = 0) => {
     const options = { once: true, durable: false };
     if (slowKind === undefined) return service({ ...options, state, requests } as never);
-    type Slow = State & { isSlow: boolean };
-    const putOff: Handler<Slow> = (own, request, from) =>
-      own.isSlow ? notYet : requests[slowKind]!(own, request, from);
-    const resume: Handler<Slow> = (own) => void (own.isSlow = false);
+    // `passes` is null once the service has resumed.
+    type Slow = State & { passes: number | null };
+    const putOff: Handler<Slow> = (own, request, from) => {
+      if (own.passes === 0) return notYet;
+      if (own.passes !== null) own.passes -= 1;
+      return requests[slowKind]!(own, request, from);
+    };
+    const resume: Handler<Slow> = (own) => void (own.passes = null);
     const slowRequests = { ...requests, [slowKind]: putOff, resume };
-    return service({ ...options, state: { ...state, isSlow: true }, requests: slowRequests } as never);
+    return service({ ...options, state: { ...state, passes }, requests: slowRequests } as never);
   };
 }
 
@@ -176,7 +180,10 @@ function sceneOf<Asked extends Request>(repair: Repair<Asked>, plan: Plan<Asked>
   return {
     config: { servers },
     services: Object.fromEntries(
-      Object.entries(plan.services).map(([name, make]) => [name, make(slow?.[0].includes(name) ? slow[1] : undefined)]),
+      Object.entries(plan.services).map(([name, make]) => [
+        name,
+        make(slow?.[0].includes(name) ? slow[1] : undefined, slow?.[2]),
+      ]),
     ),
     clients: Object.fromEntries([
       ...visits.map((visit, index) => [`client${index + 1}`, client(visit, servers, repair.expectedReply)]),

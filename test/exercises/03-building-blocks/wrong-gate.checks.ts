@@ -74,8 +74,9 @@ export default repairExercise<Asked>({
     faults: (run) => void run.inject(linkFault("db", "A", { atMs: 0, untilMs: 100, latencyMs: 300 })),
   },
   slow: [
+    [["cache"], "set", 1],
     [["cache"], "set"],
-    [["cache"], "swap"],
+    [["cache"], "swap", 1],
     [["cache"], "delete"],
     [["db"], "write"],
   ],

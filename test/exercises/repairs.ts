@@ -294,7 +294,8 @@ function quiet<Asked extends Request>(repair: Repair<Asked>, { random, shrinkabl
 
 function incident<Asked extends Request>(repair: Repair<Asked>): LabScene {
   const plan = { ...repair.incident, services: repair.services(), calmAtMs: 5000 };
-  return { ...sceneOf(repair, plan), network: { latencyMs: 10 } };
+  // The incident is short, and is shown as it happened.
+  return { ...sceneOf(repair, plan), network: { latencyMs: 10 }, needsAllFaults: true };
 }
 
 function shortFaults<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {

@@ -117,7 +117,7 @@ describe("long faults", () => {
     expect(judged({}, serving(refund)).passed).toBe(true);
     const text = textOf(underLongFaults(refund));
     expect(text).toMatch(
-      /pay from A to bank is lost \(\d+ times.*timer .* fires, set to .*never sends this pay to bank/,
+      /pay from A to bank is lost \(\d+ times.*timeout of .* for pay to bank expires.*never sends this pay to bank/,
     );
     expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
   });
@@ -160,6 +160,14 @@ describe("a report", () => {
     expect(textOf(result)).toMatch(/bank gets pay from A \(5 times/);
     expect(result.evidence!.storyboard!.ending!.repeats).toEqual([]);
     expect(result.run!.lines.join()).toMatch(/A gets "refused" from bank.*ann gets a reply from A/);
+  });
+
+  test("shows a delay that outlasts a timeout, also in a run without times", () => {
+    const newKey = serving(function* (node) {
+      if ((yield* node.within(60_000, pay(node), "late")) === "late") yield* pay(node, "k2");
+    });
+    const text = textOf(judged({ isAsynchronous: true }, newKey, { runs: [14, 14], longFaults: { kinds: ["hold"] } }));
+    expect(text).toMatch(/A's timeout of 60000 ms for pay to bank expires.*delayed for at least 60000 ms/);
   });
 
   test("calls no first start a restart", () => {

@@ -32,6 +32,7 @@ export class Frames {
   /** The cache of `abbreviated`, by original object. */
   private readonly abbreviations = new WeakMap<object, Data>();
   private readonly eventIndices: ReadonlyMap<TraceEvent, number>;
+  private readonly longTimerSteps: readonly RunStep[];
 
   constructor(
     trace: Trace,
@@ -41,6 +42,7 @@ export class Frames {
     private readonly showsTimes = trace.time === "ms",
   ) {
     this.eventIndices = new Map(trace.events.map((event, index) => [event, index]));
+    this.longTimerSteps = steps.filter(isLongTimer);
   }
 
   /** The index of the step's first event in the trace. */
@@ -56,7 +58,11 @@ export class Frames {
       .slice(kindOf(step.message).length)
       .trim();
     const clock = "clockMs" in first && isAtServer ? [this.clockText(step)] : [];
-    const when = [...(this.showsTimes && first.at > 0 ? [timeText(first.at)] : []), ...clock].join(", ");
+    const when = [
+      ...(this.showsTimes && first.at > 0 ? [timeText(first.at)] : []),
+      ...this.delayTexts(step),
+      ...clock,
+    ].join(", ");
     // A restart gets twice the width, because the state that the node has lost often explains the failure.
     const changesWidth = step.kind === "start" ? 2 * width.changes : width.changes;
     const isExplained = notes.length > 0 && !isAtServer;
@@ -94,6 +100,18 @@ export class Frames {
       this.abbreviations.set(data, abbreviate(data) ?? copy);
     }
     return this.abbreviations.get(data)!;
+  }
+
+  /**
+   * A shrunk run may have no times, and a delay in place of its long fault. The delay still shows if a long timer was
+   * set and has fired while the message was on its way.
+   */
+  private delayTexts({ kind, sentIn, number }: RunStep): readonly string[] {
+    if (this.showsTimes || kind !== "deliver" || sentIn === undefined) return [];
+    const spansMs = this.longTimerSteps
+      .filter((timer) => timer.number < number && timer.timerSet!.step.number >= sentIn.number)
+      .map(({ timerSet }) => timerSet!.ms);
+    return spansMs.length === 0 ? [] : [`delayed for at least ${timeText(Math.max(...spansMs))}`];
   }
 
   /** Formats a step's clock reading, with the earlier reading if the clock was set back. */
@@ -160,8 +178,12 @@ function nameOf({ message, sentIn }: RunStep): string {
 }
 
 function titleOf(step: RunStep): string {
-  const { first, node, from, sentIn, number, arrival, timerSet } = step;
+  const { first, node, from, sentIn, number, arrival, timerSet, abandons } = step;
   if (first.kind === "start") return `${node} ${step.isRestart ? "restarts after a crash" : "starts"}`;
+  if (abandons) {
+    const call = abandons.call ? ` for ${kindOf(abandons.call.message).slice(0, 40)} to ${abandons.call.to}` : "";
+    return `${node}'s timeout of ${timeText(timerSet!.ms)}${call} expires, set in step ${timerSet!.step.number}`;
+  }
   if (first.kind === "timer") {
     const setting = isLongTimer(step) ? `, set to ${timeText(timerSet!.ms)} in step ${timerSet!.step.number}` : "";
     return `${node}'s timer ${first.timer} fires${setting}`;

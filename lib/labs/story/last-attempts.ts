@@ -2,7 +2,7 @@
  * Finds the steps that show why something never happened: the last attempts at it, the moment at which a server gave
  * up, and the crashes around the last progress. Such steps change little, so a storyboard would otherwise omit them.
  */
-import type { Data } from "../../protocol";
+import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { isLongTimer } from "./steps";
 import type { RunStep } from "./steps";
@@ -58,48 +58,73 @@ export function crashesAround(steps: readonly RunStep[], lastProgress = 0): read
   return [before ?? [], after ?? []].flat().map((step) => ({ step }));
 }
 
-/** The first and last steps in which a long timer leads to a message about the subject; or else the last of any. */
-export function timeoutsOf(steps: readonly RunStep[], about: Data | undefined): readonly Attempt[] {
-  const timeouts = steps.filter((step) => isLongTimer(step) && (step.sent.length > 0 || step.before !== step.after));
-  const related = timeouts.filter(({ sent }) => sent.some(({ message }) => mentions(message, about)));
-  return (related.length > 0 ? [related[0]!, related.at(-1)!] : timeouts.slice(-1)).map((step) => ({ step }));
+/** The items whose steps are at the nodes that the failure concerns; all items if there are none. */
+function preferring<Item>(nodes: readonly NodeId[], items: readonly Item[], stepOf: (item: Item) => RunStep) {
+  const preferred = items.filter((item) => nodes.includes(stepOf(item).node));
+  return preferred.length > 0 ? preferred : items;
+}
+
+/**
+ * The first and last steps in which a long timer sends or abandons a message about the subject; or else the last of
+ * any.
+ */
+export function timeoutsOf(
+  steps: readonly RunStep[],
+  about: Data | undefined,
+  nodes: readonly NodeId[],
+): readonly Attempt[] {
+  const timeouts = steps.filter(
+    (step) => isLongTimer(step) && (step.sent.length > 0 || step.before !== step.after || step.abandons !== undefined),
+  );
+  const related = timeouts.filter(({ sent, abandons }) =>
+    [...sent, abandons?.call].some((send) => send && mentions(send.message, about)),
+  );
+  const shown =
+    related.length > 0 ? [related[0]!, related.at(-1)!] : preferring(nodes, timeouts, (step) => step).slice(-1);
+  return shown.map((step) => ({ step }));
 }
 
 /**
  * The last two messages that the servers stopped sending although they had not arrived: for each, its last loss, and
  * the timer's step after which it was never sent again. Only messages about the subject count, if there are any.
+ * Another server may send such a message in the first one's place.
  */
-export function abandonedMessages(steps: readonly RunStep[], about: Data | undefined): readonly Attempt[] {
+export function abandonedMessages(
+  steps: readonly RunStep[],
+  about: Data | undefined,
+  nodes: readonly NodeId[],
+): readonly Attempt[] {
   const sends = steps.flatMap((step) => (step.isAtServer ? step.sent.map((send) => ({ step, ...send })) : []));
   const hasSubject = sends.some(({ message }) => mentions(message, about));
-  const keyOf = (to: string, message: Data): string | undefined => {
-    if (!hasSubject) return `${to} ${kindOf(message)}`;
+  const keyOf = (from: NodeId, to: NodeId, message: Data): string | undefined => {
+    if (!hasSubject) return `${from} ${to} ${kindOf(message)}`;
     return mentions(message, about) ? `${to} ${JSON.stringify({ ...fieldsOf(message), id: null })}` : undefined;
   };
-  const lastSends = new Map(sends.map(({ step, to, message }) => [keyOf(to, message), step]));
+  const lastSends = new Map(sends.map(({ step, to, message }) => [keyOf(step.node, to, message), step]));
   const losses = new Map<string, RunStep[]>();
   for (const step of steps) {
     // A request that arrives has failed all the same if its reply is lost.
     const isLostReply = step.kind === "lose" && step.isAtServer && kindOf(step.message) === "ok";
     const attempt = isLostReply ? step.sentIn : step;
-    const key = attempt?.sentIn?.isAtServer === true ? keyOf(attempt.node, attempt.message) : undefined;
+    const key =
+      attempt?.sentIn?.isAtServer === true ? keyOf(attempt.sentIn.node, attempt.node, attempt.message) : undefined;
     if (key === undefined || step.kind !== "lose") continue;
     losses.set(key, [...(losses.get(key) ?? []), step]);
   }
-  return [...losses]
-    .flatMap(([key, lost]) => {
-      const [loss, lastSend] = [lost.at(-1)!, lastSends.get(key)];
-      const attempt = loss.sentIn === lastSend ? loss : loss.sentIn;
-      const end = lastSend && attempt?.sentIn === lastSend ? endOfWait(steps, lastSend) : undefined;
-      if (end === undefined) return [];
-      const note = `never sends this ${kindOf(attempt!.message)} to ${attempt!.node} again`;
-      return [
-        [
-          { step: loss, ...(lost.length > 1 && { times: lost.length }) },
-          { step: end, note },
-        ],
-      ];
-    })
+  const pairs = [...losses].flatMap(([key, lost]): (readonly [loss: Attempt, end: Attempt])[] => {
+    const [loss, lastSend] = [lost.at(-1)!, lastSends.get(key)];
+    const attempt = loss.sentIn === lastSend ? loss : loss.sentIn;
+    const end = lastSend && attempt?.sentIn === lastSend ? endOfWait(steps, lastSend) : undefined;
+    if (end === undefined) return [];
+    const note = `never sends this ${kindOf(attempt!.message)} to ${attempt!.node} again`;
+    return [
+      [
+        { step: loss, ...(lost.length > 1 && { times: lost.length }) },
+        { step: end, note },
+      ],
+    ];
+  });
+  return preferring(nodes, pairs, ([, end]) => end.step)
     .slice(-2)
     .flat();
 }

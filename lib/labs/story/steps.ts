@@ -25,8 +25,18 @@ export interface RunStep extends LabStep {
   readonly error?: HandlerError;
   /** Whether the node starts again after a crash. */
   readonly isRestart: boolean;
-  /** For a timer that fires: the step that set it, and the least time that it was set to. */
-  readonly timerSet?: { readonly step: RunStep; readonly ms: Millis } | undefined;
+  /** For a timer that fires: how it was set. */
+  readonly timerSet?: TimerSetting | undefined;
+  /** For a timeout of sequential code: the timer of the call or the sleep that it cuts short. */
+  readonly abandons?: TimerSetting | undefined;
+}
+
+/** The step that set a timer, and the least time that it was set to. */
+interface TimerSetting {
+  readonly step: RunStep;
+  readonly ms: Millis;
+  /** The call that the timer would retry, in sequential code. */
+  readonly call?: LabStep["sent"][number] | undefined;
 }
 
 /** Whether a server's timer of more than a second fires, which is more likely a timeout than polling. */
@@ -54,7 +64,7 @@ class StepReader {
   /** By message id: the message, and the step that sent it. */
   private readonly senders = new Map<number, { readonly step: RunStep | undefined; readonly message: Data }>();
   /** The last setting of each timer, by node and name. */
-  private readonly timers = new Map<string, RunStep["timerSet"]>();
+  private readonly timers = new Map<string, TimerSetting>();
   private readonly deliveredIds = new Set<number>();
   /** The highest message id delivered so far on each link, by a key such as `A->B`. */
   private readonly newestOnLink = new Map<string, number>();
@@ -115,6 +125,14 @@ class StepReader {
     }
   }
 
+  /** The timer of `node.within` is a sleep like any other, but its step begins by ending a call or a shorter sleep. */
+  private abandonedWait(first: TraceEvent, effect: Effect | undefined): TimerSetting | undefined {
+    if (first.kind !== "timer" || !/^sleep( \d+)?$/.test(first.timer) || effect?.kind !== "cancelTimer")
+      return undefined;
+    const [own, other] = [first.timer, effect.timer].map((timer) => this.timers.get(`${first.node} ${timer}`));
+    return own && other && (other.call || other.ms < own.ms) ? other : undefined;
+  }
+
   /** Appends the step that begins with the trace event `first`. */
   private add(first: TraceEvent, node: NodeId, details: Partial<RunStep>): void {
     const previousStep = this.lastStepOf(node);
@@ -127,6 +145,7 @@ class StepReader {
       number: first.kind === "start" && previousStep === undefined && isAtBeginning ? 0 : ++this.count,
       isRestart: first.kind === "start" && previousStep !== undefined,
       timerSet: first.kind === "timer" ? this.timers.get(`${node} ${first.timer}`) : undefined,
+      abandons: this.abandonedWait(first, details.effects?.[0]),
       kind: first.kind as LabStep["kind"],
       first,
       node,
@@ -143,8 +162,12 @@ class StepReader {
       ...details,
     };
     this.steps.push(step);
-    for (const effect of step.effects)
-      if (effect.kind === "setTimer") this.timers.set(`${node} ${effect.timer}`, { step, ms: effect.minMs });
+    for (const [place, effect] of step.effects.entries()) {
+      if (effect.kind !== "setTimer") continue;
+      const previous = step.effects[place - 1];
+      const call = previous?.kind === "send" && /^retry( \d+)?$/.test(effect.timer) ? previous : undefined;
+      this.timers.set(`${node} ${effect.timer}`, { step, ms: effect.minMs, call });
+    }
     if (step.kind === "lose" || step.kind === "duplicate") return;
     if (previousStep === undefined) this.stepsByNode.set(node, []);
     this.stepsByNode.get(node)!.push([index, step]);

@@ -100,6 +100,7 @@ export function storyboardOf(source: StorySource): Storyboard {
             ? weights.involved
             : minWeight),
     )
+    .filter(([step]) => isInShortPart(step) || notes.get(step)!.length > 0 || !isIdleTick(step))
     .toSorted(([a, weightA], [b, weightB]) => weightB - weightA || (b.number - a.number) * (hasEnding ? -1 : 1))
     .slice(0, maxFrames)
     .map(([step, weight]) => {
@@ -128,10 +129,22 @@ export function storyboardOf(source: StorySource): Storyboard {
   return { subject: story.subject, steps: stepCount, columns, frames: chosenFrames, ...(ending && { ending }) };
 }
 
+/** Whether a timer fires, and is only set again. */
+const isIdleTick = ({ kind, before, after, effects, effectsKept }: RunStep): boolean =>
+  kind === "timer" &&
+  before === after &&
+  effectsKept === undefined &&
+  effects.length > 0 &&
+  effects.every((effect) => effect.kind === "setTimer");
+
 function attemptsOf(source: StorySource, notes: Notes, lastProgress: number | undefined): readonly Attempt[] {
   const { steps, story, clients, kind, about } = source;
   if (kind !== "stall" && kind !== "violation") return [];
-  const givingUp = [...timeoutsOf(steps, about), ...abandonedMessages(steps, about)];
+  const nodes = story.nodes ?? [];
+  const abandoned = abandonedMessages(steps, about, nodes);
+  // A stall can also come from a message that does not name the subject, such as a poll.
+  const others = kind === "stall" && abandoned.length === 0 ? abandonedMessages(steps, undefined, nodes) : [];
+  const givingUp = [...timeoutsOf(steps, about, nodes), ...abandoned, ...others];
   if (kind === "violation") return givingUp;
   const serviceSteps = steps.filter(({ isAtServer, node }) => !isAtServer && !clients.has(node));
   const lastSteps = story.notes ? lastOnEachTopic(notes) : lastRequests(serviceSteps, about);

@@ -6,7 +6,7 @@ import { counted } from "../../text/plural";
 import type { LabEvidence, StoryAction, Storyboard, StoryBox, StoryFrame } from "../evidence";
 
 const lineWidth = 100;
-/** A longer file name is printed only in the first frame. */
+/** A longer file name is printed only in the first frame that has a line. */
 const maxFileNameLength = 13;
 const indent = "       ";
 
@@ -70,8 +70,9 @@ export function framesLines({
   );
   const widths = columns.map((_, index) => Math.max(0, ...rows.map((row) => row[index]?.length ?? 0)));
   const texts = rows.map((row) => row.map((cell, index) => cell.padEnd(widths[index]!)).join(" "));
+  const firstWithLine = frames.find(({ actions }) => actions.some(({ line }) => line !== undefined));
   return frames.flatMap((frame, frameIndex) => {
-    const lines = frameLines(frame, frameIndex === 0 || file.length <= maxFileNameLength ? file : "");
+    const lines = frameLines(frame, frame === firstWithLine || file.length <= maxFileNameLength ? `${file}:` : "line ");
     const boxes = texts[frameIndex]!;
     const isEmpty = frame.cells.every((cell) => cell.boxes.every((box) => box === null));
     if (frameIndex === 0 ? isEmpty : boxes === texts[frameIndex - 1]) return lines;
@@ -85,14 +86,17 @@ export function framesLines({
 const boxText = (box: StoryBox | null): string =>
   `[${box?.text ?? " "}${box?.detail === undefined ? "" : `, ${box.detail}`}]${box?.isCommitted === true ? "✓" : ""}`;
 
-/** Formats one step and its actions. In an abridged frame (`isShort`), the actions follow on the title's line. */
-function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, file: string): string[] {
+/**
+ * Formats one step and its actions. In an abridged frame (`isShort`), the actions follow on the title's line.
+ * @param prefix what precedes the frame's first line number
+ */
+function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, prefix: string): string[] {
   const details = [...(times === undefined ? [] : [`${times} times`]), ...(when === undefined ? [] : [when])];
   const head = `${title}${details.length === 0 ? "" : ` (${details.join(", ")})`}${message === undefined ? "" : `: ${message}`}`;
   const firstWithLine = actions.find(({ line }) => line !== undefined);
   const parts = actions.map(
     (action, index) =>
-      `${action.text}${formatLocation(action, action === firstWithLine ? file : "")}${index < actions.length - 1 ? ";" : ""}`,
+      `${action.text}${formatLocation(action, action === firstWithLine ? prefix : ":")}${index < actions.length - 1 ? ";" : ""}`,
   );
   if (isShort === true)
     return wrapParts(
@@ -106,7 +110,7 @@ function frameLines({ step, title, message, when, actions, times, isShort }: Sto
   ];
 }
 
-function formatLocation({ kind, line, calledFrom }: StoryAction, file: string): string {
+function formatLocation({ kind, line, calledFrom }: StoryAction, prefix: string): string {
   if (line === undefined) return "";
-  return ` (${file}:${line}${calledFrom === undefined || kind === "change" ? "" : ` from ${calledFrom}`})`;
+  return ` (${prefix}${line}${calledFrom === undefined || kind === "change" ? "" : ` from ${calledFrom}`})`;
 }

@@ -34,8 +34,9 @@ function plansOf({ random, shrinkable }: LabDraw, stage: number, orders: number)
   return shrinkable(plans);
 }
 
-function shop(draw: LabDraw, stage: number, orders = 3, goal = unfinished): LabScene {
-  const plans = plansOf(draw, stage, orders);
+/** @param fixed what all orders have in common */
+function shop(draw: LabDraw, stage: number, orders = 3, goal = unfinished, fixed: Partial<OrderPlan> = {}): LabScene {
+  const plans = plansOf(draw, stage, orders).map((plan) => ({ ...plan, ...fixed }));
   const servers = stage < 4 ? ["A"] : workers;
   return {
     config: { servers },
@@ -148,6 +149,19 @@ const longFault = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"], isA
   longFaults: { kinds, recordedMs: stage < 6 ? 2000 : 3000, secondsMax: 24 },
 });
 
+/** One order and one worker cost so little that the nodes can run for a minute or more, and use up hundreds of tries. */
+const manyTries = (stage: number, runs: Runs, fixed: Partial<OrderPlan>): LabTrial => ({
+  title: "B is down for good, and one order meets a long fault",
+  runs,
+  scene: (draw) => ({
+    ...shop(draw, stage, 1, unfinished, { cancelAfterMs: null, doubts: { charge: [], refund: [] }, ...fixed }),
+    // The judge multiplies this by 20 or more. A run that needs more is not counted.
+    limits: { perSecond: 1000, events: 2000 },
+    faults: (run) => void run.inject(crash("B", { atMs: 1 })),
+  }),
+  longFaults: { kinds: ["cut"], secondsMax: 100 },
+});
+
 const ruleHints = {
   [rules.charge]: "Compare the entries at pay with the order. How would pay recognise a repeat?",
   [rules.parcel]: "Compare the keys of the two parcels. How would the carrier recognise a repeat?",
@@ -207,7 +221,12 @@ export default grading.lab({
         "Imagine a crash after each `yield*`. What tells the other worker that work is left?",
         "Write the order and its outbox row in one commit. Delete that row only after publishing, and reply to a job only after the work. With the same keys, two workers can safely run the same job.",
       ],
-      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150]), longFault(4, [0, 60], ["cut"], true)],
+      trials: [
+        interrupted(4, [20, 120]),
+        stormy(4, [15, 150]),
+        longFault(4, [0, 60], ["cut"], true),
+        manyTries(4, [0, 26], { refusedBy: "carrier" }),
+      ],
     },
     {
       title: "Cancelling",
@@ -242,6 +261,7 @@ export default grading.lab({
         stormy(6, [10, 120]),
         longFault(6, [10, 120], ["cut", "late", "cut"], true),
         longFault(6, [0, 80], ["hold", "late"]),
+        manyTries(6, [0, 30], { refusedBy: null, pendingMs: 3000 }),
       ],
     },
   ],

@@ -278,6 +278,29 @@ const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarg
   },
 });
 
+/** Clients rest for most of the fault, so the nodes can run for about two minutes, and use up hundreds of tries. */
+const manyTries: LabTrial = {
+  title: "one move meets a long fault",
+  runs: [0, 7],
+  longFaults: { kinds: ["cut"], secondsMax: 160 },
+  scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
+    const moves = [{ atMs: 200 + random.index(300), owners: { s1: "B" } }];
+    const lastSeconds = secondsAtMs.slice(-3);
+    const times = lastSeconds.map((atMs) => atMs + 20 + random.index(970));
+    const tasks = [
+      { client: "ann", atMs: 1, shard: "s1", key: "s1/x", token: "a0;" },
+      ...tasksAt(random, times, ["s1"]),
+      ...formerOwnersAsked(random, moves, lastSeconds),
+    ];
+    const endMs = secondsAtMs.at(-1)! + 1000;
+    return {
+      ...cluster(moves, shrinkable(withFinalReads(random, tasks, endMs))),
+      calmAtMs: endMs,
+      isAsynchronous: true,
+    };
+  },
+};
+
 const storm = (): Faults => randomFaults(groups, groups, calmAtMs);
 
 const ruleHints = {
@@ -339,6 +362,7 @@ export default grading.lab({
         backAndForth([8, 60], restarts),
         under("groups crash on a bad network", [10, 120], storm),
         longFault([6, 130], ["cut", "late", "hold", "late", "crash"]),
+        manyTries,
       ],
     },
     {

@@ -155,7 +155,7 @@ export interface LabLongFaults {
    * group of messages before the next kind is.
    */
   readonly kinds: readonly ("cut" | "hold" | "late" | "crash")[];
-  /** The faults begin at the messages of this first part of a run. Default 2,000. */
+  /** The faults begin at the messages of this first part of a run. Default: 2,000, or up to the goal if later. */
   readonly recordedMs?: Millis;
   /** For how many seconds the nodes run during a fault, at most. This bounds its cost, not its length. Default 20. */
   readonly secondsMax?: number;

@@ -145,6 +145,29 @@ describe("long faults", () => {
     expect(lab.checks[0]!.again!(answerOf(pay), keep)).toBeUndefined();
   });
 
+  test("reach a message that is sent after the first two seconds", () => {
+    const { message } = underLongFaults(function* (node) {
+      yield* node.sleep(2100);
+      yield* node.within(8000, pay(node));
+    });
+    expect(message).toBe("ann is not paid");
+  });
+
+  test("that are misspelt, or mostly untried, get a remark", () => {
+    expect(judged({}, serving(pay), { longFault: longFaults } as never).note).toContain("did you mean longFaults?");
+    expect(judged({}, serving(pay), { runs: [2, 2], longFaults }).note).toMatch(/only 2 of the \d+ long faults/);
+    expect(underLongFaults(pay).note ?? "").not.toContain("long faults");
+  });
+
+  test("show a server that is still waiting at the deadline as such", () => {
+    const patient = serving(function* (node) {
+      while ((yield* node.within(300, pay(node), "late")) === "late") yield* node.sleep(100_000_000);
+    });
+    const text = textOf(judged({}, patient, { runs: [14, 14], longFaults }));
+    expect(text).toMatch(/sets a timer that outlasts the run.*the deadline is 5 s after the faults end/);
+    expect(text).not.toContain("never sends");
+  });
+
   test("of an unknown kind are refused", () => {
     expect(() => labOf({ longFaults: { kinds: ["drop" as never] } })).toThrow(/longFaults.kinds\[0\] is "drop"/);
   });

@@ -46,9 +46,17 @@ const holdingMs = 300;
 const logUniform = (random: Random, min: number, max: number): number =>
   Math.round(exp(random.between(log(min), log(max))));
 
+/** The runs take the groups in turn, first with the first kind of fault, then with the second, and so on. */
+export const turnsOf = ({ kinds }: LabLongFaults, groups: MessageGroups) =>
+  kinds.flatMap((kind) =>
+    createRandom(1, kind)
+      .shuffled(groups.all)
+      .filter(([first]) => kind !== "crash" || first!.servers.includes(first!.from))
+      .map((group) => ({ kind, group })),
+  );
+
 /**
- * The fault of a trial's run. The runs take the groups in turn, first with the first kind of fault, then with the
- * second, and so on. Undefined if no recorded message can have any of the faults.
+ * The fault of a trial's run. Undefined if no recorded message can have any of the faults.
  * @param index the run's place in its trial, from 0
  */
 export function planLongFault(
@@ -57,13 +65,8 @@ export function planLongFault(
   index: number,
   seed: number,
 ): LongFault | undefined {
-  const { kinds, secondsMax = 20 } = options;
-  const turns = kinds.flatMap((kind) =>
-    createRandom(1, kind)
-      .shuffled(groups.all)
-      .filter(([first]) => kind !== "crash" || first!.servers.includes(first!.from))
-      .map((group) => ({ kind, group })),
-  );
+  const { secondsMax = 20 } = options;
+  const turns = turnsOf(options, groups);
   if (turns.length === 0) return undefined;
   const { kind, group } = turns[index % turns.length]!;
   const random = createRandom(seed, "long fault");

@@ -7,10 +7,20 @@ import { orderedByDefault } from "../../sim/validate";
 import type { HandlerError } from "../../step";
 import { briefMessage } from "../../trace/brief";
 import type { LabEvidence } from "../evidence";
-import type { LabProblem, LabScene, LabScore, LabScript, LabStall, LabSystem, LabSystems, LabTrial } from "../scene";
+import type {
+  LabLongFaults,
+  LabProblem,
+  LabScene,
+  LabScore,
+  LabScript,
+  LabStall,
+  LabSystem,
+  LabSystems,
+  LabTrial,
+} from "../scene";
 import { checkedScene } from "./checked-scene";
 import { floodRule, watchForFloods } from "./floods";
-import { faultsOf, planLongFault, recordedMsOf, timelineOf } from "./long-faults";
+import { faultsOf, planLongFault, recordedMsOf, timelineOf, turnsOf } from "./long-faults";
 import type { LongFault } from "./long-faults";
 import { MessageGroups } from "./message-groups";
 
@@ -105,11 +115,23 @@ const recording = { runs: 16, sharedBy: 1000 };
 /** The recorded messages, by answer, by trial and by the first recorded seed. */
 const recordings = new WeakMap<LabSystems, Map<LabTrial, Map<number, MessageGroups>>>();
 
+/** The run's place in its trial, from 0. */
+const indexOf = ({ seed, seedStep = 1000 }: Setup): number => Math.max(0, Math.floor(seed / seedStep) - 1);
+
 function longFaultOf(setup: Setup): LongFault | undefined {
+  const { longFaults } = setup.trial;
+  return longFaults && planLongFault(longFaults, groupsOf(setup, longFaults), indexOf(setup), setup.seed);
+}
+
+/** How many runs it takes to try each kind of long fault at each group of messages. */
+export function longFaultCountOf(setup: Setup): number {
+  const { longFaults } = setup.trial;
+  return longFaults ? turnsOf(longFaults, groupsOf(setup, longFaults)).length : 0;
+}
+
+function groupsOf(setup: Setup, longFaults: LabLongFaults): MessageGroups {
   const { systems, trial, seed, seedStep = 1000 } = setup;
-  if (trial.longFaults === undefined) return undefined;
-  const index = Math.max(0, Math.floor(seed / seedStep) - 1);
-  const firstSeed = seed - (index % recording.sharedBy) * seedStep;
+  const firstSeed = seed - (indexOf(setup) % recording.sharedBy) * seedStep;
   const byTrial = recordings.get(systems) ?? new Map<LabTrial, Map<number, MessageGroups>>();
   const bySeed = byTrial.get(trial) ?? new Map<number, MessageGroups>();
   recordings.set(systems, byTrial.set(trial, bySeed));
@@ -118,11 +140,16 @@ function longFaultOf(setup: Setup): LongFault | undefined {
     for (let run = 0; run < recording.runs; run++) {
       const preparedRun = withScene({ systems, trial, seed: firstSeed + run * seedStep, omitted: [] });
       const watch = (liveRun: LiveRun): void => groups.watch(liveRun, preparedRun.seed, preparedRun.scene);
-      simulateScene(preparedRun, { watch, untilMs: recordedMsOf(trial.longFaults), goesOn: true });
+      simulateScene(preparedRun, {
+        watch,
+        untilMs: recordedMsOf(longFaults),
+        waitsForGoal: longFaults.recordedMs === undefined,
+        goesOn: true,
+      });
     }
     bySeed.set(firstSeed, groups);
   }
-  return planLongFault(trial.longFaults, bySeed.get(firstSeed)!, index, seed);
+  return bySeed.get(firstSeed)!;
 }
 
 /** The options for simulating the scene, without its faults. */
@@ -162,9 +189,10 @@ export function play(setup: Setup, overrides: RunOverrides = {}): JudgedRun {
 interface SimulationSettings extends RunOverrides {
   /** Whether the run goes on after its goal. */
   readonly goesOn: boolean;
-  /** For a recording: its listener, and its end. */
+  /** For a recording: its listener, its end, and whether it goes beyond that end until the goal is reached. */
   readonly watch?: (run: LiveRun) => void;
   readonly untilMs?: Millis;
+  readonly waitsForGoal?: boolean;
 }
 
 function judgeRun(preparedRun: PreparedRun, settings: SimulationSettings): JudgedRun {
@@ -206,7 +234,9 @@ function simulateScene(preparedRun: PreparedRun, settings: SimulationSettings): 
     if (observations.flood) return true;
     observations.script?.advance();
     if (observations.script) return observations.script.isDone;
-    if (liveRun === undefined || liveRun.nowMs > (settings.untilMs ?? Infinity)) return liveRun !== undefined;
+    if (liveRun === undefined) return false;
+    if (liveRun.nowMs > (settings.untilMs ?? Infinity))
+      return settings.waitsForGoal !== true || observations.goalAtMs !== undefined || !scene.liveness?.(world, system);
     if (observations.goalAtMs !== undefined) return liveRun.nowMs > observations.goalAtMs + afterGoalMs;
     if (liveRun.nowMs <= minMs || scene.liveness === undefined || scene.liveness(world, system)) return false;
     if (settings.goesOn) observations.goalAtMs = liveRun.nowMs;

@@ -1,10 +1,12 @@
 /** Collects a stage's remarks: the likely slips that handlers have shown, and the trials whose pass is empty. */
 import { emptyPasses } from "../../options/empty-pass";
 import type { CheckCoverage, EmptyPass } from "../../options/empty-pass";
+import { nearest } from "../../options/nearest";
 import { remarksOfBoth } from "../../options/remarks";
 import { coverageOf, remarksOnRun } from "../../sim/remarks";
 import type { LabTrial } from "../scene";
 import { unguarded } from "./checked-scene";
+import { longFaultCountOf } from "./play";
 import type { JudgedRun } from "./play";
 
 /** Handlers' remarks are read from this many first runs of each trial, and from a run that fails. */
@@ -26,7 +28,7 @@ export class StageRemarks {
       for (const remark of run.remarks) if (!others.has(remark)) this.ofHandlers.add(remark);
     }
     if (finding) return;
-    const remarks = emptyPassesOf(judgedRun);
+    const remarks = [...emptyPassesOf(judgedRun), ...untriedLongFaults(judgedRun)];
     this.passes.set(trial, {
       count: (earlier?.count ?? 0) + 1,
       remarks: remarksOfBoth(earlier?.remarks ?? remarks, remarks),
@@ -63,6 +65,21 @@ function emptyPassesOf(judgedRun: JudgedRun): readonly string[] {
     ...emptyPasses({ ...coverage, judges, ...faultsOf(judgedRun) }).map(
       ({ kind, remark }) => sceneRemarks[kind] ?? remark,
     ),
+  ];
+}
+
+/** Answers differ in their messages, so a few untried faults are no mistake of the lab. */
+function untriedLongFaults(judgedRun: JudgedRun): readonly string[] {
+  const { trial } = judgedRun;
+  if (trial.longFaults === undefined) {
+    return Object.keys(trial)
+      .filter((field) => field !== "longFaults" && nearest(field, ["longFaults"]) !== undefined)
+      .map((field) => `The field ${field} is ignored; did you mean longFaults?`);
+  }
+  const [runs, count] = [trial.runs[1], longFaultCountOf(judgedRun)];
+  if (2 * runs >= count) return [];
+  return [
+    `The thorough check tries only ${runs} of the ${count} long faults at this answer's messages. Raise runs[1].`,
   ];
 }
 

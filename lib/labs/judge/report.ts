@@ -16,7 +16,7 @@ import { storyboardOf } from "../story/storyboard";
 import { evidenceLines, framesLines } from "../story/text";
 import { longFaultText } from "./long-faults";
 import type { LongFault } from "./long-faults";
-import { errorFinding } from "./play";
+import { deadlineOf, errorFinding } from "./play";
 import type { Finding, PreparedRun } from "./play";
 import type { ReplayedFailure } from "./shrink";
 
@@ -81,8 +81,12 @@ export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
 });
 
 /** A failing verdict without the run or a storyboard. */
-export function briefFailure({ trial, seed, longFault }: PreparedRun, { kind, rule, sentence }: Finding): LabVerdict {
-  const situation = longFault ? `${trial.title}: ${longFaultText(longFault)}` : trial.title;
+export function briefFailure(
+  { trial, scene, seed, longFault }: PreparedRun,
+  { kind, rule, sentence }: Finding,
+): LabVerdict {
+  const deadline = kind === "stall" ? `; the deadline is ${deadlineOf(scene) / 1000} s after the faults end` : "";
+  const situation = longFault ? `${trial.title}: ${longFaultText(longFault)}${deadline}` : trial.title;
   return { passed: false, sentence, situation, seed, evidence: { kind, rule, situation, isShrunk: false } };
 }
 

@@ -122,7 +122,11 @@ function trial(
 function longFaults(clusterSizes: number[], restarts: boolean, quickRuns: number, thoroughRuns: number): Trial {
   return {
     ...trial("one long fault", clusterSizes, [workloads.sparse], quickRuns, thoroughRuns),
-    longFaults: { kinds: restarts ? ["cut", "late", "crash", "hold"] : ["cut", "late", "hold"], secondsMax: 70 },
+    longFaults: {
+      kinds: restarts ? ["cut", "late", "crash", "hold"] : ["cut", "late", "hold"],
+      recordedMs: 2000,
+      secondsMax: 70,
+    },
   };
 }
 

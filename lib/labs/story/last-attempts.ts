@@ -116,7 +116,12 @@ export function abandonedMessages(
     const attempt = loss.sentIn === lastSend ? loss : loss.sentIn;
     const end = lastSend && attempt?.sentIn === lastSend ? endOfWait(steps, lastSend) : undefined;
     if (end === undefined) return [];
-    const note = `never sends this ${kindOf(attempt!.message)} to ${attempt!.node} again`;
+    const request = `this ${kindOf(attempt!.message)} to ${attempt!.node}`;
+    const leftMs = steps.at(-1)!.first.at - end.first.at;
+    const isWaiting = end.effects.some((effect) => effect.kind === "setTimer" && effect.minMs > Math.max(1000, leftMs));
+    const note = isWaiting
+      ? `sets a timer that outlasts the run, and does not send ${request} again until then`
+      : `never sends ${request} again`;
     return [
       [
         { step: loss, ...(lost.length > 1 && { times: lost.length }) },

@@ -159,7 +159,7 @@ const manyTries = (stage: number, runs: Runs, fixed: Partial<OrderPlan>): LabTri
     limits: { perSecond: 1000, events: 2000 },
     faults: (run) => void run.inject(crash("B", { atMs: 1 })),
   }),
-  longFaults: { kinds: ["cut"], secondsMax: 100 },
+  longFaults: { kinds: ["cut"], recordedMs: 2000, secondsMax: 100 },
 });
 
 const ruleHints = {

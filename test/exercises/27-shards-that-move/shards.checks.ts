@@ -252,7 +252,7 @@ function formerOwnersAsked(random: Random, moves: readonly Move[], secondsAtMs: 
 const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarge = false): LabTrial => ({
   title: "one long fault",
   runs,
-  longFaults: { kinds, secondsMax: 16 },
+  longFaults: { kinds, recordedMs: calmAtMs, secondsMax: 16 },
   scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
     const [among, used] = [
       random.pick([["A", "B"], groups]),
@@ -282,7 +282,7 @@ const longFault = (runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], isLarg
 const manyTries: LabTrial = {
   title: "one move meets a long fault",
   runs: [0, 7],
-  longFaults: { kinds: ["cut"], secondsMax: 160 },
+  longFaults: { kinds: ["cut"], recordedMs: calmAtMs, secondsMax: 160 },
   scene({ random, shrinkable, longFault: { secondsAtMs } = { secondsAtMs: [calmAtMs] } }) {
     const moves = [{ atMs: 200 + random.index(300), owners: { s1: "B" } }];
     const lastSeconds = secondsAtMs.slice(-3);

@@ -185,12 +185,13 @@ describe("a report", () => {
     expect(result.run!.lines.join()).toMatch(/A gets "refused" from bank.*ann gets a reply from A/);
   });
 
-  test("shows a delay that outlasts a timeout, also in a run without times", () => {
+  test("shows a delay that outlasts a long timer, also in a run without times", () => {
     const newKey = serving(function* (node) {
-      if ((yield* node.within(60_000, pay(node), "late")) === "late") yield* pay(node, "k2");
+      const [firstResult] = yield* node.first(2, [node.sleep(60_000), pay(node)]);
+      if (firstResult === undefined) yield* pay(node, "k2");
     });
     const text = textOf(judged({ isAsynchronous: true }, newKey, { runs: [14, 14], longFaults: { kinds: ["hold"] } }));
-    expect(text).toMatch(/A's timeout of 60000 ms for pay to bank expires.*delayed for at least 60000 ms/);
+    expect(text).toMatch(/delayed for at least 60000 ms/);
   });
 
   test("calls no first start a restart", () => {

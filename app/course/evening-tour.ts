@@ -1,4 +1,4 @@
-/** "One evening": a guided tour of the course in two and a half hours, which the home page offers. */
+/** "One evening": a guided tour of the course in two and a quarter hours, which the home page offers. */
 
 import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
@@ -114,7 +114,7 @@ const furtherReading: readonly TourLink[] = [
 
 export const eveningTour = {
   title: "One evening",
-  summary: "In two and a half hours, this route leads from a lost message to a cluster that survives a crash.",
+  summary: "In two and a quarter hours, this route leads from a lost message to a cluster that survives a crash.",
   stops,
   ending:
     "At the end of the evening, you can make a request safe to repeat, and explain why a timeout does not prove that a server has crashed. " +

@@ -2,7 +2,7 @@
 import { where } from "../draw/figure/input";
 import type { Check } from "../draw/figure/input";
 
-export { flag, listOf, oneOf, record, where } from "../draw/figure/input";
+export { flag, listOf, oneOf, record } from "../draw/figure/input";
 
 export const whole = (min: number, max: number): Check =>
   where(

@@ -252,10 +252,11 @@ function injectStorm(run: LiveRun, servers: readonly string[]): void {
 }
 
 /** Eight hours for which all nodes pause, so that every timeout expires at little cost. */
-const night = { atMs: 900, untilMs: 28_800_000, calmAtMs: 28_801_700 };
+const nightAfter = (startMs: number) => ({ atMs: startMs + 900, untilMs: 28_800_000, calmAtMs: 28_801_700 });
+type Night = ReturnType<typeof nightAfter>;
 
 /** Between two pauses the nodes run for a moment, which uses up one try of a bounded retry loop. */
-function injectNight(run: LiveRun, pauses: number): void {
+function injectNight(run: LiveRun, night: Night, pauses: number): void {
   const lengthMs = (night.untilMs - night.atMs) / pauses;
   for (let index = 0; index < pauses; index++) {
     const atMs = night.atMs + index * lengthMs;
@@ -265,9 +266,9 @@ function injectNight(run: LiveRun, pauses: number): void {
 }
 
 /** Crashes a server just after it has reacted to a message. What it has sent is lost, or arrives after the night. */
-function injectCrashes(run: LiveRun, servers: readonly string[]): void {
+function injectCrashes(run: LiveRun, night: Night, servers: readonly string[]): void {
   const random = createRandom(run.seed, "crashes");
-  let nextAtMs = 0;
+  let nextAtMs = night.atMs - 900;
   run.afterStep(({ effects }) => {
     for (const effect of effects) {
       if (effect.kind !== "send" || !servers.includes(effect.to) || run.nowMs < nextAtMs) continue;
@@ -309,21 +310,24 @@ function shortFaults<Asked extends Request>(repair: Repair<Asked>, { random, shr
   return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
 }
 
-/** A run in which hours pass. Without `slow`, the servers crash before them. */
+/** A run in which hours pass. Without `slow`, the servers crash before them. All nodes rest until `startMs`. */
 function hours<Asked extends Request>(
   repair: Repair<Asked>,
   { random, shrinkable }: LabDraw,
   slow?: Plan<Asked>["slow"],
+  startMs = 0,
 ): LabScene {
+  const night = nightAfter(startMs);
   const services = repair.services(random);
-  const waves = wavesAt(repair, random, [1, 300, night.untilMs + 100]);
+  const waves = wavesAt(repair, random, [startMs + 1, startMs + 300, night.untilMs + 100]);
   const audits = [...auditAt(repair, night.calmAtMs - 400, 2), ...auditAt(repair, night.calmAtMs + 1500, 3)];
   const visits = shrinkable([...waves, ...audits]);
   const outage = repair.outage?.(night.untilMs + 300, random);
   const faults = (run: LiveRun): void => {
     outage?.faults?.(run);
-    injectNight(run, slow === undefined ? 1 : 4);
-    if (slow === undefined) injectCrashes(run, serversOf(repair));
+    if (startMs > 0) for (const node of run.nodes) run.inject(pause(node, { atMs: 1, untilMs: startMs }));
+    injectNight(run, night, slow === undefined ? 1 : 4);
+    if (slow === undefined) injectCrashes(run, night, serversOf(repair));
   };
   const plan = { ...outage, services, visits, faults, calmAtMs: night.calmAtMs, ...(slow && { slow }) };
   const scene = sceneOf(repair, plan);
@@ -353,6 +357,12 @@ function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
       title: "servers crash, and their last messages are late or lost",
       runs: [6, 20],
       scene: (draw) => hours(repair, draw),
+    },
+    // An answer that sleeps when it starts would miss the faults of the other trials.
+    {
+      title: "the same, when the servers have been up for an hour",
+      runs: [0, 16],
+      scene: (draw) => hours(repair, draw, undefined, 3_600_000),
     },
   ];
   return { known, unknown };

@@ -4,15 +4,20 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { isObject } from "../../notebook/json";
 import { useNearViewport } from "./use-near-viewport";
 
+async function loadRound(): Promise<Pick<typeof import("../practice/round"), "Round">> {
+  const { ready, Round } = await import("../practice/round");
+  await ready();
+  return { Round };
+}
+
 /** @param children the fallback, if `value` names no kind of problem that this page has */
 export function ProblemOutput({ value, children }: { value: unknown; children: ComponentChildren }): JSX.Element {
   const { id, title, setting } = isObject(value) ? value : {};
   const frame = useRef<HTMLDivElement>(null);
   const isNear = useNearViewport(frame);
-  const [loaded, setLoaded] = useState<typeof import("../practice/round") | null>(null);
+  const [loaded, setLoaded] = useState<Awaited<ReturnType<typeof loadRound>> | null>(null);
   useEffect(() => {
-    if (isNear)
-      void import("../practice/round").then(async (round) => setLoaded(await round.ready().then(() => round)));
+    if (isNear) void loadRound().then(setLoaded);
   }, [isNear]);
   return (
     <div ref={frame}>

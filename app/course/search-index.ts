@@ -63,8 +63,10 @@ function termEntries({ cells }: Notebook): NotebookSearchEntry[] {
 /** Whether a paragraph is a question with a collapsed answer. Both share one entry, which links to the answer. */
 const isQuestion = (paragraph: string): boolean => /\?[^<]*<\/summary>$/.test(paragraph);
 
+const pointsPattern = / · \d+ points?$/;
+
 function paragraphEntries(notebook: Notebook): NotebookSearchEntry[] {
-  const headings = new Map(outline(notebook).map(({ cellId, text }) => [cellId, text]));
+  const headings = new Map(outline(notebook).map(({ cellId, text }) => [cellId, text.replace(pointsPattern, "")]));
   let name = "";
   return notebook.cells.flatMap(({ id: cell, kind, source }) => {
     name = headings.get(cell) ?? name;
@@ -114,7 +116,7 @@ function functionEntries({ cells }: Notebook): NotebookSearchEntry[] {
 /** A notebook's search entries: questions, sections, exercises, terms, function calls and paragraphs. */
 export function searchEntriesIn(notebook: Notebook): NotebookSearchEntry[] {
   // A heading with points is an exercise's, which has an entry of its own.
-  const sections = outline(notebook).filter(({ level, text }) => level > 1 && !/ · \d+ points?$/.test(text));
+  const sections = outline(notebook).filter(({ level, text }) => level > 1 && !pointsPattern.test(text));
   const exercises = notebook.cells.flatMap((cell) => {
     const id = exerciseOf(cell);
     return id === null ? [] : [{ kind: "exercise" as const, name: id, detail: "", cell: cell.id }];

@@ -8,17 +8,21 @@ import { escaped } from "../draw/element";
 import type { Figure } from "../draw/figure/types";
 import { show } from "../draw/show";
 import { list } from "../draw/words";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import * as is from "./checks";
 import { kindOf, mark, roundOf } from "./problem";
 import type { Problem } from "./problem";
 
-/** For a notebook that shows no boxes to tick. */
-export interface PractiseOptions {
+const practiseOptions = {
   /** Your answers so far, as a list of choices for each problem: `[["A", "D"], ["B"]]`. */
-  readonly mine?: readonly (readonly (string | number)[])[];
+  mine: option.any<readonly (readonly (string | number)[])[]>().or([]),
   /** Each round has other problems. Default 1. */
-  readonly round?: number;
-}
+  round: option.any<number>().or(1),
+};
+
+/** For a notebook that shows no boxes to tick. */
+export interface PractiseOptions extends OptionsOf<typeof practiseOptions> {}
 
 /** A paragraph or a figure. */
 type Part = string | Figure;
@@ -36,8 +40,8 @@ export function practise(id: string, options: PractiseOptions = {}): void {
 export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   const kind = kindOf(id);
   const anything = (value: unknown): unknown => value;
-  is.record({}, { mine: anything, round: is.whole(1, 1_000_000) })(options, "");
-  const { mine = [], round = 1 } = options;
+  const { mine, round } = readOptions(practiseOptions, options);
+  is.whole(1, 1_000_000)(round, "round");
   const problems = roundOf(kind, round);
   is.listOf(is.listOf(anything, 0, 100), 0, problems.length)(mine, "mine");
   const answers = mine.map((answer, index) => {

@@ -33,7 +33,10 @@ test.each([
   ["clearTimeout(1);", /out\.cancelTimer.*\(store.ts:5\)/],
   ["Date.now();", /out\.localTime \(store.ts:5\)/],
   ["Math.random();", /out\.choose.*\(store.ts:5\)/],
-  ["async function ask() {}\nask();", /Remove async.*\(store.ts:5, called from line 6\)/],
+  [
+    "async function ask() {}\nask();",
+    /write function\* instead of async.*Elsewhere remove both.*\(store.ts:5, called from line 6\)/,
+  ],
   ["out.save({ votes: new Set() });", /saved.votes .* an array for a Set.*\(store.ts:5\)/],
   ["entry([]).term;", /TypeError.*\(store.ts:5\)/],
   ["entry(null);", /\(store.ts:2, called from line 5\)/],

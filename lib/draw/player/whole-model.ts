@@ -1,4 +1,4 @@
-/** From a run and a player's options to its model. Unlike `../player.ts`, this needs nothing of Node. */
+/** From a run and a player's options to its model. Unlike `draw/player.ts`, this needs nothing of Node. */
 import type { Traced } from "../../trace/replay";
 import { planOf } from "../space-time";
 import type { Plan } from "../space/plan";

@@ -24,6 +24,7 @@ function courseWith(lineEnd: string): string {
       writeFileSync(path, readFileSync(path, "utf8").replaceAll("\n", lineEnd));
     }
   }
+  cpSync(join(repository, "test/exercises/repairs.ts"), join(root, "test/exercises/repairs.ts"));
   const notebook = join(root, `notebooks/${chapter}.ipynb`);
   mkdirSync(dirname(notebook));
   writeFileSync(notebook, readFileSync(join(repository, `notebooks/${chapter}.ipynb`), "utf8"));

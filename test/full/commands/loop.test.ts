@@ -29,6 +29,7 @@ function learner(folder = ".") {
   rmSync(join(root, "lib"), { recursive: true });
   for (const name of ["lib", "node_modules", "solutions"]) symlinkSync(join(repository, name), join(root, name));
   cpSync(join(repository, "test/exercises", chapter), join(root, "test/exercises", chapter), { recursive: true });
+  cpSync(join(repository, "test/exercises/repairs.ts"), join(root, "test/exercises/repairs.ts"));
   cpSync(join(repository, "notebooks", `${chapter}.ipynb`), join(root, "notebooks", `${chapter}.ipynb`));
   cpSync(join(repository, "test/exercises", chapter), join(root, "exercises", chapter), {
     recursive: true,

@@ -123,7 +123,7 @@ export const acceptorReplies: ProblemKind<Given> = {
   ask: (given) => ({
     title: "Which requests does the acceptor grant?",
     setting:
-      "A is one of five Paxos acceptors, and has promised and accepted nothing yet. These requests reach it in order, from top to bottom, and all others to A are lost. Each number is a ballot, and each name a value. Accepting a ballot also counts as promising it.",
+      "A is one of five Paxos acceptors, and has not yet promised or accepted anything. These requests reach it in order, from top to bottom, and all others to A are lost. Each number is a ballot, and each name a value. Accepting a ballot also counts as promising it.",
     pick: "every Prepare that A answers with a promise, and every Accept that it accepts",
     figure: draw(given),
   }),

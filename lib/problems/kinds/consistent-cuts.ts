@@ -73,7 +73,7 @@ export const consistentCuts: ProblemKind<Given> = {
     const { node, name } = eventOf(given, given.asked);
     return {
       title: `Where can ${list(nodes.filter((other) => other !== node))} record their states?`,
-      setting: `Each line is a node, each letter an event, and each arrow a message. ${node} records its state right after event ${name}. The three states must form a consistent cut: every message that they show as received is also shown as sent. Judge each event on its own: the third node may then record wherever it fits, even before its first event.`,
+      setting: `Each line is a node, each letter an event, and each arrow a message. ${node} records its state right after event ${name}. The three states must form a consistent cut: every message that they show as received is also shown as sent. Judge each event on its own: the remaining node may record at any point that makes the cut consistent, even before its first event.`,
       pick: "every event right after which its node can record",
       figure: draw(given),
     };

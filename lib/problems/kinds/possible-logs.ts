@@ -150,7 +150,7 @@ export const possibleLogs: ProblemKind<Given> = {
   choices: ({ logs }) => names.slice(0, logs.length),
   ask: (given) => ({
     title: "Which logs can a follower have?",
-    setting: `The top row is the log of the leader of term ${given.leader.at(-1)}, in a Raft cluster of five servers. Each box is an entry, and shows its term. Judge each other row on its own, as the log of one follower at this moment, which the leader may not have contacted yet. The other three servers may have any logs, even empty ones.`,
+    setting: `The top row is the log of the leader of term ${given.leader.at(-1)}, in a Raft cluster of five servers. Each box is an entry, and shows its term. Judge each lettered row on its own, as the log of one follower at this moment, which the leader may not have contacted yet. The other three servers may have any logs, even empty ones.`,
     pick: "every log that is possible",
     figure: draw(given),
   }),

@@ -129,7 +129,7 @@ export const proposedValue: ProblemKind<Given> = {
     const outage = down.length === 0 ? "" : ` ${list(down)} ${down.length === 1 ? "stays" : "stay"} down.`;
     return {
       title: "Which values can the proposer propose?",
-      setting: `Each row is a Paxos acceptor, with the highest ballot that it has promised and the last value that it has accepted.${outage} No message is on its way. The only proposer wants ${wants}, and starts ballot ${nextBallot(given)}. It uses the first three promises, which may come from any acceptors that are up.`,
+      setting: `Each row is a Paxos acceptor, with the highest ballot that it has promised and the last value that it has accepted.${outage} No message is on its way. The only active proposer prefers the value ${wants}, and starts ballot ${nextBallot(given)}. It uses the first three promises, which may come from any acceptors that are up.`,
       pick: "every value that it can propose in phase 2",
       figure: draw(given),
     };

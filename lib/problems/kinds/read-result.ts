@@ -186,7 +186,7 @@ export const readResult: ProblemKind<Given> = {
   choices: ({ calls }) => ["0", ...calls.filter(({ isWrite }) => isWrite).map(({ value }) => String(value))].toSorted(),
   ask: ({ calls }) => ({
     title: "Which values can the read marked “?” return?",
-    setting: `Four clients use one register, which starts at 0. It is linearizable: each operation takes effect at one moment inside its bar, which runs from the call to the reply. Each other read shows the value that it returned.${calls.some(({ to }) => to === null) ? " The bar of the write without a reply never ends." : ""}`,
+    setting: `Four clients use one register, which starts at 0. It is linearizable: each operation takes effect at one moment inside its bar, which runs from the call to the reply. Every other read shows the value that it returned.${calls.some(({ to }) => to === null) ? " The bar of the write without a reply never ends." : ""}`,
     pick: "every value that the read can return",
     figure: draw(calls, ({ value }) => ({ tone: value === null ? "focus" : "plain" })),
   }),

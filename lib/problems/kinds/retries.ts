@@ -122,7 +122,7 @@ export const retries: ProblemKind<Given> = {
   ask: (given) => ({
     title: "How much can the bank have charged?",
     setting:
-      "A client makes two payments, and retries them. Each box is one request, with its outcome at the client and its idempotency key. The bank charges for every request that arrives, unless it has seen its key before, and replies “paid” either way. The network may lose any request or reply, but duplicates none, and no message is still on its way.",
+      "A client makes two payments, and retries them. Each box is one request, with its outcome at the client and its idempotency key. The bank charges for every request that arrives, unless an earlier one with the same key has arrived, and replies “paid” either way. The network may lose any request or reply, but duplicates none, and no message is still on its way.",
     pick: "every total that is possible",
     figure: draw(given),
   }),

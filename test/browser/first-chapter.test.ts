@@ -95,7 +95,7 @@ test("a prediction is answered in its own box, right or wrong", async () => {
     await scrollTo(cell);
     await button(cell.getByRole("group", { name: "Your answer" }), choice).dblclick();
     await page.waitForTimeout(hesitateMs);
-    await button(cell, "90%").dblclick();
+    await button(cell.getByRole("group", { name: "How sure are you?" }), "90%").dblclick();
     await poll(() => cell.getByRole("group", { name: "Your prediction" }).textContent()).toMatch(verdict);
   }
 });

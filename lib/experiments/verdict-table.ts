@@ -84,9 +84,9 @@ interface Findings {
  * const ring = explore({ protocol: changRoberts({ members: 3 }) });
  * verdictTable(ring).toString().includes("✓ holds in all"); // → true
  */
-export function verdictTable<Value extends Data = Data>(
+export function verdictTable<Value extends Data = Data, Expected extends Data = Value>(
   result: CheckerResult<Value>,
-  options: VerdictTableOptions<NoInfer<Value>> = {},
+  options: VerdictTableOptions<Expected> = {},
 ): Drawing {
   readOptions(verdictTableOptions, options);
   const { caption, drawn = {} } = options;

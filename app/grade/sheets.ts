@@ -93,8 +93,7 @@ function keyHtml({ number, learner, problems: all }: Sheet, homepage: string | n
 /** The text of each file, by its name. */
 export function sheetFiles(options: SheetsOptions): { readonly [name: string]: string } {
   const sheets = sheetsOf(options);
-  const heading =
-    "<h1>Key</h1><p>Mark each problem all or nothing. Partial credit would reward ticking every box.</p>";
+  const heading = "<h1>Key</h1><p>Mark each problem all or nothing. Partial credit would reward ticking every box.</p>";
   return {
     "sheets.html": pageOf("Problem sheets", sheets.map(sheetHtml)),
     "key.html": pageOf("Key to the problem sheets", [

@@ -9,6 +9,7 @@ import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
 import { Icon } from "../common/icons";
 import { CalibrationSection } from "./calibration";
+import style from "./calibration.css" with { type: "text" };
 
 /** The answered predictions with their correct answers, or an error message; null while loading. */
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;
@@ -85,6 +86,7 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
       <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
         <Icon name="menu" />
       </button>
+      <style>{style}</style>
       <h1>Your predictions</h1>
       {result === null ? null : "failed" in result ? (
         <LoadErrorBanner subject="Your predictions" reason={result.failed} load={load} />

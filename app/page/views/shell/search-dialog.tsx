@@ -8,6 +8,7 @@ import { formatSearchNote, search, snippetOf, type SearchOutcome } from "../../m
 import { chapterOf, currentCourse } from "../../state/course/course";
 import { addressOfEntry } from "../../state/navigation/address";
 import { navigateTo } from "../../state/navigation/route";
+import style from "./search-dialog.css" with { type: "text" };
 
 const protocolPrefix = "Read the protocol: ";
 const protocolEntries = Object.entries(summaries).map(([name, detail]): SearchIndexEntry => ({
@@ -183,6 +184,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element 
         if (event.target === dialog.current) dialog.current?.close();
       }}
     >
+      <style>{style}</style>
       <div class="search-head">
         <SearchInput
           query={query}

@@ -148,9 +148,9 @@ test("the search finds a word in the text, shows its sentence, and goes to its p
   await page.getByRole("dialog").getByRole("option").first().getByText("plugged into the same power strip").waitFor();
   await page.waitForTimeout(hesitateMs);
   await page.keyboard.press("Enter");
-  await poll(async () => (await page.locator("p:is(.is-found, :has(.is-found))", { hasText: "power strip" }).boundingBox())?.y).toBeLessThan(
-    300,
-  );
+  await poll(
+    async () => (await page.locator("p:is(.is-found, :has(.is-found))", { hasText: "power strip" }).boundingBox())?.y,
+  ).toBeLessThan(300);
   expect(faults).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 /**
  * How soon the course answers: from the start of the process to the first HTTP answer, from opening a chapter to its
  * first cell's result, and what the way through the server adds to a cell. Beside them: a bare Node server, Debian's
- * jupyter-notebook where it is installed, a server without a kernel in reserve, and ZeroMQ without a server.
+ * jupyter-notebook where it is installed, a first cell that is run without reading first, and ZeroMQ without a server.
  */
 import { spawn, spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -72,7 +72,7 @@ function node(code: string): ChildProcess {
 
 const startCourse = (port: number): ChildProcess =>
   node(`const { startServer } = await import(${JSON.stringify(pathToFileURL(built).href)});
-    await startServer({ root: ${JSON.stringify(root)}, port: ${port}, token: "${token}", quiet: true, spareKernel: false });`);
+    await startServer({ root: ${JSON.stringify(root)}, port: ${port}, token: "${token}", quiet: true });`);
 
 const startBare = (port: number): ChildProcess =>
   node(
@@ -135,12 +135,12 @@ class Connection {
 
 type Start = (options: StartServerOptions) => Promise<CourseServer>;
 
-/** From opening a chapter to its first cell's result, when the reader took `readMs` to find the chapter. */
-async function firstResult(start: Start, spareKernel: boolean, readMs: number): Promise<number> {
-  const server = await start({ root, port: 0, token, quiet: true, spareKernel, handleSignals: false });
+/** From running a notebook's first cell to its result, when the reader has read for `readMs` since opening it. */
+async function firstResult(start: Start, readMs: number): Promise<number> {
+  const server = await start({ root, port: 0, token, quiet: true, handleSignals: false });
+  const connection = await Connection.open(server, "notebooks/bench.ipynb");
   await pause(readMs);
   const began = performance.now();
-  const connection = await Connection.open(server, "notebooks/bench.ipynb");
   await connection.execute(firstCell);
   const took = performance.now() - began;
   connection.close();
@@ -149,7 +149,7 @@ async function firstResult(start: Start, spareKernel: boolean, readMs: number): 
 }
 
 async function cellRows(start: Start): Promise<BenchmarkRow[]> {
-  const server = await start({ root, port: 0, token, quiet: true, spareKernel: false, handleSignals: false });
+  const server = await start({ root, port: 0, token, quiet: true, handleSignals: false });
   const connection = await Connection.open(server, "notebooks/bench.ipynb");
   const direct = await KernelClient.start();
   const times: { server: number[]; direct: number[] } = { server: [], direct: [] };
@@ -171,7 +171,7 @@ async function cellRows(start: Start): Promise<BenchmarkRow[]> {
 export async function run(): Promise<readonly BenchmarkRow[]> {
   const { startServer } = (await import(pathToFileURL(built).href)) as { startServer: Start };
   const starts = await startRows();
-  const cold = await firstResult(startServer, false, 0);
-  const warm = await firstResult(startServer, true, 4000);
+  const cold = await firstResult(startServer, 0);
+  const warm = await firstResult(startServer, 4000);
   return [...starts, row("first-cell", warm, "ms", cold), ...(await cellRows(startServer))];
 }

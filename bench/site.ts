@@ -6,14 +6,13 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { chromium, type Browser, type BrowserContext } from "playwright-core";
+import type { Browser, BrowserContext } from "playwright-core";
+import { launchChromium } from "./page/chromium";
 import { courseRoot } from "../app/course/paths";
 import { serveFolder, tenMegabits } from "../test/browser/static-server";
 import { row, type BenchmarkRow } from "./rows";
 
 const turns = 5;
-const flags =
-  "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
 
 /** In milliseconds since the address was asked for, and in bytes since then. */
 interface Moment {
@@ -155,10 +154,7 @@ export async function run(): Promise<readonly BenchmarkRow[]> {
   const folder = mkdtempSync(join(tmpdir(), "distlab-site-"));
   const command = [join(courseRoot(), "app/bin/distlab.mjs"), "site", "--out", folder, "01", "05"];
   execFileSync(process.execPath, command, { stdio: "ignore" });
-  const browser = await chromium.launch({
-    executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
-    args: flags.split(" "),
-  });
+  const browser = await launchChromium();
   try {
     return await measure(folder, browser);
   } finally {

@@ -3,7 +3,8 @@
  *
  * `--root <folder>` says where cells run (default: as for a notebook in the current folder, where Jupyter starts us),
  * `--parent-pipe <fd>` names a pipe that ends when the parent dies, `--stock` runs unchanged tslab instead.
- * With `--no-warm-up`, the compiler is loaded only when a cell is not in the cache.
+ * The compiler loads at once, unless `--notebook <path>` names a chapter whose cells are all in the cache. Then, and
+ * with `--no-warm-up`, it loads when it is first needed.
  * This file is also the entry point of the kernel's second thread, which owns the sockets.
  */
 import { writeSync } from "node:fs";
@@ -27,6 +28,7 @@ interface LauncherOptions {
   readonly parentPipe: number | undefined;
   readonly stock: boolean;
   readonly warmUp: boolean;
+  readonly notebook: string | undefined;
 }
 
 function readArguments(): LauncherOptions {
@@ -34,6 +36,7 @@ function readArguments(): LauncherOptions {
     options: {
       "config-path": { type: "string" },
       root: { type: "string" },
+      notebook: { type: "string" },
       "parent-pipe": { type: "string" },
       stock: { type: "boolean", default: false },
       "no-warm-up": { type: "boolean", default: false },
@@ -49,6 +52,7 @@ function readArguments(): LauncherOptions {
     parentPipe,
     stock: values.stock,
     warmUp: !values["no-warm-up"],
+    notebook: values.notebook,
   };
 }
 
@@ -87,7 +91,7 @@ function startCompilerThread(options: CompilerThreadOptions): void {
 }
 
 async function runKernel(
-  { connectionFile, root, parentPipe, warmUp }: LauncherOptions,
+  { connectionFile, root, parentPipe, warmUp, notebook }: LauncherOptions,
   warning?: string,
 ): Promise<void> {
   // Validates the output limit before the socket thread starts to answer.
@@ -99,9 +103,10 @@ async function runKernel(
   Atomics.store(new Int32Array(shared), slot.phase, phase.kernel);
   const compilerChannel = new MessageChannel();
   // Created first, so that the cache hashes the compiler's input files before the compiler reads them.
-  const compiler = new CompilerClient(compilerChannel.port1, shared);
+  const compiler = new CompilerClient(compilerChannel.port1, shared, notebook);
+  if (warmUp && !compiler.isChapterCached) compiler.warmUp();
   process.chdir(root);
-  const compilerThread = { root, cwd: process.cwd(), port: compilerChannel.port2, shared, warmUp };
+  const compilerThread = { root, cwd: process.cwd(), port: compilerChannel.port2, shared };
   // The kind "wire" selects the socket thread.
   startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe, compilerThread }, [
     port2,

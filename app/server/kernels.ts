@@ -1,5 +1,4 @@
-// Starts, lists and shuts down the server's kernels. A spare process is started in advance, so that a chapter's first
-// cell need not wait for the compiler to load.
+// Starts, lists and shuts down the server's kernels.
 import { randomUUID } from "node:crypto";
 import { notFound } from "./errors";
 import { Kernel } from "./kernel";
@@ -13,65 +12,24 @@ export const kernelName = "tslab";
 /** The limit on idle kernels without a connected page. Beyond it, the least recently used are shut down. */
 const maxUnusedKernels = 3;
 
-/** A kernel process that can be started in advance, as the spare. */
-export interface PooledKernelProcess extends KernelProcessHandle {
-  readonly alive: boolean;
-  kill(): void;
-}
-
-export interface KernelsOptions {
-  /** Starts a kernel process. */
-  readonly start: () => Promise<PooledKernelProcess>;
-  /** Whether to keep a spare process running, which costs memory but saves start-up time. */
-  readonly spare: boolean;
-  /** The delay before a used spare is replaced, so that the new process does not slow down the first cell. */
-  readonly spareDelayMs: number;
-}
+/**
+ * Starts a kernel's process.
+ * @param notebookPath the notebook that it is for, if that is known
+ */
+export type StartProcess = (notebookPath?: string) => Promise<KernelProcessHandle & { kill(): void }>;
 
 export class Kernels {
   private readonly kernels = new Map<string, Kernel>();
-  private spare: Promise<PooledKernelProcess> | null = null;
-  private spareTimer: NodeJS.Timeout | null = null;
   private closed = false;
 
-  constructor(private readonly options: KernelsOptions) {}
+  constructor(private readonly startProcess: StartProcess) {}
 
-  /** Starts the spare kernel, unless there is one. */
-  startSpare(): void {
-    if (this.closed || !this.options.spare || this.spare !== null) return;
-    const spare = this.options.start();
-    this.spare = spare;
-    void this.clearSpareOnExit(spare);
-  }
-
-  private async clearSpareOnExit(spare: Promise<PooledKernelProcess>): Promise<void> {
-    try {
-      const process = await spare;
-      await process.ended;
-    } catch {
-      // Ignored: the next request starts its own kernel and reports the error.
-    }
-    if (this.spare === spare) this.spare = null;
-  }
-
-  /** Takes the spare process, or else starts a new one, and schedules the next spare. */
-  private async acquireProcess(): Promise<PooledKernelProcess> {
-    const spare = this.spare;
-    this.spare = null;
-    if (this.options.spare && this.spareTimer === null && !this.closed) {
-      this.spareTimer = setTimeout(() => {
-        this.spareTimer = null;
-        this.startSpare();
-      }, this.options.spareDelayMs).unref();
-    }
-    const spareProcess = await spare?.catch(() => null);
-    const process = spareProcess?.alive === true ? spareProcess : await this.options.start();
-    if (this.closed) process.kill();
-    return process;
-  }
-
-  start(): Kernel {
-    const kernel = new Kernel(randomUUID(), kernelName, () => this.acquireProcess());
+  start(notebookPath?: string): Kernel {
+    const kernel = new Kernel(randomUUID(), kernelName, async () => {
+      const process = await this.startProcess(notebookPath);
+      if (this.closed) process.kill();
+      return process;
+    });
     this.kernels.set(kernel.id, kernel);
     return kernel;
   }
@@ -121,11 +79,9 @@ export class Kernels {
     }
   }
 
-  /** Shuts down all kernels and the spare process. */
+  /** Shuts down all kernels. */
   async close(): Promise<void> {
     this.closed = true;
-    if (this.spareTimer !== null) clearTimeout(this.spareTimer);
-    const spare = await this.spare?.catch(() => null);
-    await Promise.all([spare?.stop(), ...[...this.kernels.keys()].map((id) => this.shutdown(id))]);
+    await Promise.all([...this.kernels.keys()].map((id) => this.shutdown(id)));
   }
 }

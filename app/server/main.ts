@@ -8,7 +8,7 @@ import { createApp } from "./app";
 import { openInBrowser } from "./open-browser";
 import { listenOnPreviousPorts } from "./previous-ports";
 import { Kernels } from "./kernels";
-import type { PooledKernelProcess } from "./kernels";
+import type { StartProcess } from "./kernels";
 import { checkOptions, defaultPort, StartError } from "./options";
 import type { Settings, StartServerOptions } from "./options";
 import { isLoopback, Security } from "./security";
@@ -27,10 +27,6 @@ export interface CourseServer {
 
 /** How many ports are tried, starting with the default. */
 const maxPortAttempts = 50;
-/** The delay before a spare kernel process is started in advance, so that the page's files are served first. */
-const firstSpareDelayMs = 150;
-/** The delay before a used spare process is replaced, so that the new process does not slow down the first cell. */
-const nextSpareDelayMs = 4000;
 
 /** Listens on the configured socket or port, or else on the first free port. @returns the port @throws StartError */
 async function listen(app: FastifyInstance, { host, port, socket }: Settings): Promise<number> {
@@ -106,7 +102,7 @@ function closeOnSignals(close: () => Promise<void>, log: (line: string) => void)
 }
 
 interface KernelProcesses {
-  start(): Promise<PooledKernelProcess>;
+  readonly start: StartProcess;
   /** Kills all kernel processes immediately. */
   killAll(): void;
 }
@@ -115,10 +111,10 @@ interface KernelProcesses {
 function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
   let kill = (): void => {};
   return {
-    start: async () => {
+    start: async (notebookPath) => {
       const { killAllKernels, RunningKernel } = await import("../kernel/client/running-kernel");
       kill = killAllKernels;
-      return RunningKernel.start({ kernel: "course", root, encrypted });
+      return RunningKernel.start({ kernel: "course", root, encrypted, notebookPath });
     },
     killAll: () => kill(),
   };
@@ -138,11 +134,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
     workingFolder({ course: settings.root, learner: settings.learner }),
     settings.socket !== null,
   );
-  const kernels = new Kernels({
-    start: processes.start,
-    spare: settings.spareKernel,
-    spareDelayMs: nextSpareDelayMs,
-  });
+  const kernels = new Kernels(processes.start);
   let security: Security | null = null;
   const app = await createApp({
     root: settings.root,
@@ -162,9 +154,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const url = `http://${urlHost(settings.host)}:${port}/?token=${settings.token}${fragment}`;
 
   let closePromise: Promise<void> | null = null;
-  const spareTimer = setTimeout(() => kernels.startSpare(), firstSpareDelayMs);
   const stop = async (): Promise<void> => {
-    clearTimeout(spareTimer);
     closePreviousPorts();
     // The handlers stay until the end: an unhandled second signal would skip the exit hook.
     await Promise.all([kernels.close(), app.close()]).finally(removeSignalHandlers);

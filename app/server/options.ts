@@ -35,7 +35,7 @@ export interface StartServerOptions {
   readonly origins?: readonly string[];
   /** The folder of the built page. Default: app/dist/page in the course's folder. */
   readonly pageFolder?: string;
-  /** Keeps a started kernel in reserve, so that a chapter's first cell runs at once. Default true. */
+  /** @deprecated Has no effect: a kernel starts when its chapter is opened. */
   readonly spareKernel?: boolean;
   /** Ends the kernels and the process on SIGINT, SIGTERM and SIGHUP. Default true. */
   readonly handleSignals?: boolean;
@@ -60,7 +60,6 @@ export interface Settings {
   readonly secret: string;
   readonly origins: readonly string[];
   readonly pageFolder: string;
-  readonly spareKernel: boolean;
   readonly grader: Grader | null;
   readonly checkMsMax: number;
 }
@@ -177,7 +176,6 @@ export function checkOptions(options: StartServerOptions): Settings {
     secret: loadOrCreateSecret(learner, readOnlyWarning),
     origins,
     pageFolder: options.pageFolder ?? join(root, "app", "dist", "page"),
-    spareKernel: options.spareKernel ?? true,
     grader: options.grader ?? null,
     checkMsMax: checkTimeout(options.checkMsMax),
   };

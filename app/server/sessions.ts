@@ -89,16 +89,16 @@ export class Sessions {
       return this.model(existing);
     }
     const name = isString(request.name) ? request.name : path.slice(path.lastIndexOf("/") + 1);
-    const session = { id: randomUUID(), path, name, type, kernelId: this.kernelFor(request.kernel) };
+    const session = { id: randomUUID(), path, name, type, kernelId: this.kernelFor(path, request.kernel) };
     this.sessions.set(session.id, session);
     return this.model(session);
   }
 
   /** The id of the requested kernel if it exists, or else of a newly started one. */
-  private kernelFor(requestedKernel: SessionRequest["kernel"]): string {
+  private kernelFor(path: string, requestedKernel: SessionRequest["kernel"]): string {
     if (isString(requestedKernel?.id) && this.kernels.has(requestedKernel.id)) return requestedKernel.id;
     requireKernelName(requestedKernel?.name);
-    return this.kernels.start().id;
+    return this.kernels.start(path).id;
   }
 
   /** Updates a session's path, name, type or kernel. A replaced kernel is shut down unless another session uses it. */
@@ -122,7 +122,9 @@ export class Sessions {
       if (!this.kernels.has(requestedKernel.id)) throw badRequest(`No such kernel: ${requestedKernel.id}`);
       return requestedKernel.id;
     }
-    return isString(requestedKernel?.name) ? this.kernelFor({ name: requestedKernel.name }) : session.kernelId;
+    return isString(requestedKernel?.name)
+      ? this.kernelFor(session.path, { name: requestedKernel.name })
+      : session.kernelId;
   }
 
   async close(id: string): Promise<void> {

@@ -3,13 +3,12 @@ import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { chromium, type BrowserContext } from "playwright-core";
+import type { BrowserContext } from "playwright-core";
+import { launchChromium } from "./chromium";
 import { courseRoot } from "../../app/course/paths";
 import type { CourseServer, StartServerOptions } from "../../app/server/main";
 
 const token = "0123456789abcdef0123456789abcdef";
-const flags =
-  "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
 
 export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
@@ -45,10 +44,7 @@ export async function serving<Result>(
   };
   const options = { root, port: 0, token, quiet: true, handleSignals: false, pageFolder: join(dist, "page") };
   const server = await startServer(options);
-  const browser = await chromium.launch({
-    executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
-    args: flags.split(" "),
-  });
+  const browser = await launchChromium();
   const origin = `http://127.0.0.1:${server.port}`;
   const newContext = async (): Promise<BrowserContext> => {
     const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });

@@ -150,6 +150,12 @@ export const commands: readonly CommandEntry[] = [
     load: () => import("./jupyter"),
   },
   {
+    name: "compile",
+    usage: "",
+    summary: "compile the chapters once, for all who read this copy",
+    load: () => import("./compile"),
+  },
+  {
     name: "doctor",
     usage: "[options]",
     summary: "show what is missing on this machine and how to get it",

@@ -10,7 +10,7 @@ import { OutputCollector, outputOf } from "../protocol/outputs";
 import type { MimeBundle, NotebookOutput } from "../protocol/outputs";
 import { courseRoot } from "../../course/paths";
 import type { KernelExit, KernelKind } from "./process";
-import { KernelDied, RunningKernel } from "./running-kernel";
+import { KernelDied, KernelSilent, RunningKernel } from "./running-kernel";
 
 export type { KernelExit, KernelKind } from "./process";
 export type { MimeBundle, NotebookOutput } from "../protocol/outputs";
@@ -20,9 +20,11 @@ export interface StartOptions {
   readonly kernel?: KernelKind;
   /** The folder from which cells import and in which they run. Default: the course's root. */
   readonly cwd?: string;
+  /** The notebook that the kernel is for. A cached chapter's cells then run in any order without the compiler. */
+  readonly notebookPath?: string;
   /** Environment variables for the kernel, in addition to this process's. */
   readonly env?: { readonly [name: string]: string };
-  /** How long the kernel may take to answer for the first time. Default 60,000. */
+  /** How long the kernel may take to answer for the first time, in each of two starts. Default 60,000. */
   readonly timeoutMs?: number;
 }
 
@@ -69,7 +71,7 @@ const maxBootAttempts = 5;
 const stockAbortWindowMs = 200;
 
 /** A cell that waits, for at most a second, until no timer is pending. Its own timers are unref'd and do not count. */
-const waitForTimersCode = `await new Promise<void>((done) => {
+export const waitForTimersCode = `await new Promise<void>((done) => {
   const end = Date.now() + 1000;
   const isPending = () => process.getActiveResourcesInfo().includes("Timeout");
   const look = (): void => (isPending() && Date.now() < end ? void setTimeout(look, 10).unref() : done());
@@ -80,11 +82,11 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   /** Starts a kernel and waits until it answers. @throws Error when it does not within `timeoutMs`, or dies */
   static async start(options: StartOptions = {}): Promise<KernelClient> {
     const client = new KernelClient(options);
-    await client.#bootOnFreePorts();
+    await client.#bootWithRetries();
     return client;
   }
 
-  readonly #options: Required<Omit<StartOptions, "env">> & Pick<StartOptions, "env">;
+  readonly #options: StartOptions & Required<Pick<StartOptions, "kernel" | "cwd" | "timeoutMs">>;
   #kernel: RunningKernel | undefined;
   #exitStatus: KernelExit | undefined;
   #isShuttingDown = false;
@@ -114,23 +116,28 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     return this.#kernel;
   }
 
-  /** Starts the kernel, and retries with new ports if another program took one before the kernel could bind it. */
-  async #bootOnFreePorts(): Promise<void> {
+  /**
+   * Starts the kernel. No cell has run yet, so it is safe to start again: once if the kernel stays silent, and a few
+   * times if another program took one of its ports before the kernel could bind it.
+   */
+  async #bootWithRetries(): Promise<void> {
+    let silentStarts = 0;
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.#boot();
       } catch (error) {
         const isPortTaken =
           error instanceof KernelDied && error.exitStatus.stderrTail.includes("Address already in use");
-        if (!isPortTaken || attempt === maxBootAttempts) throw error;
+        const isFirstSilence = error instanceof KernelSilent && (silentStarts += 1) === 1;
+        if (!(isPortTaken || isFirstSilence) || attempt === maxBootAttempts) throw error;
       }
     }
   }
 
   async #boot(): Promise<void> {
-    const { kernel, cwd, env, timeoutMs } = this.#options;
+    const { kernel, cwd, env, timeoutMs, notebookPath } = this.#options;
     const runningKernel = await RunningKernel.start(
-      { kernel, root: cwd, warmUp: false, ...(env === undefined ? {} : { env }) },
+      { kernel, root: cwd, warmUp: false, notebookPath, ...(env === undefined ? {} : { env }) },
       timeoutMs,
     );
     await runningKernel.ready;
@@ -264,7 +271,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   /** Ends the kernel and starts a new one; all variables are lost. Running cells end with KernelDied. */
   async restart(): Promise<void> {
     await this.shutdown();
-    await this.#bootOnFreePorts();
+    await this.#bootWithRetries();
   }
 
   /** Requests a shutdown. Kills the kernel and its child processes if it has not exited within 2 s. */

@@ -30,6 +30,17 @@ export class KernelDied extends Error {
   }
 }
 
+/** The kernel's process runs, but has not answered in time. */
+export class KernelSilent extends Error {
+  override readonly name = "KernelSilent";
+  constructor(timeoutMs: number, silentChannels: readonly Channel[], stderrTail: string) {
+    const printed = stderrTail === "" ? "It printed nothing." : `It printed:\n${stderrTail}`;
+    super(
+      `the kernel has not answered within ${timeoutMs} ms: no message came on ${silentChannels.join(" or ")}. ${printed}`,
+    );
+  }
+}
+
 const runningKernels = new Set<RunningKernel>();
 
 /** Kills all kernels of this process. Called on exit. */
@@ -128,16 +139,23 @@ export class RunningKernel extends KernelChannels {
       tickCount += 1;
       if (activeChannels.has("shell") || tickCount % slowPollFactor === 0) poll();
     }, pollIntervalMs);
+    const silentChannels = (): Channel[] => (["shell", "iopub"] as const).filter((name) => !activeChannels.has(name));
     let timeoutTimer: NodeJS.Timeout | undefined;
+    let silentAtTimeout: readonly Channel[] | undefined;
     try {
       await new Promise<void>((resolve, reject) => {
         this.on("message", (channel) => {
           activeChannels.add(channel);
-          if (activeChannels.has("shell") && activeChannels.has("iopub")) resolve();
+          if (silentAtTimeout === undefined && silentChannels().length === 0) resolve();
         });
-        void this.process.ended.then((exitStatus) => reject(new KernelDied(exitStatus)));
+        // A silent kernel is reported once it has been killed, since only then is all of its stderr read.
+        void this.process.ended.then((exit) =>
+          reject(
+            silentAtTimeout ? new KernelSilent(timeoutMs, silentAtTimeout, exit.stderrTail) : new KernelDied(exit),
+          ),
+        );
         timeoutTimer = setTimeout(() => {
-          reject(new Error(`the kernel has not answered within ${timeoutMs} ms`));
+          silentAtTimeout = silentChannels();
           this.kill();
         }, timeoutMs);
         poll();

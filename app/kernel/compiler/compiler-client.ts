@@ -1,11 +1,21 @@
 /** The main thread's interface to the compiler: tries the disk cache, then makes a blocking call to its thread. */
 import { receiveMessageOnPort } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
-import { tryOrUndefined, cacheFolder, CellCache } from "./cell-cache";
+import { courseRoot } from "../../course/paths";
+import { CachedChapter } from "./cached-chapter";
+import { tryOrUndefined, cacheFolder, CellCache, courseCacheFolder } from "./cell-cache";
 import { readCompilerInputs } from "./compiler-inputs";
-import type { CompilerMethods, CompilerReply } from "./compiler-thread";
+import type { CompilerMethods, CompilerReply, CompilerRequest } from "./compiler-thread";
 import type { PreparedCell } from "./compiled-cell";
 import { slot } from "../threads/thread-messages";
+
+/** What the cells that have run so far have left behind. */
+export interface CellScope {
+  /** The .d.ts text of the earlier cells. */
+  readonly declarations: string;
+  /** The names of the values that they have declared. */
+  readonly variables: ReadonlySet<string>;
+}
 
 export class CompilerClient {
   readonly #port: MessagePort;
@@ -13,15 +23,45 @@ export class CompilerClient {
   readonly #flags: Int32Array;
   /** A hash of the compiler's and the library's files. If they cannot be read, it is undefined and the cache is off. */
   readonly #inputs = tryOrUndefined(readCompilerInputs);
-  readonly #cache = new CellCache(this.#inputs && cacheFolder(), this.#inputs?.fingerprint ?? "");
+  readonly #cache = new CellCache(this.#inputs && cacheFolder(), this.#inputs?.fingerprint ?? "", {
+    courseFolder: courseCacheFolder(courseRoot()),
+  });
+  readonly #chapter: CachedChapter;
+  #isStarted = false;
 
-  constructor(port: MessagePort, sharedMemory: SharedArrayBuffer) {
+  /** @param notebookPath the notebook that this kernel is for, if that is known */
+  constructor(port: MessagePort, sharedMemory: SharedArrayBuffer, notebookPath: string | undefined) {
     this.#port = port;
     this.#flags = new Int32Array(sharedMemory);
+    this.#chapter = new CachedChapter(this.#cache, notebookPath);
   }
 
-  /** Compiles a cell, unless it is in the cache. @param declarations the .d.ts text of the earlier cells */
-  prepare(code: string, declarations: string, isRerun: boolean): PreparedCell {
+  /** Whether the notebook is a chapter whose cells are all in the cache. */
+  get isChapterCached(): boolean {
+    return this.#chapter.isWhole;
+  }
+
+  /** Whether the compiler is loaded, or on its way. */
+  get isStarted(): boolean {
+    return this.#isStarted;
+  }
+
+  /** Starts to load the compiler, and does not wait for it. */
+  warmUp(): void {
+    this.#isStarted = true;
+    this.#port.postMessage("warm up" satisfies CompilerRequest, []);
+  }
+
+  /** Compiles a cell, unless it is in the cache. */
+  prepare(code: string, { declarations, variables }: CellScope, isRerun: boolean): PreparedCell {
+    const cell = this.#chapter.find(code, declarations) ?? this.#compile(code, declarations, isRerun);
+    // A cached cell declares the names of the cells that were skipped, too. Using one of them is an error.
+    const skippedNames = this.#chapter.namesUsedBy(cell).filter((name) => !variables.has(name));
+    if (skippedNames.length === 0) return cell;
+    return this.#compile(code, this.call("without", skippedNames, declarations), isRerun);
+  }
+
+  #compile(code: string, declarations: string, isRerun: boolean): PreparedCell {
     return this.#cache.prepare(code, declarations, () => {
       const { cell, isCacheable } = this.call("prepare", code, declarations, isRerun);
       return { cell, isCacheable: isCacheable && this.#inputs?.isUnchanged() === true };
@@ -33,8 +73,9 @@ export class CompilerClient {
     method: Method,
     ...args: Parameters<CompilerMethods[Method]>
   ): ReturnType<CompilerMethods[Method]> {
+    this.#isStarted = true;
     Atomics.store(this.#flags, slot.compiling, 1);
-    this.#port.postMessage([method, args], []);
+    this.#port.postMessage([method, args] satisfies CompilerRequest, []);
     while (Atomics.wait(this.#flags, slot.compiling, 1) !== "not-equal");
     const reply = receiveMessageOnPort(this.#port)!.message as CompilerReply;
     if ("error" in reply) throw Object.defineProperty(reply.error, "name", { value: reply.name });

@@ -1,7 +1,7 @@
 /** For the cell cache: hashes the files that every compiled cell depends on, and detects imports of other files. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import { courseRoot, libraryFolder } from "../../course/paths";
 import { tryOrUndefined, hashOf } from "./cell-cache";
@@ -17,36 +17,68 @@ export interface CompilerInputs {
   isUnchanged(): boolean;
 }
 
+/** The declaration files of `distlab`, `distlab/core` and `distlab/protocols`, by their paths in the library. */
+const entryPoints = ["dist/index.d.ts", "dist/core.d.ts", "dist/protocols/index.d.ts"];
+const docCommentPattern = /^[ \t]*\/\*\*[^]*?\*\/\s*/gm;
+const relativeImportPattern = /\b(?:from |import |import\(|module )["'](\.[^"']*)["']/g;
+
+const declarationFilesOf = (module: string): string[] => [`${module}.d.ts`, `${module}/index.d.ts`];
+
+/**
+ * The library's declaration files that its entry points reach, by their paths in the library. The texts have no
+ * comments, so that rewording one leaves the cache as it is.
+ */
+function readLibraryTypes(): ReadonlyMap<string, string> {
+  const library = libraryFolder();
+  const texts = new Map<string, string>();
+  const paths = new Set(entryPoints);
+  for (const path of paths) {
+    const text = readFileSync(join(library, path), "utf8").replaceAll(docCommentPattern, "");
+    texts.set(path, text);
+    for (const [, module] of text.matchAll(relativeImportPattern)) {
+      const candidates = declarationFilesOf(posix.join(path, "..", module!).replace(/\.js$|\/$/, ""));
+      // If no candidate exists, reading fails, and the cache is off.
+      paths.add(candidates.find((file) => paths.has(file) || existsSync(join(library, file))) ?? candidates[0]!);
+    }
+  }
+  return texts;
+}
+
 export function readCompilerInputs(): CompilerInputs {
   const library = libraryFolder();
-  const builtFiles = readdirSync(join(library, "dist"), { recursive: true, encoding: "utf8" });
-  const declarations = builtFiles.filter((name) => name.endsWith(".d.ts")).toSorted();
+  const startMs = Date.now();
+  const types = readLibraryTypes();
   const { resolve } = createRequire(import.meta.url);
   const tslab = resolve("tslab/package.json");
-  const paths = [
+  const programs = [
     compilerThreadPath(),
     tslab,
     createRequire(tslab).resolve("@tslab/typescript-for-tslab/package.json"),
     resolve("@types/node/package.json"),
     join(library, "package.json"),
-    ...declarations.map((name) => join(library, "dist", name)),
   ];
-  const timestamps = (): string => paths.map((path) => statSync(path).mtimeMs).join();
+  const paths = [...programs, ...[...types.keys()].map((path) => join(library, path))];
+  const timestamps = (): number[] => paths.map((path) => statSync(path).mtimeMs);
   const initialTimestamps = timestamps();
+  // A file that was written while the types were read may have been hashed with its old text.
+  const wasWritten = initialTimestamps.some((timeMs) => timeMs >= startMs && timeMs <= Date.now());
   return {
-    fingerprint: hashOf([process.platform, ...declarations, ...paths.map((path) => readFileSync(path))]),
-    isUnchanged: () => tryOrUndefined(timestamps) === initialTimestamps,
+    fingerprint: hashOf([process.platform, ...[...types].flat(), ...programs.map((path) => readFileSync(path))]),
+    isUnchanged: () => !wasWritten && tryOrUndefined(timestamps)?.join() === initialTimestamps.join(),
   };
 }
 
 /** Matches library files that import TypeScript's own types. Whether those resolve depends on the notebook's folder. */
 const typescriptImporterPattern = /^distlab\/dist\/(?:lines\/counters|grade\/compiler)/;
+let hashedTypes: ReadonlyMap<string, string> | undefined;
 
 /** Whether the types of an imported module are among the hashed files. */
-const isInFingerprint = (module: string): boolean =>
-  isBuiltin(module) ||
-  (!typescriptImporterPattern.test(module) &&
-    /^(?:tslab|distlab(?:\/core|\/protocols|\/dist(?:\/[\w-]+)*)?)$/.test(module));
+function isInFingerprint(module: string): boolean {
+  if (isBuiltin(module) || ["tslab", "distlab", "distlab/core", "distlab/protocols"].includes(module)) return true;
+  if (!module.startsWith("distlab/") || typescriptImporterPattern.test(module)) return false;
+  const types = (hashedTypes ??= tryOrUndefined(readLibraryTypes));
+  return declarationFilesOf(module.slice("distlab/".length)).some((path) => types?.has(path));
+}
 
 /** Whether code or declarations refer to a file or a package that the fingerprint does not cover. */
 export function importsOtherFiles(typescript: TypeScript, text: string): boolean {

@@ -14,7 +14,7 @@ import { nodeCompilerDependencies } from "./tslab";
 /** The content of a Jupyter message. */
 type Content = { readonly [field: string]: unknown };
 
-const { root, cwd, port, shared, warmUp } = workerData as CompilerThreadOptions;
+const { root, cwd, port, shared } = workerData as CompilerThreadOptions;
 /** Memory shared with the other threads, which shows whether the compiler is busy. `slot` names its indices. */
 const flags = new Int32Array(shared);
 // Imports resolve from the kernel's initial folder, even if a cell calls `process.chdir` before the compiler loads.
@@ -46,7 +46,24 @@ export type CompilerMethods = typeof methods;
 /** An error loses its name on the way to another thread, so the name is sent with it. */
 export type CompilerReply = { readonly value: unknown } | { readonly error: Error; readonly name: string };
 
-port.on("message", ([method, args]: [keyof CompilerMethods, unknown[]]) => {
+/** Loads the compiler and the library's types before a call needs them. */
+function loadCompiler(): void {
+  if (instance !== undefined) return;
+  Atomics.store(flags, slot.warmingUp, 1);
+  try {
+    compiler().compile('import * as distlab from "distlab";\ndistlab;', "");
+  } catch {
+    // The first cell that needs the compiler reports the error.
+  }
+  Atomics.store(flags, slot.warmingUp, 0);
+}
+
+/** A call, or "warm up", which gets no reply. */
+export type CompilerRequest = readonly [keyof CompilerMethods, unknown[]] | "warm up";
+
+port.on("message", (request: CompilerRequest) => {
+  if (request === "warm up") return loadCompiler();
+  const [method, args] = request;
   try {
     port.postMessage({ value: Reflect.apply(methods[method], undefined, args) } satisfies CompilerReply, []);
   } catch (thrown) {
@@ -56,13 +73,3 @@ port.on("message", ([method, args]: [keyof CompilerMethods, unknown[]]) => {
   Atomics.store(flags, slot.compiling, 0);
   Atomics.notify(flags, slot.compiling);
 });
-
-if (warmUp) {
-  Atomics.store(flags, slot.warmingUp, 1);
-  try {
-    compiler().compile('import * as distlab from "distlab";\ndistlab;', "");
-  } catch {
-    // The first cell that needs the compiler reports the error.
-  }
-  Atomics.store(flags, slot.warmingUp, 0);
-}

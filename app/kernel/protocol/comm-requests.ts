@@ -28,6 +28,9 @@ export function namesToForget(target: unknown, request: unknown): readonly strin
     : [];
 }
 
+/** The comm target that makes the kernel load its compiler, because the reader has entered an editor. */
+export const warmUpTarget = "distlab.warm-up";
+
 /** The comm target for the compiler's diagnostics on a cell that is being edited. */
 export const diagnosticsTarget = "distlab.objections";
 

@@ -67,6 +67,8 @@ export interface RunnerOptions {
 export class CellRunner {
   /** The type declarations of all cells so far, as the text of a .d.ts file. */
   declarations = "";
+  /** The names of the values that the cells have declared so far. */
+  readonly variables = new Set<string>();
   readonly reporter: ErrorReporter;
   readonly #options: RunnerOptions;
   /** The top-level variables of all cells, by name. Compiled code accesses them as `exports.x`. */
@@ -158,6 +160,7 @@ export class CellRunner {
           ? undefined
           : this.#options.guard.runUserCode(() => this.#formatValue(value));
       this.declarations = declarations;
+      for (const name of compiled.declared) this.variables.add(name);
       return { kind: "done", value: displayValue };
     } catch (error) {
       return this.#fail(error, previousValues);

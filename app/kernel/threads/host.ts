@@ -13,7 +13,8 @@ import { CellRunner } from "../runtime/cell-runner";
 import type { Outcome, ExecutionState } from "../runtime/cell-runner";
 import type { CompilerClient } from "../compiler/compiler-client";
 import { currentCell, leaveCell, runInCell } from "../runtime/async-context";
-import { callCommHandler, namesToForget, diagnosticsTarget, type CellDraft } from "../protocol/comm-requests";
+import { callCommHandler, namesToForget, diagnosticsTarget, warmUpTarget } from "../protocol/comm-requests";
+import type { CellDraft } from "../protocol/comm-requests";
 import { installControlHook, readControls } from "../runtime/controls";
 import { InterruptGuard } from "./interrupt-guard";
 import { History } from "../protocol/history";
@@ -255,15 +256,17 @@ export class Host {
   }
 
   /**
-   * Computes a comm's reply: lists a cell's compile errors ("objections"), removes names from the declarations
-   * ("without"), or calls a handler of the library.
+   * Computes a comm's reply: loads the compiler, lists a cell's compile errors ("objections"), removes names from the
+   * declarations ("without"), or calls a handler of the library.
    */
   #commReplyTo(target: unknown, data: unknown): unknown {
+    if (target === warmUpTarget) return this.#compiler.warmUp();
     if (target === diagnosticsTarget)
       return { found: this.#compiler.call("objections", data as CellDraft, this.#runner.declarations) };
     const names = namesToForget(target, data);
     if (names === null) return this.#guard.runUserCode(() => callCommHandler(target, data));
     this.#runner.declarations = this.#compiler.call("without", names, this.#runner.declarations);
+    for (const name of names) this.#runner.variables.delete(name);
     return undefined;
   }
 
@@ -277,6 +280,9 @@ export class Host {
       case "complete_request":
         return this.#compiler.call("complete", this.#runner.declarations, content);
       case "inspect_request":
+        // The page asks whenever the pointer rests on code, which is no reason to load the compiler.
+        if (content["is_hover"] === true && !this.#compiler.isStarted)
+          return { status: "ok", found: false, data: {}, metadata: {} };
         return this.#compiler.call("inspect", this.#runner.declarations, content);
       case "is_complete_request":
         return this.#compiler.call("isComplete", content);
@@ -340,7 +346,7 @@ export class Host {
   /** Compiles a cell and runs its synchronous part. */
   #run(code: string, count: number, isRerun = false): ExecutionState {
     try {
-      return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner.declarations, isRerun));
+      return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner, isRerun));
     } catch (error) {
       return this.#runner.failureOf(error);
     }

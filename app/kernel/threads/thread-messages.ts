@@ -29,8 +29,6 @@ export interface CompilerThreadOptions {
   readonly port: MessagePort;
   /** Shared memory: see `slot`. */
   readonly shared: SharedArrayBuffer;
-  /** Load the compiler and the library's types at once, instead of at the first call. */
-  readonly warmUp: boolean;
 }
 
 /** The `workerData` of the thread that only watches for the parent's death. */

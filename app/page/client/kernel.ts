@@ -68,6 +68,8 @@ export interface ChapterKernel {
     onMessage: (message: Message) => void,
     inputs: RunInputs,
   ): Promise<{ readonly outcome: RunOutcome; readonly executionCount: number | null }>;
+  /** Starts to load the compiler, which takes seconds, because the reader is about to edit a cell. */
+  preloadCompiler(): void;
   /** Runs code silently, outside any cell. Returns false on failure. */
   executeSilently(code: string): Promise<boolean>;
   /**

@@ -17,6 +17,7 @@ import type {
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { startSession } from "@jupyterlab/services/lib/session/restapi";
 import { signal, type ReadonlySignal } from "@preact/signals";
+import { warmUpTarget } from "../../kernel/protocol/comm-requests";
 import type {
   ChapterKernel,
   Completions,
@@ -46,6 +47,8 @@ export class SocketKernel implements ChapterKernel {
   #starting: Promise<void> | null = null;
   #closed = false;
   #activeRunCount = 0;
+  /** The generation of the last kernel that was told to load its compiler. */
+  #preloadedGeneration = 0;
 
   constructor(
     readonly path: string,
@@ -186,6 +189,14 @@ export class SocketKernel implements ChapterKernel {
     }
   }
 
+  preloadCompiler(): void {
+    void (this.#starting ?? Promise.resolve()).then(async () => {
+      if (this.#preloadedGeneration === this.#generation.peek()) return;
+      this.#preloadedGeneration = this.#generation.peek();
+      await this.ask(warmUpTarget, {}).catch(() => undefined);
+    });
+  }
+
   /** Runs code silently, outside any cell. Returns false on failure. */
   async executeSilently(code: string): Promise<boolean> {
     if (this.#connection === null) await this.start();
@@ -262,7 +273,8 @@ export class SocketKernel implements ChapterKernel {
   /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   async inspect(code: string, position: number): Promise<string | null> {
     if (this.#connection === null || !this.canComplete) return null;
-    const reply = await this.#connection.requestInspect({ code, cursor_pos: position, detail_level: 0 });
+    const request = { code, cursor_pos: position, detail_level: 0, is_hover: true } as const;
+    const reply = await this.#connection.requestInspect(request);
     if (reply.content.status !== "ok" || !reply.content.found) return null;
     const text = reply.content.data["text/plain"];
     return typeof text === "string" ? text : null;

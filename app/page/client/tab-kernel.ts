@@ -222,7 +222,6 @@ export class TabKernel implements ChapterKernel {
     return { outcome, executionCount };
   }
 
-  /** Preloads the compiler when the reader starts editing. */
   preloadCompiler(): void {
     if (!this.#closed) this.#compiler.start().catch(() => undefined);
   }

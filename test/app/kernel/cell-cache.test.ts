@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,
+  chownSync,
   copyFileSync,
   cpSync,
   mkdirSync,
@@ -9,6 +10,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
   truncateSync,
   utimesSync,
@@ -18,7 +20,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import typescript from "@tslab/typescript-for-tslab";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { cacheFolder, CellCache } from "../../../app/kernel/compiler/cell-cache";
+import {
+  cacheFolder,
+  CellCache,
+  courseCacheFolder,
+  entryName,
+  entryText,
+} from "../../../app/kernel/compiler/cell-cache";
 import { importsOtherFiles } from "../../../app/kernel/compiler/compiler-inputs";
 import type { PreparedCell } from "../../../app/kernel/compiler/compiled-cell";
 
@@ -108,7 +116,7 @@ describe("the folder", () => {
     for (const code of ["used", "unused"]) hits(first, code);
     writeFileSync(join(folder, "notes.txt"), "mine");
     for (const path of entries(folder)) utimesSync(path, 1, 1);
-    const small = new CellCache(folder, "1", 5000);
+    const small = new CellCache(folder, "1", { maxBytes: 5000 });
     expect(["used", "new", "used", "unused"].map((code) => hits(small, code))).toEqual([true, false, true, false]);
     expect(readdirSync(folder)).toContain("notes.txt");
   });
@@ -119,7 +127,43 @@ describe("the folder", () => {
   });
 });
 
+describe("the course's cache", () => {
+  /** A course whose cache holds the cell that `hits` asks for, and a reader with an empty cache. */
+  function courseWithEntry() {
+    const courseFolder = courseCacheFolder(newFolder());
+    mkdirSync(courseFolder, { mode: 0o755 });
+    const name = entryName("1", "code", "");
+    writeFileSync(join(courseFolder, name), entryText(name, { kind: "commands", commands: ["code", ""] }));
+    utimesSync(join(courseFolder, name), 1, 1);
+    return { courseFolder, cache: new CellCache(newFolder(), "1", { courseFolder }) };
+  }
+
+  test("is read, and never written", () => {
+    const { courseFolder, cache } = courseWithEntry();
+    expect([hits(cache), hits(cache, "new"), hits(cache, "new")]).toEqual([true, false, true]);
+    expect(entries(courseFolder).map((path) => statSync(path).mtimeMs)).toEqual([1000]);
+  });
+
+  test("is turned off with the user's", () => {
+    expect(hits(new CellCache(undefined, "1", { courseFolder: courseWithEntry().courseFolder }))).toBe(false);
+  });
+
+  test.skipIf(process.platform === "win32")("is ignored if a group may write to it", () => {
+    const { courseFolder, cache } = courseWithEntry();
+    chmodSync(courseFolder, 0o775);
+    expect(hits(cache)).toBe(false);
+  });
+
+  test.runIf(process.geteuid?.() === 0)("is used only if it belongs to the course's owner, whoever reads", () => {
+    const [planted, owned] = [courseWithEntry(), courseWithEntry()];
+    for (const path of [planted.courseFolder, owned.courseFolder, join(owned.courseFolder, "..")])
+      chownSync(path, 61_001, 61_001);
+    expect([hits(planted.cache), hits(owned.cache)]).toEqual([false, true]);
+  });
+});
+
 test.each([
+  ['import { a } from "distlab/dist/public/sim";', true],
   ['import { a } from "distlab/core"; import fs from "node:fs"; import * as tslab from "tslab";', false],
   ['declare const a: import("distlab/dist/sim/options").A;', false],
   ["const text = `import a from './mine'`;", false],
@@ -171,6 +215,29 @@ describe("distlab run", () => {
 
   test("compiles nothing again in another folder, with another copy of the course", () => {
     expect(run(copy, [first, second], newFolder(), failingCompiler)).toMatch(/^✓ .* 2 cells/);
+  });
+
+  test("compiles nothing after distlab compile, also if only a comment of the library has changed since", () => {
+    const chapter = join(copy, "notebooks/a.ipynb");
+    const folder = newFolder();
+    run(root, [first, second], folder);
+    copyFileSync(join(folder, "a.ipynb"), chapter);
+    const stale = join(courseCacheFolder(copy), entryName("old", "", ""));
+    mkdirSync(courseCacheFolder(copy), { mode: 0o700 });
+    writeFileSync(stale, "");
+    const types = join(copy, "lib/dist/sim/random.d.ts");
+    onTestFinished(() => [chapter, courseCacheFolder(copy)].forEach((path) => rmSync(path, { recursive: true })));
+
+    const env = { ...process.env, DISTLAB_CACHE: newFolder() };
+    const command = [join(copy, "app/dist/cli/main.js"), "compile"];
+    const { stdout, stderr } = spawnSync(process.execPath, command, { cwd: copy, env, encoding: "utf8" });
+    expect(stdout + stderr).toMatch(/^2 compiled cells in .*\.compiled-cells\n$/);
+    expect(entries(courseCacheFolder(copy))).not.toContain(stale);
+    if (process.platform !== "win32") expect(statSync(courseCacheFolder(copy)).mode & 0o777).toBe(0o755);
+
+    writeFileSync(types, `/** A new comment. */\n${readFileSync(types, "utf8")}`);
+    const reader = { ...failingCompiler, DISTLAB_CACHE: newFolder() };
+    expect(run(copy, [first, second], newFolder(), reader)).toMatch(/^✓ .* 2 cells/);
   });
 
   test("prints the remark on a forgotten yield*, also from the cache", () => {

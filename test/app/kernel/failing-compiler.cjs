@@ -1,7 +1,7 @@
-// The kernel's compiler thread dies at its first call, so only cached cells can run.
+// The kernel's compiler thread dies when it is called or told to warm up, so only cached cells can run.
 const { workerData } = require("node:worker_threads");
 
-if (workerData?.warmUp !== undefined) {
+if (workerData?.cwd !== undefined) {
   workerData.port.on("message", () => {
     throw new Error("called");
   });

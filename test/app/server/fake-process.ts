@@ -2,18 +2,17 @@
 import { createMessage } from "../../../app/kernel/protocol/messages";
 import type { Channel, Message } from "../../../app/kernel/protocol/messages";
 import type { KernelExit } from "../../../app/kernel/client/process";
-import type { PooledKernelProcess } from "../../../app/server/kernels";
+import type { KernelProcessHandle } from "../../../app/server/kernel";
 
 /** Lets everything that waits for a settled promise go on. */
 export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 let nextPid = 0;
 
-export class FakeProcess implements PooledKernelProcess {
+export class FakeProcess implements KernelProcessHandle {
   readonly pid = (nextPid += 1);
   readonly received: Message[] = [];
   stopped = false;
-  private isAlive = true;
   interrupted = 0;
   becomeReady: () => void = () => {};
   failToStart: (error: Error) => void = () => {};
@@ -29,7 +28,6 @@ export class FakeProcess implements PooledKernelProcess {
     });
     this.ended = new Promise((resolve) => {
       this.end = (ending) => {
-        this.isAlive = false;
         resolve({ code: null, signal: null, stderrTail: "", ...ending });
       };
     });
@@ -43,9 +41,6 @@ export class FakeProcess implements PooledKernelProcess {
   }
   async interrupt(): Promise<void> {
     this.interrupted += 1;
-  }
-  get alive(): boolean {
-    return this.isAlive;
   }
   async stop(): Promise<void> {
     this.kill();

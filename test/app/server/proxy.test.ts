@@ -11,7 +11,7 @@ mkdirSync(join(root, "notebooks"));
 afterAll(() => rmSync(root, { recursive: true }));
 
 async function start(options: Partial<StartServerOptions>): Promise<CourseServer> {
-  const server = await startServer({ root, quiet: true, spareKernel: false, handleSignals: false, ...options });
+  const server = await startServer({ root, quiet: true, handleSignals: false, ...options });
   onTestFinished(() => server.close());
   return server;
 }

@@ -67,7 +67,7 @@ export function link(course: Course, from: string, to: string): void {
 }
 
 export function serve(course: Course, options: Partial<StartServerOptions> = {}): Promise<CourseServer> {
-  return startServer({ root: course.root, port: 0, quiet: true, spareKernel: false, handleSignals: false, ...options });
+  return startServer({ root: course.root, port: 0, quiet: true, handleSignals: false, ...options });
 }
 
 export interface Answer {

@@ -1,12 +1,12 @@
 /** A kernel's process: how it begins, restarts and ends, and that nothing of it is ever left behind. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { build } from "esbuild";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { KernelClient } from "../../../app/kernel/client/client";
 import { createConnection, readConnectionFile, writeConnectionFile } from "../../../app/kernel/protocol/connection";
 import { courseRoot } from "../../../app/course/paths";
@@ -144,6 +144,30 @@ describe("starting", () => {
   });
 
   test("fails when the kernel does not answer in time, and leaves nothing behind", async () => {
-    await expect(KernelClient.start({ timeoutMs: 1 })).rejects.toThrow("the kernel has not answered within 1 ms");
+    await expect(KernelClient.start({ timeoutMs: 1 })).rejects.toThrow(
+      "the kernel has not answered within 1 ms: no message came on shell or iopub. It printed nothing.",
+    );
+  });
+
+  test("starts a silent kernel once more, and then says what it printed", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "distlab-silent-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    // Each start leaves a file. The first ones hang before they listen.
+    writeFileSync(
+      join(folder, "hang.cjs"),
+      `const fs = require("node:fs");
+      if (require("node:worker_threads").isMainThread) {
+        fs.writeFileSync(__dirname + "/" + process.pid, "");
+        if (fs.readdirSync(__dirname).length - 1 <= Number(process.env.SILENT_STARTS)) {
+          fs.writeSync(2, "stuck");
+          Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+        }
+      }`,
+    );
+    const env = { NODE_OPTIONS: `--require ${JSON.stringify(join(folder, "hang.cjs"))}`, SILENT_STARTS: "3" };
+    await expect(KernelClient.start({ env, timeoutMs: 3000 })).rejects.toThrow(/shell or iopub\. It printed:\nstuck$/);
+    const kernel = await KernelClient.start({ env, timeoutMs: 15_000 });
+    await kernel.shutdown();
+    expect(readdirSync(folder)).toHaveLength(1 + 4);
   });
 });

@@ -62,7 +62,7 @@ function startProcess(code: string): Started {
 
 /** A server in a process of its own with a busy kernel, and the processes of both and of a cell. */
 async function busyServer(extra = ""): Promise<Started & { readonly pids: readonly number[] }> {
-  const started = startProcess(`const server = await startServer({ root, port: 0, spareKernel: false });
+  const started = startProcess(`const server = await startServer({ root, port: 0 });
     console.log("PORT " + server.port + " TOKEN " + server.token); ${extra}`);
   const facts = (): RegExpExecArray | null => /PORT (\d+) TOKEN (\w+)/.exec(started.output());
   await until(() => facts() !== null);
@@ -112,7 +112,7 @@ it.each([
   ["SIGTERM", 143],
   ["SIGHUP", 129],
 ] as const)("%s ends the server with the status %i", async (signal, status) => {
-  const { child, ended, output } = startProcess("await startServer({ root, port: 0, spareKernel: false });");
+  const { child, ended, output } = startProcess("await startServer({ root, port: 0 });");
   await until(() => output().includes("Ctrl-C"));
   child.kill(signal);
   expect(await ended).toBe(status);
@@ -122,10 +122,11 @@ const children = (): number[] =>
   readFileSync(`/proc/self/task/${process.pid}/children`, "utf8").split(" ").filter(Boolean).map(Number);
 
 describe("close", () => {
-  it("ends kernels in use and in reserve, frees the port, and can be called twice", async () => {
+  it("ends its kernels, frees the port, and can be called twice", async () => {
     const before = children();
+    // An option of earlier releases, which is still accepted.
     const server = await serve(course, { spareKernel: true });
-    await ask(server, "POST", "/api/kernels");
+    await Promise.all([1, 2].map(() => ask(server, "POST", "/api/kernels")));
     const started = (): number[] => children().filter((pid) => !before.includes(pid));
     await until(() => started().length >= 2);
     const pids = started();
@@ -165,7 +166,7 @@ describe("a port that is in use", () => {
 
   it("is passed over when it was not", async () => {
     const occupied = await occupy(defaultPort);
-    const server = await startServer({ root: course.root, quiet: true, spareKernel: false, handleSignals: false });
+    const server = await startServer({ root: course.root, quiet: true, handleSignals: false });
     expect(server.port).toBeGreaterThan(defaultPort);
     expect((await ask(server, "GET", "/api/status")).status).toBe(200);
     await server.close();
@@ -183,7 +184,7 @@ it("a port that the system has set aside is passed over, too, unless it was aske
     });
   };
   refuse();
-  const server = await startServer({ root: course.root, quiet: true, spareKernel: false, handleSignals: false });
+  const server = await startServer({ root: course.root, quiet: true, handleSignals: false });
   expect(server.port).toBeGreaterThan(defaultPort);
   await server.close();
   refuse();
@@ -203,7 +204,7 @@ describe("what cannot work is said in words", () => {
       process.setuid(65534);
     }`;
     const { child, ended, output } = startProcess(`${leaveRoot}
-      const { port, token } = await startServer({ root, port: 0, spareKernel: false });
+      const { port, token } = await startServer({ root, port: 0 });
       console.log("PORT", port, token);`);
     await until(() => output().includes("PORT"));
     const [, port, token = ""] = /PORT (\d+) (\w+)/.exec(output()) ?? [];
@@ -232,9 +233,7 @@ describe("what cannot work is said in words", () => {
   });
 
   it("a server that is open to the network", async () => {
-    const { child, ended, output } = startProcess(
-      'await startServer({ root, port: 0, host: "0.0.0.0", spareKernel: false });',
-    );
+    const { child, ended, output } = startProcess('await startServer({ root, port: 0, host: "0.0.0.0" });');
     await until(() => output().includes("Ctrl-C"));
     expect(output()).toMatch(/Warning: the server listens on 0\.0\.0\.0, so other machines can reach it/);
     child.kill("SIGINT");
@@ -243,13 +242,13 @@ describe("what cannot work is said in words", () => {
 
   it("the address, and nothing when it is to be quiet", async () => {
     const loud = startProcess(
-      'const server = await startServer({ root, port: 0, spareKernel: false }); console.log("=" + server.url); await server.close();',
+      'const server = await startServer({ root, port: 0 }); console.log("=" + server.url); await server.close();',
     );
     expect(await loud.ended).toBe(0);
     const [, printed, returned] = /ready: (\S+)[^=]*=(\S+)/.exec(loud.output()) ?? [];
     expect(printed).toBe(returned);
     const quiet = startProcess(
-      "const server = await startServer({ root, port: 0, spareKernel: false, quiet: true }); await server.close();",
+      "const server = await startServer({ root, port: 0, quiet: true }); await server.close();",
     );
     expect([await quiet.ended, quiet.output()]).toEqual([0, ""]);
   });
@@ -326,7 +325,7 @@ describe("the page's files", () => {
 
 it("handles a second Ctrl-C until it has closed", async () => {
   const before = process.listenerCount("SIGINT");
-  const server = await startServer({ root: course.root, port: 0, spareKernel: false, quiet: true });
+  const server = await startServer({ root: course.root, port: 0, quiet: true });
   const closed = server.close();
   const whileClosing = process.listenerCount("SIGINT");
   await closed;

@@ -138,7 +138,10 @@ export function useCodeEditor(
     foldsImports: isChapterOfCourse(chapter) && !isAllCodeShown.peek(),
     keys,
     onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),
-    onFocus: () => chapter.document.selectFocused(id, "edit"),
+    onFocus: () => {
+      chapter.document.selectFocused(id, "edit");
+      chapter.kernel.preloadCompiler();
+    },
   });
   useEditorFocus(chapter, id, editor);
   useDiagnostics(chapter, cell, editor);

@@ -187,6 +187,7 @@ export class StubKernel {
 
   async start() {}
   release() {}
+  preloadCompiler = () => {};
   executeSilently = () => sleep(this.arrivesIn).then(() => true);
   close() {}
 

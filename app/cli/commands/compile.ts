@@ -1,0 +1,57 @@
+/** `distlab compile`: fills the course's cache of compiled cells, so that readers of this copy need no compiler. */
+import { accessSync, constants, statSync } from "node:fs";
+import { basename } from "node:path";
+import type { Command } from "commander";
+import { waitForTimersCode } from "../../kernel/client/client";
+import { readCodeCells } from "../../kernel/compiler/cached-chapter";
+import { courseCacheFolder, tryOrUndefined } from "../../kernel/compiler/cell-cache";
+import { fillCourseCache } from "../../kernel/compiler/course-cache";
+import type { Context } from "../context";
+import { CommandError } from "../errors";
+import { allNotebooks } from "../run/notebooks";
+import { Progress } from "../run/progress";
+import { formatCount } from "../terminal";
+
+export function define(command: Command, context: Context): void {
+  command
+    .addHelpText("after", "\nRuns no cell. The course's owner runs it, and again after each update.")
+    .action(() => compile(context));
+}
+
+/** Kernels ignore a cache that somebody other than the course's owner has written. */
+function requireOwner(root: string): void {
+  const [owner, user] = [statSync(root).uid, process.geteuid?.()];
+  if (user !== undefined && user !== owner)
+    throw new CommandError(`${root} belongs to user ${owner}, and you are user ${user}`, "Run this as its owner.");
+  if (tryOrUndefined(() => accessSync(root, constants.W_OK) ?? true) === undefined)
+    throw new CommandError(`you cannot write to ${root}`);
+}
+
+function readCells(path: string): string[] {
+  try {
+    return readCodeCells(path);
+  } catch (error) {
+    throw new CommandError(`${path} cannot be read as a notebook: ${(error as Error).message}`);
+  }
+}
+
+async function compile({ root, out, error }: Context): Promise<void> {
+  requireOwner(root);
+  const paths = allNotebooks(root);
+  const notebooks = paths.map(readCells);
+  const cellCounts = notebooks.map((cells) => cells.length);
+  const progress = new Progress(error, cellCounts);
+  const onCell = (index: number, count: number): void =>
+    count < cellCounts[index]! ? progress.update(index, paths[index]!, count, "") : progress.markFinished(index);
+  // `distlab run` ends each notebook with a cell of its own.
+  const withLastCell = notebooks.map((cells) => [...cells, waitForTimersCode]);
+  const storedCounts = await fillCourseCache(root, withLastCell, onCell).finally(() => progress.end());
+  let total = 0;
+  for (const [index, count] of cellCounts.entries()) {
+    const stored = Math.min(storedCounts[index]!, count);
+    total += stored;
+    if (stored < count)
+      out.line(`${basename(paths[index]!)}: only ${stored} of ${formatCount(count, "code cell")} can be cached.`);
+  }
+  out.line(`${formatCount(total, "compiled cell")} in ${courseCacheFolder(root)}`);
+}

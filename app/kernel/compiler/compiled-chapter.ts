@@ -1,0 +1,61 @@
+/**
+ * A chapter's cells, compiled from top to bottom, for a reader who runs them in any order and needs no compiler.
+ * "Declarations" are the TypeScript declarations of the earlier cells' variables, against which a cell is compiled.
+ */
+import type { CompiledCell, PreparedCell } from "./compiled-cell";
+
+export interface ChapterCell {
+  readonly code: string;
+  readonly cell: PreparedCell;
+}
+
+/**
+ * Compiles the imports that the page runs in place of skipped cells, one name of the library per line. Returns
+ * undefined for other code, and for a name that the chapter does not import.
+ * @param candidates the chapter's declarations now, and after each later cell
+ */
+function compileImports(code: string, candidates: readonly string[]): CompiledCell | undefined {
+  const patterns: RegExp[] = [];
+  const declared: string[] = [];
+  for (const line of code.split("\n")) {
+    const [, typeOnly = "", name] = /^import (type )?\{ (\w+) \} from "distlab";$/.exec(line) ?? [];
+    if (name === undefined) return undefined;
+    patterns.push(new RegExp(`^import ${typeOnly}\\{(.*,)? ${name}(,.*)? \\} from "distlab";`, "m"));
+    if (typeOnly === "") declared.push(name);
+  }
+  const declarations = candidates.find((text) => patterns.every((pattern) => pattern.test(text)));
+  if (declarations === undefined) return undefined;
+  return {
+    kind: "code",
+    output: declared.map((name) => `exports.${name} = require("distlab").${name};`).join("\n"),
+    emitted: undefined,
+    declarations,
+    isAsync: false,
+    resultName: undefined,
+    declared,
+    sideOutputs: [],
+  };
+}
+
+/**
+ * The chapter's cell with this code. Afterwards, all that the chapter declares up to that cell counts as declared.
+ * Undefined for other code, and after an edited cell has changed the declarations.
+ * @param states the declarations before the first cell, and after each one
+ */
+export function findChapterCell<Entry extends ChapterCell>(
+  cells: readonly Entry[],
+  states: readonly string[],
+  code: string,
+  declarations: string,
+): Entry | ChapterCell | undefined {
+  const stateIndex = states.lastIndexOf(declarations);
+  if (stateIndex < 0) return undefined;
+  const index = cells.findIndex((candidate) => candidate.code === code);
+  const entry = cells[index];
+  if (entry === undefined) {
+    const cell = compileImports(code, states.slice(stateIndex));
+    return cell && { code, cell };
+  }
+  if (entry.cell.kind !== "code") return entry;
+  return { ...entry, cell: { ...entry.cell, declarations: states[Math.max(stateIndex, index + 1)]! } };
+}

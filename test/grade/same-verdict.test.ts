@@ -64,9 +64,10 @@ test("module.exports, and a declaration without export, count as exports", async
 const chapterOf = (id: string): string => id.slice(0, 2);
 const firstOfEach = grading
   .exerciseIds(root)
-  .filter((id, index, ids) => index === 0 || chapterOf(id) !== chapterOf(ids[index - 1]!));
+  .filter((id, index, ids) => index === 0 || chapterOf(id) !== chapterOf(ids[index - 1]!))
+  .filter((id) => grading.loadExercise(root, id).stages === undefined);
 
-/** test/full/grading/verdicts.test.ts tries two answers to every exercise. */
+/** test/full/grading/verdicts.test.ts tries two answers to every exercise, and to the labs. */
 test.each(firstOfEach)("a wrong answer to %s", { tags: "long" }, async (id) => {
   const exercise = grading.loadExercise(root, id);
   let compared = 0;

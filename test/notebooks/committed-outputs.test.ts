@@ -1,6 +1,12 @@
 /** The committed chapters: the course's kernel reproduces every output, and stock tslab shows the same. */
 import { expect, test } from "vitest";
-import { runChapters } from "./run-chapters";
+import { runChapters, runDistlab } from "./run-chapters";
+
+// One compiler for all notebooks takes half the time of one for each. The next tests, and later sets, use its cache.
+test("distlab compile stores every cell of every notebook", { timeout: 600_000 }, () => {
+  const { status, text } = runDistlab("compile");
+  expect([status, text]).toEqual([0, expect.stringMatching(/^[\d,]+ compiled cells in .*\n$/)]);
+});
 
 test("distlab run --all --check reproduces every committed output", { timeout: 900_000 }, () => {
   const { status, text } = runChapters("--all", "--check");

@@ -30,7 +30,7 @@ const placeholders: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Folders of generated files and user data, which are not copied. */
-const generatedFolderPattern = /^(node_modules|dist|coverage|\.git|\.distlab|\.ipynb_checkpoints)$/;
+const generatedFolderPattern = /^(node_modules|dist|coverage|\.git|\.distlab|\.compiled-cells|\.ipynb_checkpoints)$/;
 
 export interface HandoutOptions {
   /** The solutions that the teacher has released, which the handout includes. */

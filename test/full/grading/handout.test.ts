@@ -14,11 +14,11 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { writeHandout } from "../../../../app/grade/portable/handout";
-import { parseNotebook } from "../../../../app/notebook/nbformat";
-import { exercisesAnsweredBy } from "../../../../app/notebook/summary";
-import { exerciseIds } from "../../../../lib/grade/loader";
-import { right, root } from "../submissions/class";
+import { writeHandout } from "../../../app/grade/portable/handout";
+import { parseNotebook } from "../../../app/notebook/nbformat";
+import { exercisesAnsweredBy } from "../../../app/notebook/summary";
+import { exerciseIds } from "../../../lib/grade/loader";
+import { right, root } from "../../app/grade/submissions/class";
 
 const folder = mkdtempSync(join(tmpdir(), "distlab-handout-"));
 const out = join(folder, "course");

@@ -2,8 +2,8 @@
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { chapterCount } from "../../packages/installed";
-import { pack, repository, run, solve, temporaryFolder } from "../../packages/support";
+import { chapterCount } from "./installed";
+import { pack, repository, run, solve, temporaryFolder } from "./support";
 
 const folder = temporaryFolder();
 const course = join(folder, "node_modules/distlab-course");

@@ -1,9 +1,9 @@
 /** A reader switches off a rule on a protocol's contract card, and sees what it prevents. */
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "./course";
-import { cellOf, launch, newContext, open, scrollTo, serve } from "./harness";
-import type { CourseServer } from "./place";
+import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { cellOf, launch, newContext, open, scrollTo, serve } from "../../browser/harness";
+import type { CourseServer } from "../../browser/place";
 
 let course: CourseFolder;
 let server: CourseServer;

@@ -1,11 +1,11 @@
 /** A link to a famous failure opens its run one step before it goes wrong, and the reader prevents it with one change. */
 import type { Browser, BrowserContext, Locator } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { isNumberedChapter } from "../../app/course/notebook-ids";
-import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "./course";
-import { failures, isOnScreen, phone, twoTapsTellAll } from "./failure-page";
-import { cellOf, launch, newContext, open, poll, serve } from "./harness";
-import type { CourseServer } from "./place";
+import { isNumberedChapter } from "../../../app/course/notebook-ids";
+import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { failures, isOnScreen, phone, twoTapsTellAll } from "../../browser/failure-page";
+import { cellOf, launch, newContext, open, poll, serve } from "../../browser/harness";
+import type { CourseServer } from "../../browser/place";
 
 let course: CourseFolder;
 let server: CourseServer;

@@ -4,8 +4,8 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import type { CourseFolder } from "./course";
-import { cellOf, launch, newContext, open, poll, run, scrollTo, serve } from "./harness";
+import type { CourseFolder } from "../../browser/course";
+import { cellOf, launch, newContext, open, poll, run, scrollTo, serve } from "../../browser/harness";
 import {
   compareSteps,
   countOfElection,
@@ -14,12 +14,12 @@ import {
   showCode,
   twoChapters,
   type PlainCount,
-} from "./lines-parts";
-import type { CourseServer } from "./place";
-import { answerIsInWindow, buttonOf, isInWindow, momentOf, touchPlayer } from "./player-parts";
+} from "../../browser/lines-parts";
+import type { CourseServer } from "../../browser/place";
+import { answerIsInWindow, buttonOf, isInWindow, momentOf, touchPlayer } from "../../browser/player-parts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const raft = readFileSync(join(import.meta.dirname, "../../lib/protocols/raft/raft.ts"), "utf8").split("\n");
+const raft = readFileSync(join(import.meta.dirname, "../../../lib/protocols/raft/raft.ts"), "utf8").split("\n");
 const lineWith = (text: string): number => raft.findIndex((line) => line.includes(text)) + 1;
 const oncePerTerm = "Run without the guard “votes once per term”";
 const [desk, phone] = [

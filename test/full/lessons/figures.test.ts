@@ -1,10 +1,10 @@
 /** Figures in real chapters follow an edit, a slider and a player's step; summaries hide their answers, and can be printed. */
 import type { Browser, BrowserContext, Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "./course";
-import { cellOf, chooseForCell, launch, newContext, open, poll, scrollTo, serve } from "./harness";
-import type { CourseServer } from "./place";
-import { buttonOf, standingStill } from "./player-parts";
+import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { cellOf, chooseForCell, launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
+import type { CourseServer } from "../../browser/place";
+import { buttonOf, standingStill } from "../../browser/player-parts";
 
 const chapters = ["09-sharding", "11-quorums", "15-raft-log"];
 let browser: Browser;

@@ -1,12 +1,12 @@
 /** Chapter 04's queue in the picture of the machines: stepped through, played, touched and put under another load. */
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "./course";
-import { launch, newContext, open, poll, scrollTo, serve } from "./harness";
-import { panelOf } from "./lines-parts";
-import { countedFromTrace, drawnIn, queueIn, stepsThroughQueue } from "./machines-parts";
-import type { CourseServer } from "./place";
-import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill, openMore } from "./player-parts";
+import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
+import { panelOf } from "../../browser/lines-parts";
+import { countedFromTrace, drawnIn, queueIn, stepsThroughQueue } from "../../browser/machines-parts";
+import type { CourseServer } from "../../browser/place";
+import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill, openMore } from "../../browser/player-parts";
 
 let course: CourseFolder;
 let server: CourseServer;

@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { addTally, forgetful, id, solution, stub, wasteful } from "../grade/tally";
-import { copyOfTheCourse, type CourseFolder } from "./course";
-import { launch, newContext, open, poll, serve } from "./harness";
-import { hasServer, type CourseServer } from "./place";
-import { siteWith } from "./shared-site";
-import { serveFolder } from "./static-server";
+import { addTally, forgetful, id, solution, stub, wasteful } from "../../grade/tally";
+import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { launch, newContext, open, poll, serve } from "../../browser/harness";
+import { hasServer, type CourseServer } from "../../browser/place";
+import { siteWith } from "../../browser/shared-site";
+import { serveFolder } from "../../browser/static-server";
 
 const chapter = "05-two-generals";
 const pictures = process.env["PICTURES"];
@@ -215,8 +215,11 @@ test.runIf(hasServer)(
     await press(page, "Go on from this solution");
     await says(page, "Continued from the course's solution of stage 1");
     await press(page, "Check thoroughly");
-    await exerciseOf(page).getByText("No two servers ever lead the same epoch").first().waitFor({ timeout: 120_000 });
-    await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("10 of 100 points");
+    // The rule is listed while the check is still under way, so only the points show its end.
+    await exerciseOf(page)
+      .locator(".points", { hasText: /^10 of 100 points$/ })
+      .waitFor({ timeout: 120_000 });
+    await exerciseOf(page).getByText("No two servers ever lead the same epoch").first().waitFor();
     await picture(page, "stages-site");
 
     await write(page, '/(a+)+b/.test("a".repeat(60)); export const server = 1, view = 1;');

@@ -1,7 +1,7 @@
 /** An answer that uses up the memory is judged on a site, too, where everything is in the browser's tab. */
 import { expect, test } from "vitest";
-import { hostileAnswers } from "../hostile/answers";
-import { places } from "../hostile/places";
+import { hostileAnswers } from "../../hostile/answers";
+import { places } from "../../hostile/places";
 
 test("the tab survives, says what was wrong, and checks the next answer", async () => {
   const place = await places["on a site"]!();

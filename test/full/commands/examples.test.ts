@@ -1,10 +1,10 @@
 /** The examples of docs/examples.md that start programs. test/docs-examples.test.ts runs all others. */
 import { createRequire } from "node:module";
 import { expect, test } from "vitest";
-import { examplesOfPage, runExample } from "../doc-examples";
+import { examplesOfPage, runExample } from "../../doc-examples";
 
 /** The built library: checks of exercises load it by its path. */
-const built = createRequire(import.meta.url)("../../lib/dist/index.js") as object;
+const built = createRequire(import.meta.url)("../../../lib/dist/index.js") as object;
 
 test.each(examplesOfPage().slow)("$of gives what it says", async ({ code }) => {
   const pairs = await runExample(code, built);

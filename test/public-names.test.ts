@@ -22,9 +22,10 @@ for (const { path, names } of lines) listed.set(path, [...(listed.get(path) ?? [
 const isProgram = (path: string): boolean => /(?:worker|judge-process)$/.test(path);
 /** The compiler of cells ignores the package's `exports`, and reads this file. Other compilers are forwarded to it. */
 const declarationsOf = (path: string): string => join(library, `dist/${path}.d.ts`);
+const forwarderOf = (path: string): string => declarationsOf(`public/${path}`);
 
 test("every listed name is exported, and the entry points export nothing else", { tags: "long" }, () => {
-  const program = ts.createProgram([...listed.keys()].map(declarationsOf), {
+  const program = ts.createProgram([...listed.keys()].map(forwarderOf), {
     noLib: true,
     types: [],
     module: ts.ModuleKind.CommonJS,
@@ -32,11 +33,15 @@ test("every listed name is exported, and the entry points export nothing else", 
   const checker = program.getTypeChecker();
   const exists = (symbol: ts.Symbol): boolean =>
     !(symbol.flags & ts.SymbolFlags.Alias) || !checker.isUnknownSymbol(checker.getAliasedSymbol(symbol));
+  const exportsOf = (file: string): string[] => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(file)!);
+    return (module ? checker.getExportsOfModule(module) : []).filter(exists).map(({ name }) => name);
+  };
   const missing: string[] = [];
   const unlisted: string[] = [];
   for (const [path, names] of listed) {
-    const module = checker.getSymbolAtLocation(program.getSourceFile(declarationsOf(path))!);
-    const exported = (module ? checker.getExportsOfModule(module) : []).filter(exists).map(({ name }) => name);
+    const exported = exportsOf(declarationsOf(path));
+    expect.soft(exportsOf(forwarderOf(path)).toSorted(), path).toEqual(exported.toSorted());
     missing.push(...names.filter((name) => !exported.includes(name)).map((name) => `${path}: ${name}`));
     if (!["index", "core", "protocols/index", "grade/grading"].includes(path)) continue;
     const lineFor = (name: string): string => `${path}${name in load(`distlab/dist/${path}`) ? "" : " types"}: ${name}`;
@@ -54,6 +59,40 @@ test("every listed path loads, and has its values", { tags: "long" }, () => {
       return names.filter((name) => !areTypes && module[name] === undefined).map((name) => `${path}: ${name}`);
     });
   expect(missing).toEqual([]);
+});
+
+test("an editor shows a deep import as deprecated, and not the same name from distlab", { tags: "long" }, () => {
+  const file = join(library, "../reader.ts").replaceAll("\\", "/");
+  const code = `import { simulate, weather as w, type Run } from "distlab";
+    import { simulate as a } from "distlab/core";
+    import { simulate as b, type Run as C } from "distlab/dist/sim";
+    import { weather } from "distlab/dist/former-names.js";
+    import { checkLinearizable } from "distlab/dist/verify/history";
+    import { brief } from "distlab/draw/words";`;
+  const service = ts.createLanguageService({
+    ...ts.sys,
+    useCaseSensitiveFileNames: () => true,
+    getCompilationSettings: () => ({ noLib: true, types: [], module: ts.ModuleKind.Preserve }),
+    getDefaultLibFileName: () => "",
+    getScriptFileNames: () => [file],
+    getScriptVersion: () => "1",
+    getScriptSnapshot: (name) => ts.ScriptSnapshot.fromString(name === file ? code : readFileSync(name, "utf8")),
+  });
+  expect(service.getSemanticDiagnostics(file).map(({ messageText }) => messageText)).toEqual([]);
+  const deprecations = service
+    .getSuggestionDiagnostics(file)
+    .filter(({ reportsDeprecated }) => reportsDeprecated)
+    .map(({ start, length, relatedInformation }) => {
+      const note = relatedInformation![0]!;
+      return `${code.slice(start, start + length)}: ${note.file!.text.slice(note.start).split(" */")[0]}`;
+    });
+  expect(deprecations).toEqual([
+    'simulate as b: @deprecated Use `simulate` from "distlab".',
+    'type Run as C: @deprecated Use `Run` from "distlab".',
+    'weather: @deprecated Use `weather` from "distlab".',
+    'checkLinearizable: @deprecated Use `checkLinearizable` from "distlab".',
+    "brief: @deprecated This is internal to distlab.",
+  ]);
 });
 
 test("an unlisted file is private", () => {

@@ -19,7 +19,12 @@ const nodePolyfills = "app/browser-kernel/node";
 export const steps = {
   library: step("build-library.mjs", "buildLibrary", {
     after: ["charts"],
-    inputs: ["lib", "app/bin/public-paths.mjs", "node_modules/typescript-native/package.json"],
+    inputs: [
+      "lib",
+      "app/bin/public-paths.mjs",
+      "app/bin/deprecations.mjs",
+      "node_modules/typescript-native/package.json",
+    ],
   }),
   charts: step("build-charts.mjs", "buildCharts", {}),
   "library-modules": step("build-library.mjs", "buildForBrowsers", { inputs: ["lib/package.json"] }),

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, posix } from "node:path";
+import { deprecatedExportLists } from "./deprecations.mjs";
 import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
@@ -15,14 +16,10 @@ const importPathOf = (path, file) => JSON.stringify(`./${posix.relative(posix.di
 const valueExportsOf = (list) =>
   list.split(/,\s+/).flatMap((entry) => (entry === "" || entry.startsWith("type ") ? [] : [entry.split(" as ")]));
 
-/**
- * Writes `dist/<path>.js` and its declarations, which re-export all of the file `mainFile`, and `names` of other files.
- */
+/** Writes `dist/<path>.js`, which re-exports all of the file `mainFile`, and `names` of other files. */
 function writeForwarder(path, mainFile, names = {}) {
-  const types = mainFile === undefined ? [] : [`export * from ${importPathOf(path, mainFile)};`];
   const values = [];
   for (const [file, list] of Object.entries(names)) {
-    types.push(`export { ${list} } from ${importPathOf(path, file)};`);
     for (const [currentName, legacyName = currentName] of valueExportsOf(list)) {
       values.push(`module.exports.${legacyName} = require(${importPathOf(path, file)}).${currentName};`);
     }
@@ -33,6 +30,12 @@ function writeForwarder(path, mainFile, names = {}) {
     values.unshift(`module.exports = ${values.length === 0 ? requireCall : `{ ...${requireCall} }`};`);
   }
   replaceFile(fromLib(`dist/${path}.js`), `${values.join("\n")}\n`);
+}
+
+/** Writes the declarations for `writeForwarder` with the same arguments. */
+function writeForwarderTypes(path, mainFile, names = {}) {
+  const types = Object.entries(names).map(([file, list]) => `export { ${list} } from ${importPathOf(path, file)};`);
+  if (mainFile !== undefined) types.unshift(`export * from ${importPathOf(path, mainFile)};`);
   replaceFile(fromLib(`dist/${path}.d.ts`), `${types.join("\n")}\n`);
 }
 
@@ -62,13 +65,19 @@ export function writePublicPaths() {
   for (const path of Object.keys({ ...renamedExports, ...movedNames })) {
     if (existsSync(fromLib(`${path}.ts`))) appendAliases(path, renamedExports[path], movedNames[path]);
   }
-  const writtenPaths = new Set();
-  for (const path of new Set(readFileSync(fromLib("public-names.txt"), "utf8").match(/^[\w/-]+/gm))) {
+  const paths = [...new Set(readFileSync(fromLib("public-names.txt"), "utf8").match(/^[\w/-]+/gm))];
+  for (const path of paths) {
     const hasSource = existsSync(fromLib(`${path}.ts`));
-    // A moved file also gets a forwarding module at its old path, for tools that ignore package.json's `exports`.
-    if (!hasSource) writeForwarder(path, movedFiles[path], movedNames[path]);
     writeForwarder(`public/${path}`, path, hasSource ? movedNames[path] : {});
-    writtenPaths.add(path).add(`public/${path}`);
+    if (hasSource) continue;
+    // A moved file also gets a forwarding module at its old path, for tools that ignore package.json's `exports`.
+    writeForwarder(path, movedFiles[path], movedNames[path]);
+    writeForwarderTypes(path, movedFiles[path], movedNames[path]);
   }
-  return writtenPaths;
+  const exportListOf = deprecatedExportLists(fromLib("dist"));
+  for (const path of paths) {
+    const types = `export {${exportListOf(path)}\n} from ${importPathOf(`public/${path}`, path)};\n`;
+    replaceFile(fromLib(`dist/public/${path}.d.ts`), types);
+  }
+  return new Set(paths.flatMap((path) => [path, `public/${path}`]));
 }

@@ -90,7 +90,8 @@ export class Canonicaliser {
     if (within) predicates.push({ name: "within", holds: within });
     const row = Array.from({ length: states.width }, (_, column) => states.get(column));
     const originalResults = predicates.map((predicate) => predicate.holds());
-    for (const renaming of isEarly ? this.allRenamings : this.generators) {
+    const renamings = isEarly ? this.allRenamings : this.generators;
+    for (const renaming of renamings) {
       this.write(this.names.renamedRow(renaming));
       const asymmetricPredicate = predicates.find((predicate, index) => predicate.holds() !== originalResults[index]);
       this.write(row);

@@ -149,10 +149,9 @@ describe("an exploration that never returned", () => {
   /** The endless model, which hangs for good when it is asked what follows the given state: no clock decides where. */
   function hangingAt(state: number): Model<Grid> {
     let asked = 0;
-    let turns = 0;
     const next: Model<Grid>["next"] = (from) => {
       asked += 1;
-      if (asked === state) for (;;) turns += 1;
+      if (asked === state) for (;;) asked += 1;
       return endless.next(from);
     };
     return { ...endless, next };

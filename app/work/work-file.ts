@@ -14,6 +14,9 @@ export interface WorkFile {
   readonly files: { readonly [path: string]: { readonly text: string; readonly at: string } };
 }
 
+/** The entry that holds what a site keeps in localStorage, such as the progress on "One evening". */
+export const localStatePath = ".distlab/browser.json";
+
 /** Accepts only paths inside the learner's folders, which prevents path traversal. */
 const isSafePath = (path: string): boolean =>
   /^(?:exercises|notebooks|\.distlab)\/[^\\:]+$/.test(path) &&

@@ -59,7 +59,7 @@ function requireCourseCopy(folder: string, { learner }: Context): string {
 }
 
 function printSummary(
-  { files, chapters, conflicts, recordCounts: importedRecords, unreadable }: ImportReport,
+  { files, chapters, conflicts, recordCounts: importedRecords, unreadable, omitsEvening }: ImportReport,
   folder: string,
   context: Context,
 ): void {
@@ -89,6 +89,8 @@ function printSummary(
     ...(exercises > 0 ? [`points of ${formatCount(exercises, "exercise")}`] : []),
   ];
   if (records.length > 0) out.line(`Progress: ${records.join(", ")}`);
-  if (lines.length + conflicts.length + records.length === 0)
+  if (omitsEvening)
+    out.line('Left out: the progress on "One evening". Only a browser stores it, and the course has no file for it.');
+  else if (lines.length + conflicts.length + records.length === 0)
     out.line("Nothing to bring over: nothing was written there.");
 }

@@ -9,6 +9,9 @@ import { changedCellsSince } from "../chapter-digests";
 import { digest, listFilesBelow, backUpContent, makeFolder } from "./files";
 import { replaceFile, type Replacement } from "./replace";
 import { mergeRecords, type MergedRecords } from "../merge-records";
+import { isJsonFields } from "../json-fields";
+import { parseJsonFields } from "../record";
+import { localStatePath } from "../work-file";
 import { findWork, isStub } from "./find-work";
 import type { LearnerFile, LearnerChapter } from "./find-work";
 import { copiesFolder, type CourseFolders } from "../../course/folders";
@@ -25,9 +28,11 @@ export interface ImportReport {
   readonly recordCounts: MergedRecords["counts"];
   /** The paths of the other copy's record files (progress, predictions, points) that cannot be parsed. */
   readonly unreadable: readonly string[];
+  /** Whether a site's saved file has progress on "One evening". Only browsers store that, so it is not imported. */
+  readonly omitsEvening: boolean;
 }
 
-type FileReport = Omit<ImportReport, "recordCounts" | "unreadable">;
+type FileReport = Pick<ImportReport, "files" | "chapters" | "conflicts">;
 
 /** @param from the other copy's folder */
 export async function importLearnerWork(from: string, folders: CourseFolders): Promise<ImportReport> {
@@ -50,7 +55,8 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
   }
   for (const path of await listFilesBelow(from, ".distlab/kept"))
     await replaceFile(folders.learner, path, { content: await readFile(join(from, path)), isCourses: () => false });
-  return { ...report, recordCounts, unreadable: damagedPaths };
+  const omitsEvening = isJsonFields(parseJsonFields((await otherStore.read(localStatePath))?.text)?.["evening"]);
+  return { ...report, recordCounts, unreadable: damagedPaths, omitsEvening };
 }
 
 /**

@@ -298,6 +298,15 @@ describe("a file of saved work, from the course in a browser", () => {
     expect(mine(`exercises/${id}.ts`)).toBe("export const mine = 1;\n");
   });
 
+  test.each([
+    [{ current: "vote", done: ["lost-message"] }, 'Left out: the progress on "One evening"'],
+    [null, "Nothing to bring over"],
+  ])("says whether it leaves out progress on One evening: %j", async (evening, sentence) => {
+    write("work.json", work({ ".distlab/browser.json": JSON.stringify({ evening, results: {} }) }));
+    const { exitCode, out } = await type("import", "work.json");
+    expect([exitCode, out.trim().split("\n")]).toEqual([0, [expect.stringContaining(sentence)]]);
+  });
+
   test("earlier texts of answers are among the earlier versions afterwards", async () => {
     const former = { [id]: [{ at, content: "export const first = 1;\n" }], "../../x": [{ at, content: "" }] };
     write("work.json", work({ ".distlab/kept-answers.json": JSON.stringify(former) }));

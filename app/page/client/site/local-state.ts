@@ -8,9 +8,6 @@ import { exportEveningProgress, importEveningProgress } from "../../state/course
 import { saveReadingPosition } from "../../state/navigation/reading-position";
 import { provenanceKeysOf } from "../../state/running/provenance";
 
-/** The entry of a work file that holds this state. */
-export const localStatePath = ".distlab/browser.json";
-
 /** The localStorage keys of a notebook's results. `path` is that of any file in the store. */
 const resultKeysOf = (path: string): readonly string[] =>
   path.endsWith(".ipynb") ? provenanceKeysOf(path.replace(/^\.distlab\//, "")) : [];

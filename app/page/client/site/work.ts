@@ -7,12 +7,12 @@ import { parseJsonFields } from "../../../work/record";
 import { progressPath, ProgressRecords } from "../../../work/progress-records";
 import type { Store } from "../../../work/store";
 import { MemoryStore, type TextFile } from "../../../work/text-store";
-import { parseWorkFile, type WorkFile } from "../../../work/work-file";
+import { localStatePath, parseWorkFile, type WorkFile } from "../../../work/work-file";
 import { allDrafts } from "../../state/saving/drafts";
 import { readDraft } from "../../model/answer-draft";
 import { isPersistentStore } from "./browser-store";
 import { writeCopies } from "./chapters";
-import { exportLocalState, importLocalState, importReadingPositions, localStatePath } from "./local-state";
+import { exportLocalState, importLocalState, importReadingPositions } from "./local-state";
 import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
 import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
 
